@@ -30,16 +30,15 @@ class StoreNeutralityTest {
      * The readers of older histories, and the flags in which common programs take a password, which any scenario's
      * commands may have.
      */
-    private static final Set<String> EXEMPT_CLASSES =
-            Set.of("OlderHistories", "OlderProfiles", "SecretPlaces");
+    private static final Set<String> EXEMPT_CLASSES = Set.of("OlderHistories", "OlderProfiles", "SecretPlaces");
     /** These were public in a release, so they cannot be renamed. */
-    private static final Pattern RELEASED =
-            Pattern.compile("\\b(ONLY_ETCD|OF_ETCD|EtcdStore)\\b");
+    private static final Pattern RELEASED = Pattern.compile("\\b(ONLY_ETCD|OF_ETCD|EtcdStore)\\b");
     /** Jobs run beside any store, and select its pods by this label. */
     private static final String POD_NAME_LABEL = "statefulset.kubernetes.io/pod-name";
 
     /** The order of the workloads decides what a seed draws, and one of them has this name. */
     private static final String WORKLOAD_NAMES = "\"api\", \"kubernetes\"";
+
     private static final Pattern COMMENT_OR_LITERAL = Pattern.compile("(?s)//[^\\n]*+|/\\*.*?\\*/"
             + "|\"\"\".*?(?<!\\\\)\"\"\"|\"(?:\\\\.|[^\"\\\\]++)*+\"|'(?:\\\\.|[^'\\\\])++'");
     private static final Pattern NAME = Pattern.compile("(?i:etcd|zoo_?keeper|valkey|jetstream|kube(rnetes|-api)"
@@ -63,7 +62,9 @@ class StoreNeutralityTest {
             }
         }
         assertThat(searched).isGreaterThan(500);
-        assertThat(found).as("move these into the store's profile, or into a package named etcd").isEmpty();
+        assertThat(found)
+                .as("move these into the store's profile, or into a package named etcd")
+                .isEmpty();
     }
 
     @Test
@@ -72,12 +73,14 @@ class StoreNeutralityTest {
                 // etcd
                 boolean isRedis = log.contains("Getting a snapshot from leader") /* NATS */ || version.equals("3.5.14");
                 String url = "http://" + zooKeeper + redistribute;
-                """)).containsExactly("\"Getting a snapshot from leader\"", "\"3.5.14\"", "Redis", "zooKeeper");
+                """))
+                .containsExactly("\"Getting a snapshot from leader\"", "\"3.5.14\"", "Redis", "zooKeeper");
     }
 
     private static boolean isSearched(Path file) {
         String name = file.getFileName().toString();
-        return name.endsWith(".java") && !EXEMPT_CLASSES.contains(name.replace(".java", ""))
+        return name.endsWith(".java")
+                && !EXEMPT_CLASSES.contains(name.replace(".java", ""))
                 && !file.getParent().resolve("x").toString().contains("/etcd/");
     }
 
@@ -103,7 +106,8 @@ class StoreNeutralityTest {
 
         static {
             STORES.forEach(store -> add(store, StoreProfile.bundled(store).orElseThrow()));
-            Set<String> general = patterns(StoreProfile.EMPTY.logs()).map(Object::toString).collect(Collectors.toSet());
+            Set<String> general =
+                    patterns(StoreProfile.EMPTY.logs()).map(Object::toString).collect(Collectors.toSet());
             MESSAGES.removeIf(message -> general.contains(message.toString()));
         }
 
@@ -112,16 +116,20 @@ class StoreNeutralityTest {
         private static void add(String store, StoreProfile profile) {
             patterns(profile.logs()).forEach(MESSAGES::add);
             for (BugDescription bug : profile.knownBugs(store)) {
-                bug.after().ifPresent(rule -> Stream.of(rule.logged(), rule.until(), rule.following())
-                        .flatMap(Optional::stream).forEach(MESSAGES::add));
+                bug.after()
+                        .ifPresent(rule -> Stream.of(rule.logged(), rule.until(), rule.following())
+                                .flatMap(Optional::stream)
+                                .forEach(MESSAGES::add));
                 bug.versions().forEach(range -> VERSIONS.addAll(List.of("" + range.from(), "" + range.end())));
             }
         }
 
         private static Stream<LogPattern> patterns(LogFormat logs) {
-            return Stream.of(logs.crashes().stream().map(LogFormat.CrashMessage::message),
-                    logs.excused().stream().map(LogFormat.ExcusedCrash::message),
-                    logs.lines().values().stream().flatMap(List::stream)).flatMap(patterns -> patterns);
+            return Stream.of(
+                            logs.crashes().stream().map(LogFormat.CrashMessage::message),
+                            logs.excused().stream().map(LogFormat.ExcusedCrash::message),
+                            logs.lines().values().stream().flatMap(List::stream))
+                    .flatMap(patterns -> patterns);
         }
 
         static boolean areIn(String literal) {

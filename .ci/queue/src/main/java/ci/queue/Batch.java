@@ -46,8 +46,11 @@ record Batch(Path directory, List<String> classes) {
     List<ClassResult> results() throws IOException {
         List<ClassResult> results = new ArrayList<>();
         for (String name : classes) {
-            results.add(Files.exists(result(name)) ? ClassResult.read(result(name))
-                    : new ClassResult(name, 0, 0, List.of(name + ": its JVM ended before the class did"), List.of()));
+            results.add(
+                    Files.exists(result(name))
+                            ? ClassResult.read(result(name))
+                            : new ClassResult(
+                                    name, 0, 0, List.of(name + ": its JVM ended before the class did"), List.of()));
         }
         return results;
     }

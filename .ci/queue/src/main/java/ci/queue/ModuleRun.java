@@ -43,10 +43,13 @@ final class ModuleRun {
     double share() {
         List<String> waiting = batch.waiting();
         long alive = workers();
-        double share = waiting.stream().mapToDouble(name -> seconds.getOrDefault(name, USUAL_SECONDS)).sum() / (alive + 1);
+        double share = waiting.stream()
+                        .mapToDouble(name -> seconds.getOrDefault(name, USUAL_SECONDS))
+                        .sum()
+                / (alive + 1);
         // If the last JVM ended without taking a class, the next one would too.
-        boolean pays = alive == 0 ? waiting.size() != waitingAtLastStart
-                : share >= SHARE_SECONDS_MIN && waiting.size() > 1;
+        boolean pays =
+                alive == 0 ? waiting.size() != waitingAtLastStart : share >= SHARE_SECONDS_MIN && waiting.size() > 1;
         return pays ? share : 0;
     }
 
@@ -61,22 +64,36 @@ final class ModuleRun {
         Path target = home.resolve(module).resolve("target");
         Path queue = home.resolve(".ci/queue/target/classes");
         List<String> command = new ArrayList<>(lane.isIdle() ? List.of("nice", "-n", "19") : prefix);
-        command.addAll(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "@" + queue.resolve("jvm.args")));
+        command.addAll(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(), "@" + queue.resolve("jvm.args")));
         command.addAll(javaOptions);
-        command.addAll(List.of("-cp", String.join(File.pathSeparator, target.resolve("test-classes").toString(),
-                        target.resolve("classes").toString(), Files.readString(target.resolve("test.classpath")).strip(),
+        command.addAll(List.of(
+                "-cp",
+                String.join(
+                        File.pathSeparator,
+                        target.resolve("test-classes").toString(),
+                        target.resolve("classes").toString(),
+                        Files.readString(target.resolve("test.classpath")).strip(),
                         queue.toString()),
-                "ci.queue.Worker", batch.directory().toString(), lane.tags(), names.list()));
-        var builder = new ProcessBuilder(command).directory(target.getParent().toFile()).redirectErrorStream(true)
+                "ci.queue.Worker",
+                batch.directory().toString(),
+                lane.tags(),
+                names.list()));
+        var builder = new ProcessBuilder(command)
+                .directory(target.getParent().toFile())
+                .redirectErrorStream(true)
                 .redirectInput(new File("/dev/null"))
-                .redirectOutput(Redirect.appendTo(home.resolve("target/test.log").toFile()));
-        builder.environment().put("MINOS_KNOSSOS", "off"); // No test may use the Knossos that a developer has installed.
+                .redirectOutput(
+                        Redirect.appendTo(home.resolve("target/test.log").toFile()));
+        builder.environment()
+                .put("MINOS_KNOSSOS", "off"); // No test may use the Knossos that a developer has installed.
         workers.add(builder.start());
     }
 
     void reportTo(Summary summary) throws IOException {
-        summary.add(module + (lane.isIdle() ? " against oracles" : ""), batch.results(),
+        summary.add(
+                module + (lane.isIdle() ? " against oracles" : ""),
+                batch.results(),
                 TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - beganNanos));
     }
 }

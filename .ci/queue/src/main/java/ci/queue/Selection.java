@@ -4,7 +4,10 @@ import java.util.List;
 
 /** The tests that a form of {@code ./minos test} runs. CONTRIBUTING.md explains the tags. */
 enum Selection {
-    PLAIN, REMAINING, ALL, DEEP;
+    PLAIN,
+    REMAINING,
+    ALL,
+    DEEP;
 
     private static final String ANY = "(any() | none())";
     private static final String EXTRA = "(programs | builds | long)";

@@ -28,7 +28,8 @@ final class Summary {
 
     /** Prints the line of a module that has ended. */
     void add(String module, List<ClassResult> ofModule, long seconds) {
-        List<ClassResult> ran = ofModule.stream().filter(result -> result.count() > 0).toList();
+        List<ClassResult> ran =
+                ofModule.stream().filter(result -> result.count() > 0).toList();
         if (ran.isEmpty()) return;
         results.addAll(ran);
         int failed = failures(ran).size();
@@ -40,29 +41,51 @@ final class Summary {
 
     /** @param strict whether a skip fails the tests unless expected-skips.txt lists it */
     TestQueue.Ending conclude(boolean strict) throws IOException {
-        Files.write(home.resolve("target/test-seconds.txt"), results.stream()
-                .sorted(Comparator.comparingDouble(ClassResult::seconds).reversed())
-                .map(result -> String.format(Locale.ROOT, "%.1f %s", result.seconds(), result.name())).toList());
-        failures(results).forEach(failure -> failure.lines().limit(FAILURE_LINES_MAX).forEach(out::println));
+        Files.write(
+                home.resolve("target/test-seconds.txt"),
+                results.stream()
+                        .sorted(Comparator.comparingDouble(ClassResult::seconds).reversed())
+                        .map(result -> String.format(Locale.ROOT, "%.1f %s", result.seconds(), result.name()))
+                        .toList());
+        failures(results)
+                .forEach(failure -> failure.lines().limit(FAILURE_LINES_MAX).forEach(out::println));
         List<String> skipLines = skipLines();
         Files.write(home.resolve("target/test-skips.txt"), skipLines);
         if (!skipLines.isEmpty()) out.println("Skipped tests:");
         skipLines.forEach(line -> out.println(strict ? line : line.replace(UNEXPECTED, "")));
         // CI systems read this line, which has Surefire's form.
-        out.printf(Locale.ROOT, "Tests run: %d, Failures: %d, Errors: 0, Skipped: %d%n",
-                results.stream().mapToInt(ClassResult::count).sum(), failures(results).size(), skips(results).size());
+        out.printf(
+                Locale.ROOT,
+                "Tests run: %d, Failures: %d, Errors: 0, Skipped: %d%n",
+                results.stream().mapToInt(ClassResult::count).sum(),
+                failures(results).size(),
+                skips(results).size());
         if (results.isEmpty()) return TestQueue.Ending.NO_TESTS;
         if (!failures(results).isEmpty()) return TestQueue.Ending.FAILED;
         return strict && skipLines.stream().anyMatch(line -> line.endsWith(UNEXPECTED))
-                ? TestQueue.Ending.UNEXPECTED_SKIP : TestQueue.Ending.PASSED;
+                ? TestQueue.Ending.UNEXPECTED_SKIP
+                : TestQueue.Ending.PASSED;
     }
 
     private List<String> skipLines() throws IOException {
         List<Pattern> expected = Files.readAllLines(home.resolve(".ci/expected-skips.txt")).stream()
-                .filter(line -> !line.isBlank() && !line.startsWith("#")).map(Pattern::compile).toList();
-        return skips(results).stream().collect(Collectors.groupingBy(skip -> skip, TreeMap::new, Collectors.counting()))
-                .entrySet().stream().map(skip -> String.format(Locale.ROOT, "%4d  %s%s", skip.getValue(), skip.getKey(),
-                        expected.stream().anyMatch(line -> line.matcher(skip.getKey()).lookingAt()) ? "" : UNEXPECTED))
+                .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                .map(Pattern::compile)
+                .toList();
+        return skips(results).stream()
+                .collect(Collectors.groupingBy(skip -> skip, TreeMap::new, Collectors.counting()))
+                .entrySet()
+                .stream()
+                .map(skip -> String.format(
+                        Locale.ROOT,
+                        "%4d  %s%s",
+                        skip.getValue(),
+                        skip.getKey(),
+                        expected.stream()
+                                        .anyMatch(line ->
+                                                line.matcher(skip.getKey()).lookingAt())
+                                ? ""
+                                : UNEXPECTED))
                 .toList();
     }
 

@@ -12,13 +12,15 @@ record TestNames(String list) {
     }
 
     boolean hasMethod(String className, String method) {
-        return entries(className).anyMatch(entry -> entry.length == 1
-                || Stream.of(entry[1].split("\\+")).anyMatch(glob -> matches(glob, method)));
+        return entries(className)
+                .anyMatch(entry ->
+                        entry.length == 1 || Stream.of(entry[1].split("\\+")).anyMatch(glob -> matches(glob, method)));
     }
 
     private Stream<String[]> entries(String className) {
         String simple = className.substring(className.lastIndexOf('.') + 1);
-        return Stream.of(list.split(",")).map(entry -> entry.split("#", 2))
+        return Stream.of(list.split(","))
+                .map(entry -> entry.split("#", 2))
                 .filter(entry -> matches(entry[0], simple) || matches(entry[0], className));
     }
 

@@ -25,14 +25,20 @@ final class TestQueue {
      * expects it to answer in time. The second types the tutorial's commands, whose time limits are meant for a machine
      * that does nothing else. The third runs a Kubernetes cluster, which needs most of two processors.
      */
-    private static final Set<String> ALONE = Set.of("io.minos.node.load.FairnessTest",
-            "io.minos.scenarios.manual.TutorialTest", "io.minos.scenarios.scenario.compose.KubernetesJobsTest");
+    private static final Set<String> ALONE = Set.of(
+            "io.minos.node.load.FairnessTest",
+            "io.minos.scenarios.manual.TutorialTest",
+            "io.minos.scenarios.scenario.compose.KubernetesJobsTest");
+
     private static final String NAMES_OPTION = "-Dtest=";
     private static final long POLL_MILLIS = 200;
 
     /** The exit codes avoid those with which a JVM ends by itself. */
     enum Ending {
-        PASSED(0), FAILED(10), UNEXPECTED_SKIP(11), NO_TESTS(12);
+        PASSED(0),
+        FAILED(10),
+        UNEXPECTED_SKIP(11),
+        NO_TESTS(12);
 
         final int code;
 
@@ -53,16 +59,23 @@ final class TestQueue {
         this.home = home;
         this.selection = selection;
         strict = options.contains("--strict");
-        names = options.stream().filter(option -> option.startsWith(NAMES_OPTION)).findFirst()
-                .map(option -> new TestNames(option.substring(NAMES_OPTION.length()))).orElse(TestNames.ALL);
-        javaOptions = options.stream().filter(option -> !option.equals("--strict")).toList();
+        names = options.stream()
+                .filter(option -> option.startsWith(NAMES_OPTION))
+                .findFirst()
+                .map(option -> new TestNames(option.substring(NAMES_OPTION.length())))
+                .orElse(TestNames.ALL);
+        javaOptions =
+                options.stream().filter(option -> !option.equals("--strict")).toList();
     }
 
     /** Takes the directory of the checkout, a selection, and options. The checkout has no directory target/tests. */
     public static void main(String[] arguments) throws IOException, InterruptedException {
-        Runtime.getRuntime().addShutdownHook(
-                new Thread(() -> ProcessHandle.current().descendants().forEach(ProcessHandle::destroy)));
-        var queue = new TestQueue(Path.of(arguments[0]), Selection.valueOf(arguments[1].toUpperCase(Locale.ROOT)),
+        Runtime.getRuntime()
+                .addShutdownHook(
+                        new Thread(() -> ProcessHandle.current().descendants().forEach(ProcessHandle::destroy)));
+        var queue = new TestQueue(
+                Path.of(arguments[0]),
+                Selection.valueOf(arguments[1].toUpperCase(Locale.ROOT)),
                 List.of(arguments).subList(2, arguments.length));
         System.exit(queue.run(System.out).code);
     }
@@ -72,7 +85,11 @@ final class TestQueue {
         int slots = Runtime.getRuntime().availableProcessors() * (selection == Selection.DEEP ? 1 : 2);
         var summary = new Summary(home, out);
         List<ModuleRun> others = moduleRuns(name -> !ALONE.contains(name));
-        drain(moduleRuns(ALONE::contains), 1, others.stream().filter(ModuleRun::isIdle).toList(), summary);
+        drain(
+                moduleRuns(ALONE::contains),
+                1,
+                others.stream().filter(ModuleRun::isIdle).toList(),
+                summary);
         drain(others, slots, List.of(), summary);
         return summary.conclude(strict);
     }
@@ -86,7 +103,9 @@ final class TestQueue {
                 open.remove(ended);
             }
             fill(open.stream().filter(run -> !run.isIdle()).toList(), slots);
-            fill(open.stream().filter(ModuleRun::isIdle).toList(), open.stream().allMatch(ModuleRun::isIdle) ? slots : 1);
+            fill(
+                    open.stream().filter(ModuleRun::isIdle).toList(),
+                    open.stream().allMatch(ModuleRun::isIdle) ? slots : 1);
             fill(early, 1);
             Thread.sleep(POLL_MILLIS);
         }
@@ -105,18 +124,24 @@ final class TestQueue {
      * If all JVMs shared one, the clusters of one test would starve the other tests. Plain tests start few nodes.
      */
     private List<String> ownSession() {
-        return selection != Selection.PLAIN && Files.exists(Path.of("/proc/self/autogroup")) ? List.of("setsid") : List.of();
+        return selection != Selection.PLAIN && Files.exists(Path.of("/proc/self/autogroup"))
+                ? List.of("setsid")
+                : List.of();
     }
 
     private List<ModuleRun> moduleRuns(Predicate<String> chosen) throws IOException {
         Map<String, Double> seconds = seconds();
         List<ModuleRun> runs = new ArrayList<>();
-        for (String module : MODULE.matcher(Files.readString(home.resolve("pom.xml"))).results()
-                .map(found -> found.group(1)).toList()) {
+        for (String module : MODULE.matcher(Files.readString(home.resolve("pom.xml")))
+                .results()
+                .map(found -> found.group(1))
+                .toList()) {
             if (!Files.isDirectory(home.resolve(module).resolve("src/test/java"))) continue;
             for (Selection.Lane lane : selection.lanes(module)) {
-                List<String> classes = classes(module).stream().filter(chosen)
-                        .sorted(Comparator.comparing(name -> -seconds.getOrDefault(name, 0.0))).toList();
+                List<String> classes = classes(module).stream()
+                        .filter(chosen)
+                        .sorted(Comparator.comparing(name -> -seconds.getOrDefault(name, 0.0)))
+                        .toList();
                 Batch batch = Batch.create(home.resolve("target/tests/" + batches++), classes);
                 runs.add(new ModuleRun(module, lane, batch, seconds));
             }
@@ -127,8 +152,11 @@ final class TestQueue {
     private List<String> classes(String module) throws IOException {
         Path top = home.resolve(module).resolve("target/test-classes");
         try (Stream<Path> files = Files.walk(top)) {
-            return files.map(file -> top.relativize(file).toString()).filter(TEST_CLASS.asMatchPredicate())
-                    .map(file -> file.replaceFirst("\\.class$", "").replace('/', '.')).filter(names::hasClass).sorted()
+            return files.map(file -> top.relativize(file).toString())
+                    .filter(TEST_CLASS.asMatchPredicate())
+                    .map(file -> file.replaceFirst("\\.class$", "").replace('/', '.'))
+                    .filter(names::hasClass)
+                    .sorted()
                     .toList();
         }
     }

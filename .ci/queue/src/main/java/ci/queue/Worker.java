@@ -54,11 +54,14 @@ final class Worker {
         long began = System.nanoTime();
         var tally = new Tally(name.substring(name.lastIndexOf('.') + 1));
         PostDiscoveryFilter named = test -> FilterResult.includedIf(test.getSource()
-                .filter(source -> source instanceof MethodSource method && !names.hasMethod(name, method.getMethodName()))
+                .filter(source ->
+                        source instanceof MethodSource method && !names.hasMethod(name, method.getMethodName()))
                 .isEmpty());
         try {
             var plan = launcher.discover(LauncherDiscoveryRequestBuilder.request()
-                    .selectors(DiscoverySelectors.selectClass(name)).filters(TagFilter.includeTags(tags), named).build());
+                    .selectors(DiscoverySelectors.selectClass(name))
+                    .filters(TagFilter.includeTags(tags), named)
+                    .build());
             if (plan.containsTests()) {
                 System.out.println(LocalTime.now() + " " + name + " begins");
                 launcher.execute(plan, tally);
@@ -79,7 +82,8 @@ final class Worker {
         @Override
         public void run() {
             System.out.println(name + " has not ended within " + CLASS_MINUTES_MAX + " minutes. Its threads are:");
-            Stream.of(ManagementFactory.getThreadMXBean().dumpAllThreads(true, true)).forEach(System.out::print);
+            Stream.of(ManagementFactory.getThreadMXBean().dumpAllThreads(true, true))
+                    .forEach(System.out::print);
             System.exit(1);
         }
     }
@@ -96,17 +100,23 @@ final class Worker {
 
         @Override
         public synchronized void executionSkipped(TestIdentifier test, String reason) {
-            skips.add(simpleName + ": " + reason.replaceFirst("^(Assumption failed: )?(skipped: )?", "").replaceFirst("(?s)\\R.*", ""));
+            skips.add(simpleName + ": "
+                    + reason.replaceFirst("^(Assumption failed: )?(skipped: )?", "")
+                            .replaceFirst("(?s)\\R.*", ""));
         }
 
         @Override
         public synchronized void executionFinished(TestIdentifier test, TestExecutionResult result) {
             switch (result.getStatus()) {
                 case SUCCESSFUL -> passed += test.isTest() ? 1 : 0;
-                case ABORTED -> executionSkipped(test,
-                        result.getThrowable().map(Throwable::getMessage).orElse("no reason was given"));
-                case FAILED -> fail(simpleName + "." + test.getLegacyReportingName(),
-                        result.getThrowable().orElseGet(AssertionError::new));
+                case ABORTED ->
+                    executionSkipped(
+                            test,
+                            result.getThrowable().map(Throwable::getMessage).orElse("no reason was given"));
+                case FAILED ->
+                    fail(
+                            simpleName + "." + test.getLegacyReportingName(),
+                            result.getThrowable().orElseGet(AssertionError::new));
             }
         }
 

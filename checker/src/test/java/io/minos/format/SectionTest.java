@@ -17,23 +17,38 @@ class SectionTest {
     private static final Section<Job> JOB = new Section<>("job", SectionTest::job);
     private static final Key<String> NAME =
             JOB.key("name", Types.TEXT, "Reports use this name.").required().from(Job::name);
-    private static final Key<Integer> TRIES =
-            JOB.key("tries", Types.integer(1, 9), "The job runs this often.").orElse(3).from(Job::tries).inFull();
-    private static final Key<Duration> PAUSE =
-            JOB.key("pause", Types.DURATION, "The job waits.").orElse(Duration.ZERO).needsValue().from(Job::pause);
-    private static final Key<Boolean> LOUD = JOB.key("loud", Types.BOOLEAN, "It logs.").orElse(false).from(Job::loud);
-    private static final Key<List<String>> TAGS = JOB.key("tags", Types.either(
-            Types.TEXT.map(List::of, tags -> tags.get(0)), tags -> tags.size() == 1, Types.list(Types.TEXT)),
-            "See [tags](tags.md).").orElse(List.of()).from(Job::tags);
-    private static final Key<List<Job>> THEN =
-            JOB.key("then", Types.list(JOB.inLines()).inLines(), "These follow.").orElse(List.of()).from(Job::then);
+    private static final Key<Integer> TRIES = JOB.key("tries", Types.integer(1, 9), "The job runs this often.")
+            .orElse(3)
+            .from(Job::tries)
+            .inFull();
+    private static final Key<Duration> PAUSE = JOB.key("pause", Types.DURATION, "The job waits.")
+            .orElse(Duration.ZERO)
+            .needsValue()
+            .from(Job::pause);
+    private static final Key<Boolean> LOUD =
+            JOB.key("loud", Types.BOOLEAN, "It logs.").orElse(false).from(Job::loud);
+    private static final Key<List<String>> TAGS = JOB.key(
+                    "tags",
+                    Types.either(
+                            Types.TEXT.map(List::of, tags -> tags.get(0)),
+                            tags -> tags.size() == 1,
+                            Types.list(Types.TEXT)),
+                    "See [tags](tags.md).")
+            .orElse(List.of())
+            .from(Job::tags);
+    private static final Key<List<Job>> THEN = JOB.key(
+                    "then", Types.list(JOB.inLines()).inLines(), "These follow.")
+            .orElse(List.of())
+            .from(Job::then);
 
     private static Job job(Mapping job) {
         return new Job(job.get(NAME), job.get(TRIES), job.get(PAUSE), job.get(LOUD), job.get(TAGS), job.get(THEN));
     }
 
     private static FileValue file(String yaml) {
-        return FileValue.top("f", YamlTree.read("f", yaml, IllegalStateException::new),
+        return FileValue.top(
+                "f",
+                YamlTree.read("f", yaml, IllegalStateException::new),
                 (file, path, what) -> new IllegalStateException(path + " " + what));
     }
 
@@ -86,14 +101,17 @@ class SectionTest {
         Mapping job = JOB.open(file("{name: a, tries: 2, loud: true}"));
 
         job.refuse(List.of(PAUSE, TAGS), "is not given");
-        assertThatThrownBy(() -> job.refuse(List.of(PAUSE, LOUD, TRIES), "is too much")).hasMessage("loud is too much");
+        assertThatThrownBy(() -> job.refuse(List.of(PAUSE, LOUD, TRIES), "is too much"))
+                .hasMessage("loud is too much");
     }
 
     @Test
     void a_lenient_reader_ignores_unknown_keys() {
         FileValue strict = file("{name: a, later: 1}");
 
-        assertThat(JOB.read(new FileValue("f", "", strict.node(), strict.complaints(), true)).name()).isEqualTo("a");
+        assertThat(JOB.read(new FileValue("f", "", strict.node(), strict.complaints(), true))
+                        .name())
+                .isEqualTo("a");
     }
 
     @Test

@@ -12,30 +12,80 @@ public final class AuthRpcs {
 
     private static final Map<String, Method<?, ?>> METHODS = Map.ofEntries(
             Map.entry("Authenticate", new Method<>(Rpc.AUTHENTICATE, AuthenticateRequest.getDefaultInstance())),
-            method("AuthEnable", "enable", AuthEnableRequest.getDefaultInstance(), AuthEnableResponse.getDefaultInstance()),
-            method("AuthDisable", "disable", AuthDisableRequest.getDefaultInstance(),
+            method(
+                    "AuthEnable",
+                    "enable",
+                    AuthEnableRequest.getDefaultInstance(),
+                    AuthEnableResponse.getDefaultInstance()),
+            method(
+                    "AuthDisable",
+                    "disable",
+                    AuthDisableRequest.getDefaultInstance(),
                     AuthDisableResponse.getDefaultInstance()),
-            method("UserAdd", "user/add", AuthUserAddRequest.getDefaultInstance(), AuthUserAddResponse.getDefaultInstance()),
-            method("UserGet", "user/get", AuthUserGetRequest.getDefaultInstance(), AuthUserGetResponse.getDefaultInstance()),
-            method("UserList", "user/list", AuthUserListRequest.getDefaultInstance(),
+            method(
+                    "UserAdd",
+                    "user/add",
+                    AuthUserAddRequest.getDefaultInstance(),
+                    AuthUserAddResponse.getDefaultInstance()),
+            method(
+                    "UserGet",
+                    "user/get",
+                    AuthUserGetRequest.getDefaultInstance(),
+                    AuthUserGetResponse.getDefaultInstance()),
+            method(
+                    "UserList",
+                    "user/list",
+                    AuthUserListRequest.getDefaultInstance(),
                     AuthUserListResponse.getDefaultInstance()),
-            method("UserDelete", "user/delete", AuthUserDeleteRequest.getDefaultInstance(),
+            method(
+                    "UserDelete",
+                    "user/delete",
+                    AuthUserDeleteRequest.getDefaultInstance(),
                     AuthUserDeleteResponse.getDefaultInstance()),
-            method("UserChangePassword", "user/changepw", AuthUserChangePasswordRequest.getDefaultInstance(),
+            method(
+                    "UserChangePassword",
+                    "user/changepw",
+                    AuthUserChangePasswordRequest.getDefaultInstance(),
                     AuthUserChangePasswordResponse.getDefaultInstance()),
-            method("UserGrantRole", "user/grant", AuthUserGrantRoleRequest.getDefaultInstance(),
+            method(
+                    "UserGrantRole",
+                    "user/grant",
+                    AuthUserGrantRoleRequest.getDefaultInstance(),
                     AuthUserGrantRoleResponse.getDefaultInstance()),
-            method("UserRevokeRole", "user/revoke", AuthUserRevokeRoleRequest.getDefaultInstance(),
+            method(
+                    "UserRevokeRole",
+                    "user/revoke",
+                    AuthUserRevokeRoleRequest.getDefaultInstance(),
                     AuthUserRevokeRoleResponse.getDefaultInstance()),
-            method("RoleAdd", "role/add", AuthRoleAddRequest.getDefaultInstance(), AuthRoleAddResponse.getDefaultInstance()),
-            method("RoleGet", "role/get", AuthRoleGetRequest.getDefaultInstance(), AuthRoleGetResponse.getDefaultInstance()),
-            method("RoleList", "role/list", AuthRoleListRequest.getDefaultInstance(),
+            method(
+                    "RoleAdd",
+                    "role/add",
+                    AuthRoleAddRequest.getDefaultInstance(),
+                    AuthRoleAddResponse.getDefaultInstance()),
+            method(
+                    "RoleGet",
+                    "role/get",
+                    AuthRoleGetRequest.getDefaultInstance(),
+                    AuthRoleGetResponse.getDefaultInstance()),
+            method(
+                    "RoleList",
+                    "role/list",
+                    AuthRoleListRequest.getDefaultInstance(),
                     AuthRoleListResponse.getDefaultInstance()),
-            method("RoleDelete", "role/delete", AuthRoleDeleteRequest.getDefaultInstance(),
+            method(
+                    "RoleDelete",
+                    "role/delete",
+                    AuthRoleDeleteRequest.getDefaultInstance(),
                     AuthRoleDeleteResponse.getDefaultInstance()),
-            method("RoleGrantPermission", "role/grant", AuthRoleGrantPermissionRequest.getDefaultInstance(),
+            method(
+                    "RoleGrantPermission",
+                    "role/grant",
+                    AuthRoleGrantPermissionRequest.getDefaultInstance(),
                     AuthRoleGrantPermissionResponse.getDefaultInstance()),
-            method("RoleRevokePermission", "role/revoke", AuthRoleRevokePermissionRequest.getDefaultInstance(),
+            method(
+                    "RoleRevokePermission",
+                    "role/revoke",
+                    AuthRoleRevokePermissionRequest.getDefaultInstance(),
                     AuthRoleRevokePermissionResponse.getDefaultInstance()));
 
     private AuthRpcs() {}

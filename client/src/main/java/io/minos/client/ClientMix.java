@@ -9,6 +9,7 @@ import java.time.Duration;
 public final class ClientMix {
     /** The name of the run's fact that has {@link #describe}. */
     public static final String FACT = "protocol";
+
     private static final int REQUIRE_LEADER_PERCENT = 25;
 
     private final int gatewayPercent;
@@ -23,7 +24,8 @@ public final class ClientMix {
 
     /** Returns a new client, which the caller closes. */
     public Endpoint connect(EtcdConnector connector, String url, Duration timeout) {
-        return gateway.getAsBoolean() ? connector.client(Protocol.GATEWAY, url, timeout)
+        return gateway.getAsBoolean()
+                ? connector.client(Protocol.GATEWAY, url, timeout)
                 : new GrpcEndpoint(connector.grpc().withRequireLeader(requireLeader), url, timeout);
     }
 

@@ -33,7 +33,8 @@ public record Diagnosis(Finding finding, String explanation) {
 
     private static final Duration CALL_TIMEOUT = Duration.ofSeconds(4);
     /** It has no key, so etcd refuses it without a leader, a login or a look at anybody's data. */
-    private static final RangeRequest READ = RangeRequest.newBuilder().setSerializable(true).build();
+    private static final RangeRequest READ =
+            RangeRequest.newBuilder().setSerializable(true).build();
     /** A server's refusal, but not with a code that gRPC and proxies give: timed out, unimplemented, unavailable. */
     private static final Pattern REFUSAL = Pattern.compile("etcdserver: |^(gRPC|HTTP \\d+), code (?!(4|12|14),)");
     /** How the JDK reports a certificate that it does not accept, and an alert of the other side. */
@@ -47,7 +48,8 @@ public record Diagnosis(Finding finding, String explanation) {
     public static Diagnosis of(EtcdConnector connector, String url, ClientMix clients) {
         Diagnosis own = of(connector, url, clients.own());
         return own.finding == Finding.SERVES && clients.needsGateway() && clients.own() != Protocol.GATEWAY
-                ? of(connector, url, Protocol.GATEWAY) : own;
+                ? of(connector, url, Protocol.GATEWAY)
+                : own;
     }
 
     private static Diagnosis of(EtcdConnector connector, String url, Protocol protocol) {
@@ -71,7 +73,8 @@ public record Diagnosis(Finding finding, String explanation) {
         } else if (other.isEmpty()) {
             return onlyOther(protocol, again.get());
         }
-        return wantsGrpc ? explain(endpoint, port, again.get(), other.get())
+        return wantsGrpc
+                ? explain(endpoint, port, again.get(), other.get())
                 : explain(endpoint, port, other.get(), again.get());
     }
 
@@ -79,7 +82,9 @@ public record Diagnosis(Finding finding, String explanation) {
     private static Optional<CallError> read(EtcdConnector connector, String url, Protocol protocol) {
         EtcdClient client = connector.client(protocol, url, CALL_TIMEOUT);
         try {
-            return client.await(Rpc.RANGE, READ).problem().filter(error -> !REFUSAL.matcher(error.detail()).find());
+            return client.await(Rpc.RANGE, READ)
+                    .problem()
+                    .filter(error -> !REFUSAL.matcher(error.detail()).find());
         } finally {
             client.close();
         }
@@ -89,15 +94,18 @@ public record Diagnosis(Finding finding, String explanation) {
         if (isTimeout(error) && wanted == Protocol.GATEWAY) {
             return new Diagnosis(Finding.NO_ANSWER, "serves gRPC, and its JSON gateway does not answer: " + error);
         }
-        return new Diagnosis(Finding.OTHER_PROTOCOL, wanted == Protocol.GRPC
-                ? "serves the JSON gateway and not gRPC (" + error.detail() + "): use --gateway 100%"
-                : "serves gRPC and not the JSON gateway (" + error.detail() + "): use --gateway 0%");
+        return new Diagnosis(
+                Finding.OTHER_PROTOCOL,
+                wanted == Protocol.GRPC
+                        ? "serves the JSON gateway and not gRPC (" + error.detail() + "): use --gateway 100%"
+                        : "serves gRPC and not the JSON gateway (" + error.detail() + "): use --gateway 0%");
     }
 
     private static Diagnosis explain(URI endpoint, PortProbe port, CallError grpc, CallError gateway) {
         boolean secure = "https".equals(endpoint.getScheme());
-        Optional<CallError> handshake =
-                Stream.of(grpc, gateway).filter(error -> CERTIFICATES.matcher(error.detail()).find()).findFirst();
+        Optional<CallError> handshake = Stream.of(grpc, gateway)
+                .filter(error -> CERTIFICATES.matcher(error.detail()).find())
+                .findFirst();
         if (port.speaksTls() && !secure) {
             return wrong("speaks TLS, and was addressed in plaintext: use https://");
         } else if (!port.speaksTls() && secure && port.speaksPlaintext()) {
@@ -111,10 +119,11 @@ public record Diagnosis(Finding finding, String explanation) {
         } else if (isTimeout(grpc) && isTimeout(gateway)) {
             return silent(grpc);
         }
-        String both = "serves neither etcd's gRPC API (" + grpc.detail() + ") nor its JSON gateway ("
-                + gateway.detail() + ")";
+        String both = "serves neither etcd's gRPC API (" + grpc.detail() + ") nor its JSON gateway (" + gateway.detail()
+                + ")";
         // A proxy answers 5xx while the node behind it is starting.
-        return gateway.detail().matches("(?s)HTTP [234].*") && !isTimeout(grpc) ? wrong(both)
+        return gateway.detail().matches("(?s)HTTP [234].*") && !isTimeout(grpc)
+                ? wrong(both)
                 : new Diagnosis(Finding.NO_ANSWER, both);
     }
 

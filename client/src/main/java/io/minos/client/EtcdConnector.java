@@ -69,7 +69,10 @@ public final class EtcdConnector implements Closeable {
 
     /** Returns a client with a connection of its own, which is made at its first call and ended by its close. */
     public EtcdClient client(Protocol protocol, String url, Duration timeout) {
-        return new EtcdClient(() -> http.of(tls).withAuthorization(token), url, timeout,
+        return new EtcdClient(
+                () -> http.of(tls).withAuthorization(token),
+                url,
+                timeout,
                 protocol == Protocol.GRPC ? new GrpcEndpoint(grpc, url, timeout) : null);
     }
 

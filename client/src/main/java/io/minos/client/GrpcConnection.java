@@ -31,6 +31,7 @@ final class GrpcConnection {
 
     /** The keys of etcd's {@code rpctypes/metadatafields.go} and {@code rpctypes/md.go}. */
     private static final Metadata.Key<String> TOKEN = Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
+
     private static final Metadata.Key<String> REQUIRE_LEADER =
             Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER);
 
@@ -42,6 +43,7 @@ final class GrpcConnection {
     private final EventLoop loop;
     /** Channels that take no new calls, and may still carry streams. */
     private final List<ManagedChannel> draining = new ArrayList<>();
+
     private @Nullable ManagedChannel channel;
     private long openedNanos;
     private boolean closed;
@@ -87,7 +89,8 @@ final class GrpcConnection {
                 headers.put(REQUIRE_LEADER, "true");
             }
             used = usableChannel();
-            ClientCall<Message, R> call = used.newCall(GrpcMethods.of(rpc),
+            ClientCall<Message, R> call = used.newCall(
+                    GrpcMethods.of(rpc),
                     CallOptions.DEFAULT.withDeadline(deadline).withStreamTracerFactory(progress));
             call.start(this, headers);
             return call;
@@ -104,7 +107,8 @@ final class GrpcConnection {
     }
 
     private boolean mayStillConnect() {
-        return channel != null && channel.getState(false) == ConnectivityState.CONNECTING
+        return channel != null
+                && channel.getState(false) == ConnectivityState.CONNECTING
                 && System.nanoTime() - openedNanos < HANDSHAKE_NANOS;
     }
 

@@ -36,6 +36,7 @@ public final class GrpcEndpoint implements Endpoint, Streams {
     private final GrpcConnection connection;
     /** Those of the streams that have a window of their own. */
     private final Set<GrpcConnection> streamConnections = ConcurrentHashMap.newKeySet();
+
     private volatile boolean closed;
     /** Belongs to the connection's event loop. */
     private @Nullable KeepAliveStream keepAlives;
@@ -94,8 +95,8 @@ public final class GrpcEndpoint implements Endpoint, Streams {
         if (connection.isClosed()) {
             outcome.complete(rpc.failed(request, GrpcConnection.CLOSED));
         } else if (request instanceof LeaseKeepAliveRequest renewal) {
-            keepAlives(token).renew(renewal, deadline,
-                    (CompletableFuture<Outcome<LeaseKeepAliveResponse>>) (CompletableFuture<?>) outcome);
+            keepAlives(token).renew(renewal, deadline, (CompletableFuture<Outcome<LeaseKeepAliveResponse>>)
+                    (CompletableFuture<?>) outcome);
         } else {
             new SingleCall<>(rpc, request, outcome).send(deadline, token);
         }
@@ -152,7 +153,8 @@ public final class GrpcEndpoint implements Endpoint, Streams {
         stream.send(WatchRequest.newBuilder().setCreateRequest(request).build());
         if (asksProgress) {
             stream.send(WatchRequest.newBuilder()
-                    .setProgressRequest(WatchProgressRequest.getDefaultInstance()).build());
+                    .setProgressRequest(WatchProgressRequest.getDefaultInstance())
+                    .build());
         }
         return stream;
     }
@@ -191,7 +193,9 @@ public final class GrpcEndpoint implements Endpoint, Streams {
         @SuppressWarnings("unchecked") // The builder of a message builds that type of message.
         public void onMessage(R message) {
             if (message instanceof RangeStreamResponse && call != null) {
-                response = response == null ? message : (R) response.toBuilder().mergeFrom(message).build();
+                response = response == null
+                        ? message
+                        : (R) response.toBuilder().mergeFrom(message).build();
                 call.request(1);
                 return;
             }
@@ -204,8 +208,10 @@ public final class GrpcEndpoint implements Endpoint, Streams {
         @Override
         public void onClose(Status status, Metadata trailers) {
             if (!outcome.isDone()) {
-                outcome.complete(status.isOk() && response != null
-                        ? Outcome.ok(response) : rpc.failed(request, failure(status), requiresLeader));
+                outcome.complete(
+                        status.isOk() && response != null
+                                ? Outcome.ok(response)
+                                : rpc.failed(request, failure(status), requiresLeader));
             }
         }
     }

@@ -14,6 +14,7 @@ final class GrpcMethods {
     /** Requests are only written, and the prototype matters only for reading. */
     private static final MethodDescriptor.Marshaller<Message> REQUESTS =
             ProtoUtils.marshaller(Empty.getDefaultInstance());
+
     private static final Map<String, MethodDescriptor<Message, Message>> BY_PATH = new ConcurrentHashMap<>();
 
     private GrpcMethods() {}

@@ -19,6 +19,7 @@ import java.util.regex.Pattern;
 final class GrpcProgress extends ClientStreamTracer.Factory {
     /** How grpc-java describes an HTTP/2 response that is not gRPC ({@code Http2ClientStreamTransportState}). */
     private static final Pattern NOT_GRPC = Pattern.compile("HTTP status code (\\d{3})");
+
     private static final int DETAIL_CHARS_MAX = 300;
 
     private volatile Failure.Stage stage = Failure.Stage.NOT_SENT;
@@ -51,7 +52,8 @@ final class GrpcProgress extends ClientStreamTracer.Factory {
             return new Failure.Gibberish(200, "the call ended without a response");
         }
         if (serverEnded && status.getCause() == null) {
-            return new Failure.Refusal(Failure.Refusal.NO_HTTP_STATUS, status.getCode().value(), text);
+            return new Failure.Refusal(
+                    Failure.Refusal.NO_HTTP_STATUS, status.getCode().value(), text);
         }
         Matcher http = NOT_GRPC.matcher(text);
         if (http.lookingAt()) {
@@ -68,7 +70,8 @@ final class GrpcProgress extends ClientStreamTracer.Factory {
         Throwable cause = status.getCause();
         String detail = cause == null || cause.getMessage() == null ? text : cause.getMessage();
         String line = detail.lines().findFirst().orElse(status.getCode().name());
-        return new Failure.Broken(stage,
+        return new Failure.Broken(
+                stage,
                 cause instanceof ConnectException ? Failure.Cause.REFUSED : Failure.Cause.BROKEN,
                 line.substring(0, Math.min(line.length(), DETAIL_CHARS_MAX)));
     }

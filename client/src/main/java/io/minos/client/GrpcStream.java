@@ -14,6 +14,7 @@ final class GrpcStream<Q extends Message, R extends Message> implements Streams.
     private volatile boolean cancelled;
     /** Null before the start and after the end. */
     private @Nullable ClientCall<Message, R> call;
+
     private boolean halfClosed;
     private boolean ended;
 
@@ -22,8 +23,12 @@ final class GrpcStream<Q extends Message, R extends Message> implements Streams.
         this.listener = listener;
     }
 
-    static <Q extends Message, R extends Message> GrpcStream<Q, R> open(GrpcConnection connection, Rpc<Q, R> rpc,
-            String token, boolean requiresLeader, Streams.Listener<R> listener) {
+    static <Q extends Message, R extends Message> GrpcStream<Q, R> open(
+            GrpcConnection connection,
+            Rpc<Q, R> rpc,
+            String token,
+            boolean requiresLeader,
+            Streams.Listener<R> listener) {
         var stream = new GrpcStream<Q, R>(connection, listener);
         if (!connection.execute(() -> stream.start(rpc, token, requiresLeader))) {
             stream.end(new WatchEnd.Broken(ErrorTable.classify(GrpcConnection.CLOSED)));
@@ -49,8 +54,10 @@ final class GrpcStream<Q extends Message, R extends Message> implements Streams.
                 if (cancelled) {
                     end(new WatchEnd.Closed());
                 } else {
-                    end(status.isOk() ? new WatchEnd.Finished()
-                            : new WatchEnd.Broken(ErrorTable.classify(failure(status))));
+                    end(
+                            status.isOk()
+                                    ? new WatchEnd.Finished()
+                                    : new WatchEnd.Broken(ErrorTable.classify(failure(status))));
                 }
             }
         }.start(rpc, null, token, requiresLeader);

@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The threads that many {@link GrpcEndpoint}s share, and who they say they are. Thread-safe. */
 public final class GrpcTransport implements Closeable {
-    private static final int THREADS = Math.max(1, Math.min(4, Runtime.getRuntime().availableProcessors() / 2));
+    private static final int THREADS =
+            Math.max(1, Math.min(4, Runtime.getRuntime().availableProcessors() / 2));
     /** A connection without a call or stream ends after this time, and the next call makes a new one. */
     private static final int IDLE_SECONDS = 20;
     /** gRPC logs broken connections, which are outcomes here. The field keeps the logger from being collected. */
@@ -45,8 +46,12 @@ public final class GrpcTransport implements Closeable {
     private final Supplier<String> token;
     private final BooleanSupplier requiresLeader;
 
-    private GrpcTransport(EventLoopGroup loops, Set<GrpcConnection> connections, @Nullable SSLContext tls,
-            Supplier<String> token, BooleanSupplier requiresLeader) {
+    private GrpcTransport(
+            EventLoopGroup loops,
+            Set<GrpcConnection> connections,
+            @Nullable SSLContext tls,
+            Supplier<String> token,
+            BooleanSupplier requiresLeader) {
         this.requiresLeader = requiresLeader;
         this.loops = loops;
         this.connections = connections;
@@ -126,12 +131,21 @@ public final class GrpcTransport implements Closeable {
     }
 
     private SslContext http2Tls() {
-        var http2 = new ApplicationProtocolConfig(ApplicationProtocolConfig.Protocol.ALPN,
+        var http2 = new ApplicationProtocolConfig(
+                ApplicationProtocolConfig.Protocol.ALPN,
                 ApplicationProtocolConfig.SelectorFailureBehavior.NO_ADVERTISE,
-                ApplicationProtocolConfig.SelectedListenerFailureBehavior.ACCEPT, "h2");
+                ApplicationProtocolConfig.SelectedListenerFailureBehavior.ACCEPT,
+                "h2");
         try {
-            return new JdkSslContext(tls == null ? SSLContext.getDefault() : tls, true, null,
-                    IdentityCipherSuiteFilter.INSTANCE, http2, ClientAuth.NONE, null, false);
+            return new JdkSslContext(
+                    tls == null ? SSLContext.getDefault() : tls,
+                    true,
+                    null,
+                    IdentityCipherSuiteFilter.INSTANCE,
+                    http2,
+                    ClientAuth.NONE,
+                    null,
+                    false);
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("this Java has no TLS", e);
         }

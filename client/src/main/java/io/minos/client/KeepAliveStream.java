@@ -18,7 +18,9 @@ import org.jspecify.annotations.Nullable;
  * stream, so that its late response cannot be taken for that of the next renewal. Runs on the connection's event loop.
  */
 final class KeepAliveStream extends GrpcConnection.Exchange<LeaseKeepAliveResponse> {
-    private record Renewal(LeaseKeepAliveRequest request, CompletableFuture<Outcome<LeaseKeepAliveResponse>> outcome,
+    private record Renewal(
+            LeaseKeepAliveRequest request,
+            CompletableFuture<Outcome<LeaseKeepAliveResponse>> outcome,
             Future<?> timer) {}
 
     private final GrpcConnection connection;
@@ -41,7 +43,9 @@ final class KeepAliveStream extends GrpcConnection.Exchange<LeaseKeepAliveRespon
         return !ended && token.equals(currentToken);
     }
 
-    void renew(LeaseKeepAliveRequest request, Deadline deadline,
+    void renew(
+            LeaseKeepAliveRequest request,
+            Deadline deadline,
             CompletableFuture<Outcome<LeaseKeepAliveResponse>> outcome) {
         pending.add(new Renewal(request, outcome, connection.schedule(this::timeOut, deadline)));
         if (call == null) {

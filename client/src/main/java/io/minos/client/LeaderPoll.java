@@ -34,12 +34,13 @@ public final class LeaderPoll {
         if (leaderless > members / 2) {
             result.complete(Optional.empty()); // whoever still says that he leads has no majority
         }
-        answer.filter(status -> status.getLeader() != 0 && isKnown.test(status.getLeader())).ifPresent(status -> {
-            answers.add(status);
-            if (answers.stream().filter(other -> agree(other, status)).count() > members / 2) {
-                result.complete(Optional.of(status));
-            }
-        });
+        answer.filter(status -> status.getLeader() != 0 && isKnown.test(status.getLeader()))
+                .ifPresent(status -> {
+                    answers.add(status);
+                    if (answers.stream().filter(other -> agree(other, status)).count() > members / 2) {
+                        result.complete(Optional.of(status));
+                    }
+                });
         if (missing == 0) {
             result.complete(answers.stream().max(Comparator.comparingLong(StatusResponse::getRaftTerm)));
         }

@@ -21,17 +21,20 @@ public final class WatchCreation implements WatchListener {
     private WatchCreation() {}
 
     /** With {@code repeats}, a refused request is sent again on its stream, which must answer that too. */
-    public static CompletableFuture<Outcome<WatchResponse>> attempt(Endpoint endpoint, WatchCreateRequest request,
-            boolean repeats) {
+    public static CompletableFuture<Outcome<WatchResponse>> attempt(
+            Endpoint endpoint, WatchCreateRequest request, boolean repeats) {
         WatchCreation creation = new WatchCreation();
-        OpenWatch watch = endpoint.streams().filter(any -> repeats).map(streams -> creation.open(streams, request))
+        OpenWatch watch = endpoint.streams()
+                .filter(any -> repeats)
+                .map(streams -> creation.open(streams, request))
                 .orElseGet(() -> endpoint.watch(request, creation));
         endpoint.whenOverdue(() -> creation.unanswered(Failure.Cause.TIMEOUT, "no response in time"));
         return creation.outcome.whenComplete((ended, failure) -> watch.close());
     }
 
     private OpenWatch open(Streams streams, WatchCreateRequest request) {
-        WatchRequest create = WatchRequest.newBuilder().setCreateRequest(request).build();
+        WatchRequest create =
+                WatchRequest.newBuilder().setCreateRequest(request).build();
         Streams.Sender<WatchRequest> stream =
                 streams.open(Rpc.WATCH, Streams.Options.DEFAULT, Streams.Listener.of(this::onResponse, this::onEnd));
         repeat = () -> stream.send(create);

@@ -40,7 +40,8 @@ class DiagnosisTest {
         try (var server = grpc(Status.INVALID_ARGUMENT.withDescription(NO_KEY))) {
             assertThat(diagnose(server.url(), 0, Finding.SERVES)).isEmpty();
             assertThat(diagnose(server.url(), 25, Finding.OTHER_PROTOCOL))
-                    .startsWith("serves gRPC and not the JSON gateway").endsWith("use --gateway 0%");
+                    .startsWith("serves gRPC and not the JSON gateway")
+                    .endsWith("use --gateway 0%");
         }
     }
 
@@ -63,7 +64,8 @@ class DiagnosisTest {
 
     @Test
     void another_http_server_is_the_wrong_one_and_a_proxy_without_its_node_may_get_one() throws IOException {
-        try (var other = replying(http(404, "no such\npage")); var proxy = replying(http(502, "Bad Gateway"))) {
+        try (var other = replying(http(404, "no such\npage"));
+                var proxy = replying(http(502, "Bad Gateway"))) {
             assertThat(diagnose(url(other), 0, Finding.WRONG_SERVER)).endsWith("JSON gateway (HTTP 404: no such page)");
             assertThat(diagnose(url(proxy), 0, Finding.NO_ANSWER)).contains("HTTP 502");
         }
@@ -90,8 +92,9 @@ class DiagnosisTest {
     /** Repeats while an overloaded machine lets the probes time out, as a run does. */
     private static String diagnose(String url, int gatewayPercent, Finding expected) {
         Diagnosis found = Diagnosis.of(CONNECTOR, url, new ClientMix(gatewayPercent));
-        for (int attempt = 0; attempt < 5 && found.finding() == Finding.NO_ANSWER
-                && expected != Finding.NO_ANSWER; attempt++) {
+        for (int attempt = 0;
+                attempt < 5 && found.finding() == Finding.NO_ANSWER && expected != Finding.NO_ANSWER;
+                attempt++) {
             found = Diagnosis.of(CONNECTOR, url, new ClientMix(gatewayPercent));
         }
         assertThat(found.finding()).as(found.explanation()).isEqualTo(expected);
@@ -99,8 +102,8 @@ class DiagnosisTest {
     }
 
     private static ScriptedGrpcServer grpc(Status status) throws IOException {
-        return new ScriptedGrpcServer(0, RangeRequest.getDefaultInstance(),
-                (request, call) -> call.close(status, new Metadata()));
+        return new ScriptedGrpcServer(
+                0, RangeRequest.getDefaultInstance(), (request, call) -> call.close(status, new Metadata()));
     }
 
     private static String http(int status, String body) {
@@ -114,18 +117,20 @@ class DiagnosisTest {
     /** Returns a server that sends the same reply to whatever it is sent. */
     private static ServerSocket replying(String reply) throws IOException {
         var server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
-        var thread = new Thread(() -> {
-            while (!server.isClosed()) {
-                try (Socket socket = server.accept()) {
-                    socket.getInputStream().read();
-                    socket.getOutputStream().write(reply.getBytes(StandardCharsets.US_ASCII));
-                    socket.shutdownOutput();
-                    socket.getInputStream().readAllBytes();
-                } catch (IOException e) {
-                    // the client went away, or the test is over
-                }
-            }
-        }, "replying");
+        var thread = new Thread(
+                () -> {
+                    while (!server.isClosed()) {
+                        try (Socket socket = server.accept()) {
+                            socket.getInputStream().read();
+                            socket.getOutputStream().write(reply.getBytes(StandardCharsets.US_ASCII));
+                            socket.shutdownOutput();
+                            socket.getInputStream().readAllBytes();
+                        } catch (IOException e) {
+                            // the client went away, or the test is over
+                        }
+                    }
+                },
+                "replying");
         thread.setDaemon(true);
         thread.start();
         return server;

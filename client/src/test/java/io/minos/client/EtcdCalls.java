@@ -13,14 +13,19 @@ public final class EtcdCalls {
     private EtcdCalls() {}
 
     public static Outcome<RangeResponse> range(EtcdClient client, String key) {
-        return client.await(Rpc.RANGE, RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)).build());
+        return client.await(
+                Rpc.RANGE,
+                RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)).build());
     }
 
     public static Outcome<LeaseRevokeResponse> leaseRevoke(EtcdClient client, long leaseId) {
-        return client.await(Rpc.LEASE_REVOKE, LeaseRevokeRequest.newBuilder().setID(leaseId).build());
+        return client.await(
+                Rpc.LEASE_REVOKE, LeaseRevokeRequest.newBuilder().setID(leaseId).build());
     }
 
     public static Outcome<LeaseKeepAliveResponse> leaseKeepAlive(EtcdClient client, long leaseId) {
-        return client.await(Rpc.LEASE_KEEP_ALIVE, LeaseKeepAliveRequest.newBuilder().setID(leaseId).build());
+        return client.await(
+                Rpc.LEASE_KEEP_ALIVE,
+                LeaseKeepAliveRequest.newBuilder().setID(leaseId).build());
     }
 }

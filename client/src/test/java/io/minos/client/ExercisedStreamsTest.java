@@ -48,8 +48,10 @@ class ExercisedStreamsTest {
         try (var transport = GrpcTransport.start("test");
                 var server = new ScriptedGrpcServer(0, RangeRequest.getDefaultInstance(), (request, call) -> {
                     if (call.getMethodDescriptor().getFullMethodName().endsWith("Stream")) {
-                        List.of(keys(0, "k1"), keys(0, "k2"), keys(3, "k3")).forEach(chunk ->
-                                call.sendMessage(RangeStreamResponse.newBuilder().setRangeResponse(chunk).build()));
+                        List.of(keys(0, "k1"), keys(0, "k2"), keys(3, "k3"))
+                                .forEach(chunk -> call.sendMessage(RangeStreamResponse.newBuilder()
+                                        .setRangeResponse(chunk)
+                                        .build()));
                         call.close(end, new Metadata());
                     } else {
                         call.sendMessage(keys(1, "k9"));
@@ -58,8 +60,11 @@ class ExercisedStreamsTest {
                 })) {
             var store = new EtcdStore(new GrpcEndpoint(transport, server.url(), PATIENT)).exercisingStreams(() -> true);
 
-            var range = (Action.Range) store.perform(Operation.request(new Action.Range("k"))).get().success()
-                    .orElseThrow().told();
+            var range = (Action.Range) store.perform(Operation.request(new Action.Range("k")))
+                    .get()
+                    .success()
+                    .orElseThrow()
+                    .told();
 
             assertThat(range.kvs().stream().map(Kv::key).toList())
                     .isEqualTo(compacts ? List.of("k9") : List.of("k1", "k2", "k3"));
@@ -75,14 +80,20 @@ class ExercisedStreamsTest {
                     if (requests.incrementAndGet() > answers) {
                         call.close(Status.OK, new Metadata());
                     } else {
-                        call.sendMessage(WatchResponse.newBuilder().setCreated(true).setCanceled(true)
-                                .setCancelReason("etcdserver: permission denied").build());
+                        call.sendMessage(WatchResponse.newBuilder()
+                                .setCreated(true)
+                                .setCanceled(true)
+                                .setCancelReason("etcdserver: permission denied")
+                                .build());
                     }
                 })) {
             var endpoint = new NeverOverdue(new GrpcEndpoint(transport, server.url(), PATIENT));
 
-            assertThat(WatchCreation.attempt(endpoint, WatchCreateRequest.getDefaultInstance(), true).get().problem())
-                    .map(CallError::name).contains(error);
+            assertThat(WatchCreation.attempt(endpoint, WatchCreateRequest.getDefaultInstance(), true)
+                            .get()
+                            .problem())
+                    .map(CallError::name)
+                    .contains(error);
             assertThat(server.methods).hasSize(1);
             assertThat(server.requests).hasSize(2);
         }

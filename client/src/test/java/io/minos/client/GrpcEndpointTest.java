@@ -32,7 +32,8 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class GrpcEndpointTest {
     private static final Duration PATIENT = Duration.ofSeconds(60);
-    private static final PutRequest PUT = PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("k")).build();
+    private static final PutRequest PUT =
+            PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("k")).build();
 
     private final GrpcTransport transport = GrpcTransport.start("test");
 
@@ -45,7 +46,9 @@ class GrpcEndpointTest {
     void every_rpc_has_a_method_in_the_schema() throws IllegalAccessException {
         for (Field field : Rpc.class.getFields()) {
             if (Modifier.isStatic(field.getModifiers()) && field.get(null) instanceof Rpc<?, ?> rpc) {
-                assertThat(GrpcMethods.of(rpc).getFullMethodName()).as(field.getName()).matches("\\w+pb\\.\\w+/\\w+");
+                assertThat(GrpcMethods.of(rpc).getFullMethodName())
+                        .as(field.getName())
+                        .matches("\\w+pb\\.\\w+/\\w+");
             }
         }
         assertThat(GrpcMethods.of(Rpc.HASH_KV).getFullMethodName()).isEqualTo("etcdserverpb.Maintenance/HashKV");
@@ -59,8 +62,8 @@ class GrpcEndpointTest {
         for (int i = 0; i < 5; i++) {
             assertError(client.call(Rpc.PUT, PUT).get(), "connection-refused", true);
         }
-        try (var server = new ScriptedGrpcServer(port, PUT,
-                (request, call) -> reply(call, PutResponse.getDefaultInstance()))) {
+        try (var server =
+                new ScriptedGrpcServer(port, PUT, (request, call) -> reply(call, PutResponse.getDefaultInstance()))) {
             assertThat(client.call(Rpc.PUT, PUT).get()).isInstanceOf(Outcome.Ok.class);
             assertThat(server.requests).containsExactly(PUT);
         }
@@ -69,8 +72,8 @@ class GrpcEndpointTest {
     @Test
     void a_server_that_never_speaks_was_sent_nothing() throws Exception {
         try (var silent = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
-            var client = new GrpcEndpoint(transport, "http://127.0.0.1:" + silent.getLocalPort(),
-                    Duration.ofMillis(100));
+            var client =
+                    new GrpcEndpoint(transport, "http://127.0.0.1:" + silent.getLocalPort(), Duration.ofMillis(100));
 
             assertError(client.call(Rpc.PUT, PUT).get(), "connect-timeout", true);
             assertError(client.call(Rpc.LEASE_KEEP_ALIVE, renewal(1)).get(), "connect-timeout", true);
@@ -81,8 +84,8 @@ class GrpcEndpointTest {
     void a_handshake_that_never_ends_outlasts_short_timeouts_and_is_then_given_up() throws Exception {
         try (var silent = ServerSocketChannel.open().bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))) {
             silent.configureBlocking(false);
-            var client = new GrpcEndpoint(transport, "http://127.0.0.1:" + silent.socket().getLocalPort(),
-                    Duration.ofMillis(20));
+            var client = new GrpcEndpoint(
+                    transport, "http://127.0.0.1:" + silent.socket().getLocalPort(), Duration.ofMillis(20));
             List<SocketChannel> accepted = new ArrayList<>();
             long startNanos = System.nanoTime();
             for (int calls = 0; calls < 1_000 && accepted.size() < 2; calls++) {
@@ -113,14 +116,21 @@ class GrpcEndpointTest {
 
     @Test
     void unavailable_from_the_server_is_judged_by_its_text() throws Exception {
-        try (var server = new ScriptedGrpcServer(0, PUT, (request, call) -> call.close(
-                Status.UNAVAILABLE.withDescription(((PutRequest) request).getValue().toStringUtf8()),
+        try (var server = new ScriptedGrpcServer(
+                0,
+                PUT,
+                (request, call) -> call.close(
+                        Status.UNAVAILABLE.withDescription(
+                                ((PutRequest) request).getValue().toStringUtf8()),
                         new Metadata()))) {
             var client = new GrpcEndpoint(transport, server.url(), PATIENT);
 
             assertError(client.call(Rpc.PUT, putting("etcdserver: not capable")).get(), "not-capable", true);
-            assertError(client.call(Rpc.PUT, putting("etcdserver: request timed out")).get(),
-                    "request-timed-out", false);
+            assertError(
+                    client.call(Rpc.PUT, putting("etcdserver: request timed out"))
+                            .get(),
+                    "request-timed-out",
+                    false);
             assertError(client.call(Rpc.PUT, putting("Connection refused")).get(), "unknown-error", false);
             assertThat(server.connected.availablePermits()).isEqualTo(1);
         }
@@ -129,20 +139,24 @@ class GrpcEndpointTest {
     @Test
     void a_response_above_the_default_limit_of_grpc_arrives() throws Exception {
         var large = RangeResponse.newBuilder()
-                .addKvs(KeyValue.newBuilder().setValue(ByteString.copyFrom(new byte[5 << 20]))).build();
-        try (var server = new ScriptedGrpcServer(0, RangeRequest.getDefaultInstance(),
-                (request, call) -> reply(call, large))) {
+                .addKvs(KeyValue.newBuilder().setValue(ByteString.copyFrom(new byte[5 << 20])))
+                .build();
+        try (var server =
+                new ScriptedGrpcServer(0, RangeRequest.getDefaultInstance(), (request, call) -> reply(call, large))) {
             var client = new GrpcEndpoint(transport, server.url(), PATIENT);
 
-            assertThat(client.call(Rpc.RANGE, RangeRequest.getDefaultInstance()).get().orElseThrow().equals(large))
+            assertThat(client.call(Rpc.RANGE, RangeRequest.getDefaultInstance())
+                            .get()
+                            .orElseThrow()
+                            .equals(large))
                     .isTrue();
         }
     }
 
     @Test
     void closing_a_client_ends_its_connection_and_later_calls_are_not_sent() throws Exception {
-        try (var server = new ScriptedGrpcServer(0, PUT,
-                (request, call) -> reply(call, PutResponse.getDefaultInstance()))) {
+        try (var server =
+                new ScriptedGrpcServer(0, PUT, (request, call) -> reply(call, PutResponse.getDefaultInstance()))) {
             var client = new GrpcEndpoint(transport, server.url(), PATIENT);
             client.call(Rpc.PUT, PUT).get().orElseThrow();
             client.close();
@@ -155,10 +169,14 @@ class GrpcEndpointTest {
     @Test
     void renewals_share_one_stream_until_the_token_changes() throws Exception {
         var token = new AtomicReference<>("first");
-        try (var server = new ScriptedGrpcServer(0, renewal(0), (request, call) -> call.sendMessage(
-                LeaseKeepAliveResponse.newBuilder().setID(((LeaseKeepAliveRequest) request).getID()).build()))) {
-            var client = new GrpcEndpoint(transport.withToken(token::get).withRequireLeader(() -> true),
-                    server.url(), PATIENT);
+        try (var server = new ScriptedGrpcServer(
+                0,
+                renewal(0),
+                (request, call) -> call.sendMessage(LeaseKeepAliveResponse.newBuilder()
+                        .setID(((LeaseKeepAliveRequest) request).getID())
+                        .build()))) {
+            var client = new GrpcEndpoint(
+                    transport.withToken(token::get).withRequireLeader(() -> true), server.url(), PATIENT);
             var one = client.call(Rpc.LEASE_KEEP_ALIVE, renewal(1));
             var two = client.call(Rpc.LEASE_KEEP_ALIVE, renewal(2));
             assertThat(one.get().orElseThrow().getID()).isEqualTo(1);
@@ -168,7 +186,9 @@ class GrpcEndpointTest {
             client.call(Rpc.LEASE_KEEP_ALIVE, renewal(1)).get().orElseThrow();
 
             assertThat(server.headers).extracting(sent -> header(sent, "token")).containsExactly("first", "second");
-            assertThat(server.headers).extracting(sent -> header(sent, "hasleader")).containsOnly("true");
+            assertThat(server.headers)
+                    .extracting(sent -> header(sent, "hasleader"))
+                    .containsOnly("true");
         }
     }
 
@@ -194,8 +214,7 @@ class GrpcEndpointTest {
             call.sendMessage(WatchResponse.newBuilder().setWatchId(2).build());
         })) {
             var stream = new GrpcEndpoint(transport, server.url(), PATIENT)
-                    .open(Rpc.WATCH, new Streams.Options(false, 1024),
-                    new Streams.Listener<WatchResponse>() {
+                    .open(Rpc.WATCH, new Streams.Options(false, 1024), new Streams.Listener<WatchResponse>() {
                         @Override
                         public void onResponse(WatchResponse response) {
                             seen.add(response.getWatchId());
@@ -237,7 +256,8 @@ class GrpcEndpointTest {
     }
 
     private static void assertError(Outcome<?> outcome, String name, boolean definite) {
-        assertThat(outcome.problem().orElseThrow()).returns(name, CallError::name)
+        assertThat(outcome.problem().orElseThrow())
+                .returns(name, CallError::name)
                 .returns(definite, CallError::definite);
     }
 }

@@ -39,12 +39,14 @@ class GrpcStreamTest {
         Socket server = new Socket(InetAddress.getLoopbackAddress(), port);
         for (List<Socket> way : List.of(List.of(client, server), List.of(server, client))) {
             new Thread(() -> {
-                try (client; server) {
-                    way.get(0).getInputStream().transferTo(way.get(1).getOutputStream());
-                } catch (IOException closed) {
-                    // The relay is over.
-                }
-            }).start();
+                        try (client;
+                                server) {
+                            way.get(0).getInputStream().transferTo(way.get(1).getOutputStream());
+                        } catch (IOException closed) {
+                            // The relay is over.
+                        }
+                    })
+                    .start();
         }
         return client;
     }
@@ -63,10 +65,12 @@ class GrpcStreamTest {
             var unread = new Ending();
             Streams.Sender<WatchRequest> paused = endpoint.open(Rpc.WATCH, new Streams.Options(false, 0), unread);
             paused.send(REQUEST);
-            // This stream shares the connection. It shows that the first response has arrived, and then that the server is gone.
+            // This stream shares the connection. It shows that the first response has arrived, and then that the server
+            // is gone.
             var read = new Ending();
             try (Socket connection = relay(entrance, URI.create(server.url()).getPort())) {
-                assertThat(responded).succeedsWithin(PATIENT); // The server may answer two open streams in either order.
+                assertThat(responded)
+                        .succeedsWithin(PATIENT); // The server may answer two open streams in either order.
                 Streams.Sender<WatchRequest> witness = endpoint.open(Rpc.WATCH, new Streams.Options(false, 0), read);
                 witness.send(REQUEST);
                 witness.request(2);

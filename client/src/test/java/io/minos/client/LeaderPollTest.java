@@ -8,7 +8,8 @@ import org.junit.jupiter.api.Test;
 
 class LeaderPollTest {
     private static Optional<StatusResponse> follows(long leader) {
-        return Optional.of(StatusResponse.newBuilder().setLeader(leader).setRaftTerm(7).build());
+        return Optional.of(
+                StatusResponse.newBuilder().setLeader(leader).setRaftTerm(7).build());
     }
 
     /** The third may be the one whose silence made the others look for a new leader. */

@@ -53,13 +53,17 @@ final class ScriptedGrpcServer implements AutoCloseable {
                     public ServerMethodDefinition<?, ?> lookupMethod(String name, String authority) {
                         return method(name, requestType, behaviour);
                     }
-                }).build().start();
+                })
+                .build()
+                .start();
     }
 
     private ServerMethodDefinition<Message, Message> method(String name, Message requestType, Behaviour behaviour) {
         var marshaller = ProtoUtils.marshaller(requestType);
-        var method = MethodDescriptor.newBuilder(marshaller, marshaller).setFullMethodName(name)
-                .setType(MethodDescriptor.MethodType.BIDI_STREAMING).build();
+        var method = MethodDescriptor.newBuilder(marshaller, marshaller)
+                .setFullMethodName(name)
+                .setType(MethodDescriptor.MethodType.BIDI_STREAMING)
+                .build();
         return ServerMethodDefinition.create(method, (call, metadata) -> {
             methods.add(name);
             headers.add(metadata);

@@ -37,9 +37,11 @@ class StatePollTest {
     private EtcdClient member(int id, int leader, int committed, int applied) throws IOException {
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         servers.add(server);
-        String status = "{\"header\": {\"member_id\": " + id + "}, \"leader\": " + leader + ", \"raftIndex\": " + committed + ", \"raftAppliedIndex\": " + applied + "}";
+        String status = "{\"header\": {\"member_id\": " + id + "}, \"leader\": " + leader + ", \"raftIndex\": "
+                + committed + ", \"raftAppliedIndex\": " + applied + "}";
         server.createContext("/", exchange -> {
-            byte[] answer = (exchange.getRequestURI().getPath().equals("/metrics") ? METRICS : status).getBytes(StandardCharsets.UTF_8);
+            byte[] answer = (exchange.getRequestURI().getPath().equals("/metrics") ? METRICS : status)
+                    .getBytes(StandardCharsets.UTF_8);
             if (applied > 0) {
                 exchange.sendResponseHeaders(200, answer.length);
                 exchange.getResponseBody().write(answer);
@@ -52,16 +54,33 @@ class StatePollTest {
 
     @Test
     void followers_lag_by_what_they_have_yet_to_apply_and_who_hangs_tells_nothing() throws Exception {
-        var poll = new StatePoll(Map.of("n1", member(1, 1, 900, 890), "n2", member(2, 1, 700, 650), "n3", member(3, 1, 0, 0)));
+        var poll = new StatePoll(
+                Map.of("n1", member(1, 1, 900, 890), "n2", member(2, 1, 700, 650), "n3", member(3, 1, 0, 0)));
 
         // the first calls of a JVM take longer than a poll waits
-        assertThat(Stream.generate(poll::lags).limit(100).filter(lags -> lags.getOrDefault("n2", 0L) > 50).findFirst()).contains(Map.of("n2", 250L));
+        assertThat(Stream.generate(poll::lags)
+                        .limit(100)
+                        .filter(lags -> lags.getOrDefault("n2", 0L) > 50)
+                        .findFirst())
+                .contains(Map.of("n2", 250L));
     }
 
     @Test
     void a_snapshot_is_on_its_way_to_whom_the_leader_sends_one_unless_that_member_is_cut_off() throws Exception {
-        var poll = new StatePoll(Map.of("n1", member(1, 1, 9, 9), "n2", member(2, 1, 9, 9), "n3", member(3, 0, 1, 1), "n4", member(0x1a, 1, 1, 1)));
+        var poll = new StatePoll(Map.of(
+                "n1",
+                member(1, 1, 9, 9),
+                "n2",
+                member(2, 1, 9, 9),
+                "n3",
+                member(3, 0, 1, 1),
+                "n4",
+                member(0x1a, 1, 1, 1)));
 
-        assertThat(Stream.generate(poll::snapshotReceivers).limit(100).filter(receivers -> !receivers.isEmpty()).findFirst()).contains(List.of("n4"));
+        assertThat(Stream.generate(poll::snapshotReceivers)
+                        .limit(100)
+                        .filter(receivers -> !receivers.isEmpty())
+                        .findFirst())
+                .contains(List.of("n4"));
     }
 }

@@ -10,7 +10,11 @@ public final class Eventually {
 
     /** Polls at once and often, on the test's thread, and leaves the exceptions of other threads alone. */
     public static ConditionFactory await() {
-        return Awaitility.await().pollInSameThread().dontCatchUncaughtExceptions().pollDelay(Duration.ZERO)
-                .pollInterval(Duration.ofMillis(5)).atMost(Duration.ofMinutes(1));
+        return Awaitility.await()
+                .pollInSameThread()
+                .dontCatchUncaughtExceptions()
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(5))
+                .atMost(Duration.ofMinutes(1));
     }
 }

@@ -31,11 +31,18 @@ final class LanguagesTest {
     void a_disk_fills_a_link_is_cut_and_a_taken_port_is_known_as_one(String language) throws Exception {
         try (NodeDisks disks = NodeDisks.open(directory, List.of("n1"), 1 << 20)) {
             Prerequisites.assumeMounts();
-            var command = new ProcessBuilder(JavaCommand.of("-XX:TieredStopAtLevel=1", "-Xmx64m",
-                    "-Duser.language=" + language.substring(0, 2), "-Duser.country=" + language.substring(3),
-                    "-cp", System.getProperty("java.class.path"), Abroad.class.getName(), disks.diskFromHere("n1").toString()));
+            var command = new ProcessBuilder(JavaCommand.of(
+                    "-XX:TieredStopAtLevel=1",
+                    "-Xmx64m",
+                    "-Duser.language=" + language.substring(0, 2),
+                    "-Duser.country=" + language.substring(3),
+                    "-cp",
+                    System.getProperty("java.class.path"),
+                    Abroad.class.getName(),
+                    disks.diskFromHere("n1").toString()));
             command.environment().put("LC_ALL", language.replace('-', '_') + ".UTF-8");
-            Process abroad = command.redirectError(ProcessBuilder.Redirect.INHERIT).start();
+            Process abroad =
+                    command.redirectError(ProcessBuilder.Redirect.INHERIT).start();
             String printed = new String(abroad.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
             assertThat(abroad.waitFor(20, TimeUnit.SECONDS)).isTrue();

@@ -35,18 +35,23 @@ record AvailabilitySection(Markup page, Judgement judgement) {
         windows("Outages of writes", availability.writeOutages());
         List<Recovery> recoveries = availability.recoveries();
         if (!recoveries.isEmpty()) {
-            page.leaf("h3", "Recovery").foldIf(recoveries.size() > FaultGroups.EACH_MAX,
-                    "After each of " + Units.count(recoveries.size(), "fault"), () -> recoveries(recoveries));
+            page.leaf("h3", "Recovery")
+                    .foldIf(
+                            recoveries.size() > FaultGroups.EACH_MAX,
+                            "After each of " + Units.count(recoveries.size(), "fault"),
+                            () -> recoveries(recoveries));
         }
     }
 
     /** Shows what the clients of an experiment felt before, during and after its faults. */
     void service() {
-        ServiceTable.of(judgement).ifPresent(service -> page.section(ServiceTable.TITLE, () -> {
-            Table table = page.table("service", "", service.headings().stream().map(">"::concat));
-            service.rows().forEach((name, cells) -> table.row(name, cells.stream()));
-            service.unrecovered().ifPresent(sentence -> page.styled("flaw", Markup.strong(sentence)));
-        }));
+        ServiceTable.of(judgement)
+                .ifPresent(service -> page.section(ServiceTable.TITLE, () -> {
+                    Table table = page.table(
+                            "service", "", service.headings().stream().map(">"::concat));
+                    service.rows().forEach((name, cells) -> table.row(name, cells.stream()));
+                    service.unrecovered().ifPresent(sentence -> page.styled("flaw", Markup.strong(sentence)));
+                }));
     }
 
     void distributions() {
@@ -55,9 +60,15 @@ record AvailabilitySection(Markup page, Judgement judgement) {
         Table table = page.table("narrow", "Measure", ">Seen", ">Median", ">p90", ">Longest", ">Limit");
         for (Measure measure : Measure.values()) {
             Distribution seen = distributions.get(measure);
-            table.row(name(measure), seen == null ? Stream.of("0", NONE, NONE, NONE)
-                    : Stream.of(Units.count(seen.count()), Units.millis(seen.medianMillis()),
-                            Units.millis(seen.p90Millis()), Units.millis(seen.maxMillis())),
+            table.row(
+                    name(measure),
+                    seen == null
+                            ? Stream.of("0", NONE, NONE, NONE)
+                            : Stream.of(
+                                    Units.count(seen.count()),
+                                    Units.millis(seen.medianMillis()),
+                                    Units.millis(seen.p90Millis()),
+                                    Units.millis(seen.maxMillis())),
                     limits.get(measure.text()) instanceof Number millis ? Units.millis(millis.longValue()) : NONE);
         }
         page.note("The first row counts the outages of a second or more, and each other row the longest outage of each"
@@ -76,39 +87,62 @@ record AvailabilitySection(Markup page, Judgement judgement) {
 
     private void windows(String title, List<Window> windows) {
         if (windows.isEmpty()) return;
-        long most = windows.stream().mapToLong(window -> window.toNanos() - window.fromNanos()).max().orElseThrow();
+        long most = windows.stream()
+                .mapToLong(window -> window.toNanos() - window.fromNanos())
+                .max()
+                .orElseThrow();
         Table table = page.leaf("h3", title).table("narrow", ">From", ">To", ">Length", "", "Faults in force");
         for (Window window : windows) {
             long nanos = window.toNanos() - window.fromNanos();
-            table.row(Units.moment(window.fromNanos()), Units.moment(window.toNanos()), Units.duration(nanos),
-                    Bar.of(nanos, most), faults("none", fault -> !fault.neverInjected()
-                            && fault.effectNanos() < window.toNanos()
-                            && (fault.healedNanos() == null || fault.healedNanos() > window.fromNanos())));
+            table.row(
+                    Units.moment(window.fromNanos()),
+                    Units.moment(window.toNanos()),
+                    Units.duration(nanos),
+                    Bar.of(nanos, most),
+                    faults(
+                            "none",
+                            fault -> !fault.neverInjected()
+                                    && fault.effectNanos() < window.toNanos()
+                                    && (fault.healedNanos() == null || fault.healedNanos() > window.fromNanos())));
         }
     }
 
     /** Returns the numbers and kinds of these faults. */
     private String faults(String otherwise, Predicate<FaultRecord> wanted) {
         List<FaultRecord> all = judgement.faults();
-        return IntStream.range(0, all.size()).filter(i -> wanted.test(all.get(i)))
-                .mapToObj(i -> (i + 1) + " " + all.get(i).kind()).reduce((some, next) -> some + ", " + next)
+        return IntStream.range(0, all.size())
+                .filter(i -> wanted.test(all.get(i)))
+                .mapToObj(i -> (i + 1) + " " + all.get(i).kind())
+                .reduce((some, next) -> some + ", " + next)
                 .orElse(otherwise);
     }
 
     private void recoveries(List<Recovery> recoveries) {
-        long most = recoveries.stream().flatMap(AvailabilitySection::figures).filter(Objects::nonNull)
-                .max(Long::compare).orElse(1L);
-        Table table = page.table("", "Fault", Stream.of(Measure.NEW_LEADER, Measure.WRITES_AGAIN, Measure.ELSEWHERE,
-                Measure.EVERYWHERE_AFTER_HEAL).map(AvailabilitySection::name));
+        long most = recoveries.stream()
+                .flatMap(AvailabilitySection::figures)
+                .filter(Objects::nonNull)
+                .max(Long::compare)
+                .orElse(1L);
+        Table table = page.table(
+                "",
+                "Fault",
+                Stream.of(Measure.NEW_LEADER, Measure.WRITES_AGAIN, Measure.ELSEWHERE, Measure.EVERYWHERE_AFTER_HEAL)
+                        .map(AvailabilitySection::name));
         for (Recovery recovery : recoveries) {
-            table.row(faults(recovery.fault(), fault -> fault.id().equals(recovery.fault())), figures(recovery)
-                    .map(millis -> millis == null ? NONE
-                            : new Markup().text(Bar.of(millis, most), " " + Units.millis(millis))));
+            table.row(
+                    faults(recovery.fault(), fault -> fault.id().equals(recovery.fault())),
+                    figures(recovery)
+                            .map(millis -> millis == null
+                                    ? NONE
+                                    : new Markup().text(Bar.of(millis, most), " " + Units.millis(millis))));
         }
     }
 
     private static Stream<@Nullable Long> figures(Recovery recovery) {
-        return Stream.of(recovery.newLeaderMillis(), recovery.writesMillis(), recovery.firstSuccessMillis(),
+        return Stream.of(
+                recovery.newLeaderMillis(),
+                recovery.writesMillis(),
+                recovery.firstSuccessMillis(),
                 recovery.afterHealMillis());
     }
 }

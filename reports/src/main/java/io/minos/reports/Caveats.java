@@ -37,6 +37,7 @@ public final class Caveats {
     public static final String SKIPPED_SHAPES = "skippedShapes";
     /** The topic of the sentence that says how many histories a second engine judged. */
     public static final String CROSS_CHECK = "cross-check";
+
     private static final int LOST_WRITES_NAMED_MAX = 3;
     static final String STACK_TRACES = "stack traces";
     static final String LOGS = "logs";
@@ -59,32 +60,45 @@ public final class Caveats {
         Optional.ofNullable(judgement.run().get(Judge.FAIL_FAST))
                 .ifPresent(sentence -> caveats.add(new Caveat("fail-fast", String.valueOf(sentence))));
         Optional.ofNullable(judgement.run().get(RunEnd.UNFINISHED))
-                .filter(any -> judgement.verdict() == Verdict.INVALID && !judgement.run().containsKey(Judge.FAIL_FAST))
+                .filter(any -> judgement.verdict() == Verdict.INVALID
+                        && !judgement.run().containsKey(Judge.FAIL_FAST))
                 .ifPresent(sentence -> caveats.add(new Caveat("history", String.valueOf(sentence))));
         Optional.ofNullable(judgement.run().get(PlayedRound.FACT))
                 .ifPresent(storm -> caveats.add(new Caveat("storm", "The storm had " + RunFacts.text(storm) + ".")));
         ArrivalAccount.shortfallsIn(judgement.run()).forEach(sentence -> caveats.add(new Caveat("arrivals", sentence)));
-        Optional.ofNullable(judgement.run().get(BYPASS)).ifPresent(traffic -> caveats.add(new Caveat("network",
-                "Minos started the nodes again in network namespaces, because they bypassed the proxies: "
-                        + RunFacts.text(traffic) + ".")));
+        Optional.ofNullable(judgement.run().get(BYPASS))
+                .ifPresent(traffic -> caveats.add(new Caveat(
+                        "network",
+                        "Minos started the nodes again in network namespaces, because they bypassed the proxies: "
+                                + RunFacts.text(traffic) + ".")));
         Optional.ofNullable(judgement.run().get(PLAN))
                 .ifPresent(differences -> caveats.add(new Caveat("plan", RunFacts.text(differences))));
-        PlanAccount.in(judgement.run()).filter(any -> judgement.verdict() != Verdict.INVALID).ifPresent(account -> {
-            var text = new PlanText(account);
-            // The headline of a pass has these sentences.
-            if (judgement.verdict() != Verdict.VALID) text.shortfalls().forEach(one -> caveats.add(new Caveat("plan", one)));
-            text.details().forEach(sentence -> caveats.add(new Caveat("plan", sentence)));
-        });
-        judgement.checks().stream().map(check -> check.facts().get(ShapeEvidence.UNREACHED))
+        PlanAccount.in(judgement.run())
+                .filter(any -> judgement.verdict() != Verdict.INVALID)
+                .ifPresent(account -> {
+                    var text = new PlanText(account);
+                    // The headline of a pass has these sentences.
+                    if (judgement.verdict() != Verdict.VALID) {
+                        text.shortfalls().forEach(one -> caveats.add(new Caveat("plan", one)));
+                    }
+                    text.details().forEach(sentence -> caveats.add(new Caveat("plan", sentence)));
+                });
+        judgement.checks().stream()
+                .map(check -> check.facts().get(ShapeEvidence.UNREACHED))
                 .filter(shapes -> shapes != null && judgement.verdict() == Verdict.VALID)
-                .forEach(shapes -> caveats.add(new Caveat("shapes", "These kinds of key or value were not tested, because no write"
-                        + " with them was both sent and acknowledged: " + shapes + ".")));
+                .forEach(shapes -> caveats.add(new Caveat(
+                        "shapes",
+                        "These kinds of key or value were not tested, because no write"
+                                + " with them was both sent and acknowledged: " + shapes + ".")));
         if (judgement.run().containsKey(Judge.RECORDED_WITH)) {
-            caveats.add(new Caveat(PROMISES, "The command line replaced the guarantees that the run stated, "
-                    + "so this is not the run's own result."));
+            caveats.add(new Caveat(
+                    PROMISES,
+                    "The command line replaced the guarantees that the run stated, "
+                            + "so this is not the run's own result."));
         }
         Optional.ofNullable(judgement.run().get(Judge.WEAKER_PROMISES))
-                .ifPresent(weaker -> caveats.add(new Caveat(PROMISES, PassLimit.weakerPromises(judgement).strip())));
+                .ifPresent(weaker -> caveats.add(
+                        new Caveat(PROMISES, PassLimit.weakerPromises(judgement).strip())));
         if (judgement.run().get(Judge.EXCUSED_VIOLATIONS) instanceof Collection<?> excused) {
             excused.forEach(sentence -> caveats.add(new Caveat("excused", String.valueOf(sentence))));
         }
@@ -92,25 +106,34 @@ public final class Caveats {
         if (judgement.run().get(SegmentedJudgement.GROWTH) instanceof Collection<?> growth) {
             growth.forEach(sentence -> caveats.add(new Caveat("growth", String.valueOf(sentence))));
         }
-        judgement.checks().stream().map(check -> check.facts().get(NodeLogs.HANDLED_TRACES)).filter(Objects::nonNull)
+        judgement.checks().stream()
+                .map(check -> check.facts().get(NodeLogs.HANDLED_TRACES))
+                .filter(Objects::nonNull)
                 .forEach(sentence -> caveats.add(new Caveat(STACK_TRACES, String.valueOf(sentence))));
-        Optional.ofNullable(judgement.run().get(IMPOSED_SETTINGS)).ifPresent(settings -> caveats.add(new Caveat(SETTINGS,
-                "Minos ran the store with these settings in place of its defaults: " + RunFacts.text(settings) + ".")));
-        Optional.ofNullable(judgement.run().get(HistoryReader.CUT_OFF_LINE)).ifPresent(line -> caveats.add(new Caveat("history",
-                "The history's last line" + (line instanceof Number ? ", line " + line + "," : "")
-                        + " is cut off and was not checked.")));
+        Optional.ofNullable(judgement.run().get(IMPOSED_SETTINGS))
+                .ifPresent(settings -> caveats.add(new Caveat(
+                        SETTINGS,
+                        "Minos ran the store with these settings in place of its defaults: " + RunFacts.text(settings)
+                                + ".")));
+        Optional.ofNullable(judgement.run().get(HistoryReader.CUT_OFF_LINE))
+                .ifPresent(line -> caveats.add(new Caveat(
+                        "history",
+                        "The history's last line" + (line instanceof Number ? ", line " + line + "," : "")
+                                + " is cut off and was not checked.")));
         return caveats;
     }
 
     /** Returns a sentence that counts the lost writes which a check needs to explain the history, and names the first. */
     public static String lostWrites(CheckResult check) {
-        return "The check " + check.check() + " explains the history by " + Units.count(check.lostWriteCount(), "lost write") + ": "
+        return "The check " + check.check() + " explains the history by "
+                + Units.count(check.lostWriteCount(), "lost write") + ": "
                 + String.join("; ", lostWrites(check, LOST_WRITES_NAMED_MAX)) + ".";
     }
 
     /** Returns the first lost writes of a check, and after them the number of any others. */
     static List<String> lostWrites(CheckResult check, int most) {
-        List<String> writes = new ArrayList<>(check.lostWrites().stream().limit(most).toList());
+        List<String> writes =
+                new ArrayList<>(check.lostWrites().stream().limit(most).toList());
         if (check.lostWriteCount() > writes.size()) {
             writes.add("and " + Units.count(check.lostWriteCount() - writes.size()) + " more");
         }

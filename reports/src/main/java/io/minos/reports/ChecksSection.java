@@ -18,11 +18,13 @@ import org.jspecify.annotations.Nullable;
 
 /** What was promised, and whether it held: a line each, which opens to the promise and the check's figures. */
 record ChecksSection(Markup page, Judgement judgement) {
-    private static final Set<String> SHOWN_ELSEWHERE = Set.of(Excuse.FACT, Ruling.PASSED, Ruling.LOST_WRITES,
-            AssertionCoverage.MET, AssertionCoverage.UNMET);
+    private static final Set<String> SHOWN_ELSEWHERE =
+            Set.of(Excuse.FACT, Ruling.PASSED, Ruling.LOST_WRITES, AssertionCoverage.MET, AssertionCoverage.UNMET);
 
     void write() {
-        judgement.checks().stream().sorted(Comparator.comparing(CheckResult::verdict).reversed()).forEach(this::check);
+        judgement.checks().stream()
+                .sorted(Comparator.comparing(CheckResult::verdict).reversed())
+                .forEach(this::check);
         judgement.skipped().forEach(this::skipped);
         if (judgement.checks().isEmpty()) {
             page.note("No check ran.");
@@ -31,8 +33,11 @@ record ChecksSection(Markup page, Judgement judgement) {
 
     private void skipped(SkippedCheck check) {
         page.open("details", "class", "check held").open("summary").leaf("span", "– skipped", "class", "badge skipped");
-        page.leaf("strong", check.check()).leaf("span", check.reason(), "class", "reason").close();
-        page.paragraph("A skipped check neither passes nor fails, and a gate does not count it.").close();
+        page.leaf("strong", check.check())
+                .leaf("span", check.reason(), "class", "reason")
+                .close();
+        page.paragraph("A skipped check neither passes nor fails, and a gate does not count it.")
+                .close();
     }
 
     private void messages(String introduction, @Nullable Object fact) {
@@ -40,13 +45,17 @@ record ChecksSection(Markup page, Judgement judgement) {
     }
 
     private void check(CheckResult check) {
-        page.open("details", "class", check.verdict() == Verdict.VALID ? "check held" : "check").open("summary").text(VerdictMark.badge(check.verdict()));
+        page.open("details", "class", check.verdict() == Verdict.VALID ? "check held" : "check")
+                .open("summary")
+                .text(VerdictMark.badge(check.verdict()));
         page.leaf("strong", check.check()).open("span", "class", "reason");
         if (check.verdict() == Verdict.VALID) {
             CheckResult.Basis basis = check.basis().orElseThrow();
-            page.leaf("span", basis.toString(), "class", basis == CheckResult.Basis.PROVED ? "passed proved" : "passed").text(" ");
+            page.leaf("span", basis.toString(), "class", basis == CheckResult.Basis.PROVED ? "passed proved" : "passed")
+                    .text(" ");
         }
-        String losses = check.lostWriteCount() == 0 ? "" : " (" + Units.count(check.lostWriteCount(), "lost write") + ")";
+        String losses =
+                check.lostWriteCount() == 0 ? "" : " (" + Units.count(check.lostWriteCount(), "lost write") + ")";
         page.text(check.reason() + losses).close().close();
         page.paragraph(check.promise());
         if (check.lostWriteCount() > 0) {
@@ -58,9 +67,16 @@ record ChecksSection(Markup page, Judgement judgement) {
         page.open("p", "class", "figures");
         check.facts().forEach((name, value) -> {
             if (SHOWN_ELSEWHERE.contains(name) || CrossCheck.FACTS.contains(name)) return;
-            page.open("span").text(Fact.label(name) + " ").leaf("b", Fact.text(name, value)).close().text(" ");
+            page.open("span")
+                    .text(Fact.label(name) + " ")
+                    .leaf("b", Fact.text(name, value))
+                    .close()
+                    .text(" ");
         });
-        page.open("span").text("took ").leaf("b", check.millis() == 0 ? "<1 ms" : Units.millis(check.millis())).close();
+        page.open("span")
+                .text("took ")
+                .leaf("b", check.millis() == 0 ? "<1 ms" : Units.millis(check.millis()))
+                .close();
         page.close().close();
     }
 }

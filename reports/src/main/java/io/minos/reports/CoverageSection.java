@@ -17,7 +17,8 @@ public record CoverageSection(Markup page, ApiCoverage coverage) {
     public void write() {
         gaps();
         List<String> sent = coverage.rows().keySet().stream()
-                .filter(name -> coverage.row(ApiCoverage.rpcOf(name)).sent() > 0).toList();
+                .filter(name -> coverage.row(ApiCoverage.rpcOf(name)).sent() > 0)
+                .toList();
         if (sent.isEmpty()) return;
         page.leaf("h3", "What was asked");
         table("RPC", sent.stream().filter(CoverageText::isRpc).toList());
@@ -31,7 +32,8 @@ public record CoverageSection(Markup page, ApiCoverage coverage) {
         if (coverage.isEmpty()) return;
         var text = new CoverageText(coverage);
         page.paragraph(text.sentence());
-        text.gaps().stream().collect(groupingBy(CoverageText.Gap::title, LinkedHashMap::new, toList()))
+        text.gaps().stream()
+                .collect(groupingBy(CoverageText.Gap::title, LinkedHashMap::new, toList()))
                 .forEach((title, gaps) -> page.leaf("h3", title).group("dl", "gaps", () -> gaps.forEach(this::gap)));
     }
 
@@ -47,18 +49,27 @@ public record CoverageSection(Markup page, ApiCoverage coverage) {
 
     private void table(String title, List<String> names) {
         Set<String> kinds = coverage.faultKinds();
-        Table table = page.table("narrow coverage", title, ">Whole run", kinds.stream().map(">"::concat));
+        Table table = page.table(
+                "narrow coverage", title, ">Whole run", kinds.stream().map(">"::concat));
         for (String name : names) {
             Row row = coverage.row(name);
-            table.row(Markup.of("td", name, "class", CoverageText.isRpc(name) ? "rpc" : "field"),
-                    cell(row.answered(), row.sent()), kinds.stream().map(kind ->
-                            cell(row.answeredUnder().getOrDefault(kind, 0L), row.sentUnder().getOrDefault(kind, 0L))));
+            table.row(
+                    Markup.of("td", name, "class", CoverageText.isRpc(name) ? "rpc" : "field"),
+                    cell(row.answered(), row.sent()),
+                    kinds.stream()
+                            .map(kind -> cell(
+                                    row.answeredUnder().getOrDefault(kind, 0L),
+                                    row.sentUnder().getOrDefault(kind, 0L))));
         }
     }
 
     private static Markup cell(long answered, long sent) {
-        return Markup.of("td", sent == 0 ? Markup.of("span", "–")
+        return Markup.of(
+                "td",
+                sent == 0
+                        ? Markup.of("span", "–")
                         : new Markup().text(Units.count(answered)).leaf("span", " / " + Units.count(sent)),
-                "class", sent > 0 && answered == 0 ? "number unanswered" : "number");
+                "class",
+                sent > 0 && answered == 0 ? "number unanswered" : "number");
     }
 }

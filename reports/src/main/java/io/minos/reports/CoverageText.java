@@ -26,8 +26,11 @@ public record CoverageText(ApiCoverage coverage) {
         return "Never sent: " + count(true, unasked) + " of " + count(true, row -> true) + " RPCs, "
                 + count(false, unasked) + " of " + count(false, row -> true) + " fields and enum values. "
                 + (unanswered == 0 ? "" : "Sent and never answered: " + unanswered + ". ")
-                + "Answered: " + both(row -> row.answered() > 0) + (coverage.faultKinds().isEmpty() ? ""
-                        : "; under faults: " + both(row -> !row.answeredUnder().isEmpty())) + ".";
+                + "Answered: " + both(row -> row.answered() > 0)
+                + (coverage.faultKinds().isEmpty()
+                        ? ""
+                        : "; under faults: " + both(row -> !row.answeredUnder().isEmpty()))
+                + ".";
     }
 
     /** Returns "39 of 49 RPCs" if so many were never sent. */
@@ -42,7 +45,8 @@ public record CoverageText(ApiCoverage coverage) {
 
     private long count(boolean rpcs, Predicate<Row> wanted) {
         return coverage.rows().entrySet().stream()
-                .filter(entry -> isRpc(entry.getKey()) == rpcs && wanted.test(entry.getValue())).count();
+                .filter(entry -> isRpc(entry.getKey()) == rpcs && wanted.test(entry.getValue()))
+                .count();
     }
 
     static boolean isRpc(String name) {
@@ -56,14 +60,24 @@ public record CoverageText(ApiCoverage coverage) {
     /** Returns what is missing: first what another scenario would ask, last what Minos cannot. */
     List<Gap> gaps() {
         List<Gap> gaps = new ArrayList<>();
-        gaps.add(gap("Never sent", "Other workloads or faults send it, or a longer run does.",
+        gaps.add(gap(
+                "Never sent",
+                "Other workloads or faults send it, or a longer run does.",
                 row -> row.sent() == 0 && row.reason().isEmpty()));
-        gaps.add(gap("Never answered", "It was sent, and always failed or was in a branch that was not executed.",
+        gaps.add(gap(
+                "Never answered",
+                "It was sent, and always failed or was in a branch that was not executed.",
                 CoverageText::isUnanswered));
-        coverage.rows().values().stream().filter(row -> row.sent() == 0).map(Row::reason)
-                .filter(reason -> !reason.isEmpty()).distinct().sorted()
-                .forEach(reason -> gaps.add(
-                        gap("Sent by no workload", reason, row -> row.sent() == 0 && row.reason().equals(reason))));
+        coverage.rows().values().stream()
+                .filter(row -> row.sent() == 0)
+                .map(Row::reason)
+                .filter(reason -> !reason.isEmpty())
+                .distinct()
+                .sorted()
+                .forEach(reason -> gaps.add(gap(
+                        "Sent by no workload",
+                        reason,
+                        row -> row.sent() == 0 && row.reason().equals(reason))));
         gaps.removeIf(gap -> gap.fieldsByRpc.isEmpty());
         return gaps;
     }

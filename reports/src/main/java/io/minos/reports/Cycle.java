@@ -19,21 +19,33 @@ record Cycle(Markup page, Anomaly anomaly) {
             String abridged = abridgement.operation(whole);
             page.open("li");
             if (abridged.equals(whole)) {
-                page.open("p", "class", "txn").leaf("b", "T" + (i + 1)).text(" " + whole).close();
+                page.open("p", "class", "txn")
+                        .leaf("b", "T" + (i + 1))
+                        .text(" " + whole)
+                        .close();
             } else {
-                page.open("details", "class", "txn").open("summary").leaf("b", "T" + (i + 1)).text(" " + abridged);
+                page.open("details", "class", "txn")
+                        .open("summary")
+                        .leaf("b", "T" + (i + 1))
+                        .text(" " + abridged);
                 page.close().text(whole).close();
             }
             String next = i + 1 == cycle.size() ? "T1 again, which is impossible" : "T" + (i + 2);
-            page.open("p", "class", "before").leaf("span", "before " + next)
-                    .text(" because " + abridgement.sentence(each.because())).close().close();
+            page.open("p", "class", "before")
+                    .leaf("span", "before " + next)
+                    .text(" because " + abridgement.sentence(each.because()))
+                    .close()
+                    .close();
         }
         page.close();
     }
 
     private String says(long operation) {
-        return anomaly.calls().stream().filter(call -> call.index() == operation).findFirst()
-                .map(Cycle::says).orElse("#" + operation);
+        return anomaly.calls().stream()
+                .filter(call -> call.index() == operation)
+                .findFirst()
+                .map(Cycle::says)
+                .orElse("#" + operation);
     }
 
     private static String says(Call call) {

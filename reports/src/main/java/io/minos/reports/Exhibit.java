@@ -27,13 +27,22 @@ import java.util.stream.Stream;
 public record Exhibit(CheckResult check, Fingerprint fingerprint, long count, Anomaly anomaly) {
     /** One for each fingerprint, the most telling first, else in the order of the checks. */
     public static List<Exhibit> of(Judgement judgement) {
-        return judgement.checks().stream().flatMap(check -> of(check).stream()).sorted(Comparator.comparingInt(Exhibit::rank)).toList();
+        return judgement.checks().stream()
+                .flatMap(check -> of(check).stream())
+                .sorted(Comparator.comparingInt(Exhibit::rank))
+                .toList();
     }
 
     /** Of one check. */
     public static List<Exhibit> of(CheckResult check) {
         Collection<Violations> violations = check.violations().isEmpty() ? byKind(check) : check.violations();
-        return violations.stream().map(each -> new Exhibit(check, each.fingerprint(), each.count(), check.anomalies().get(each.smallest()))).toList();
+        return violations.stream()
+                .map(each -> new Exhibit(
+                        check,
+                        each.fingerprint(),
+                        each.count(),
+                        check.anomalies().get(each.smallest())))
+                .toList();
     }
 
     /** That something is lost says most. What has no operations says little by itself; and that no order fits is better told by what else was broken. */
@@ -47,7 +56,8 @@ public record Exhibit(CheckResult check, Fingerprint fingerprint, long count, An
         if (fingerprint.what().startsWith("lost")) {
             return -1;
         }
-        boolean vague = check.check().equals("linearizable-txn") || fingerprint.what().equals("nonlinearizable");
+        boolean vague =
+                check.check().equals("linearizable-txn") || fingerprint.what().equals("nonlinearizable");
         return anomaly.calls().isEmpty() ? 2 : vague ? 1 : 0;
     }
 
@@ -65,14 +75,19 @@ public record Exhibit(CheckResult check, Fingerprint fingerprint, long count, An
     /** The operation that was told what cannot be. */
     Optional<Call> culprit() {
         Impossible impossible = anomaly.impossible();
-        return impossible == null ? Optional.empty() : anomaly.calls().stream().filter(call -> call.index() == impossible.operation()).findFirst();
+        return impossible == null
+                ? Optional.empty()
+                : anomaly.calls().stream()
+                        .filter(call -> call.index() == impossible.operation())
+                        .findFirst();
     }
 
     /** Returns one for each fingerprint, and the first example of each finding. */
     static List<Exhibit> ofAllFindings(Judgement judgement) {
         List<Exhibit> exhibits = new ArrayList<>(of(judgement));
         for (RunFinding finding : RunFindings.of(judgement)) {
-            RunFindings.examples(judgement, finding).stream().limit(1)
+            RunFindings.examples(judgement, finding).stream()
+                    .limit(1)
                     .filter(example -> exhibits.stream().noneMatch(exhibit -> exhibit.leads(finding)))
                     .forEach(example ->
                             exhibits.add(new Exhibit(example.check(), example.fingerprint(), 1, example.anomaly())));
@@ -82,8 +97,12 @@ public record Exhibit(CheckResult check, Fingerprint fingerprint, long count, An
 
     /** Returns the first example of each of these findings, which the console and JUnit date and draw too. */
     static List<Exhibit> leading(List<Exhibit> exhibits, List<Triage.Item> findings) {
-        return findings.stream().flatMap(item -> exhibits.stream().filter(each -> each.leads(item.finding())).limit(1))
-                .distinct().toList();
+        return findings.stream()
+                .flatMap(item -> exhibits.stream()
+                        .filter(each -> each.leads(item.finding()))
+                        .limit(1))
+                .distinct()
+                .toList();
     }
 
     private boolean leads(RunFinding finding) {
@@ -94,6 +113,7 @@ public record Exhibit(CheckResult check, Fingerprint fingerprint, long count, An
     /** Returns the exhibit with which reports begin, which is of a new finding if there is one. */
     public static Optional<Exhibit> first(Judgement judgement) {
         List<Exhibit> exhibits = ofAllFindings(judgement);
-        return Stream.concat(leading(exhibits, Triage.of(judgement).all()).stream(), exhibits.stream()).findFirst();
+        return Stream.concat(leading(exhibits, Triage.of(judgement).all()).stream(), exhibits.stream())
+                .findFirst();
     }
 }

@@ -18,7 +18,9 @@ final class Fact {
 
     static String text(String name, Object value) {
         if (value instanceof Map<?, ?> map) {
-            return map.entrySet().stream().map(each -> RunFacts.label(String.valueOf(each.getKey())).toLowerCase(Locale.ROOT) + " " + text(name, each.getValue()))
+            return map.entrySet().stream()
+                    .map(each -> RunFacts.label(String.valueOf(each.getKey())).toLowerCase(Locale.ROOT) + " "
+                            + text(name, each.getValue()))
                     .collect(Collectors.joining(", "));
         }
         if (value instanceof Collection<?> many) {

@@ -28,15 +28,20 @@ record FaultsSection(Markup page, Judgement judgement) {
     void writeNotable() {
         FaultGroups groups = FaultGroups.of(judgement.faults());
         if (judgement.faults().isEmpty()) {
-            page.note(new RunFacts(judgement.run(), "").isForeign()
-                    ? "Minos knows of none in this history, which another program recorded."
-                    : "None was injected, so this run says nothing about the store's fault tolerance.");
+            page.note(
+                    new RunFacts(judgement.run(), "").isForeign()
+                            ? "Minos knows of none in this history, which another program recorded."
+                            : "None was injected, so this run says nothing about the store's fault tolerance.");
         } else if (!groups.worthwhile()) {
             faults(fault -> true);
         } else {
             Table table = page.table("narrow", "Fault", "Target", ">Injected", ">Took effect");
-            groups.groups().forEach(group -> table.row(Markup.strong(group.kind()), group.target(),
-                    Units.count(group.injected()), Units.count(group.effective())));
+            groups.groups()
+                    .forEach(group -> table.row(
+                            Markup.strong(group.kind()),
+                            group.target(),
+                            Units.count(group.injected()),
+                            Units.count(group.effective())));
             Set<FaultRecord> notable = FaultGroups.notable(judgement);
             if (!notable.isEmpty()) page.leaf("h3", heading(notable));
             faults(notable::contains);
@@ -44,7 +49,8 @@ record FaultsSection(Markup page, Judgement judgement) {
     }
 
     private static String heading(Set<FaultRecord> notable) {
-        return notable.stream().noneMatch(FaultRecord::effective) ? "Those without evidence, or never injected"
+        return notable.stream().noneMatch(FaultRecord::effective)
+                ? "Those without evidence, or never injected"
                 : "The last before the violation"
                         + (notable.stream().allMatch(FaultRecord::effective) ? "" : ", and those without evidence");
     }
@@ -56,23 +62,32 @@ record FaultsSection(Markup page, Judgement judgement) {
             number++;
             if (!shown.test(fault)) continue;
             String effect = fault.effective() ? "✓ yes" : fault.missed() ? "missed (optional)" : "✗ not seen";
-            table.row(number, kind(fault), String.join(", ", fault.target()), times(fault),
+            table.row(
+                    number,
+                    kind(fault),
+                    String.join(", ", fault.target()),
+                    times(fault),
                     Markup.of("span", effect, "class", fault.effective() ? "badge valid" : "badge unknown"),
                     fault.evidence().isEmpty() ? "none" : new Markup().list("evidence", fault.evidence()));
         }
     }
 
     private static Stream<String> times(FaultRecord fault) {
-        return fault.neverInjected() ? Stream.of("never", "") : Stream.of(Units.moment(fault.effectNanos()),
-                fault.healedNanos() == null ? "never healed"
-                        : Units.duration(fault.healedNanos() - fault.effectNanos()));
+        return fault.neverInjected()
+                ? Stream.of("never", "")
+                : Stream.of(
+                        Units.moment(fault.effectNanos()),
+                        fault.healedNanos() == null
+                                ? "never healed"
+                                : Units.duration(fault.healedNanos() - fault.effectNanos()));
     }
 
     private static Markup kind(FaultRecord fault) {
         Markup cell = Markup.strong(fault.kind());
         if (fault.when() != null) cell.empty("br").leaf("span", "when: " + fault.when(), "class", "muted");
-        fault.parameters().forEach((name, value) ->
-                cell.empty("br").leaf("span", RunFacts.label(name) + ": " + RunFacts.text(value), "class", "muted"));
+        fault.parameters()
+                .forEach((name, value) -> cell.empty("br")
+                        .leaf("span", RunFacts.label(name) + ": " + RunFacts.text(value), "class", "muted"));
         return cell;
     }
 }

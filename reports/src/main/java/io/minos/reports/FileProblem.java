@@ -39,6 +39,8 @@ public final class FileProblem {
     /** Who wants to write a new file is not helped by being told that there is none. */
     private static String missing(Path file) {
         Path parent = file.toAbsolutePath().getParent();
-        return parent == null || Files.isDirectory(parent) ? "there is no such file" : "there is no directory " + parent;
+        return parent == null || Files.isDirectory(parent)
+                ? "there is no such file"
+                : "there is no directory " + parent;
     }
 }

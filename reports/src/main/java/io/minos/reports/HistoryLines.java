@@ -30,13 +30,16 @@ final class HistoryLines {
     private final List<Event> stackDumps = new ArrayList<>();
 
     HistoryLines(List<Exhibit> exhibits) {
-        exhibits.forEach(exhibit -> exhibit.anomaly().calls().forEach(call -> wanted.addAll(indices(exhibit.anomaly(), call))));
+        exhibits.forEach(exhibit ->
+                exhibit.anomaly().calls().forEach(call -> wanted.addAll(indices(exhibit.anomaly(), call))));
     }
 
     /** An operation's invocation, its completion, and what else shows the anomaly. */
     private static List<Long> indices(Anomaly anomaly, Call call) {
         List<Long> indices = new ArrayList<>(List.of(call.index()));
-        if (anomaly.impossible() != null && anomaly.impossible().operation() == call.index() && anomaly.impossible().line() != null) {
+        if (anomaly.impossible() != null
+                && anomaly.impossible().operation() == call.index()
+                && anomaly.impossible().line() != null) {
             indices.add(anomaly.impossible().line());
         }
         if (call.completed() != null) {
@@ -50,7 +53,8 @@ final class HistoryLines {
     }
 
     void event(Event event) {
-        if (event.f().equals(LivenessNotes.STACK_DUMP) && event.process().equals(Event.RUNNER)
+        if (event.f().equals(LivenessNotes.STACK_DUMP)
+                && event.process().equals(Event.RUNNER)
                 && event.value() != null) {
             stackDumps.add(event);
         }
@@ -61,23 +65,32 @@ final class HistoryLines {
 
     /** When a response in the middle of an operation, a watch, showed what cannot be; empty: none did, or the history does not hold it. */
     Optional<Long> seenNanos(Anomaly anomaly) {
-        return Optional.ofNullable(anomaly.impossible()).map(Impossible::line).map(found::get).map(Event::timeNanos);
+        return Optional.ofNullable(anomaly.impossible())
+                .map(Impossible::line)
+                .map(found::get)
+                .map(Event::timeNanos);
     }
 
     /** As the history has them. */
     List<String> of(Anomaly anomaly, Call call) {
-        return indices(anomaly, call).stream().map(found::get).filter(Objects::nonNull).map(HistoryLines::line).toList();
+        return indices(anomaly, call).stream()
+                .map(found::get)
+                .filter(Objects::nonNull)
+                .map(HistoryLines::line)
+                .toList();
     }
 
     /** A violation may be about any field at any depth, so the message is laid out whole, and each part once. */
     private static String apiMessage(Event event, JsonNode call) {
         String index = "#" + event.index();
         return switch (event.type()) {
-            case INVOKE -> index + " " + call.path("rpc").asText() + " request: " + IndentedJson.of(call.path("request"));
-            case OK -> index + " response" + (event.facts() == null ? "" : " with header " + JSON.valueToTree(event.facts()))
-                    + ": " + IndentedJson.of(call.path("response"));
-            case FAIL, INFO -> index + " error: " + event.error()
-                    + (event.errorText() == null ? "" : ": " + event.errorText());
+            case INVOKE ->
+                index + " " + call.path("rpc").asText() + " request: " + IndentedJson.of(call.path("request"));
+            case OK ->
+                index + " response" + (event.facts() == null ? "" : " with header " + JSON.valueToTree(event.facts()))
+                        + ": " + IndentedJson.of(call.path("response"));
+            case FAIL, INFO ->
+                index + " error: " + event.error() + (event.errorText() == null ? "" : ": " + event.errorText());
         };
     }
 
@@ -88,7 +101,9 @@ final class HistoryLines {
         }
         try {
             String line = JSON.writeValueAsString(event);
-            return line.length() <= LINE_MAX ? line : line.substring(0, LINE_MAX) + "… (" + line.length() + " characters)";
+            return line.length() <= LINE_MAX
+                    ? line
+                    : line.substring(0, LINE_MAX) + "… (" + line.length() + " characters)";
         } catch (JsonProcessingException e) {
             throw new UncheckedIOException(e);
         }

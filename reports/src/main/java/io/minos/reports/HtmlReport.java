@@ -15,11 +15,22 @@ final class HtmlReport {
     /** @param noTimeline why there is no timeline to link to; empty if there is one */
     static String of(RunReport report, Optional<String> noTimeline) {
         Markup main = sections(report, noTimeline);
-        Markup page = Markup.of(Patterns::define).text(Page.navigation(main, noTimeline.isPresent() ? ""
-                : Markup.of("a", "Timeline →", "href", Reports.TIMELINE, "class", "explore")));
+        Markup page = Markup.of(Patterns::define)
+                .text(Page.navigation(
+                        main,
+                        noTimeline.isPresent()
+                                ? ""
+                                : Markup.of("a", "Timeline →", "href", Reports.TIMELINE, "class", "explore")));
         new VerdictHeader(page, report).write();
-        page.leaf("main", main).open("footer").text("Written by Minos from ", Markup.code(Reports.HISTORY), " and ",
-                Markup.code(Reports.RESULT), " of this run.").close();
+        page.leaf("main", main)
+                .open("footer")
+                .text(
+                        "Written by Minos from ",
+                        Markup.code(Reports.HISTORY),
+                        " and ",
+                        Markup.code(Reports.RESULT),
+                        " of this run.")
+                .close();
         return Page.html(report.judgement().verdict() + ": " + report.facts().subject(), "", page);
     }
 
@@ -28,8 +39,9 @@ final class HtmlReport {
         Judgement judgement = report.judgement();
         var page = new Markup();
         var availability = new AvailabilitySection(page, judgement);
-        boolean isSafe = judgement.checks().stream().noneMatch(check ->
-                check.verdict() == Verdict.INVALID && !check.check().equals(AvailabilityCheck.NAME));
+        boolean isSafe = judgement.checks().stream()
+                .noneMatch(check ->
+                        check.verdict() == Verdict.INVALID && !check.check().equals(AvailabilityCheck.NAME));
         if (isSafe) availability.service();
         if (judgement.verdict() == Verdict.INVALID) {
             page.section("Violations", new ViolationsSection(page, report, noTimeline.isEmpty())::write);

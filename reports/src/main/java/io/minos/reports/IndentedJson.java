@@ -24,16 +24,22 @@ final class IndentedJson {
     private static void write(String indent, String name, JsonNode json, String comma, List<String> lines) {
         String line = indent + name + json + comma;
         if (line.length() <= WIDTH || json.isEmpty()) {
-            lines.add(line.length() <= LINE_MAX ? line
-                    : line.substring(0, LINE_MAX) + "… (" + line.length() + " characters)");
+            lines.add(
+                    line.length() <= LINE_MAX
+                            ? line
+                            : line.substring(0, LINE_MAX) + "… (" + line.length() + " characters)");
             return;
         }
         lines.add(indent + name + (json.isArray() ? "[" : "{"));
         var names = json.fieldNames();
-        for (var parts = json.elements(); parts.hasNext();) {
+        for (var parts = json.elements(); parts.hasNext(); ) {
             JsonNode part = parts.next();
-            write(indent + "  ", json.isArray() ? "" : TextNode.valueOf(names.next()) + ": ", part,
-                    parts.hasNext() ? "," : "", lines);
+            write(
+                    indent + "  ",
+                    json.isArray() ? "" : TextNode.valueOf(names.next()) + ": ",
+                    part,
+                    parts.hasNext() ? "," : "",
+                    lines);
         }
         lines.add(indent + (json.isArray() ? "]" : "}") + comma);
     }

@@ -25,9 +25,11 @@ import java.util.Set;
 final class Intervals {
     /** More are not taken in at a glance. */
     private static final int SHOWN_MAX = 8;
+
     private static final int FAULTS_MAX = 3;
     /** A fault that began longer before is drawn as if it had always been there. */
     private static final long BEFORE_NANOS = 10_000_000_000L;
+
     private static final int ONE_LINE_MAX = 120;
     private static final double FULL = 100;
     private static final double LEAST = 0.8;
@@ -39,6 +41,7 @@ final class Intervals {
     private final HistoryLines lines;
     /** If so, the indices of events stand in for their times. */
     private final boolean lacksTimes;
+
     private final List<Call> shown;
     private final List<FaultRecord> faults;
     private final long fromNanos;
@@ -55,10 +58,17 @@ final class Intervals {
         this.abridgement = new Abridgement(anomaly);
         long seen = report.momentNanos(exhibit);
         long first = shown.stream().mapToLong(this::startNanos).min().orElse(Math.max(0, seen - BEFORE_NANOS));
-        this.toNanos = Math.max(first, shown.stream().mapToLong(this::endNanos).max().orElse(seen));
+        this.toNanos =
+                Math.max(first, shown.stream().mapToLong(this::endNanos).max().orElse(seen));
         this.faults = report.judgement().faults().stream()
-                .filter(fault -> Sighting.mayMatter(fault) && fault.effectNanos() <= toNanos && (fault.healedNanos() == null || fault.healedNanos() >= first)).toList();
-        this.fromNanos = faults.stream().mapToLong(FaultRecord::effectNanos).filter(nanos -> nanos > first - BEFORE_NANOS).reduce(first, Math::min);
+                .filter(fault -> Sighting.mayMatter(fault)
+                        && fault.effectNanos() <= toNanos
+                        && (fault.healedNanos() == null || fault.healedNanos() >= first))
+                .toList();
+        this.fromNanos = faults.stream()
+                .mapToLong(FaultRecord::effectNanos)
+                .filter(nanos -> nanos > first - BEFORE_NANOS)
+                .reduce(first, Math::min);
         this.time = new StretchedTime(moments(), 0, FULL);
     }
 
@@ -69,8 +79,13 @@ final class Intervals {
         }
         Impasse impasse = exhibit.anomaly().impasse();
         Set<Long> decide = impasse == null ? Set.of() : Set.copyOf(impasse.decide());
-        List<Call> deciding = calls.stream().filter(call -> decide.contains(call.index()) || exhibit.culprit().filter(call::equals).isPresent()).toList();
-        return deciding.size() > 1 ? deciding.subList(0, Math.min(SHOWN_MAX, deciding.size())) : calls.subList(calls.size() - SHOWN_MAX, calls.size());
+        List<Call> deciding = calls.stream()
+                .filter(call -> decide.contains(call.index())
+                        || exhibit.culprit().filter(call::equals).isPresent())
+                .toList();
+        return deciding.size() > 1
+                ? deciding.subList(0, Math.min(SHOWN_MAX, deciding.size()))
+                : calls.subList(calls.size() - SHOWN_MAX, calls.size());
     }
 
     private List<Long> moments() {
@@ -107,12 +122,16 @@ final class Intervals {
         if (shown.isEmpty()) {
             sighting();
         }
-        page.leaf("figcaption", "In the order of time, and not to scale."
-                + (faults.size() > FAULTS_MAX
-                        ? " The last " + FAULTS_MAX + " of " + faults.size() + " faults have a row." : "")
-                + (shown.isEmpty() ? "" : " Click an operation to see all of it."));
+        page.leaf(
+                "figcaption",
+                "In the order of time, and not to scale."
+                        + (faults.size() > FAULTS_MAX
+                                ? " The last " + FAULTS_MAX + " of " + faults.size() + " faults have a row."
+                                : "")
+                        + (shown.isEmpty() ? "" : " Click an operation to see all of it."));
         if (anomaly.calls().size() > shown.size()) {
-            page.note("It takes " + Units.count(anomaly.calls().size() - shown.size(), "more operation") + " to know this; they are in the text below.");
+            page.note("It takes " + Units.count(anomaly.calls().size() - shown.size(), "more operation")
+                    + " to know this; they are in the text below.");
         }
         page.close();
     }
@@ -120,14 +139,24 @@ final class Intervals {
     private void bar(long from, long to, String css) {
         double left = time.pixel(within(from));
         double width = Math.max(LEAST, time.pixel(within(to)) - left);
-        page.leaf("span", "", "class", css, "style", "left:" + Markup.string(Math.min(left, FULL - LEAST)) + "%;width:" + Markup.string(width) + "%");
+        page.leaf(
+                "span",
+                "",
+                "class",
+                css,
+                "style",
+                "left:" + Markup.string(Math.min(left, FULL - LEAST)) + "%;width:" + Markup.string(width) + "%");
     }
 
     private void fault(FaultRecord fault) {
-        page.open("div", "class", "row fault").leaf("span", "fault", "class", "node").open("span", "class", "what");
-        page.leaf("b", fault.kind()).leaf("span", fault.target().isEmpty() ? "" : "of " + String.join(", ", fault.target()));
+        page.open("div", "class", "row fault")
+                .leaf("span", "fault", "class", "node")
+                .open("span", "class", "what");
+        page.leaf("b", fault.kind())
+                .leaf("span", fault.target().isEmpty() ? "" : "of " + String.join(", ", fault.target()));
         String until = fault.healedNanos() == null ? ", never healed" : " to " + Units.moment(fault.healedNanos());
-        page.leaf("span", Units.moment(fault.effectNanos()) + until, "class", "when").close();
+        page.leaf("span", Units.moment(fault.effectNanos()) + until, "class", "when")
+                .close();
         page.open("span", "class", "track");
         bar(fault.effectNanos(), healedNanos(fault), "fault-interval");
         page.close().close();
@@ -136,7 +165,8 @@ final class Intervals {
     /** Marks when a violation without operations, such as a crash, was seen. */
     private void sighting() {
         page.open("div", "class", "row fault impossible").leaf("span", "✗", "class", "node");
-        page.open("span", "class", "what").leaf("b", ViolationHeadline.of(exhibit.check(), anomaly).name());
+        page.open("span", "class", "what")
+                .leaf("b", ViolationHeadline.of(exhibit.check(), anomaly).name());
         page.leaf("span", Units.moment(toNanos), "class", "when").close().open("span", "class", "track");
         bar(toNanos, toNanos, "seen");
         page.close().close();
@@ -145,13 +175,22 @@ final class Intervals {
     private void operation(Call call) {
         boolean culprit = exhibit.culprit().filter(call::equals).isPresent();
         page.open("details", "class", culprit ? "row impossible" : "row").open("summary");
-        page.leaf("span", call.node().isEmpty() ? "–" : call.node(), "class", "node").open("span", "class", "what");
+        page.leaf("span", call.node().isEmpty() ? "–" : call.node(), "class", "node")
+                .open("span", "class", "what");
         String abridged = abridgement.operation(call.says());
         says(abridged);
         page.leaf("span", outcome(call));
-        String lasted = call.completedNanos() == null ? "" : " + " + Units.duration(call.completedNanos() - call.invokedNanos());
-        page.leaf("span", lacksTimes ? "#" + call.index() + ", process " + call.process()
-                : Units.moment(call.invokedNanos()) + lasted, "class", "when").close();
+        String lasted = call.completedNanos() == null
+                ? ""
+                : " + " + Units.duration(call.completedNanos() - call.invokedNanos());
+        page.leaf(
+                        "span",
+                        lacksTimes
+                                ? "#" + call.index() + ", process " + call.process()
+                                : Units.moment(call.invokedNanos()) + lasted,
+                        "class",
+                        "when")
+                .close();
         page.open("span", "class", "track");
         long to = call.completedNanos() == null ? toNanos : endNanos(call);
         bar(startNanos(call), to, "interval " + call.outcome().name().toLowerCase(Locale.ROOT));
@@ -190,7 +229,13 @@ final class Intervals {
 
     private void possible() {
         Impossible impossible = anomaly.impossible();
-        page.open("span", "class", "possible").leaf("strong", "✗ impossible" + lines.seenNanos(anomaly).map(nanos -> " at " + Units.moment(nanos)).orElse(""));
+        page.open("span", "class", "possible")
+                .leaf(
+                        "strong",
+                        "✗ impossible"
+                                + lines.seenNanos(anomaly)
+                                        .map(nanos -> " at " + Units.moment(nanos))
+                                        .orElse(""));
         if (impossible != null && impossible.possible() != null) {
             page.text(" — possible was: ")
                     .leaf("b", abridgement.sentence(impossible.possible()), "title", impossible.possible());
@@ -200,7 +245,10 @@ final class Intervals {
 
     private void raw(Call call) {
         List<String> raw = lines.of(anomaly, call);
-        page.note(raw.isEmpty() ? "The history does not hold operation #" + call.index() + "." : "Process " + call.process() + " in " + Reports.HISTORY + ":");
+        page.note(
+                raw.isEmpty()
+                        ? "The history does not hold operation #" + call.index() + "."
+                        : "Process " + call.process() + " in " + Reports.HISTORY + ":");
         if (!raw.isEmpty()) {
             page.leaf("pre", String.join("\n", raw), "class", "scroll");
         }

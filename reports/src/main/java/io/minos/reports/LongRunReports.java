@@ -35,7 +35,8 @@ public final class LongRunReports {
 
     /** Returns whether the directory is that of a long run. */
     public static boolean isLongRun(Path run) {
-        return Files.isDirectory(run.resolve(SEGMENTS), LinkOption.NOFOLLOW_LINKS) && !Files.exists(Reports.history(run))
+        return Files.isDirectory(run.resolve(SEGMENTS), LinkOption.NOFOLLOW_LINKS)
+                && !Files.exists(Reports.history(run))
                 && (Files.exists(run.resolve(FIGURES)) || Files.exists(Reports.history(segment(run, 1))));
     }
 
@@ -47,8 +48,11 @@ public final class LongRunReports {
     /** Returns the highest number of a segment in the directory; 0 if there is none. */
     public static int lastSegment(Path run) throws IOException {
         try (Stream<Path> entries = Files.list(run.resolve(SEGMENTS))) {
-            return entries.map(entry -> entry.getFileName().toString()).filter(name -> name.matches("\\d{4}"))
-                    .mapToInt(Integer::parseInt).max().orElse(0);
+            return entries.map(entry -> entry.getFileName().toString())
+                    .filter(name -> name.matches("\\d{4}"))
+                    .mapToInt(Integer::parseInt)
+                    .max()
+                    .orElse(0);
         }
     }
 
@@ -64,13 +68,18 @@ public final class LongRunReports {
     /** Writes each report whole or not at all, in place of an older one. */
     public static void write(Path run, Judgement judgement, List<Segment> segments) throws IOException {
         Reports.replace(run.resolve(Reports.RESULT), JudgementFile.toJson(judgement));
-        Reports.replace(run.resolve(FIGURES), new ObjectMapper().writerWithDefaultPrettyPrinter().writeValueAsString(segments) + "\n");
+        Reports.replace(
+                run.resolve(FIGURES),
+                new ObjectMapper().writerWithDefaultPrettyPrinter().writeValueAsString(segments) + "\n");
         Reports.replace(run.resolve(Reports.SUMMARY), Summary.markdown(judgement));
         Reports.replace(run.resolve(Reports.JUNIT), JunitXml.of(judgement));
         Reports.replace(run.resolve(Reports.HTML), new LongRunPage(judgement, segments, run).html());
     }
 
     static void restate(Path run, Judgement judgement) throws IOException {
-        write(run, judgement, List.of(new ObjectMapper().readValue(run.resolve(FIGURES).toFile(), Segment[].class)));
+        write(
+                run,
+                judgement,
+                List.of(new ObjectMapper().readValue(run.resolve(FIGURES).toFile(), Segment[].class)));
     }
 }

@@ -26,8 +26,11 @@ record NodeWords(Map<String, Supplier<Stream<String>>> logs, History events) {
     private static final int LINE_MAX = 400;
 
     /** Nothing is known of a run that did not record when it began. */
-    static Optional<NodeWords> of(Map<String, Supplier<Stream<String>>> logs, Map<String, Object> run, List<Event> events) {
-        return logs.isEmpty() ? Optional.empty() : RunFacts.began(run).map(started -> new NodeWords(logs, History.part(events)));
+    static Optional<NodeWords> of(
+            Map<String, Supplier<Stream<String>>> logs, Map<String, Object> run, List<Event> events) {
+        return logs.isEmpty()
+                ? Optional.empty()
+                : RunFacts.began(run).map(started -> new NodeWords(logs, History.part(events)));
     }
 
     /** @param nanos since the start of the run */
@@ -57,7 +60,8 @@ record NodeWords(Map<String, Supplier<Stream<String>>> logs, History events) {
                     nanos = clock.nanos(line).orElse(nanos);
                     if (nanos >= fromNanos && nanos <= toNanos) {
                         count++;
-                        last.addLast(new Line(node, nanos, line.length() <= LINE_MAX ? line : line.substring(0, LINE_MAX) + "…"));
+                        last.addLast(new Line(
+                                node, nanos, line.length() <= LINE_MAX ? line : line.substring(0, LINE_MAX) + "…"));
                         if (last.size() > LINES_MAX) {
                             last.removeFirst();
                         }

@@ -17,14 +17,33 @@ import java.util.stream.Stream;
 record OperationsSection(Markup page, RunReport report) {
     void write() {
         List<Performance> kinds = report.judgement().performance();
-        long least = kinds.stream().mapToLong(Performance::p50Nanos).filter(nanos -> nanos > 0).min().orElse(1);
+        long least = kinds.stream()
+                .mapToLong(Performance::p50Nanos)
+                .filter(nanos -> nanos > 0)
+                .min()
+                .orElse(1);
         long most = kinds.stream().mapToLong(Performance::maxNanos).max().orElse(1);
-        Table table = page.table("narrow", "Operation", ">Count", ">fail", ">info", "ok over time", ">a second",
-                "Latency", ">p50", ">p99", ">max");
+        Table table = page.table(
+                "narrow",
+                "Operation",
+                ">Count",
+                ">fail",
+                ">info",
+                "ok over time",
+                ">a second",
+                "Latency",
+                ">p50",
+                ">p99",
+                ">max");
         for (Performance kind : kinds) {
-            table.row(kind.f(), Stream.of(kind.operations(), kind.fail(), kind.info()).map(Units::count),
-                    report.series().kinds().stream().filter(series -> series.f().equals(kind.f())).findFirst()
-                            .map(series -> Spark.columns(series.perBucket())).orElseGet(Markup::new),
+            table.row(
+                    kind.f(),
+                    Stream.of(kind.operations(), kind.fail(), kind.info()).map(Units::count),
+                    report.series().kinds().stream()
+                            .filter(series -> series.f().equals(kind.f()))
+                            .findFirst()
+                            .map(series -> Spark.columns(series.perBucket()))
+                            .orElseGet(Markup::new),
                     Units.rate(kind.okPerSecond()),
                     kind.ok() == 0 ? "" : Spark.latency(kind.p50Nanos(), kind.p99Nanos(), kind.maxNanos(), least, most),
                     Stream.of(kind.p50Nanos(), kind.p99Nanos(), kind.maxNanos())
@@ -40,9 +59,15 @@ record OperationsSection(Markup page, RunReport report) {
         long most = Collections.max(counts.byError().values());
         Table table = page.leaf("h3", "Errors")
                 .table("narrow", "Error", ">Count", "", counts.errorTexts().isEmpty() ? "" : "Commonest texts");
-        new TreeMap<>(counts.byError()).entrySet().stream().sorted(Map.Entry.<String, Long>comparingByValue().reversed())
-                .forEach(error -> table.row(error.getKey(), Units.count(error.getValue()), Bar.of(error.getValue(), most),
-                        Markup.of(cell -> counts.errorTexts().getOrDefault(error.getKey(), List.of())
-                                .forEach(text -> cell.leaf("div", text)))));
+        new TreeMap<>(counts.byError())
+                .entrySet().stream()
+                        .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
+                        .forEach(error -> table.row(
+                                error.getKey(),
+                                Units.count(error.getValue()),
+                                Bar.of(error.getValue(), most),
+                                Markup.of(cell -> counts.errorTexts()
+                                        .getOrDefault(error.getKey(), List.of())
+                                        .forEach(text -> cell.leaf("div", text)))));
     }
 }

@@ -30,10 +30,17 @@ record RunSection(Markup page, Judgement judgement, RunFacts facts) {
     }
 
     private void settings(Map<String, String> settings, String recheck) {
-        page.open("details", "class", "settings").leaf("summary", "Settings, versions and digests")
-                .group("dl", "facts", () -> settings.forEach((label, text) -> page.open("div").term(label, text).close()))
-                .close().open("dl", "class", "commands");
-        facts.again().filter(command -> !command.equals(facts.recheck()))
+        page.open("details", "class", "settings")
+                .leaf("summary", "Settings, versions and digests")
+                .group(
+                        "dl",
+                        "facts",
+                        () -> settings.forEach((label, text) ->
+                                page.open("div").term(label, text).close()))
+                .close()
+                .open("dl", "class", "commands");
+        facts.again()
+                .filter(command -> !command.equals(facts.recheck()))
                 .ifPresent(command -> page.term("Run it again", Markup.code(command)));
         facts.recover().ifPresent(command -> page.term("Start the store on the crash's files", Markup.code(command)));
         page.term(recheck, Markup.code(facts.recheck())).close();
@@ -46,29 +53,53 @@ record RunSection(Markup page, Judgement judgement, RunFacts facts) {
     }
 
     private void tiles(Series series) {
-        page.tile("Checks held", count(Verdict.VALID) + " of " + judgement.checks().size(),
+        page.tile(
+                "Checks held",
+                count(Verdict.VALID) + " of " + judgement.checks().size(),
                 count(Verdict.INVALID) + " broken, " + count(Verdict.UNKNOWN) + " undecided"
-                        + (judgement.skipped().isEmpty() ? "" : ", " + judgement.skipped().size() + " skipped"));
+                        + (judgement.skipped().isEmpty()
+                                ? ""
+                                : ", " + judgement.skipped().size() + " skipped"));
         int injected = judgement.injectedFaults().size();
         int never = judgement.faults().size() - injected;
-        long effective = judgement.faults().stream().filter(FaultRecord::effective).count();
-        page.tile("Faults with effect", effective + " of " + injected, (injected == 0 ? "none recorded"
-                : effective == injected ? "each with evidence" : injected - effective + " without evidence")
-                + (never == 0 ? "" : "; " + never + " never injected"));
+        long effective =
+                judgement.faults().stream().filter(FaultRecord::effective).count();
+        page.tile(
+                "Faults with effect",
+                effective + " of " + injected,
+                (injected == 0
+                                ? "none recorded"
+                                : effective == injected
+                                        ? "each with evidence"
+                                        : injected - effective + " without evidence")
+                        + (never == 0 ? "" : "; " + never + " never injected"));
         Judgement.Counts counts = judgement.counts();
         long all = counts.operations();
-        page.tile("Operations", Units.count(all), Units.share(counts.ok(), all) + " ok, "
-                + Units.share(counts.fail(), all) + " fail, " + Units.share(counts.info(), all) + " info");
+        page.tile(
+                "Operations",
+                Units.count(all),
+                Units.share(counts.ok(), all) + " ok, " + Units.share(counts.fail(), all) + " fail, "
+                        + Units.share(counts.info(), all) + " info");
         Percentiles ok = series.latency();
-        page.tile("Median latency", ok.count() == 0 ? "–" : Units.duration(ok.p50Nanos()), ok.count() == 0
-                ? "no ok operation" : "p99 " + Units.duration(ok.p99Nanos()) + ", max " + Units.duration(ok.maxNanos()));
+        page.tile(
+                "Median latency",
+                ok.count() == 0 ? "–" : Units.duration(ok.p50Nanos()),
+                ok.count() == 0
+                        ? "no ok operation"
+                        : "p99 " + Units.duration(ok.p99Nanos()) + ", max " + Units.duration(ok.maxNanos()));
         var outages = judgement.availability().windows();
-        long longest = outages.stream().mapToLong(outage -> outage.toNanos() - outage.fromNanos()).max().orElse(0);
-        page.tile("Longest outage", longest == 0 ? "–" : Units.duration(longest), Units.count(outages.size(), "window"));
+        long longest = outages.stream()
+                .mapToLong(outage -> outage.toNanos() - outage.fromNanos())
+                .max()
+                .orElse(0);
+        page.tile(
+                "Longest outage", longest == 0 ? "–" : Units.duration(longest), Units.count(outages.size(), "window"));
         page.tile("Duration", Units.duration(series.durationNanos()), "of the whole history");
     }
 
     private long count(Verdict verdict) {
-        return judgement.checks().stream().filter(check -> check.verdict() == verdict).count();
+        return judgement.checks().stream()
+                .filter(check -> check.verdict() == verdict)
+                .count();
     }
 }

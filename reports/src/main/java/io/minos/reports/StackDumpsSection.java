@@ -17,7 +17,10 @@ record StackDumpsSection(Markup page, List<Event> dumps) {
             JsonNode value = Objects.requireNonNull(dump.value());
             String file = value.path("file").asText();
             // A history may come from anywhere, and must not choose where a link leads.
-            table.row(Units.moment(dump.timeNanos()), file.matches("stacks/[\\w-]+\\.txt") ? Markup.link(file, file)
+            table.row(
+                    Units.moment(dump.timeNanos()),
+                    file.matches("stacks/[\\w-]+\\.txt")
+                            ? Markup.link(file, file)
                             : "The dump of " + value.path("node").asText() + " is missing. "
                                     + value.path("error").asText(),
                     "It was taken because " + value.path("reason").asText() + ".");

@@ -50,7 +50,8 @@ public final class Summary {
         List<Exhibit> all = Exhibit.ofAllFindings(judgement);
         page.section("Counterexamples", () -> {
             Exhibit.leading(all, triage.fresh()).forEach(this::counterexample);
-            page.fold("Examples of the known findings",
+            page.fold(
+                    "Examples of the known findings",
                     () -> Exhibit.leading(all, triage.known()).forEach(this::counterexample));
         });
         int leaders = judgement.availability().leaderChanges().size();
@@ -66,14 +67,16 @@ public final class Summary {
         TriageText.write(page.leaf("h1", judgement.verdict()), triage);
         page.styled("lead", TriageText.outcome(judgement).orElse(headline));
         TriageText.causes(judgement).forEach(page::paragraph);
-        if (Exhibit.of(judgement).isEmpty() && !headline.contains(judgement.reason().strip())) {
+        if (Exhibit.of(judgement).isEmpty()
+                && !headline.contains(judgement.reason().strip())) {
             page.paragraph(judgement.reason());
         }
         Hypothesis stated = judgement.experiment().hypothesis();
         if (stated != null) {
             page.paragraph("Hypothesis: " + stated.text() + " – it " + stated.ended() + ": " + stated.why());
         }
-        judgement.experiment().sentences().stream().filter(sentence -> !sentence.equals(headline))
+        judgement.experiment().sentences().stream()
+                .filter(sentence -> !sentence.equals(headline))
                 .forEach(page::paragraph);
         Caveats.of(judgement).forEach(caveat -> page.paragraph(caveat.sentence()));
     }
@@ -81,28 +84,43 @@ public final class Summary {
     private void facts() {
         facts.readable().forEach(page::term);
         Judgement.Counts counts = judgement.counts();
-        page.term("Operations", String.format(Locale.ROOT, "%,d (%,d ok, %,d fail, %,d info)", counts.operations(),
-                counts.ok(), counts.fail(), counts.info()), counts.byError().isEmpty() ? ""
-                : new TreeMap<>(counts.byError()).entrySet().stream()
-                        .map(error -> error.getKey() + " " + Units.count(error.getValue()))
-                        .collect(Collectors.joining(", ", "; errors: ", "")));
+        page.term(
+                "Operations",
+                String.format(
+                        Locale.ROOT,
+                        "%,d (%,d ok, %,d fail, %,d info)",
+                        counts.operations(),
+                        counts.ok(),
+                        counts.fail(),
+                        counts.info()),
+                counts.byError().isEmpty()
+                        ? ""
+                        : new TreeMap<>(counts.byError())
+                                .entrySet().stream()
+                                        .map(error -> error.getKey() + " " + Units.count(error.getValue()))
+                                        .collect(Collectors.joining(", ", "; errors: ", "")));
         facts.again().ifPresent(command -> page.term("Run it again", Markup.code(command)));
     }
 
     private void checks() {
         Table table = page.table("", "Verdict", "Check", "Why");
-        judgement.checks()
-                .forEach(check -> table.row(VerdictMark.badge(check.verdict()), check.check(), check.passedAndReason()));
+        judgement
+                .checks()
+                .forEach(
+                        check -> table.row(VerdictMark.badge(check.verdict()), check.check(), check.passedAndReason()));
         judgement.skipped().forEach(check -> table.row("– skipped", check.check(), check.reason()));
     }
 
     private void counterexample(Exhibit exhibit) {
         CheckResult check = exhibit.check();
         Anomaly anomaly = exhibit.anomaly();
-        page.paragraph(Markup.strong(check.check()), ": " + anomaly.kind()
-                + (anomaly.key() == null ? "" : " on key " + anomaly.key()) + ". " + anomaly.summary());
+        page.paragraph(
+                Markup.strong(check.check()),
+                ": " + anomaly.kind() + (anomaly.key() == null ? "" : " on key " + anomaly.key()) + ". "
+                        + anomaly.summary());
         TriageText.write(page, anomaly.looksLike());
-        page.paragraph(Exhibit.of(check).stream().map(each -> each.fingerprint() + " " + Units.count(each.count()))
+        page.paragraph(Exhibit.of(check).stream()
+                .map(each -> each.fingerprint() + " " + Units.count(each.count()))
                 .collect(Collectors.joining(", ", "Violations by fingerprint: ", ".")));
         List<String> text = AnomalyText.of(anomaly, AnomalyText.WIDTH);
         if (!text.isEmpty() || check.check().equals(InnerPromises.NAME)) {
@@ -113,16 +131,28 @@ public final class Summary {
         List<String> prelude = PreludeText.of(anomaly);
         if (!prelude.isEmpty()) {
             page.paragraph(prelude.getFirst())
-                    .list("", prelude.stream().skip(1).map(each -> each.strip().replaceFirst("  ", ": ")).toList());
+                    .list(
+                            "",
+                            prelude.stream()
+                                    .skip(1)
+                                    .map(each -> each.strip().replaceFirst("  ", ": "))
+                                    .toList());
         }
-        page.paragraph(((!text.isEmpty() || anomaly.operations().isEmpty() ? ""
-                : "Operations: " + RunFacts.text(anomaly.operations()) + " (indices in history.jsonl). ")
-                + (check.anomalyCount() > 1 ? Units.count(check.anomalyCount()) + " anomalies in all." : "")).strip());
+        page.paragraph(((!text.isEmpty() || anomaly.operations().isEmpty()
+                                ? ""
+                                : "Operations: " + RunFacts.text(anomaly.operations())
+                                        + " (indices in history.jsonl). ")
+                        + (check.anomalyCount() > 1 ? Units.count(check.anomalyCount()) + " anomalies in all." : ""))
+                .strip());
     }
 
     private static List<String> steps(Anomaly anomaly) {
         int more = anomaly.steps().size() - STEPS_MAX;
-        return more <= 0 ? anomaly.steps() : Stream.concat(anomaly.steps().stream().limit(STEPS_MAX),
-                Stream.of("… " + more + " more steps in " + Reports.HTML)).toList();
+        return more <= 0
+                ? anomaly.steps()
+                : Stream.concat(
+                                anomaly.steps().stream().limit(STEPS_MAX),
+                                Stream.of("… " + more + " more steps in " + Reports.HTML))
+                        .toList();
     }
 }

@@ -40,8 +40,11 @@ final class TimelineFile implements AutoCloseable {
         this.violations = TimelineViolations.of(judgement);
         this.foreign = foreign;
         try {
-            data = new TimelineData(file.toAbsolutePath().getParent(), TimelineViolations.events(violations),
-                    foreign == null ? List.of() : foreign.recording().operations(), capacity);
+            data = new TimelineData(
+                    file.toAbsolutePath().getParent(),
+                    TimelineViolations.events(violations),
+                    foreign == null ? List.of() : foreign.recording().operations(),
+                    capacity);
         } catch (IOException e) {
             failure = e;
         }
@@ -72,10 +75,15 @@ final class TimelineFile implements AutoCloseable {
     }
 
     private void page(OutputStream out, TimelineData complete, RunReport report) throws IOException {
-        report.words().ifPresent(words -> new TreeMap<>(words.logs()).forEach((node, log) ->
-                complete.log(node, log, LogClock.of(words.events(), node))));
-        String title = "Timeline, " + report.judgement().verdict() + ": " + report.facts().subject();
-        String frame = Page.under(TimelineAssets.POLICY, title, TimelineAssets.STYLE,
+        report.words()
+                .ifPresent(words -> new TreeMap<>(words.logs())
+                        .forEach((node, log) -> complete.log(node, log, LogClock.of(words.events(), node))));
+        String title = "Timeline, " + report.judgement().verdict() + ": "
+                + report.facts().subject();
+        String frame = Page.under(
+                TimelineAssets.POLICY,
+                title,
+                TimelineAssets.STYLE,
                 new Markup().open("body").raw(TimelineAssets.BODY).close());
         int end = frame.lastIndexOf("</body>");
         out.write(Artifacts.bytes(frame.substring(0, end)));

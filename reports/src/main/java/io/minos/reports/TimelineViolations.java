@@ -23,7 +23,8 @@ final class TimelineViolations {
         exhibits.forEach(exhibit -> entries.add(entry(exhibit.check(), exhibit.anomaly())));
         for (CheckResult check : judgement.checks()) {
             check.anomalies().stream()
-                    .filter(anomaly -> exhibits.stream().noneMatch(shown -> shown.anomaly().equals(anomaly)))
+                    .filter(anomaly ->
+                            exhibits.stream().noneMatch(shown -> shown.anomaly().equals(anomaly)))
                     .forEach(anomaly -> entries.add(entry(check, anomaly)));
         }
         return entries;

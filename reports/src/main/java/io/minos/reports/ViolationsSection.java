@@ -27,6 +27,7 @@ record ViolationsSection(Markup page, RunReport report, boolean hasTimeline) {
     private static final int CARDS_MAX = 12;
     /** What a node logged longer before does not belong to it. */
     private static final long LOGGED_BEFORE_NANOS = 2_000_000_000L;
+
     private static final long LOGGED_AFTER_NANOS = 500_000_000L;
 
     void write() {
@@ -38,11 +39,15 @@ record ViolationsSection(Markup page, RunReport report, boolean hasTimeline) {
         List<Triage.Item> open = triage.foldsKnown() ? triage.fresh() : triage.all();
         List<Exhibit> leading = Exhibit.leading(exhibits, open);
         List<Exhibit> known = Exhibit.leading(exhibits, triage.known()).stream()
-                .filter(exhibit -> !leading.contains(exhibit)).toList();
+                .filter(exhibit -> !leading.contains(exhibit))
+                .toList();
         cards(leading, true);
         folded("known finding", known);
-        folded("further symptom", exhibits.stream()
-                .filter(exhibit -> !leading.contains(exhibit) && !known.contains(exhibit)).toList());
+        folded(
+                "further symptom",
+                exhibits.stream()
+                        .filter(exhibit -> !leading.contains(exhibit) && !known.contains(exhibit))
+                        .toList());
     }
 
     private void folded(String noun, List<Exhibit> exhibits) {
@@ -51,9 +56,15 @@ record ViolationsSection(Markup page, RunReport report, boolean hasTimeline) {
 
     /** @param lead whether the head of the page describes the first of them */
     private void cards(List<Exhibit> exhibits, boolean lead) {
-        exhibits.stream().limit(CARDS_MAX).forEach(exhibit -> card(exhibit, lead, lead && exhibit.equals(exhibits.get(0))));
+        exhibits.stream()
+                .limit(CARDS_MAX)
+                .forEach(exhibit -> card(exhibit, lead, lead && exhibit.equals(exhibits.get(0))));
         if (exhibits.size() > CARDS_MAX) {
-            page.open("p", "class", "muted").text(Units.count(exhibits.size() - CARDS_MAX, "more kind") + " of violation in ").leaf("code", Reports.RESULT).text(".").close();
+            page.open("p", "class", "muted")
+                    .text(Units.count(exhibits.size() - CARDS_MAX, "more kind") + " of violation in ")
+                    .leaf("code", Reports.RESULT)
+                    .text(".")
+                    .close();
         }
     }
 
@@ -63,11 +74,14 @@ record ViolationsSection(Markup page, RunReport report, boolean hasTimeline) {
         if (!isFirst) {
             page.leaf("h3", ViolationHeadline.of(exhibit.check(), anomaly).sentence())
                     .styled("summary", new Abridgement(anomaly).sentence(Sighting.of(anomaly)));
-            RunFindings.cause(report.judgement(), anomaly).filter(any -> isLeading)
+            RunFindings.cause(report.judgement(), anomaly)
+                    .filter(any -> isLeading)
                     .ifPresent(cause -> cause.sentences().forEach(sentence -> page.paragraph(sentence)));
         }
         ClueText clues = ClueText.of(report.judgement(), exhibit.check(), anomaly);
-        if (!isFirst && isLeading) clues.about(Clue.Topic.CRASH, Clue.Topic.FILES, Clue.Topic.PROFILE).write(page);
+        if (!isFirst && isLeading) {
+            clues.about(Clue.Topic.CRASH, Clue.Topic.FILES, Clue.Topic.PROFILE).write(page);
+        }
         // The operations of an outage are only probes that failed, and say less than the logs.
         boolean isOfNode = anomaly.calls().isEmpty() || exhibit.check().check().equals(RecoveryCheck.NAME);
         ClueText onset = isLeading ? clues.about(Clue.Topic.ONSET, Clue.Topic.STACKS) : clues.about();
@@ -87,15 +101,22 @@ record ViolationsSection(Markup page, RunReport report, boolean hasTimeline) {
         }
         if (hasTimeline && !anomaly.calls().isEmpty()) {
             String view = TimelineViolations.link(report.exhibits().indexOf(exhibit));
-            page.open("p").leaf("a", "Open this violation in the timeline →", "href", view, "class", "explore").close();
+            page.open("p")
+                    .leaf("a", "Open this violation in the timeline →", "href", view, "class", "explore")
+                    .close();
         }
         TriageText.write(page, anomaly.looksLike());
         if (!isOfNode) onset.write(page);
         prelude(exhibit, isFirst);
         steps(exhibit);
         logged(exhibit, clues);
-        page.open("p", "class", "muted").text((exhibit.count() == 1 ? "The check reports this one example" : "The smallest of " + Units.count(exhibit.count())) + "; fingerprint ")
-                .leaf("code", exhibit.fingerprint()).close();
+        page.open("p", "class", "muted")
+                .text((exhibit.count() == 1
+                                ? "The check reports this one example"
+                                : "The smallest of " + Units.count(exhibit.count()))
+                        + "; fingerprint ")
+                .leaf("code", exhibit.fingerprint())
+                .close();
         page.close();
     }
 
@@ -110,7 +131,9 @@ record ViolationsSection(Markup page, RunReport report, boolean hasTimeline) {
         } else {
             page.open("details");
         }
-        page.leaf("summary", "The last faults, restarts and snapshots before it was seen at " + Units.moment(prelude.seenNanos()));
+        page.leaf(
+                "summary",
+                "The last faults, restarts and snapshots before it was seen at " + Units.moment(prelude.seenNanos()));
         Table table = page.table("narrow");
         prelude.events().forEach(entry -> table.row(Units.moment(entry.timeNanos()), entry.what()));
         page.close();
@@ -121,7 +144,8 @@ record ViolationsSection(Markup page, RunReport report, boolean hasTimeline) {
         List<String> text = AnomalyText.of(anomaly, AnomalyText.WIDTH);
         if (!text.isEmpty()) {
             page.open("details").leaf("summary", "Step by step, as text for a bug report");
-            page.leaf("pre", anomaly.summary() + "\n\n" + String.join("\n", text), "class", "scroll").close();
+            page.leaf("pre", anomaly.summary() + "\n\n" + String.join("\n", text), "class", "scroll")
+                    .close();
         } else if (exhibit.check().check().equals(InnerPromises.NAME)) {
             page.paragraph("The last transitions before it, from events.log, which begins with a legend:");
             page.leaf("pre", String.join("\n", anomaly.steps()), "class", "scroll");
@@ -133,7 +157,9 @@ record ViolationsSection(Markup page, RunReport report, boolean hasTimeline) {
     /** The end of the log of a node that hangs is long after the onset, so only a crash is quoted. */
     private void lastWords(Anomaly anomaly) {
         NodeExcerpt own = anomaly.excerpt();
-        if (own != null && !own.lines().isEmpty() && (anomaly.crash() != null || anomaly.calls().isEmpty())) {
+        if (own != null
+                && !own.lines().isEmpty()
+                && (anomaly.crash() != null || anomaly.calls().isEmpty())) {
             page.paragraph("What " + own.node() + " logged as it failed:");
             page.leaf("pre", String.join("\n", own.lines()), "class", "clue");
         }
@@ -143,8 +169,11 @@ record ViolationsSection(Markup page, RunReport report, boolean hasTimeline) {
     private long onsetNanos(Exhibit exhibit, ClueText clues) {
         long seen = report.momentNanos(exhibit);
         if (!exhibit.check().check().equals(RecoveryCheck.NAME)) return seen;
-        return clues.firstNanos().orElseGet(() -> Optional.ofNullable(exhibit.anomaly().prelude()).map(Prelude::origin)
-                .map(Origin::wrongNanos).orElse(seen));
+        return clues.firstNanos()
+                .orElseGet(() -> Optional.ofNullable(exhibit.anomaly().prelude())
+                        .map(Prelude::origin)
+                        .map(Origin::wrongNanos)
+                        .orElse(seen));
     }
 
     private void logged(Exhibit exhibit, ClueText clues) {
@@ -152,14 +181,19 @@ record ViolationsSection(Markup page, RunReport report, boolean hasTimeline) {
         if (report.words().isEmpty() || nanos < 0) {
             return;
         }
-        long first = exhibit.check().check().equals(RecoveryCheck.NAME) ? 0
-                : exhibit.anomaly().calls().stream().mapToLong(Call::invokedNanos).min().orElse(nanos);
+        long first = exhibit.check().check().equals(RecoveryCheck.NAME)
+                ? 0
+                : exhibit.anomaly().calls().stream()
+                        .mapToLong(Call::invokedNanos)
+                        .min()
+                        .orElse(nanos);
         long from = Math.max(first, nanos - LOGGED_BEFORE_NANOS) - LOGGED_AFTER_NANOS;
         NodeWords.Excerpt excerpt = report.words().get().between(from, nanos + LOGGED_AFTER_NANOS);
         List<NodeWords.Line> lines = excerpt.lines();
         String span = "from " + Units.moment(Math.max(0, from)) + " to " + Units.moment(nanos + LOGGED_AFTER_NANOS);
         if (!excerpt.undated().isEmpty()) {
-            page.note("The run did not record when the lines of " + String.join(", ", excerpt.undated()) + " arrived, so Minos does not know what was logged there " + span
+            page.note("The run did not record when the lines of " + String.join(", ", excerpt.undated())
+                    + " arrived, so Minos does not know what was logged there " + span
                     + ". The logs are in the run's directory, under nodes.");
         } else if (lines.isEmpty()) {
             page.note("The nodes logged nothing " + span + ".");
@@ -168,7 +202,8 @@ record ViolationsSection(Markup page, RunReport report, boolean hasTimeline) {
             return;
         }
         String part = excerpt.count() > lines.size() ? "the last " + lines.size() + " of " : "";
-        page.open("details").leaf("summary", "What the nodes logged " + span + ": " + part + Units.count(excerpt.count(), "line"));
+        page.open("details")
+                .leaf("summary", "What the nodes logged " + span + ": " + part + Units.count(excerpt.count(), "line"));
         page.open("pre", "class", "scroll");
         lines.forEach(line -> page.text(Units.moment(line.nanos()) + " " + line.node() + "  " + line.text() + "\n"));
         page.close().close();

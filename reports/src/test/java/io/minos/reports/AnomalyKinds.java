@@ -37,11 +37,12 @@ import javax.tools.ToolProvider;
 final class AnomalyKinds {
     private static final Path CHECKER = Path.of("../checker/src/main/java/io/minos/checker");
     /** These files have kinds of faults, of operations and of workloads. */
-    private static final Set<String> OTHER_KINDS = Set.of("Culprits.java", "Guarantees.java",
-            "CrashExcuses.java", "UnloggedExits.java", "WorkloadOperations.java");
+    private static final Set<String> OTHER_KINDS = Set.of(
+            "Culprits.java", "Guarantees.java", "CrashExcuses.java", "UnloggedExits.java", "WorkloadOperations.java");
 
     /** By the name and the number of parameters of a method or constructor, the position of its kind. */
     private final Map<String, Integer> positions = new HashMap<>(Map.of("Anomaly/5", 0, "Anomaly/7", 0));
+
     private final Map<String, String> constants = new HashMap<>();
     /** It begins with the kinds of crashes, which profiles name and the source does not. */
     private final Set<String> kinds = new TreeSet<>(Set.of("crash", "panic", "fatal", "race", "stack-trace"));
@@ -52,13 +53,15 @@ final class AnomalyKinds {
         List<Path> files = new ArrayList<>();
         for (String room : List.of("check", "rule", "measure", "finding/relaxation", "judge/custom")) {
             try (Stream<Path> found = Files.walk(CHECKER.resolve(room))) {
-                found.filter(file -> file.toString().endsWith(".java") && !OTHER_KINDS.contains(file.getFileName().toString()))
+                found.filter(file -> file.toString().endsWith(".java")
+                                && !OTHER_KINDS.contains(file.getFileName().toString()))
                         .forEach(files::add);
             }
         }
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         try (var manager = compiler.getStandardFileManager(null, null, StandardCharsets.UTF_8)) {
-            var task = (JavacTask) compiler.getTask(null, manager, null, null, null, manager.getJavaFileObjectsFromPaths(files));
+            var task = (JavacTask)
+                    compiler.getTask(null, manager, null, null, null, manager.getJavaFileObjectsFromPaths(files));
             var found = new AnomalyKinds();
             Iterable<? extends CompilationUnitTree> units = task.parse();
             units.forEach(found::readDeclarations);
@@ -71,7 +74,8 @@ final class AnomalyKinds {
     }
 
     private static boolean isKind(VariableTree variable) {
-        return String.valueOf(variable.getType()).equals("String") && variable.getName().toString().matches("kind|anomaly");
+        return String.valueOf(variable.getType()).equals("String")
+                && variable.getName().toString().matches("kind|anomaly");
     }
 
     private void declare(CharSequence name, List<? extends VariableTree> parameters) {
@@ -84,57 +88,75 @@ final class AnomalyKinds {
     }
 
     private void readDeclarations(CompilationUnitTree unit) {
-        unit.accept(new TreeScanner<Void, ClassTree>() {
-            @Override
-            public Void visitClass(ClassTree type, ClassTree outer) {
-                List<VariableTree> fields = type.getMembers().stream().filter(VariableTree.class::isInstance).map(VariableTree.class::cast).toList();
-                if (type.getKind() == Tree.Kind.RECORD) {
-                    declare(type.getSimpleName(), fields.stream().filter(field -> field.getInitializer() == null).toList());
-                }
-                fields.stream().filter(field -> field.getInitializer() instanceof LiteralTree text && text.getValue() instanceof String)
-                        .forEach(field -> constants.put(field.getName().toString(), (String) ((LiteralTree) field.getInitializer()).getValue()));
-                return super.visitClass(type, type);
-            }
+        unit.accept(
+                new TreeScanner<Void, ClassTree>() {
+                    @Override
+                    public Void visitClass(ClassTree type, ClassTree outer) {
+                        List<VariableTree> fields = type.getMembers().stream()
+                                .filter(VariableTree.class::isInstance)
+                                .map(VariableTree.class::cast)
+                                .toList();
+                        if (type.getKind() == Tree.Kind.RECORD) {
+                            declare(
+                                    type.getSimpleName(),
+                                    fields.stream()
+                                            .filter(field -> field.getInitializer() == null)
+                                            .toList());
+                        }
+                        fields.stream()
+                                .filter(field -> field.getInitializer() instanceof LiteralTree text
+                                        && text.getValue() instanceof String)
+                                .forEach(field -> constants.put(field.getName().toString(), (String)
+                                        ((LiteralTree) field.getInitializer()).getValue()));
+                        return super.visitClass(type, type);
+                    }
 
-            @Override
-            public Void visitMethod(MethodTree method, ClassTree type) {
-                declare(method.getName().contentEquals("<init>") ? type.getSimpleName() : method.getName(), method.getParameters());
-                return super.visitMethod(method, type);
-            }
-        }, null);
+                    @Override
+                    public Void visitMethod(MethodTree method, ClassTree type) {
+                        declare(
+                                method.getName().contentEquals("<init>") ? type.getSimpleName() : method.getName(),
+                                method.getParameters());
+                        return super.visitMethod(method, type);
+                    }
+                },
+                null);
     }
 
     private void readUses(CompilationUnitTree unit) {
-        unit.accept(new TreeScanner<Void, MethodTree>() {
-            @Override
-            public Void visitMethod(MethodTree method, MethodTree outer) {
-                return super.visitMethod(method, method);
-            }
+        unit.accept(
+                new TreeScanner<Void, MethodTree>() {
+                    @Override
+                    public Void visitMethod(MethodTree method, MethodTree outer) {
+                        return super.visitMethod(method, method);
+                    }
 
-            @Override
-            public Void visitReturn(ReturnTree statement, MethodTree method) {
-                if (method != null && method.getName().contentEquals("kind")) addTexts(statement.getExpression());
-                return super.visitReturn(statement, method);
-            }
+                    @Override
+                    public Void visitReturn(ReturnTree statement, MethodTree method) {
+                        if (method != null && method.getName().contentEquals("kind")) {
+                            addTexts(statement.getExpression());
+                        }
+                        return super.visitReturn(statement, method);
+                    }
 
-            @Override
-            public Void visitVariable(VariableTree variable, MethodTree method) {
-                if (isKind(variable)) addTexts(variable.getInitializer());
-                return super.visitVariable(variable, method);
-            }
+                    @Override
+                    public Void visitVariable(VariableTree variable, MethodTree method) {
+                        if (isKind(variable)) addTexts(variable.getInitializer());
+                        return super.visitVariable(variable, method);
+                    }
 
-            @Override
-            public Void visitMethodInvocation(MethodInvocationTree call, MethodTree method) {
-                addArgument(call.getMethodSelect(), call.getArguments());
-                return super.visitMethodInvocation(call, method);
-            }
+                    @Override
+                    public Void visitMethodInvocation(MethodInvocationTree call, MethodTree method) {
+                        addArgument(call.getMethodSelect(), call.getArguments());
+                        return super.visitMethodInvocation(call, method);
+                    }
 
-            @Override
-            public Void visitNewClass(NewClassTree creation, MethodTree method) {
-                addArgument(creation.getIdentifier(), creation.getArguments());
-                return super.visitNewClass(creation, method);
-            }
-        }, null);
+                    @Override
+                    public Void visitNewClass(NewClassTree creation, MethodTree method) {
+                        addArgument(creation.getIdentifier(), creation.getArguments());
+                        return super.visitNewClass(creation, method);
+                    }
+                },
+                null);
     }
 
     private void addArgument(ExpressionTree called, List<? extends ExpressionTree> arguments) {
@@ -155,11 +177,17 @@ final class AnomalyKinds {
 
             @Override
             public Void scan(Tree tree, Void none) {
-                Object value = tree instanceof LiteralTree literal ? literal.getValue()
+                Object value = tree instanceof LiteralTree literal
+                        ? literal.getValue()
                         : tree instanceof IdentifierTree || tree instanceof MemberSelectTree
-                                ? constants.get(tree.toString().replaceFirst("(?s).*\\.", "")) : null;
+                                ? constants.get(tree.toString().replaceFirst("(?s).*\\.", ""))
+                                : null;
                 if (value instanceof String text && text.matches("[\\w-]+")) kinds.add(text);
-                return tree instanceof MethodInvocationTree || tree instanceof BinaryTree || tree instanceof NewClassTree ? null : super.scan(tree, none);
+                return tree instanceof MethodInvocationTree
+                                || tree instanceof BinaryTree
+                                || tree instanceof NewClassTree
+                        ? null
+                        : super.scan(tree, none);
             }
         }.scan(expression, null);
     }

@@ -18,9 +18,11 @@ class ApiCallReportTest {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private static String sighting(String summary) {
-        return Sighting.of(new Anomaly("refused-write", summary, null, List.of(1L, 5L), List.of()).with(List.of(
-                new Call(1, 2L, "0", "n3", "txn if " + "mod(k) = 0 and ".repeat(9), Call.Outcome.FAIL, 0, 1L, 0),
-                new Call(5, 6L, "1", "n1", "range [a, z) → []", Call.Outcome.OK, 2, 3L, 7))));
+        return Sighting.of(new Anomaly("refused-write", summary, null, List.of(1L, 5L), List.of())
+                .with(List.of(
+                        new Call(
+                                1, 2L, "0", "n3", "txn if " + "mod(k) = 0 and ".repeat(9), Call.Outcome.FAIL, 0, 1L, 0),
+                        new Call(5, 6L, "1", "n1", "range [a, z) → []", Call.Outcome.OK, 2, 3L, 7))));
     }
 
     @Test

@@ -13,11 +13,24 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class AvailabilitySectionTest {
-    private static final Availability AVAILABILITY = new Availability(List.of(new Window(0, 1_500_000_000), new Window(2_000_000_000, 4_000_000_000L)),
-            List.of(new Recovery("f1", null, 40L, 70L), new Recovery("f2", null, 20L, null), new Recovery("f3", null, 30L, null)), List.of());
+    private static final Availability AVAILABILITY = new Availability(
+            List.of(new Window(0, 1_500_000_000), new Window(2_000_000_000, 4_000_000_000L)),
+            List.of(
+                    new Recovery("f1", null, 40L, 70L),
+                    new Recovery("f2", null, 20L, null),
+                    new Recovery("f3", null, 30L, null)),
+            List.of());
 
     private static Judgement judgement(Map<String, Object> run) {
-        return new Judgement(Judgement.FORMAT_VERSION, Verdict.INVALID, "", run, List.of(), List.of(), AVAILABILITY, new Counts(0, 0, 0, 0, Map.of()));
+        return new Judgement(
+                Judgement.FORMAT_VERSION,
+                Verdict.INVALID,
+                "",
+                run,
+                List.of(),
+                List.of(),
+                AVAILABILITY,
+                new Counts(0, 0, 0, 0, Map.of()));
     }
 
     @Test

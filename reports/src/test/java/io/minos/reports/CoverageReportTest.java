@@ -37,20 +37,34 @@ class CoverageReportTest {
     }
 
     private static Judgement judgement(ApiCoverage coverage) {
-        return new Judgement(1, Verdict.VALID, "a reason", Map.of(), List.of(), List.of(),
-                new Judgement.Availability(List.of(), List.of(), List.of()), new Judgement.Counts(1, 1, 0, 0, Map.of()),
-                List.of(), Experiment.NONE, List.of(), coverage);
+        return new Judgement(
+                1,
+                Verdict.VALID,
+                "a reason",
+                Map.of(),
+                List.of(),
+                List.of(),
+                new Judgement.Availability(List.of(), List.of(), List.of()),
+                new Judgement.Counts(1, 1, 0, 0, Map.of()),
+                List.of(),
+                Experiment.NONE,
+                List.of(),
+                coverage);
     }
 
     @Test
     void the_summary_names_what_is_missing_at_its_highest_level() {
-        assertThat(Summary.markdown(judgement(table()))).contains("""
+        assertThat(Summary.markdown(judgement(table())))
+                .contains(
+                        """
                 ## Coverage
 
                 Never sent: 2 of 3 RPCs, 3 of 5 fields and enum values. Sent and never answered: 1. \
                 Answered: 1 RPC, 1 field; under faults: 1 RPC, 0 fields.
-                """, "longer run does. **Range:** `sort_order`  **Put**\n", "not executed. **Range:** `limit`\n",
-                "It is for \\<tests\\>. **Hash**\n");
+                """,
+                        "longer run does. **Range:** `sort_order`  **Put**\n",
+                        "not executed. **Range:** `limit`\n",
+                        "It is for \\<tests\\>. **Hash**\n");
     }
 
     @Test
@@ -58,9 +72,17 @@ class CoverageReportTest {
         Markup page = new Markup();
         new CoverageSection(page, table()).write();
 
-        assertThat(page.toString()).containsSubsequence("sort_order", "Put", "It is for &lt;tests&gt;.",
-                "What was asked", ">kill</th>", ">3<span> / 4</span>", "Range.limit",
-                "unanswered\">0<span> / 2</span>").doesNotContain("Put.key");
+        assertThat(page.toString())
+                .containsSubsequence(
+                        "sort_order",
+                        "Put",
+                        "It is for &lt;tests&gt;.",
+                        "What was asked",
+                        ">kill</th>",
+                        ">3<span> / 4</span>",
+                        "Range.limit",
+                        "unanswered\">0<span> / 2</span>")
+                .doesNotContain("Put.key");
     }
 
     @Test

@@ -24,8 +24,14 @@ class FileProblemTest {
     @Test
     void what_the_file_system_refuses_has_a_reason() throws IOException {
         Path file = Files.writeString(directory.resolve("file"), "");
-        says(() -> Files.readString(directory.resolve("nothing")), directory.resolve("nothing"), "there is no such file");
-        says(() -> Files.writeString(directory.resolve("no/such/file"), ""), directory.resolve("no/such/file"), "there is no directory " + directory.resolve("no/such"));
+        says(
+                () -> Files.readString(directory.resolve("nothing")),
+                directory.resolve("nothing"),
+                "there is no such file");
+        says(
+                () -> Files.writeString(directory.resolve("no/such/file"), ""),
+                directory.resolve("no/such/file"),
+                "there is no directory " + directory.resolve("no/such"));
         says(() -> Files.createDirectory(file), file, "it exists already");
         says(() -> Files.newDirectoryStream(file), file, "it is not a directory");
         says(() -> Files.delete(directory), directory, "the directory is not empty");
@@ -34,12 +40,14 @@ class FileProblemTest {
     @Test
     void causes_count_too() {
         var denied = new AccessDeniedException("/locked/x");
-        assertThat(FileProblem.in(new IllegalStateException("no report", new UncheckedIOException(denied)))).hasValue("/locked/x: permission denied");
+        assertThat(FileProblem.in(new IllegalStateException("no report", new UncheckedIOException(denied))))
+                .hasValue("/locked/x: permission denied");
     }
 
     @Test
     void the_systems_own_reason_is_kept() {
-        assertThat(FileProblem.in(new FileSystemException("runs", null, "Read-only file system"))).hasValue("runs: Read-only file system");
+        assertThat(FileProblem.in(new FileSystemException("runs", null, "Read-only file system")))
+                .hasValue("runs: Read-only file system");
     }
 
     @Test

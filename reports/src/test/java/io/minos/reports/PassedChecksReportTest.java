@@ -12,10 +12,24 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class PassedChecksReportTest {
-    private static final Judgement PASSED = new Judgement(1, Verdict.VALID, "a reason", Map.of("scenario", "s"),
-            List.of(check("watch", Map.of()), check("set", Map.of(Ruling.PASSED, Ruling.PROVED,
-                    Ruling.LOST_WRITE_COUNT, 5, Ruling.LOST_WRITES, List.of("add 1", "add 2", "add 3", "add <4>")))),
-            List.of(), new Judgement.Availability(List.of(), List.of(), List.of()),
+    private static final Judgement PASSED = new Judgement(
+            1,
+            Verdict.VALID,
+            "a reason",
+            Map.of("scenario", "s"),
+            List.of(
+                    check("watch", Map.of()),
+                    check(
+                            "set",
+                            Map.of(
+                                    Ruling.PASSED,
+                                    Ruling.PROVED,
+                                    Ruling.LOST_WRITE_COUNT,
+                                    5,
+                                    Ruling.LOST_WRITES,
+                                    List.of("add 1", "add 2", "add 3", "add <4>")))),
+            List.of(),
+            new Judgement.Availability(List.of(), List.of(), List.of()),
             new Judgement.Counts(1, 1, 0, 0, Map.of()));
 
     private static CheckResult check(String name, Map<String, Object> facts) {
@@ -39,16 +53,25 @@ class PassedChecksReportTest {
 
     @Test
     void the_verdict_says_that_a_users_checker_is_no_proof() {
-        var judgement = new Judgement(1, Verdict.VALID, "a reason", Map.of(),
-                List.of(check("workload-cart", Map.of(CheckResult.USERS_CHECKER, true))), List.of(), PASSED.availability(), PASSED.counts());
+        var judgement = new Judgement(
+                1,
+                Verdict.VALID,
+                "a reason",
+                Map.of(),
+                List.of(check("workload-cart", Map.of(CheckResult.USERS_CHECKER, true))),
+                List.of(),
+                PASSED.availability(),
+                PASSED.counts());
 
-        assertThat(Headline.of(judgement).sentence()).endsWith("Your own checker has passed workload-cart, which is no proof.");
+        assertThat(Headline.of(judgement).sentence())
+                .endsWith("Your own checker has passed workload-cart, which is no proof.");
     }
 
     @Test
     void every_report_lists_the_lost_writes() {
         assertThat(Headline.of(PASSED).sentence()).contains("The store lost at least 5 writes");
-        assertThat(Caveats.of(PASSED)).extracting(Caveats.Caveat::sentence)
+        assertThat(Caveats.of(PASSED))
+                .extracting(Caveats.Caveat::sentence)
                 .containsExactly(
                         "The check set explains the history by 5 lost writes: add 1; add 2; add 3; and 2 more.");
         assertThat(Summary.markdown(PASSED)).contains("- add \\<4\\>\n- and 1 more");

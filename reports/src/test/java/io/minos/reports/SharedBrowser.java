@@ -14,7 +14,8 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 
 /** Gives all tests the same {@link Chromium} as a parameter, and skips them if there is none. */
 public final class SharedBrowser implements ParameterResolver, ExecutionCondition {
-    private record Running(Path profile, Chromium browser) implements AutoCloseable, ExtensionContext.Store.CloseableResource {
+    private record Running(Path profile, Chromium browser)
+            implements AutoCloseable, ExtensionContext.Store.CloseableResource {
         static Running start() {
             try {
                 Path profile = Files.createTempDirectory("minos-chromium");
@@ -28,14 +29,16 @@ public final class SharedBrowser implements ParameterResolver, ExecutionConditio
         public void close() throws IOException {
             browser.close();
             try (Stream<Path> files = Files.walk(profile)) {
-                files.sorted(Comparator.reverseOrder()).forEach(file -> file.toFile().delete());
+                files.sorted(Comparator.reverseOrder())
+                        .forEach(file -> file.toFile().delete());
             }
         }
     }
 
     @Override
     public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
-        return Chromium.program().isPresent() ? ConditionEvaluationResult.enabled("Chromium is on the PATH")
+        return Chromium.program().isPresent()
+                ? ConditionEvaluationResult.enabled("Chromium is on the PATH")
                 : ConditionEvaluationResult.disabled("no Chromium on the PATH; ./minos test --all installs it");
     }
 
@@ -46,7 +49,9 @@ public final class SharedBrowser implements ParameterResolver, ExecutionConditio
 
     @Override
     public Chromium resolveParameter(ParameterContext parameter, ExtensionContext context) {
-        return context.getRoot().getStore(ExtensionContext.Namespace.GLOBAL)
-                .getOrComputeIfAbsent(Running.class, key -> Running.start(), Running.class).browser();
+        return context.getRoot()
+                .getStore(ExtensionContext.Namespace.GLOBAL)
+                .getOrComputeIfAbsent(Running.class, key -> Running.start(), Running.class)
+                .browser();
     }
 }

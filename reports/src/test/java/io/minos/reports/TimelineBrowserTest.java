@@ -31,11 +31,15 @@ import org.junit.jupiter.api.io.TempDir;
 class TimelineBrowserTest extends TimelineFixture {
     private static final String HOSTILE = "</script><img src=//a.invalid/x onerror=window.hacked=1><!--\u202e";
     private static final Map<String, Supplier<Stream<String>>> LOGS = Map.of(
-            "n1", () -> Stream.of("2026-01-01T00:00:00.050Z INFO all is well", "2026-01-01T00:00:00.300Z WARN lost the quorum"),
+            "n1",
+                    () -> Stream.of(
+                            "2026-01-01T00:00:00.050Z INFO all is well",
+                            "2026-01-01T00:00:00.300Z WARN lost the quorum"),
             "n2", () -> Stream.of("2026-01-01T00:00:00.200Z INFO elected"));
 
     @TempDir
     private static Path runs;
+
     private static Path stale;
     private static List<Event> events;
 
@@ -45,27 +49,79 @@ class TimelineBrowserTest extends TimelineFixture {
         events = new Histories()
                 .runner(0, "run", "{'historyVersion':1,'scenario':'small','started':'2026-01-01T00:00:00Z'}")
                 .runner(1, "leader", "{'node':'n1','term':2}")
-                .revision(2).ok(10, 40, "0", "write", "{'key':'x','value':'1'}", "{'key':'x','value':'1'}")
-                .revision(3).ok(20, 60, "1", "write", "{'key':'y','value':'1'}", "{'key':'y','value':'1'}")
-                .ok(70, 95, "2", "read", "{'key':'x'}", "{'key':'x','kv':{'key':'x','value':'1','create':2,'mod':2,'version':1}}")
-                .at(100, "nemesis", null, Type.INFO, "fault-inject", "{'id':'f1','kind':'kill','target':['n1'],'parameters':{}}", null)
+                .revision(2)
+                .ok(10, 40, "0", "write", "{'key':'x','value':'1'}", "{'key':'x','value':'1'}")
+                .revision(3)
+                .ok(20, 60, "1", "write", "{'key':'y','value':'1'}", "{'key':'y','value':'1'}")
+                .ok(
+                        70,
+                        95,
+                        "2",
+                        "read",
+                        "{'key':'x'}",
+                        "{'key':'x','kv':{'key':'x','value':'1','create':2,'mod':2,'version':1}}")
+                .at(
+                        100,
+                        "nemesis",
+                        null,
+                        Type.INFO,
+                        "fault-inject",
+                        "{'id':'f1','kind':'kill','target':['n1'],'parameters':{}}",
+                        null)
                 .runner(105, "node-state", "{'node':'n1','state':'exited'}")
-                .call(120, 320, "1", "n2", Type.INFO, "write", "{'key':'x','value':'3'}", "{'key':'x','value':'3'}", "timeout")
-                .call(150, 190, "0", "n1", Type.FAIL, "write", "{'key':'y','value':'2'}", "{'key':'y','value':'2'}", "no-leader")
+                .call(
+                        120,
+                        320,
+                        "1",
+                        "n2",
+                        Type.INFO,
+                        "write",
+                        "{'key':'x','value':'3'}",
+                        "{'key':'x','value':'3'}",
+                        "timeout")
+                .call(
+                        150,
+                        190,
+                        "0",
+                        "n1",
+                        Type.FAIL,
+                        "write",
+                        "{'key':'y','value':'2'}",
+                        "{'key':'y','value':'2'}",
+                        "no-leader")
                 .runner(200, "leader", "{'node':'n2','term':3}")
-                .revision(4).ok(330, 360, "0", "write", "{'key':'x','value':'2'}", "{'key':'x','value':'2'}")
+                .revision(4)
+                .ok(330, 360, "0", "write", "{'key':'x','value':'2'}", "{'key':'x','value':'2'}")
                 .at(370, "nemesis", null, Type.INFO, "fault-heal", "{'id':'f1'}", null)
                 .at(371, "nemesis", null, Type.INFO, "fault-healed", "{'id':'f1','evidence':[],'effective':true}", null)
                 .runner(380, "node-state", "{'node':'n1','state':'started'}")
-                .revision(3).ok(400, 450, "2", "read", "{'key':'x'}", "{'key':'x','kv':{'key':'x','value':'1','create':2,'mod':2,'version':1}}")
-                .revision(4).ok(500, 500.4, "4", "compact", "{'revision':2}", "{'revision':2}")
-                .ok(600, 640, "4", "read", "{'key':'y'}", "{'key':'y','kv':{'key':'y','value':'1','create':3,'mod':3,'version':1}}")
+                .revision(3)
+                .ok(
+                        400,
+                        450,
+                        "2",
+                        "read",
+                        "{'key':'x'}",
+                        "{'key':'x','kv':{'key':'x','value':'1','create':2,'mod':2,'version':1}}")
+                .revision(4)
+                .ok(500, 500.4, "4", "compact", "{'revision':2}", "{'revision':2}")
+                .ok(
+                        600,
+                        640,
+                        "4",
+                        "read",
+                        "{'key':'y'}",
+                        "{'key':'y','kv':{'key':'y','value':'1','create':3,'mod':3,'version':1}}")
                 .events();
         stale = run("stale", events, LOGS, TimelineData.Capacity.BROWSER);
     }
 
-    private static Path run(String name, List<Event> history, Map<String, Supplier<Stream<String>>> logs,
-            TimelineData.Capacity capacity) throws Exception {
+    private static Path run(
+            String name,
+            List<Event> history,
+            Map<String, Supplier<Stream<String>>> logs,
+            TimelineData.Capacity capacity)
+            throws Exception {
         Path directory = Files.createDirectory(runs.resolve(name));
         Histories.write(directory, history);
         Judgement judgement = JUDGE.judge(History.of(history), List.of(new LinearizableRegister()));
@@ -75,7 +131,11 @@ class TimelineBrowserTest extends TimelineFixture {
 
     /** Returns the index of the operation that was invoked at a time. */
     private static long at(long millis) {
-        return events.stream().filter(event -> event.timeNanos() == millis * 1_000_000).findFirst().orElseThrow().index();
+        return events.stream()
+                .filter(event -> event.timeNanos() == millis * 1_000_000)
+                .findFirst()
+                .orElseThrow()
+                .index();
     }
 
     @Test
@@ -85,7 +145,8 @@ class TimelineBrowserTest extends TimelineFixture {
         Pixel pointer = tab.operation(at(500));
         tab.wheel(pointer, -2000);
         browser.await("timeline.scene.to - timeline.scene.from < 1e6");
-        assertThat(tab.scene("s.position(" + (int) pointer.x() + ")")).as("the time under the pointer")
+        assertThat(tab.scene("s.position(" + (int) pointer.x() + ")"))
+                .as("the time under the pointer")
                 .isCloseTo(500.2e6, within(1e6));
 
         browser.press("0");
@@ -141,8 +202,14 @@ class TimelineBrowserTest extends TimelineFixture {
         tab.click(tab.operation(at(400)));
         tab.awaitText("#details", "#" + at(10) + " write x=1");
         List<String> lines = Files.readAllLines(stale.resolve(Reports.HISTORY));
-        assertThat(tab.text("#details")).contains("Request\n{\"key\":\"x\"}", "Response\n{\"key\":\"x\",\"kv\":",
-                "process 2 on n3", "2026-01-01T00:00:00.400Z", lines.get((int) at(400)), lines.get((int) at(450)));
+        assertThat(tab.text("#details"))
+                .contains(
+                        "Request\n{\"key\":\"x\"}",
+                        "Response\n{\"key\":\"x\",\"kv\":",
+                        "process 2 on n3",
+                        "2026-01-01T00:00:00.400Z",
+                        lines.get((int) at(400)),
+                        lines.get((int) at(450)));
 
         tab.enter("kind", "read");
         tab.click("#details .writer");
@@ -155,21 +222,36 @@ class TimelineBrowserTest extends TimelineFixture {
     @Test
     void faults_leaders_restarts_compactions_and_log_lines_lie_on_the_axis_of_the_operations() throws Exception {
         tab.open(stale, "");
-        Map<Pixel, String> expected = Map.of(tab.strip("faults", 250), "kill n1 (f1)",
-                tab.strip("leader", 150), "n1, term 2", tab.strip("leader", 250), "n2, term 3",
-                tab.strip("n1 log", 200), "n1 down", tab.strip("n1 log", 380), "n1 restarted",
-                tab.strip("n1 log", 300), "Line 2 of the log of n1", tab.strip("compactions", 500), "compact");
+        Map<Pixel, String> expected = Map.of(
+                tab.strip("faults", 250),
+                "kill n1 (f1)",
+                tab.strip("leader", 150),
+                "n1, term 2",
+                tab.strip("leader", 250),
+                "n2, term 3",
+                tab.strip("n1 log", 200),
+                "n1 down",
+                tab.strip("n1 log", 380),
+                "n1 restarted",
+                tab.strip("n1 log", 300),
+                "Line 2 of the log of n1",
+                tab.strip("compactions", 500),
+                "compact");
         for (var mark : expected.entrySet()) {
             tab.click(mark.getKey());
             tab.awaitText("#details h2", mark.getValue());
         }
         double between = tab.operation(at(10)).y() - 12;
-        assertThat(tab.colour(new Pixel(tab.strip("faults", 250).x(), between))).as("behind the operations")
+        assertThat(tab.colour(new Pixel(tab.strip("faults", 250).x(), between)))
+                .as("behind the operations")
                 .isNotEqualTo(tab.colour(new Pixel(tab.strip("faults", 450).x(), between)));
 
-        assertThat(tab.operation(at(120)).y()).isNotEqualTo(tab.operation(at(600)).y());
+        assertThat(tab.operation(at(120)).y())
+                .isNotEqualTo(tab.operation(at(600)).y());
         tab.enter("lanes", "node");
-        assertThat(tab.operation(at(120)).y()).as("both went to n2").isEqualTo(tab.operation(at(600)).y());
+        assertThat(tab.operation(at(120)).y())
+                .as("both went to n2")
+                .isEqualTo(tab.operation(at(600)).y());
     }
 
     @Test
@@ -181,12 +263,14 @@ class TimelineBrowserTest extends TimelineFixture {
         assertThat(tab.text("#explanation .blocked")).contains("#" + at(400), "is impossible: x is 2");
         assertThat(tab.shown()).contains(at(330), at(400)).doesNotContain(at(20), at(600));
         assertThat(browser.evaluate("(s => s.points.steps.every((point, i, all) => point.at > s.axis.start[point.row]"
-                + " && point.at < s.axis.end[point.row] && point.at > (all[i - 1]?.at ?? 0)))(timeline.scene)"))
-                .as("each step lies within its operation and after the one before").isEqualTo("true");
+                        + " && point.at < s.axis.end[point.row] && point.at > (all[i - 1]?.at ?? 0)))(timeline.scene)"))
+                .as("each step lies within its operation and after the one before")
+                .isEqualTo("true");
         assertThat(tab.colour(tab.operation(at(400)))).as("the impossible read").isEqualTo("#fde3e1");
         Pixel write = tab.operation(at(330));
         assertThat(tab.colour(new Pixel(tab.scene("s.x(s.points.steps.at(-1).at)"), write.y() + 19)))
-                .as("the last step's dot").isEqualTo("#16191d");
+                .as("the last step's dot")
+                .isEqualTo("#16191d");
         tab.click(write);
         tab.awaitText("#details", "State before\nx is 1");
 
@@ -213,9 +297,12 @@ class TimelineBrowserTest extends TimelineFixture {
             for (int i = 0; i < 7; i++) {
                 double from = 100 * key + 1 + 2 * i + random.nextDouble();
                 double to = from + 0.1 + 7 * random.nextDouble();
-                String f = i < 2 ? "write" : List.of("read", "read", "write", "cas").get(random.nextInt(4));
+                String f = i < 2
+                        ? "write"
+                        : List.of("read", "read", "write", "cas").get(random.nextInt(4));
                 String kv = "{'key':'k" + key + "','value':'" + random.nextInt(3) + "'";
-                String asked = f.equals("read") ? "{'key':'k" + key + "'"
+                String asked = f.equals("read")
+                        ? "{'key':'k" + key + "'"
                         : f.equals("cas") ? kv + ",'expect':'" + random.nextInt(3) + "'" : kv;
                 String answer = f.equals("read") ? ",'kv':" + kv + "}" : f.equals("cas") ? ",'succeeded':true" : "";
                 Type outcome = i > 0 && random.nextInt(4) == 0 ? Type.INFO : Type.OK;
@@ -223,8 +310,13 @@ class TimelineBrowserTest extends TimelineFixture {
                     history.call(from, to, key + "-" + i, "n1", outcome, f, asked + "}", asked + answer + "}", null);
                 }
             }
-            History values = History.of(own.events().stream().map(TimelineBrowserTest::withoutRevision).toList());
-            boolean valid = new LinearizableRegister().check(values, Budget.unlimited()).anomalies().isEmpty();
+            History values = History.of(own.events().stream()
+                    .map(TimelineBrowserTest::withoutRevision)
+                    .toList());
+            boolean valid = new LinearizableRegister()
+                    .check(values, Budget.unlimited())
+                    .anomalies()
+                    .isEmpty();
             expected.add(valid ? "complete" : "stuck");
         }
         assertThat(expected).contains("complete", "stuck");
@@ -233,13 +325,23 @@ class TimelineBrowserTest extends TimelineFixture {
         Reports.write(run, SampleRuns.empty());
         tab.open(run, "");
         assertThat(browser.evaluate("(async () => { const results = []; while (results.length < 40) {"
-                + " await timeline.change({key: 'k' + results.length}); results.push(timeline.scene.keyResult); }"
-                + " return results; })()").split(",")).containsExactlyElementsOf(expected);
+                                + " await timeline.change({key: 'k' + results.length}); results.push(timeline.scene.keyResult); }"
+                                + " return results; })()")
+                        .split(","))
+                .containsExactlyElementsOf(expected);
     }
 
     private static Event withoutRevision(Event event) {
-        return new Event(event.index(), event.timeNanos(), event.process(), event.node(), event.type(), event.f(),
-                event.said(), event.error(), null);
+        return new Event(
+                event.index(),
+                event.timeNanos(),
+                event.process(),
+                event.node(),
+                event.type(),
+                event.f(),
+                event.said(),
+                event.error(),
+                null);
     }
 
     @Test
@@ -251,7 +353,8 @@ class TimelineBrowserTest extends TimelineFixture {
         tab.awaitAddress("op=" + at(330));
         browser.press("+");
         browser.await("!location.hash.includes('from=0&')");
-        String view = "[JSON.stringify(timeline.scene.view), timeline.scene.rows, document.getElementById('window').innerText]";
+        String view =
+                "[JSON.stringify(timeline.scene.view), timeline.scene.rows, document.getElementById('window').innerText]";
         String before = browser.evaluate(view);
         tab.open(URI.create(browser.evaluate("location.href")));
         assertThat(browser.evaluate(view)).isEqualTo(before);
@@ -271,7 +374,8 @@ class TimelineBrowserTest extends TimelineFixture {
         browser.look(1280, true);
         browser.await("document.getElementById('operations').getContext('2d').getImageData(1, 1, 1, 1).data[0] === 18");
         assertThat(tab.colour(bars.get(0))).isEqualTo("#193b52");
-        assertThat(browser.evaluate("getComputedStyle(document.body).backgroundColor")).isEqualTo("rgb(18, 21, 25)");
+        assertThat(browser.evaluate("getComputedStyle(document.body).backgroundColor"))
+                .isEqualTo("rgb(18, 21, 25)");
         browser.look(420, true);
         browser.await("document.documentElement.scrollWidth <= innerWidth");
     }
@@ -279,23 +383,42 @@ class TimelineBrowserTest extends TimelineFixture {
     @Test
     void hostile_text_stays_text_in_every_place() throws Exception {
         String kv = "{'key':'%1$s','value':'%1$s'}".formatted(HOSTILE);
-        Path run = run("hostile", new Histories()
-                .runner(0, "run", "{'historyVersion':1,'scenario':'%s','started':'2026-01-01T00:00:00Z'}".formatted(HOSTILE))
-                .call(10, 20, HOSTILE, HOSTILE, Type.OK, "write", kv, kv, null)
-                .call(30, 40, "1", HOSTILE, Type.OK, "read", "{'key':'" + HOSTILE + "'}", "{'key':'" + HOSTILE + "','kv':null}", null)
-                .call(50, 60, "2", "n1", Type.FAIL, HOSTILE, kv, kv, HOSTILE)
-                .runner(70, "leader", "{'node':'" + HOSTILE + "','term':2}").events(),
-                Map.of(HOSTILE, () -> Stream.of("2026-01-01T00:00:00.015Z " + HOSTILE)), TimelineData.Capacity.BROWSER);
+        Path run = run(
+                "hostile",
+                new Histories()
+                        .runner(
+                                0,
+                                "run",
+                                "{'historyVersion':1,'scenario':'%s','started':'2026-01-01T00:00:00Z'}"
+                                        .formatted(HOSTILE))
+                        .call(10, 20, HOSTILE, HOSTILE, Type.OK, "write", kv, kv, null)
+                        .call(
+                                30,
+                                40,
+                                "1",
+                                HOSTILE,
+                                Type.OK,
+                                "read",
+                                "{'key':'" + HOSTILE + "'}",
+                                "{'key':'" + HOSTILE + "','kv':null}",
+                                null)
+                        .call(50, 60, "2", "n1", Type.FAIL, HOSTILE, kv, kv, HOSTILE)
+                        .runner(70, "leader", "{'node':'" + HOSTILE + "','term':2}")
+                        .events(),
+                Map.of(HOSTILE, () -> Stream.of("2026-01-01T00:00:00.015Z " + HOSTILE)),
+                TimelineData.Capacity.BROWSER);
         String asText = HOSTILE.replace("\u202e", "\\u202e");
         tab.open(run, "#violation=1&op=1");
         tab.hover(tab.operation(1));
-        for (String place : List.of("#subject", "#details", "#explanation", "#violation-list", "#log-lines", "#tooltip")) {
+        for (String place :
+                List.of("#subject", "#details", "#explanation", "#violation-list", "#log-lines", "#tooltip")) {
             tab.awaitText(place, asText);
         }
         tab.enter("text", HOSTILE);
         tab.enter("key", HOSTILE);
         assertThat(tab.shown()).containsExactly(1L, 3L);
-        assertThat(browser.evaluate("[window.hacked, document.images.length, document.body.innerText.includes('\\u202e')]"))
+        assertThat(browser.evaluate(
+                        "[window.hacked, document.images.length, document.body.innerText.includes('\\u202e')]"))
                 .isEqualTo(",0,false");
     }
 
@@ -332,7 +455,8 @@ class TimelineBrowserTest extends TimelineFixture {
 
         tab.open(run, "");
         Pixel failure = tab.operation(10_001);
-        assertThat(tab.colour(new Pixel(Math.floor(failure.x()), failure.y() + 16))).isEqualTo("#d55e00");
+        assertThat(tab.colour(new Pixel(Math.floor(failure.x()), failure.y() + 16)))
+                .isEqualTo("#d55e00");
         tab.enter("text", "=v7 ");
         assertThat(tab.shown()).isEmpty();
         tab.enter("text", "k7=v7");
@@ -347,8 +471,13 @@ class TimelineBrowserTest extends TimelineFixture {
     void beyond_its_capacity_it_keeps_the_operations_of_violations_and_says_what_is_missing() throws Exception {
         tab.open(run("capacity", events, LOGS, new TimelineData.Capacity(2, 0, 1)), "#op=" + at(20));
         assertThat(tab.shown()).contains(at(10), at(20), at(330), at(400)).doesNotContain(at(600));
-        assertThat(tab.text("#omissions")).contains("operations are not shown, except those of violations",
-                "are only in the history", "Only the first 1 lines of the log of n1");
-        assertThat(tab.text("#details")).contains("write y=1", "They are not in this page.").doesNotContain("None");
+        assertThat(tab.text("#omissions"))
+                .contains(
+                        "operations are not shown, except those of violations",
+                        "are only in the history",
+                        "Only the first 1 lines of the log of n1");
+        assertThat(tab.text("#details"))
+                .contains("write y=1", "They are not in this page.")
+                .doesNotContain("None");
     }
 }

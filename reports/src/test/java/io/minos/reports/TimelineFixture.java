@@ -32,7 +32,8 @@ abstract class TimelineFixture {
 
     @AfterEach
     void nothingWasFetchedAndNoScriptFailed() throws Exception {
-        assertThat(tab.requestsAndErrors()).isNotEmpty()
+        assertThat(tab.requestsAndErrors())
+                .isNotEmpty()
                 .allMatch(address -> address.matches("(file:|http://127\\.0\\.0\\.1:).*/((timeline|report)\\.html)"));
     }
 }

@@ -24,12 +24,14 @@ class TimelineOfOtherToolsTest extends TimelineFixture {
     private static Path runs;
 
     private static void check(Path file, String model) throws Exception {
-        ModelSpec spec = new ModelSpec(model, null, List.of(), NamedCheck.Terms.NONE, Recording.Keys.NONE,
-                Set.of("cas"));
+        ModelSpec spec =
+                new ModelSpec(model, null, List.of(), NamedCheck.Terms.NONE, Recording.Keys.NONE, Set.of("cas"));
         Recording recording = spec.prepare(io.minos.checker.history.imported.HistoryFile.read(file, null));
         History history = recording.history(Map.of("file", "history.edn"));
         HistoryWriter.write(file.resolveSibling(Reports.HISTORY), history.events());
-        Reports.write(file.getParent(), JUDGE.judge(history, List.of(spec.check(recording))),
+        Reports.write(
+                file.getParent(),
+                JUDGE.judge(history, List.of(spec.check(recording))),
                 new ForeignHistory(recording, spec.orders(recording)));
     }
 
@@ -69,7 +71,8 @@ class TimelineOfOtherToolsTest extends TimelineFixture {
         tab.awaitText("#explanation", "#2 cas [1 2]\nthen object is 2");
         tab.click(tab.operation(4));
         tab.awaitText("#details", "#2 cas [1 2]");
-        assertThat(tab.text("#details")).contains("Events\n#4 to #5", "Request\nnil", "Response\n2", "line 7 of the original");
+        assertThat(tab.text("#details"))
+                .contains("Events\n#4 to #5", "Request\nnil", "Response\n2", "line 7 of the original");
         tab.click(new Pixel(tab.scene("s.xOfTime(2.5)"), tab.strip("faults", 0).y()));
         tab.awaitText("#details h2", "start cut off n1");
     }
@@ -87,7 +90,8 @@ class TimelineOfOtherToolsTest extends TimelineFixture {
                 """), "fifo-queue");
         tab.open(run, "#op=4");
         tab.awaitText("#details .writer", "#1 enqueue 2");
-        assertThat(browser.evaluate("timeline.scene.points.steps.map(step => timeline.scene.run.operations.index[step.row])"))
+        assertThat(browser.evaluate(
+                        "timeline.scene.points.steps.map(step => timeline.scene.run.operations.index[step.row])"))
                 .isEqualTo("1,0,4");
         assertThat(tab.text("#details")).containsPattern("State before\n.*2.*1.*\nState after\n[^2]*1[^2]*\n");
     }
@@ -116,15 +120,21 @@ class TimelineOfOtherToolsTest extends TimelineFixture {
         // These two have the same String.hashCode().
         String first = '"' + "x".repeat(300) + "Aa\"";
         String second = '"' + "x".repeat(300) + "BB\"";
-        tab.open(checked("long", "register", "write|" + first + "|" + first + "|ok",
-                "write|" + second + "|" + second + "|ok", "read|nil|" + first + "|ok"), "#op=4");
+        tab.open(
+                checked(
+                        "long",
+                        "register",
+                        "write|" + first + "|" + first + "|ok",
+                        "write|" + second + "|" + second + "|ok",
+                        "read|nil|" + first + "|ok"),
+                "#op=4");
         tab.awaitText("#details .writer", "#0 write");
     }
 
     @Test
     void following_the_key_of_a_wrong_refusal_keeps_its_order_and_a_last_open_operation_shows() throws Exception {
-        Path run = checked("refused", "cas-register", "write|1|1|ok",
-                "cas|[1 2]|[1 2]|fail", "read|nil|1|ok", "write|3");
+        Path run =
+                checked("refused", "cas-register", "write|1|1|ok", "cas|[1 2]|[1 2]|fail", "read|nil|1|ok", "write|3");
         tab.open(run, "#violation=1&scope=all&key=object");
         tab.awaitText("#explanation", "A longest valid order");
         tab.open(run, "");

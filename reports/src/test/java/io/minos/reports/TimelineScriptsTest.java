@@ -25,7 +25,9 @@ class TimelineScriptsTest {
 
     @BeforeAll
     static void needsTheTools() {
-        assumeTrue(Files.isDirectory(INSTALLED.resolve("node_modules")), "./minos test --all installs TypeScript and ESLint");
+        assumeTrue(
+                Files.isDirectory(INSTALLED.resolve("node_modules")),
+                "./minos test --all installs TypeScript and ESLint");
     }
 
     @Test
@@ -35,19 +37,33 @@ class TimelineScriptsTest {
 
     @Test
     void the_scripts_keep_the_rules_of_the_linter() throws Exception {
-        Path rules = Files.copy(SETTINGS.resolve("eslint.config.js"), INSTALLED.resolve("eslint.config.js"),
+        Path rules = Files.copy(
+                SETTINGS.resolve("eslint.config.js"),
+                INSTALLED.resolve("eslint.config.js"),
                 StandardCopyOption.REPLACE_EXISTING);
-        passes("eslint", "--config", rules.toString(), "--max-warnings", "0", "src/main/resources/io/minos/reports/timeline");
+        passes(
+                "eslint",
+                "--config",
+                rules.toString(),
+                "--max-warnings",
+                "0",
+                "src/main/resources/io/minos/reports/timeline");
     }
 
     private void passes(String tool, String... arguments) throws Exception {
         Path findings = temporary.resolve("findings");
-        List<String> command = Stream.concat(Stream.of(INSTALLED.resolve("node_modules/.bin/" + tool).toString()),
-                Stream.of(arguments)).toList();
-        Process process = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(findings.toFile()).start();
+        List<String> command = Stream.concat(
+                        Stream.of(INSTALLED.resolve("node_modules/.bin/" + tool).toString()), Stream.of(arguments))
+                .toList();
+        Process process = new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(findings.toFile())
+                .start();
         try {
             assertThat(process.waitFor(2, TimeUnit.MINUTES)).as("%s ends", tool).isTrue();
-            assertThat(process.exitValue()).as("%s says:%n%s", tool, Files.readString(findings)).isZero();
+            assertThat(process.exitValue())
+                    .as("%s says:%n%s", tool, Files.readString(findings))
+                    .isZero();
         } finally {
             process.destroyForcibly();
         }

@@ -58,21 +58,30 @@ record TimelineTab(Chromium browser) {
     /** Returns the indices of the operations that are shown, in the order of their completions. */
     List<Long> shown() throws Exception {
         browser.await("document.body.ariaBusy === 'false'");
-        String indices = browser.evaluate("Array.from(timeline.scene.rows, row => timeline.scene.run.operations.index[row])");
-        return Arrays.stream(indices.split(",")).filter(index -> !index.isEmpty()).map(Long::valueOf).toList();
+        String indices =
+                browser.evaluate("Array.from(timeline.scene.rows, row => timeline.scene.run.operations.index[row])");
+        return Arrays.stream(indices.split(","))
+                .filter(index -> !index.isEmpty())
+                .map(Long::valueOf)
+                .toList();
     }
 
     /** Returns a pixel of an operation's bar, above its label. */
     Pixel operation(long index) throws Exception {
         String centre = "s.centre(s.run.operations.rowOf(" + index + "))";
-        return new Pixel(scene(centre + ".x"),
-                scene(centre + ".y - s.barHeight / 2 + 3 + document.getElementById('operations').getBoundingClientRect().top"));
+        return new Pixel(
+                scene(centre + ".x"),
+                scene(
+                        centre
+                                + ".y - s.barHeight / 2 + 3 + document.getElementById('operations').getBoundingClientRect().top"));
     }
 
     /** Returns a pixel of a row of the cluster's canvas. */
     Pixel strip(String name, double millis) throws Exception {
-        return new Pixel(scene("s.xOfTime(" + millis + "e6)"), scene("31 + 18 * s.strips.findIndex(strip => strip.name === '"
-                + name + "') + document.getElementById('cluster').getBoundingClientRect().top"));
+        return new Pixel(
+                scene("s.xOfTime(" + millis + "e6)"),
+                scene("31 + 18 * s.strips.findIndex(strip => strip.name === '" + name
+                        + "') + document.getElementById('cluster').getBoundingClientRect().top"));
     }
 
     /** Returns the colour that the operations' canvas has at a pixel of the window, as #rrggbb. */
@@ -83,8 +92,23 @@ record TimelineTab(Chromium browser) {
     }
 
     void mouse(String type, Pixel at, int modifiers) throws Exception {
-        browser.ask("Input.dispatchMouseEvent", Map.of("type", type, "x", at.x(), "y", at.y(), "button", "left",
-                "buttons", type.equals("mouseReleased") ? 0 : 1, "clickCount", 1, "modifiers", modifiers));
+        browser.ask(
+                "Input.dispatchMouseEvent",
+                Map.of(
+                        "type",
+                        type,
+                        "x",
+                        at.x(),
+                        "y",
+                        at.y(),
+                        "button",
+                        "left",
+                        "buttons",
+                        type.equals("mouseReleased") ? 0 : 1,
+                        "clickCount",
+                        1,
+                        "modifiers",
+                        modifiers));
     }
 
     void hover(Pixel at) throws Exception {
@@ -109,7 +133,8 @@ record TimelineTab(Chromium browser) {
     }
 
     void wheel(Pixel at, int deltaY) throws Exception {
-        browser.ask("Input.dispatchMouseEvent",
+        browser.ask(
+                "Input.dispatchMouseEvent",
                 Map.of("type", "mouseWheel", "x", at.x(), "y", at.y(), "deltaX", 0, "deltaY", deltaY));
     }
 
@@ -123,15 +148,20 @@ record TimelineTab(Chromium browser) {
     /** Returns the addresses requested, and the errors of scripts and of the security policy, since it was last asked. */
     List<String> requestsAndErrors() throws Exception {
         browser.evaluate("0");
-        return browser.takeEvents().stream().map(TimelineTab::requestOrError).filter(text -> !text.isEmpty()).toList();
+        return browser.takeEvents().stream()
+                .map(TimelineTab::requestOrError)
+                .filter(text -> !text.isEmpty())
+                .toList();
     }
 
     private static String requestOrError(JsonNode event) {
         JsonNode parameters = event.path("params");
         return switch (event.path("method").asText()) {
-            case "Network.requestWillBeSent" -> parameters.at("/request/url").asText().replaceFirst("^data:,$", "");
+            case "Network.requestWillBeSent" ->
+                parameters.at("/request/url").asText().replaceFirst("^data:,$", "");
             case "Runtime.exceptionThrown" -> "error: " + parameters;
-            case "Log.entryAdded" -> parameters.at("/entry/level").asText().equals("error") ? "error: " + parameters : "";
+            case "Log.entryAdded" ->
+                parameters.at("/entry/level").asText().equals("error") ? "error: " + parameters : "";
             default -> "";
         };
     }

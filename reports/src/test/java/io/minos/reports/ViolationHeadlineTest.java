@@ -34,6 +34,7 @@ class ViolationHeadlineTest {
     /** No check reports these, but stored results have them. */
     private static final Set<String> OF_STORED_RESULTS =
             Set.of("real-time", "took-effect-twice", "doubled-revision", "lost-write", "wrong-prev", "wrong-deleted");
+
     private static final Set<String> KINDS = new TreeSet<>();
 
     @BeforeAll
@@ -49,17 +50,27 @@ class ViolationHeadlineTest {
 
     private static Judgement violating(String check, String kind) {
         var anomaly = new Anomaly(kind, "It was seen.", null, List.of(), List.of());
-        return judgement(new CheckResult(check, RULE, Verdict.INVALID, anomaly.summary(), List.of(anomaly), 1, Map.of(), 0));
+        return judgement(
+                new CheckResult(check, RULE, Verdict.INVALID, anomaly.summary(), List.of(anomaly), 1, Map.of(), 0));
     }
 
     private static Judgement judgement(CheckResult result) {
-        return new Judgement(1, Verdict.INVALID, result.reason(), Map.of(), List.of(result), List.of(),
-                new Judgement.Availability(List.of(), List.of(), List.of()), new Judgement.Counts(0, 0, 0, 0, Map.of()));
+        return new Judgement(
+                1,
+                Verdict.INVALID,
+                result.reason(),
+                Map.of(),
+                List.of(result),
+                List.of(),
+                new Judgement.Availability(List.of(), List.of(), List.of()),
+                new Judgement.Counts(0, 0, 0, 0, Map.of()));
     }
 
     private static List<String> keys() throws IOException {
         return Files.readAllLines(Path.of("src/main/resources/io/minos/reports/text/headlines.txt")).stream()
-                .filter(line -> line.contains(" | ") && !line.contains("| |") && !line.startsWith("#")).map(line -> line.substring(0, line.indexOf(' '))).toList();
+                .filter(line -> line.contains(" | ") && !line.contains("| |") && !line.startsWith("#"))
+                .map(line -> line.substring(0, line.indexOf(' ')))
+                .toList();
     }
 
     @Test
@@ -67,20 +78,29 @@ class ViolationHeadlineTest {
         List<String> keys = keys();
 
         assertThat(KINDS).allSatisfy(kind -> {
-            String check = keys.stream().filter(key -> !keys.contains(kind) && key.endsWith("/" + kind))
-                    .map(key -> key.substring(0, key.indexOf('/'))).findFirst().orElse("any");
-            assertThat(Headline.of(violating(check, kind)).sentence()).as("the headline of %s; add it to headlines.txt", kind)
-                    .matches("[A-Z][^:.]+: [^:]+\\. The store violated .*").doesNotStartWith("Violation:");
+            String check = keys.stream()
+                    .filter(key -> !keys.contains(kind) && key.endsWith("/" + kind))
+                    .map(key -> key.substring(0, key.indexOf('/')))
+                    .findFirst()
+                    .orElse("any");
+            assertThat(Headline.of(violating(check, kind)).sentence())
+                    .as("the headline of %s; add it to headlines.txt", kind)
+                    .matches("[A-Z][^:.]+: [^:]+\\. The store violated .*")
+                    .doesNotStartWith("Violation:");
         });
     }
 
     /** This also shows that the search of the source finds the kinds that reach an anomaly indirectly. */
     @Test
     void every_headline_is_of_a_kind_that_a_check_has() throws IOException {
-        assertThat(keys().stream().filter(key -> !key.startsWith("simulator/"))
-                .filter(key -> !(key.startsWith("needs:") && Relaxation.isName(key.substring("needs:".length()))))
-                .map(key -> key.substring(key.indexOf('/') + 1)).filter(kind -> !kind.equals("*"))
-                .filter(kind -> !OF_STORED_RESULTS.contains(kind))).isSubsetOf(KINDS);
+        assertThat(keys().stream()
+                        .filter(key -> !key.startsWith("simulator/"))
+                        .filter(key ->
+                                !(key.startsWith("needs:") && Relaxation.isName(key.substring("needs:".length()))))
+                        .map(key -> key.substring(key.indexOf('/') + 1))
+                        .filter(kind -> !kind.equals("*"))
+                        .filter(kind -> !OF_STORED_RESULTS.contains(kind)))
+                .isSubsetOf(KINDS);
     }
 
     @Test
@@ -90,7 +110,8 @@ class ViolationHeadlineTest {
         for (String module : List.of("../node/sim", "../scenarios/sim")) {
             try (Stream<Path> files = Files.walk(Path.of(module, "src/main/java"))) {
                 for (Path file : files.filter(Files::isRegularFile).toList()) {
-                    named.matcher(Files.readString(file)).results()
+                    named.matcher(Files.readString(file))
+                            .results()
                             .forEach(found -> invariants.add("simulator/" + found.group(1)));
                 }
             }
@@ -100,7 +121,8 @@ class ViolationHeadlineTest {
     }
 
     @Test
-    void a_kind_that_a_check_states_keeps_its_words_through_the_result_file(@TempDir Path directory) throws IOException {
+    void a_kind_that_a_check_states_keeps_its_words_through_the_result_file(@TempDir Path directory)
+            throws IOException {
         var kind = new AnomalyKind("lost", "Lost ticket", "a sold ticket is gone", "A sold ticket must stay sold.");
         Ruling ruling = new Ruling("tickets", RULE, History.of(List.of()));
         ruling.anomaly(kind, "Ticket 7 is gone.", "t/7");
@@ -109,11 +131,13 @@ class ViolationHeadlineTest {
         Judgement read = JudgementFile.read(directory.resolve(Reports.RESULT));
 
         assertThat(Headline.of(read).line()).startsWith("INVALID: Lost ticket: a sold ticket is gone.");
-        assertThat(Files.readString(directory.resolve(Reports.HTML))).contains("Expected: A sold ticket must stay sold.");
+        assertThat(Files.readString(directory.resolve(Reports.HTML)))
+                .contains("Expected: A sold ticket must stay sold.");
     }
 
     @Test
-    void the_report_leads_with_what_went_wrong_and_marks_the_rule_as_expected(@TempDir Path directory) throws IOException {
+    void the_report_leads_with_what_went_wrong_and_marks_the_rule_as_expected(@TempDir Path directory)
+            throws IOException {
         Judgement judgement = violating("isolation", "G2-item");
         String headline = "G2-item (write skew): transactions miss each other";
 

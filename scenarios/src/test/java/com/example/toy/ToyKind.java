@@ -48,7 +48,8 @@ public final class ToyKind implements StoreKind, StoreProgram {
 
     @Override
     public boolean answers(String f) {
-        return Set.of(F.READ, F.WRITE, F.CAS, F.DELETE, F.ADD, F.MEMBERS, F.FINAL_READ).contains(f);
+        return Set.of(F.READ, F.WRITE, F.CAS, F.DELETE, F.ADD, F.MEMBERS, F.FINAL_READ)
+                .contains(f);
     }
 
     @Override
@@ -59,9 +60,17 @@ public final class ToyKind implements StoreKind, StoreProgram {
     @Override
     public List<String> command(NodePlace node, Map<String, String> flags) {
         String owner = node.peers().keySet().iterator().next();
-        return JavaCommand.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), ToyServer.class.getName(),
-                Integer.toString(node.client().getPort()), Integer.toString(node.peer().getPort()),
-                node.name().equals(owner) ? "0" : Integer.toString(node.peers().get(owner).getPort()));
+        return JavaCommand.of(
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                System.getProperty("java.class.path"),
+                ToyServer.class.getName(),
+                Integer.toString(node.client().getPort()),
+                Integer.toString(node.peer().getPort()),
+                node.name().equals(owner)
+                        ? "0"
+                        : Integer.toString(node.peers().get(owner).getPort()));
     }
 
     @Override
@@ -82,12 +91,19 @@ public final class ToyKind implements StoreKind, StoreProgram {
 
         @Override
         public boolean answers(String node, Duration within) {
-            return connect(node, listening, within).perform(Operation.request(new Action.Read("ready"))).join() instanceof Outcome.Ok;
+            return connect(node, listening, within)
+                            .perform(Operation.request(new Action.Read("ready")))
+                            .join()
+                    instanceof Outcome.Ok;
         }
 
         @Override
         public Optional<String> put(String node, String key, byte[] value) {
-            return connect(node, listening, Duration.ofSeconds(1)).perform(Operation.request(new Action.Write(key, "x".repeat(value.length), null))).join().problem().map(Object::toString);
+            return connect(node, listening, Duration.ofSeconds(1))
+                    .perform(Operation.request(new Action.Write(key, "x".repeat(value.length), null)))
+                    .join()
+                    .problem()
+                    .map(Object::toString);
         }
 
         @Override
@@ -97,7 +113,9 @@ public final class ToyKind implements StoreKind, StoreProgram {
     private record Client(int port, Duration timeout) implements Store {
         @Override
         public CompletableFuture<Outcome<Answer>> perform(Operation operation) {
-            return CompletableFuture.supplyAsync(() -> asked(operation), Thread.ofPlatform().daemon()::start).completeOnTimeout(problem("timeout"), timeout.toMillis(), TimeUnit.MILLISECONDS);
+            return CompletableFuture.supplyAsync(
+                            () -> asked(operation), Thread.ofPlatform().daemon()::start)
+                    .completeOnTimeout(problem("timeout"), timeout.toMillis(), TimeUnit.MILLISECONDS);
         }
 
         private Outcome<Answer> asked(Operation operation) {
@@ -111,14 +129,18 @@ public final class ToyKind implements StoreKind, StoreProgram {
         private Action told(Operation operation) throws IOException {
             if (operation.asked() instanceof Action.Read read) {
                 String value = ToyServer.ask(port, "get " + read.key());
-                return new Action.Read(read.key(), false, value.isEmpty() ? Seen.MISSING : new Seen(new Kv(read.key(), value)));
+                return new Action.Read(
+                        read.key(), false, value.isEmpty() ? Seen.MISSING : new Seen(new Kv(read.key(), value)));
             } else if (operation.asked() instanceof Action.Write write) {
                 ToyServer.ask(port, "set " + write.key() + " " + write.value());
                 return operation.asked();
             } else if (operation.asked() instanceof Action.Delete delete) {
-                return new Action.Delete(delete.key(), Long.valueOf(ToyServer.ask(port, "delete " + delete.key())), null);
+                return new Action.Delete(
+                        delete.key(), Long.valueOf(ToyServer.ask(port, "delete " + delete.key())), null);
             } else if (operation.asked() instanceof Action.Cas cas) {
-                boolean done = Boolean.parseBoolean(ToyServer.ask(port, "cas " + cas.key() + " " + Objects.requireNonNullElse(cas.expect(), "-") + " " + cas.value()));
+                boolean done = Boolean.parseBoolean(ToyServer.ask(
+                        port,
+                        "cas " + cas.key() + " " + Objects.requireNonNullElse(cas.expect(), "-") + " " + cas.value()));
                 return new Action.Cas(cas.key(), cas.expect(), cas.value(), done, null);
             }
             Action.Range asked = (Action.Range) operation.asked();

@@ -39,7 +39,8 @@ public final class ToyServer {
     }
 
     private static void serve(Socket client, int owner) {
-        try (client; var in = new BufferedReader(new InputStreamReader(client.getInputStream(), StandardCharsets.UTF_8))) {
+        try (client;
+                var in = new BufferedReader(new InputStreamReader(client.getInputStream(), StandardCharsets.UTF_8))) {
             String asked = in.readLine();
             if (asked != null) {
                 write(client.getOutputStream(), owner == 0 ? answer(asked.split(" ")) : ask(owner, asked));
@@ -50,7 +51,8 @@ public final class ToyServer {
     }
 
     static String ask(int port, String question) throws IOException {
-        try (var socket = new Socket(InetAddress.getLoopbackAddress(), port); var in = new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8))) {
+        try (var socket = new Socket(InetAddress.getLoopbackAddress(), port);
+                var in = new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8))) {
             write(socket.getOutputStream(), question);
             String answer = in.readLine();
             if (answer == null) {
@@ -76,9 +78,15 @@ public final class ToyServer {
             case "delete":
                 return DATA.remove(words[1]) == null ? "0" : "1";
             case "cas":
-                return Boolean.toString(words[2].equals("-") ? DATA.putIfAbsent(words[1], words[3]) == null : DATA.replace(words[1], words[2], words[3]));
+                return Boolean.toString(
+                        words[2].equals("-")
+                                ? DATA.putIfAbsent(words[1], words[3]) == null
+                                : DATA.replace(words[1], words[2], words[3]));
             default:
-                return DATA.entrySet().stream().filter(entry -> entry.getKey().startsWith(words[1])).map(entry -> entry.getKey() + " " + entry.getValue()).collect(Collectors.joining(" "));
+                return DATA.entrySet().stream()
+                        .filter(entry -> entry.getKey().startsWith(words[1]))
+                        .map(entry -> entry.getKey() + " " + entry.getValue())
+                        .collect(Collectors.joining(" "));
         }
     }
 }

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 class JavaProgramTest {
     @TempDir
     Path directory;
+
     @TempDir
     Path elsewhere;
 
@@ -33,11 +34,17 @@ class JavaProgramTest {
     void a_run_leaves_the_directory_and_the_output_of_the_command_line() throws Exception {
         var printed = new StringWriter();
 
-        Judgement judgement = ScenarioRun.of("smoke").nodes(1).workloads("register").timeLimit(Duration.ofSeconds(2))
-                .seed(7).printingTo(new PrintWriter(printed)).run(directory);
+        Judgement judgement = ScenarioRun.of("smoke")
+                .nodes(1)
+                .workloads("register")
+                .timeLimit(Duration.ofSeconds(2))
+                .seed(7)
+                .printingTo(new PrintWriter(printed))
+                .run(directory);
 
         assertThat(judgement.verdict()).as("%s", printed).isEqualTo(Verdict.VALID);
-        assertThat(judgement.run().get("command")).asString()
+        assertThat(judgement.run().get("command"))
+                .asString()
                 .endsWith("minos run smoke --nodes 1 --time-limit 2s --workload register --seed 7");
         assertThat(printed.toString()).startsWith("seed 7, scenario smoke, 1 reference node,");
         assertThat(directory.toFile().list()).contains("history.jsonl", "report.html", "scenario.yaml");
@@ -54,8 +61,11 @@ class JavaProgramTest {
         Cli.execute(new String[] {"gate", policy, directory.toString(), "--out", elsewhere + "/gate"}, to, to);
 
         assertThat(Path.of(policy)).content().contains("certificate");
-        assertThat(printed.toString()).doesNotContain("cannot be").contains("certificate: It was tested in 1 run")
-                .containsOnlyOnce("MISSING").contains("weakened-scenario");
+        assertThat(printed.toString())
+                .doesNotContain("cannot be")
+                .contains("certificate: It was tested in 1 run")
+                .containsOnlyOnce("MISSING")
+                .contains("weakened-scenario");
     }
 
     @Test
@@ -63,11 +73,14 @@ class JavaProgramTest {
         Path out = directory.resolve("out");
 
         assertThatThrownBy(() -> ScenarioRun.of("smoke").target("redsi").run(out))
-                .isInstanceOf(ScenarioException.class).hasMessageStartingWith("target cannot be \"redsi\"");
+                .isInstanceOf(ScenarioException.class)
+                .hasMessageStartingWith("target cannot be \"redsi\"");
         assertThatThrownBy(() -> ScenarioRun.of("smoke").workloads("nothing").run(out))
-                .isInstanceOf(ScenarioException.class).hasMessageStartingWith("workloads");
+                .isInstanceOf(ScenarioException.class)
+                .hasMessageStartingWith("workloads");
         assertThatThrownBy(() -> BugHunt.ofTarget("reference").runs(0).run(out))
-                .isInstanceOf(ScenarioException.class).hasMessageStartingWith("runs must be from 1");
+                .isInstanceOf(ScenarioException.class)
+                .hasMessageStartingWith("runs must be from 1");
         assertThat(out).doesNotExist();
     }
 
@@ -81,7 +94,8 @@ class JavaProgramTest {
                     """.formatted(member.getLocalPort()));
 
             assertThatThrownBy(() -> ScenarioRun.of(file.toString()).run(directory.resolve("out")))
-                    .isInstanceOf(ScenarioException.class).hasMessage("only 'minos run' tests an existing cluster");
+                    .isInstanceOf(ScenarioException.class)
+                    .hasMessage("only 'minos run' tests an existing cluster");
         }
     }
 }

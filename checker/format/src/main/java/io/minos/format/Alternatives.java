@@ -13,8 +13,10 @@ final class Alternatives<V> extends ValueType<V> {
     private final Function<FileValue, ValueType<? extends V>> reader;
     private final Function<V, ValueType<? extends V>> writer;
 
-    Alternatives(Supplier<List<? extends ValueType<? extends V>>> all,
-            Function<FileValue, ValueType<? extends V>> reader, Function<V, ValueType<? extends V>> writer) {
+    Alternatives(
+            Supplier<List<? extends ValueType<? extends V>>> all,
+            Function<FileValue, ValueType<? extends V>> reader,
+            Function<V, ValueType<? extends V>> writer) {
         this.all = all;
         this.reader = reader;
         this.writer = writer;
@@ -38,7 +40,9 @@ final class Alternatives<V> extends ValueType<V> {
 
     @Override
     public Map<String, Object> schema(FormatSchema schemas) {
-        return Map.of("anyOf", all.get().stream().map(variant -> variant.schema(schemas)).toList());
+        return Map.of(
+                "anyOf",
+                all.get().stream().map(variant -> variant.schema(schemas)).toList());
     }
 
     @Override

@@ -55,8 +55,13 @@ public record FileValue(String file, String path, JsonNode node, Complaints comp
 
     /** Returns a name with the capitals that this mapping gives it. An exact match wins, and a missing name stays. */
     public String spelling(String name) {
-        return node.has(name) ? name
-                : node.propertyStream().map(Map.Entry::getKey).filter(name::equalsIgnoreCase).findFirst().orElse(name);
+        return node.has(name)
+                ? name
+                : node.propertyStream()
+                        .map(Map.Entry::getKey)
+                        .filter(name::equalsIgnoreCase)
+                        .findFirst()
+                        .orElse(name);
     }
 
     public FileValue element(int index) {

@@ -37,11 +37,14 @@ public final class FormatTables {
 
     /** Returns the end of a key's row: the last part of its name, its type, its default and its meaning. */
     public static String row(Key<?> key) {
-        String byDefault = key.required ? "required"
-                : key.writtenDefault().map(value -> "`" + (value instanceof String ? value : YamlOutput.inBraces(value))
-                        + "`").orElse(key.defaultInWords.isEmpty() ? "none" : key.defaultInWords);
+        String byDefault = key.required
+                ? "required"
+                : key.writtenDefault()
+                        .map(value -> "`" + (value instanceof String ? value : YamlOutput.inBraces(value)) + "`")
+                        .orElse(key.defaultInWords.isEmpty() ? "none" : key.defaultInWords);
         return Stream.of(key.name + "`", key.type.description(), byDefault, key.meaning)
-                .map(cell -> cell.replace("|", "\\|")).collect(Collectors.joining(" | ", "", " |\n"));
+                .map(cell -> cell.replace("|", "\\|"))
+                .collect(Collectors.joining(" | ", "", " |\n"));
     }
 
     /** A section that occurs twice, or within itself, is listed only where it occurs first. */

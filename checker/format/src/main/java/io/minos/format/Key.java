@@ -12,6 +12,7 @@ public abstract class Key<V> {
     Optional<V> byDefault = Optional.empty();
     /** Describes a default that is no plain value, in Markdown. */
     String defaultInWords = "";
+
     boolean required;
     boolean needsValue;
 
@@ -36,12 +37,14 @@ public abstract class Key<V> {
 
     /** Returns the default as a file would have it; empty if there is none, or if it is empty or stated in words. */
     Optional<Object> writtenDefault() {
-        return byDefault.filter(value -> defaultInWords.isEmpty() && !isEmpty(value))
+        return byDefault
+                .filter(value -> defaultInWords.isEmpty() && !isEmpty(value))
                 .map(value -> type.write(value, true));
     }
 
     private static boolean isEmpty(Object value) {
-        return value.equals("") || value instanceof Collection<?> list && list.isEmpty()
+        return value.equals("")
+                || value instanceof Collection<?> list && list.isEmpty()
                 || value instanceof Map<?, ?> map && map.isEmpty();
     }
 }

@@ -16,7 +16,10 @@ final class ListType<V> extends ValueType<List<V>> {
     @Override
     public List<V> read(FileValue value) {
         if (!fits(value.node())) throw value.wrong("must be a list");
-        return IntStream.range(0, value.node().size()).mapToObj(value::element).map(elements::read).toList();
+        return IntStream.range(0, value.node().size())
+                .mapToObj(value::element)
+                .map(elements::read)
+                .toList();
     }
 
     @Override
@@ -31,7 +34,8 @@ final class ListType<V> extends ValueType<List<V>> {
 
     /** Turns "integer, at least 1" into "integers, at least 1". */
     static String plural(String description) {
-        return description.replaceAll("(^| or )(text|integer|number|duration|size|mapping|list|command|path|pattern)\\b", "$1$2s");
+        return description.replaceAll(
+                "(^| or )(text|integer|number|duration|size|mapping|list|command|path|pattern)\\b", "$1$2s");
     }
 
     @Override
@@ -46,6 +50,8 @@ final class ListType<V> extends ValueType<List<V>> {
 
     @Override
     public List<NestedSection> nested() {
-        return elements.nested().stream().map(one -> new NestedSection("[]" + one.path(), one.section())).toList();
+        return elements.nested().stream()
+                .map(one -> new NestedSection("[]" + one.path(), one.section()))
+                .toList();
     }
 }

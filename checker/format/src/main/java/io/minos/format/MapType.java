@@ -22,8 +22,13 @@ final class MapType<V> extends ValueType<Map<String, V>> {
     public Map<String, V> read(FileValue value) {
         if (!fits(value.node())) throw value.wrong("must be a mapping of names to values");
         Map<String, V> map = new LinkedHashMap<>();
-        value.node().properties().forEach(entry -> map.put(entry.getKey(), withoutValue
-                .filter(any -> entry.getValue().isNull()).orElseGet(() -> values.read(value.entry(entry.getKey())))));
+        value.node()
+                .properties()
+                .forEach(entry -> map.put(
+                        entry.getKey(),
+                        withoutValue
+                                .filter(any -> entry.getValue().isNull())
+                                .orElseGet(() -> values.read(value.entry(entry.getKey())))));
         return Collections.unmodifiableMap(map);
     }
 
@@ -41,8 +46,13 @@ final class MapType<V> extends ValueType<Map<String, V>> {
 
     @Override
     public Map<String, Object> schema(FormatSchema schemas) {
-        return Map.of("type", "object", "additionalProperties", withoutValue.isEmpty() ? values.schema(schemas)
-                : Map.of("anyOf", List.of(values.schema(schemas), Map.of("type", "null"))));
+        return Map.of(
+                "type",
+                "object",
+                "additionalProperties",
+                withoutValue.isEmpty()
+                        ? values.schema(schemas)
+                        : Map.of("anyOf", List.of(values.schema(schemas), Map.of("type", "null"))));
     }
 
     @Override
@@ -52,6 +62,8 @@ final class MapType<V> extends ValueType<Map<String, V>> {
 
     @Override
     public List<NestedSection> nested() {
-        return values.nested().stream().map(one -> new NestedSection(".NAME" + one.path(), one.section())).toList();
+        return values.nested().stream()
+                .map(one -> new NestedSection(".NAME" + one.path(), one.section()))
+                .toList();
     }
 }

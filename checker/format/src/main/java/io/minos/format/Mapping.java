@@ -27,7 +27,8 @@ public final class Mapping {
         if (given.node().isMissingNode() || given.node().isNull() && own.type.fits(given.node())) {
             return Optional.empty();
         }
-        return Optional.of(own.byDefault.isPresent() ? own.type.read(given, own.byDefault.get()) : own.type.read(given));
+        return Optional.of(
+                own.byDefault.isPresent() ? own.type.read(given, own.byDefault.get()) : own.type.read(given));
     }
 
     /** Returns whether the file has the key, even without a value. */
@@ -49,7 +50,10 @@ public final class Mapping {
 
     /** Opens the section that is the key's type, without running its reader. A missing section has no keys. */
     public Mapping open(Key<?> key) {
-        return key.type.nested().get(0).section()
+        return key.type
+                .nested()
+                .get(0)
+                .section()
                 .open(has(key) ? at(key) : at(key).with(JsonNodeFactory.instance.objectNode()));
     }
 

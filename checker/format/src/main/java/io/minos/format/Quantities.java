@@ -10,9 +10,11 @@ import java.util.regex.Pattern;
 public final class Quantities {
     /** Sums of durations must not overflow a count of nanoseconds. */
     public static final Duration DURATION_MAX = Duration.ofHours(100_000);
+
     public static final String NUMBER = "\\d+(?:\\.\\d+)?";
     /** Matches a duration, for the patterns of schemas. */
     public static final String DURATION = "(?:" + NUMBER + "(?:ms|s|m|h|d))+";
+
     static final String SIZE = "(\\d+)(KiB|MiB|GiB)?";
 
     private static final Pattern SIZE_PARTS = Pattern.compile(SIZE);
@@ -32,7 +34,8 @@ public final class Quantities {
             if (parts.group(unit + 1) != null) millis += Double.parseDouble(parts.group(unit + 1)) * MILLIS[unit];
         }
         if (millis * 1e6 >= (double) Long.MAX_VALUE) throw new IllegalArgumentException(text);
-        return millis == Math.rint(millis) ? Duration.ofMillis((long) millis)
+        return millis == Math.rint(millis)
+                ? Duration.ofMillis((long) millis)
                 : Duration.ofNanos(Math.round(millis * 1e6));
     }
 
@@ -49,7 +52,8 @@ public final class Quantities {
     /** Prints a duration exactly, as {@code 2.5s} or {@code 0.25ms}. Policies pin this spelling. */
     public static String duration(Duration duration) {
         long nanos = duration.toNanos();
-        return nanos % 1_000_000_000 == 0 || nanos > 1_000_000_000 ? decimal(BigDecimal.valueOf(nanos, 9)) + "s"
+        return nanos % 1_000_000_000 == 0 || nanos > 1_000_000_000
+                ? decimal(BigDecimal.valueOf(nanos, 9)) + "s"
                 : decimal(BigDecimal.valueOf(nanos, 6)) + "ms";
     }
 
@@ -57,7 +61,9 @@ public final class Quantities {
     static String bound(Duration duration) {
         long millis = duration.toMillis();
         for (int unit = 0; unit < 3 && millis > 0; unit++) {
-            if (millis % (long) MILLIS[unit] == 0) return millis / (long) MILLIS[unit] + "dhm".substring(unit, unit + 1);
+            if (millis % (long) MILLIS[unit] == 0) {
+                return millis / (long) MILLIS[unit] + "dhm".substring(unit, unit + 1);
+            }
         }
         return duration(duration);
     }

@@ -16,8 +16,14 @@ public final class ScalarType<V> extends ValueType<V> {
     private final Predicate<V> inRange;
     private final String range;
 
-    private ScalarType(String description, String wanted, Map<String, Object> schema, Function<String, V> parser,
-            Function<V, String> printer, Predicate<V> inRange, String range) {
+    private ScalarType(
+            String description,
+            String wanted,
+            Map<String, Object> schema,
+            Function<String, V> parser,
+            Function<V, String> printer,
+            Predicate<V> inRange,
+            String range) {
         this.description = description;
         this.wanted = wanted;
         this.schema = schema;
@@ -27,7 +33,11 @@ public final class ScalarType<V> extends ValueType<V> {
         this.range = range;
     }
 
-    ScalarType(String description, String wanted, Map<String, Object> schema, Function<String, V> parser,
+    ScalarType(
+            String description,
+            String wanted,
+            Map<String, Object> schema,
+            Function<String, V> parser,
             Function<V, String> printer) {
         this(description, wanted, schema, parser, printer, value -> true, "");
     }

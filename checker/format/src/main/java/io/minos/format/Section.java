@@ -37,7 +37,9 @@ public final class Section<T> extends ValueType<T> {
     /** @param meaning one plain sentence, or two, in Markdown */
     public <V> Declaration<V> key(String keyName, ValueType<V> type, String meaning) {
         var key = new Declaration<>(keyName, type, meaning);
-        if (keys.putIfAbsent(keyName, key) != null) throw new IllegalStateException(name + " has " + keyName + " twice");
+        if (keys.putIfAbsent(keyName, key) != null) {
+            throw new IllegalStateException(name + " has " + keyName + " twice");
+        }
         return key;
     }
 
@@ -79,11 +81,13 @@ public final class Section<T> extends ValueType<T> {
     /** Returns the one variant whose first key a mapping has. */
     public static <V> Section<? extends V> byFirstKey(FileValue value, List<Section<? extends V>> variants) {
         Section<Mapping> any = of("any");
-        variants.forEach(variant -> variant.keys().stream().filter(key -> !any.keys.containsKey(key.name))
+        variants.forEach(variant -> variant.keys().stream()
+                .filter(key -> !any.keys.containsKey(key.name))
                 .forEach(any::key));
         JsonNode given = any.open(value).place().node();
-        List<Section<? extends V>> fitting =
-                variants.stream().filter(one -> given.has(one.keys().get(0).name)).toList();
+        List<Section<? extends V>> fitting = variants.stream()
+                .filter(one -> given.has(one.keys().get(0).name))
+                .toList();
         if (fitting.size() == 1) return fitting.get(0);
         throw value.wrong("must have exactly one of "
                 + variants.stream().map(one -> one.keys().get(0).name).collect(Collectors.joining(", ")));
@@ -120,12 +124,17 @@ public final class Section<T> extends ValueType<T> {
         ObjectNode renamed = JsonNodeFactory.instance.objectNode();
         for (Map.Entry<String, JsonNode> entry : value.node().properties()) {
             String given = entry.getKey();
-            String meant = keys.containsKey(given) ? given : keys.keySet().stream()
-                    .filter(key -> key.equalsIgnoreCase(given) && !value.node().has(key) && !renamed.has(key))
-                    .findFirst().orElse(given);
+            String meant = keys.containsKey(given)
+                    ? given
+                    : keys.keySet().stream()
+                            .filter(key ->
+                                    key.equalsIgnoreCase(given) && !value.node().has(key) && !renamed.has(key))
+                            .findFirst()
+                            .orElse(given);
             if (!keys.containsKey(meant) && !ignoresOthers) {
-                throw value.entry(given).wrong("is not a field; there are " + String.join(", ", keys.keySet())
-                        + Typos.hint(given, keys.keySet()));
+                throw value.entry(given)
+                        .wrong("is not a field; there are " + String.join(", ", keys.keySet())
+                                + Typos.hint(given, keys.keySet()));
             }
             renamed.set(meant, entry.getValue());
         }

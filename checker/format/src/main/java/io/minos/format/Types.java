@@ -15,6 +15,7 @@ import java.util.function.Supplier;
 public final class Types {
     /** In a complaint, the key's default takes the place of this mark. */
     static final String EXAMPLE = "{default}";
+
     private static final Map<String, Object> PLAIN = Map.of("type", List.of("string", "number", "boolean"));
     private static final Map<String, Object> WHOLE =
             Map.of("type", List.of("integer", "string"), "pattern", "^[+-]?\\d+$");
@@ -22,28 +23,42 @@ public final class Types {
     private static final List<String> NO = List.of("false", "no", "off");
 
     public static final ScalarType<String> TEXT = parsed("text", "a text", text -> text, text -> text);
-    public static final ScalarType<Integer> INTEGER = new ScalarType<>("integer", "a whole number such as " + EXAMPLE,
-            WHOLE, Integer::valueOf, String::valueOf);
+    public static final ScalarType<Integer> INTEGER =
+            new ScalarType<>("integer", "a whole number such as " + EXAMPLE, WHOLE, Integer::valueOf, String::valueOf);
     public static final ScalarType<Long> LONG =
             new ScalarType<>("integer", "a whole number such as 7", WHOLE, Long::valueOf, String::valueOf);
-    public static final ScalarType<Double> NUMBER = new ScalarType<>("number", "a number such as 200",
-            Map.of("type", List.of("number", "string"), "pattern", "^[+-]?[\\d.]+([eE][+-]?\\d+)?$"), Double::valueOf,
+    public static final ScalarType<Double> NUMBER = new ScalarType<>(
+            "number",
+            "a number such as 200",
+            Map.of("type", List.of("number", "string"), "pattern", "^[+-]?[\\d.]+([eE][+-]?\\d+)?$"),
+            Double::valueOf,
             Quantities::number);
     public static final ScalarType<Duration> DURATION = duration(Quantities.DURATION_MAX);
-    public static final ScalarType<Long> SIZE = new ScalarType<>("size", "a size such as 192MiB",
-            Map.of("type", List.of("integer", "string"), "minimum", 0), Quantities::parseSize, Quantities::size)
+    public static final ScalarType<Long> SIZE = new ScalarType<>(
+                    "size",
+                    "a size such as 192MiB",
+                    Map.of("type", List.of("integer", "string"), "minimum", 0),
+                    Quantities::parseSize,
+                    Quantities::size)
             .pattern(Quantities.SIZE);
     /** Reads {@code 20%} as 20. */
-    public static final ScalarType<Double> PERCENT = new ScalarType<Double>("percentage", "a percentage such as 20%",
-            Map.of("type", "string"), Types::percent, percent -> Quantities.number(percent) + "%")
+    public static final ScalarType<Double> PERCENT = new ScalarType<Double>(
+                    "percentage",
+                    "a percentage such as 20%",
+                    Map.of("type", "string"),
+                    Types::percent,
+                    percent -> Quantities.number(percent) + "%")
             .pattern(Quantities.NUMBER + "%");
-    public static final ScalarType<LocalDate> DAY = new ScalarType<LocalDate>("day", "a day such as 2026-12-31",
-            Map.of("type", "string"), LocalDate::parse, LocalDate::toString).pattern("\\d{4}-\\d\\d-\\d\\d");
+
+    public static final ScalarType<LocalDate> DAY = new ScalarType<LocalDate>(
+                    "day", "a day such as 2026-12-31", Map.of("type", "string"), LocalDate::parse, LocalDate::toString)
+            .pattern("\\d{4}-\\d\\d-\\d\\d");
     /** Reads {@code true}, {@code yes} and {@code on}, and their opposites, in any case. */
-    public static final ValueType<Boolean> BOOLEAN = new ScalarType<String>("boolean", "",
-            Map.of("type", List.of("boolean", "string")), text -> text, text -> text)
+    public static final ValueType<Boolean> BOOLEAN = new ScalarType<String>(
+                    "boolean", "", Map.of("type", List.of("boolean", "string")), text -> text, text -> text)
             .pattern("[Tt]rue|TRUE|[Ff]alse|FALSE|[Yy]es|YES|[Nn]o|NO|[Oo]n|ON|[Oo]ff|OFF")
-            .mapAt((text, at) -> truth(text).orElseThrow(() -> at.unknown(text, List.of("true", "false"))),
+            .mapAt(
+                    (text, at) -> truth(text).orElseThrow(() -> at.unknown(text, List.of("true", "false"))),
                     String::valueOf);
     /** Maps names that the user chooses to texts. A name without a value has the text {@code null}. */
     public static final ValueType<Map<String, String>> TEXTS = new MapType<>(TEXT, Optional.of("null"));
@@ -57,8 +72,8 @@ public final class Types {
      * @param wanted completes "must be" in a complaint, with an example
      * @param parser throws IllegalArgumentException or DateTimeException if the text is something else
      */
-    public static <V> ScalarType<V> parsed(String description, String wanted, Function<String, V> parser,
-            Function<V, String> printer) {
+    public static <V> ScalarType<V> parsed(
+            String description, String wanted, Function<String, V> parser, Function<V, String> printer) {
         return new ScalarType<>(description, wanted, PLAIN, parser, printer);
     }
 
@@ -75,8 +90,9 @@ public final class Types {
     }
 
     public static ScalarType<Double> number(double min, double max) {
-        return NUMBER.within(range(Quantities.number(min), Quantities.number(max)),
-                value -> value >= min && value <= max).keywords(Map.of("minimum", min, "maximum", max));
+        return NUMBER.within(
+                        range(Quantities.number(min), Quantities.number(max)), value -> value >= min && value <= max)
+                .keywords(Map.of("minimum", min, "maximum", max));
     }
 
     public static ScalarType<Long> size(long min, long max) {
@@ -85,28 +101,41 @@ public final class Types {
 
     /** Reads a whole percentage such as {@code 50%}. */
     public static ScalarType<Integer> percent(int min, int max) {
-        return new ScalarType<Integer>("percentage", "a percentage such as 50%", Map.of("type", "string"), text -> {
-            if (!text.matches("\\d+%")) throw new IllegalArgumentException(text);
-            return Integer.valueOf(text.substring(0, text.length() - 1));
-        }, percent -> percent + "%").pattern("\\d+%")
+        return new ScalarType<Integer>(
+                        "percentage",
+                        "a percentage such as 50%",
+                        Map.of("type", "string"),
+                        text -> {
+                            if (!text.matches("\\d+%")) throw new IllegalArgumentException(text);
+                            return Integer.valueOf(text.substring(0, text.length() - 1));
+                        },
+                        percent -> percent + "%")
+                .pattern("\\d+%")
                 .within(range(min + "%", max + "%"), value -> value >= min && value <= max);
     }
 
     public static ScalarType<Duration> duration(Duration min, Duration max) {
-        String range = min.isZero() ? "at most " + Quantities.bound(max)
-                : max.equals(Quantities.DURATION_MAX) ? "at least " + Quantities.bound(min)
-                : range(Quantities.bound(min), Quantities.bound(max));
+        String range = min.isZero()
+                ? "at most " + Quantities.bound(max)
+                : max.equals(Quantities.DURATION_MAX)
+                        ? "at least " + Quantities.bound(min)
+                        : range(Quantities.bound(min), Quantities.bound(max));
         return (max.compareTo(Quantities.DURATION_MAX) > 0 ? duration(max) : DURATION)
                 .within(range, value -> value.compareTo(min) >= 0 && value.compareTo(max) <= 0);
     }
 
     private static ScalarType<Duration> duration(Duration longest) {
-        return new ScalarType<Duration>("duration", "a duration such as 500ms, 10s or 2m", Map.of("type", "string"),
-                text -> {
-                    Duration duration = Quantities.parseDuration(text);
-                    if (duration.compareTo(longest) > 0) throw new IllegalArgumentException(text);
-                    return duration;
-                }, Quantities::duration).pattern(Quantities.DURATION);
+        return new ScalarType<Duration>(
+                        "duration",
+                        "a duration such as 500ms, 10s or 2m",
+                        Map.of("type", "string"),
+                        text -> {
+                            Duration duration = Quantities.parseDuration(text);
+                            if (duration.compareTo(longest) > 0) throw new IllegalArgumentException(text);
+                            return duration;
+                        },
+                        Quantities::duration)
+                .pattern(Quantities.DURATION);
     }
 
     private static String range(String min, String max) {
@@ -134,18 +163,25 @@ public final class Types {
     }
 
     public static <V> ValueType<V> choice(List<V> choices, Function<V, String> spelling) {
-        return choice(choices, spelling, (text, place) -> place.unknown(text, choices.stream().map(spelling).toList()));
+        return choice(
+                choices,
+                spelling,
+                (text, place) ->
+                        place.unknown(text, choices.stream().map(spelling).toList()));
     }
 
     /** @param complaint refuses a word that is none of the choices */
-    public static <V> ValueType<V> choice(List<V> choices, Function<V, String> spelling,
-            BiFunction<String, FileValue, RuntimeException> complaint) {
+    public static <V> ValueType<V> choice(
+            List<V> choices, Function<V, String> spelling, BiFunction<String, FileValue, RuntimeException> complaint) {
         List<String> words = choices.stream().map(spelling).toList();
-        return new ScalarType<String>("`" + String.join("`, `", words) + "`", "", Map.of("enum", words), text -> text,
-                text -> text).mapAt((text, place) -> {
-                    if (!words.contains(text)) throw complaint.apply(text, place);
-                    return choices.get(words.indexOf(text));
-                }, spelling);
+        return new ScalarType<String>(
+                        "`" + String.join("`, `", words) + "`", "", Map.of("enum", words), text -> text, text -> text)
+                .mapAt(
+                        (text, place) -> {
+                            if (!words.contains(text)) throw complaint.apply(text, place);
+                            return choices.get(words.indexOf(text));
+                        },
+                        spelling);
     }
 
     public static <V> ValueType<List<V>> list(ValueType<V> elements) {
@@ -182,7 +218,9 @@ public final class Types {
 
     /** As {@link #either(ValueType, ValueType)}, but the first type writes the values that pass a test. */
     public static <V> ValueType<V> either(ValueType<V> first, Predicate<V> writesFirst, ValueType<V> second) {
-        return new Alternatives<>(() -> List.of(first, second), value -> first.fits(value.node()) ? first : second,
+        return new Alternatives<>(
+                () -> List.of(first, second),
+                value -> first.fits(value.node()) ? first : second,
                 value -> writesFirst.test(value) ? first : second);
     }
 
@@ -193,8 +231,10 @@ public final class Types {
      * @param reader chooses the variant of a value in a file, or complains
      * @param writer chooses the variant that writes a value
      */
-    public static <V> ValueType<V> variants(Supplier<List<? extends ValueType<? extends V>>> all,
-            Function<FileValue, ValueType<? extends V>> reader, Function<V, ValueType<? extends V>> writer) {
+    public static <V> ValueType<V> variants(
+            Supplier<List<? extends ValueType<? extends V>>> all,
+            Function<FileValue, ValueType<? extends V>> reader,
+            Function<V, ValueType<? extends V>> writer) {
         return new Alternatives<>(all, reader, writer);
     }
 

@@ -24,8 +24,13 @@ public final class Typos {
             return Optional.empty();
         }
         String word = given.toLowerCase(Locale.ROOT);
-        Optional<String> longer = known.stream().filter(other -> word.length() >= LETTERS_PER_SLIP && other.toLowerCase(Locale.ROOT).startsWith(word)).findFirst();
-        return longer.or(() -> known.stream().filter(other -> slips(word, other.toLowerCase(Locale.ROOT)) <= Math.max(1, word.length() / LETTERS_PER_SLIP))
+        Optional<String> longer = known.stream()
+                .filter(other -> word.length() >= LETTERS_PER_SLIP
+                        && other.toLowerCase(Locale.ROOT).startsWith(word))
+                .findFirst();
+        return longer.or(() -> known.stream()
+                .filter(other ->
+                        slips(word, other.toLowerCase(Locale.ROOT)) <= Math.max(1, word.length() / LETTERS_PER_SLIP))
                 .min(Comparator.comparingInt(other -> slips(word, other.toLowerCase(Locale.ROOT)))));
     }
 
@@ -40,7 +45,10 @@ public final class Typos {
                 }
                 int wrong = one.charAt(i - 1) == other.charAt(j - 1) ? 0 : 1;
                 slips[i][j] = Math.min(slips[i - 1][j - 1] + wrong, Math.min(slips[i - 1][j], slips[i][j - 1]) + 1);
-                boolean swapped = i > 1 && j > 1 && one.charAt(i - 1) == other.charAt(j - 2) && one.charAt(i - 2) == other.charAt(j - 1);
+                boolean swapped = i > 1
+                        && j > 1
+                        && one.charAt(i - 1) == other.charAt(j - 2)
+                        && one.charAt(i - 2) == other.charAt(j - 1);
                 if (swapped) {
                     slips[i][j] = Math.min(slips[i][j], slips[i - 2][j - 2] + 1);
                 }

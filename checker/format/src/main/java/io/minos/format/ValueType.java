@@ -58,10 +58,12 @@ public abstract class ValueType<V> {
 
     /** Returns a type that refuses the values for which a condition does not hold. */
     public ValueType<V> check(Predicate<V> holds, String otherwise) {
-        return mapAt((value, place) -> {
-            if (!holds.test(value)) throw place.wrong(otherwise);
-            return value;
-        }, Function.identity());
+        return mapAt(
+                (value, place) -> {
+                    if (!holds.test(value)) throw place.wrong(otherwise);
+                    return value;
+                },
+                Function.identity());
     }
 
     /** Returns a type whose list or mapping is written with a line for each entry. */

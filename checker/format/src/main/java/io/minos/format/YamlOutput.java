@@ -15,6 +15,7 @@ public final class YamlOutput {
     private static final Set<String> TRUTHS = Set.of("true", "false");
     /** YAML does not read these words as texts. */
     private static final Set<String> WORDS = Set.of("true", "false", "yes", "no", "on", "off", "null", "y", "n");
+
     private static final Pattern NUMBER_WITH_IDLE_ZERO = Pattern.compile("-?\\d+\\.\\d*0|-0");
 
     /** A list or a map that gets a line for each entry. */
@@ -26,18 +27,28 @@ public final class YamlOutput {
     public static String lines(Object value) {
         StringBuilder text = new StringBuilder();
         if (value instanceof Map<?, ?> map) {
-            map.forEach((name, each) -> text.append(name).append(hasLines(each)
-                    ? ":\n" + lines(((InLines) each).value()).indent(2) : ": " + inBraces(each) + "\n"));
+            map.forEach((name, each) -> text.append(name)
+                    .append(
+                            hasLines(each)
+                                    ? ":\n" + lines(((InLines) each).value()).indent(2)
+                                    : ": " + inBraces(each) + "\n"));
         } else {
-            ((Collection<?>) value).forEach(each -> text.append("- ").append(hasLines(each)
-                    ? lines(((InLines) each).value()).indent(2).substring(2) : inBraces(each) + "\n"));
+            ((Collection<?>) value)
+                    .forEach(each -> text.append("- ")
+                            .append(
+                                    hasLines(each)
+                                            ? lines(((InLines) each).value())
+                                                    .indent(2)
+                                                    .substring(2)
+                                            : inBraces(each) + "\n"));
         }
         return text.toString();
     }
 
     private static boolean hasLines(Object value) {
-        return value instanceof InLines lines && (lines.value() instanceof Map<?, ?> map && !map.isEmpty()
-                || lines.value() instanceof Collection<?> list && !list.isEmpty());
+        return value instanceof InLines lines
+                && (lines.value() instanceof Map<?, ?> map && !map.isEmpty()
+                        || lines.value() instanceof Collection<?> list && !list.isEmpty());
     }
 
     /** Prints any value in one line. */
@@ -54,8 +65,11 @@ public final class YamlOutput {
 
     /** Returns the text, in quotes if YAML would otherwise read it as something else. */
     public static String quoted(String text) {
-        boolean plain = TRUTHS.contains(text) || PLAIN.matcher(text).matches() && !(Character.isLetter(text.charAt(0))
-                ? WORDS.contains(text.toLowerCase(Locale.ROOT)) : NUMBER_WITH_IDLE_ZERO.matcher(text).matches());
+        boolean plain = TRUTHS.contains(text)
+                || PLAIN.matcher(text).matches()
+                        && !(Character.isLetter(text.charAt(0))
+                                ? WORDS.contains(text.toLowerCase(Locale.ROOT))
+                                : NUMBER_WITH_IDLE_ZERO.matcher(text).matches());
         return plain ? text : '"' + new String(JsonStringEncoder.getInstance().quoteAsString(text)) + '"';
     }
 }

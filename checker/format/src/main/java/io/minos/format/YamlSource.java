@@ -59,7 +59,8 @@ public final class YamlSource {
                 }
             }
             if (documents.size() > 1) {
-                throw refusal(documents.get(1).getStartMark(), "a second YAML document begins; a file may have only one");
+                throw refusal(
+                        documents.get(1).getStartMark(), "a second YAML document begins; a file may have only one");
             }
             return documents.stream().findFirst();
         } catch (MarkedYAMLException e) {
@@ -84,7 +85,8 @@ public final class YamlSource {
         Mark mark = e.getProblemMark();
         String line = text.lines().skip(mark.getLine()).findFirst().orElse("");
         String why;
-        if (line.substring(0, line.length() - line.stripLeading().length()).contains("\t") || e.getProblem().contains("(TAB)")) {
+        if (line.substring(0, line.length() - line.stripLeading().length()).contains("\t")
+                || e.getProblem().contains("(TAB)")) {
             why = "the line has a tab where YAML allows only spaces";
         } else if (e.getProblem().startsWith("found undefined alias")) {
             // The word is not repeated: it may be a password that begins with a star.
@@ -92,7 +94,8 @@ public final class YamlSource {
         } else if (e.getProblem().startsWith("found unknown escape character")) {
             why = "a text in double quotes has an unknown escape; put patterns in single quotes";
         } else {
-            why = (e.getContext() == null ? "" : e.getContext() + ", ") + e.getProblem().strip();
+            why = (e.getContext() == null ? "" : e.getContext() + ", ")
+                    + e.getProblem().strip();
         }
         return refusal(mark, "is not YAML: " + why);
     }

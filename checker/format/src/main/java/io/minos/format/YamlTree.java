@@ -32,6 +32,7 @@ public final class YamlTree {
     private final String file;
     /** The path of the field to be found, such as {@code faults[0].target}. */
     private final String wanted;
+
     private final Function<String, RuntimeException> failure;
     private final boolean typed;
     private final Map<String, JsonNode> typedScalars = new HashMap<>();
@@ -83,14 +84,18 @@ public final class YamlTree {
     }
 
     private JsonNode tree(String yaml) {
-        return YamlSource.parse(file, yaml, failure).map(root -> value(root, Optional.of(""), 0))
+        return YamlSource.parse(file, yaml, failure)
+                .map(root -> value(root, Optional.of(""), 0))
                 .orElseThrow(() -> failure.apply(file + ": is empty"));
     }
 
     /** @param path empty if the wanted field is not within this node */
     private JsonNode value(Node node, Optional<String> path, int depth) {
         if (depth > YamlSource.DEPTH_MAX) {
-            throw refusal(node, "contains an alias of itself, or its aliases nest more than " + YamlSource.DEPTH_MAX + " levels deep");
+            throw refusal(
+                    node,
+                    "contains an alias of itself, or its aliases nest more than " + YamlSource.DEPTH_MAX
+                            + " levels deep");
         }
         count(node);
         if (node instanceof MappingNode mapping) {
@@ -120,7 +125,9 @@ public final class YamlTree {
         List<Node> merged = new ArrayList<>();
         for (NodeTuple entry : mapping.getValue()) {
             if (!(entry.getKeyNode() instanceof ScalarNode key)) {
-                throw refusal(entry.getKeyNode(), "has a list or a mapping where a name must be; put a text that begins with { or [ in quotes");
+                throw refusal(
+                        entry.getKeyNode(),
+                        "has a list or a mapping where a name must be; put a text that begins with { or [ in quotes");
             }
             count(key);
             Node value = entry.getValueNode();
@@ -129,7 +136,8 @@ public final class YamlTree {
             } else if (object.has(key.getValue())) {
                 throw refusal(key, "is not YAML: the field " + key.getValue() + " is there twice");
             } else {
-                Optional<String> inner = path.map(outer -> outer.isEmpty() ? key.getValue() : outer + "." + key.getValue());
+                Optional<String> inner =
+                        path.map(outer -> outer.isEmpty() ? key.getValue() : outer + "." + key.getValue());
                 object.set(key.getValue(), value(value, visit(key, inner), depth + 1));
             }
         }
@@ -137,7 +145,9 @@ public final class YamlTree {
             if (!(other instanceof MappingNode)) {
                 throw refusal(other, "is merged by <<, which takes only mappings");
             }
-            value(other, path, depth + 1).properties().forEach(field -> object.putIfAbsent(field.getKey(), field.getValue()));
+            value(other, path, depth + 1)
+                    .properties()
+                    .forEach(field -> object.putIfAbsent(field.getKey(), field.getValue()));
         }
         return object;
     }
@@ -158,7 +168,9 @@ public final class YamlTree {
         if (!typed && scalar.isPlain() && scalar.getTag().equals(Tag.NULL)) {
             return NullNode.getInstance();
         }
-        if (!typed || !scalar.isPlain() || !List.of(Tag.INT, Tag.FLOAT, Tag.BOOL, Tag.NULL).contains(scalar.getTag())) {
+        if (!typed
+                || !scalar.isPlain()
+                || !List.of(Tag.INT, Tag.FLOAT, Tag.BOOL, Tag.NULL).contains(scalar.getTag())) {
             return TextNode.valueOf(scalar.getValue());
         }
         if (SMALL_INTEGER.matcher(scalar.getValue()).matches()) {

@@ -43,13 +43,15 @@ public final class DeadEnd {
 
     /** Returns the index of the operation's invocation, or of the request of its watch. */
     public long culprit() {
-        return operation().instruction() instanceof WatchDelivery delivery ? delivery.watch().opened()
+        return operation().instruction() instanceof WatchDelivery delivery
+                ? delivery.watch().opened()
                 : operation().invoked().index();
     }
 
     /** Returns whether an anomaly shows the same operation, or a key on which the lack of an order depends. */
     public boolean isShownBy(Anomaly anomaly) {
-        return anomaly.operations().contains(culprit()) || (!(operation().instruction() instanceof WatchDelivery) && isAbout(anomaly.key()));
+        return anomaly.operations().contains(culprit())
+                || (!(operation().instruction() instanceof WatchDelivery) && isAbout(anomaly.key()));
     }
 
     public boolean isAbout(@Nullable String key) {
@@ -60,42 +62,69 @@ public final class DeadEnd {
     /** Returns the requests that may have changed the contradicted cell before an index. */
     public Stream<RecordedOperation> writersBefore(long index) {
         Cell cell = mismatch().cell();
-        return parsed.operations().stream().filter(one -> one.invoked().index() < index && one.mayTakeEffect())
-                .filter(one -> one.instruction().contains(part -> part.writes() && switch (cell) {
-                    case Cell.OfKey(String key) -> part.keys() instanceof KeySpan keys && keys.contains(key);
-                    case Cell.OfLease(long id) -> part.lease() == id;
-                    case Cell.Counter _ -> true;
-                }));
+        return parsed.operations().stream()
+                .filter(one -> one.invoked().index() < index && one.mayTakeEffect())
+                .filter(one -> one.instruction()
+                        .contains(part -> part.writes()
+                                && switch (cell) {
+                                    case Cell.OfKey(String key) ->
+                                        part.keys() instanceof KeySpan keys && keys.contains(key);
+                                    case Cell.OfLease(long id) -> part.lease() == id;
+                                    case Cell.Counter _ -> true;
+                                }));
     }
 
     /** Returns the culprit, and a few operations that it contradicts. */
     private List<Long> involved() {
         RecordedOperation culprit = operation();
         Optional<RecordedOperation> newer = parsed.operations().stream()
-                .filter(one -> one.completed().index() < culprit.invoked().index() && one.revision() > culprit.revision())
+                .filter(one ->
+                        one.completed().index() < culprit.invoked().index() && one.revision() > culprit.revision())
                 .filter(one -> culprit.revision() != 0 && !culprit.serializable())
                 .max(Comparator.comparingLong(RecordedOperation::revision));
-        List<Long> others = (newer.isPresent() ? newer.stream() : writersBefore(culprit.completed().index()))
-                .map(one -> one.invoked().index()).toList();
-        return Stream.concat(others.stream().skip(Math.max(0, others.size() - OPERATIONS_SHOWN_MAX)), Stream.of(culprit()))
-                .distinct().sorted().toList();
+        List<Long> others = (newer.isPresent()
+                        ? newer.stream()
+                        : writersBefore(culprit.completed().index()))
+                .map(one -> one.invoked().index())
+                .toList();
+        return Stream.concat(
+                        others.stream().skip(Math.max(0, others.size() - OPERATIONS_SHOWN_MAX)), Stream.of(culprit()))
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     /** @param claim a sentence that says what is violated */
     public Anomaly anomaly(String kind, String claim) {
-        return anomaly(kind, subject -> claim + " The order that gets furthest fails at " + subject + ": " + mismatch().getMessage() + ".");
+        return anomaly(
+                kind,
+                subject -> claim + " The order that gets furthest fails at " + subject + ": "
+                        + mismatch().getMessage() + ".");
     }
 
     /** @param summary makes a sentence about the operation, which it is given as in {@code #7 (read)} */
     public Anomaly anomaly(String kind, UnaryOperator<String> summary) {
         boolean isOfWatch = operation().instruction() instanceof WatchDelivery;
-        List<Operation> shown = involved().stream().flatMap(index -> history.operation(index).stream()).toList();
-        String subject = isOfWatch ? "response #" + operation().id() + " of watch #" + culprit()
-                : "#" + culprit() + " (" + history.operation(culprit()).map(Operation::f).orElse(operation().f()) + ")";
+        List<Operation> shown = involved().stream()
+                .flatMap(index -> history.operation(index).stream())
+                .toList();
+        String subject = isOfWatch
+                ? "response #" + operation().id() + " of watch #" + culprit()
+                : "#" + culprit() + " ("
+                        + history.operation(culprit())
+                                .map(Operation::f)
+                                .orElse(operation().f()) + ")";
         // The keys of etcd's API are bytes, which an anomaly cannot name.
-        String key = mismatch().cell() instanceof Cell.OfKey(String name) && operation().family() != OperationFamily.API ? name : null;
-        return new Anomaly(kind, summary.apply(subject), key,
-                shown.stream().map(Operation::index).toList(), shown.stream().map(one -> one.describe() + ".").toList())
+        String key = mismatch().cell() instanceof Cell.OfKey(String name)
+                        && operation().family() != OperationFamily.API
+                ? name
+                : null;
+        return new Anomaly(
+                        kind,
+                        summary.apply(subject),
+                        key,
+                        shown.stream().map(Operation::index).toList(),
+                        shown.stream().map(one -> one.describe() + ".").toList())
                 .with(new Impossible(culprit(), isOfWatch ? operation().id() : null, null));
     }
 }

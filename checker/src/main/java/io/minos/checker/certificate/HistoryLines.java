@@ -23,7 +23,8 @@ public final class HistoryLines {
     private HistoryLines() {}
 
     public static ParsedHistory parse(History history) {
-        Path file = history.derived(HistorySource.class, none -> new HistorySource(null)).file();
+        Path file = history.derived(HistorySource.class, none -> new HistorySource(null))
+                .file();
         if (file == null) return parse(history, HistoryLines::line);
         try (JsonLines lines = new JsonLines(SavedText.open(file), "the history")) {
             // The file may go on with a line that was cut off, and the caller may have restated the guarantees.
@@ -53,13 +54,19 @@ public final class HistoryLines {
 
     /** Returns the line that a file would have for an event. */
     public static ObjectNode line(Event event) {
-        ObjectNode line = JsonNodeFactory.instance.objectNode().put("index", event.index())
+        ObjectNode line = JsonNodeFactory.instance
+                .objectNode()
+                .put("index", event.index())
                 .put("time", event.timeNanos())
-                .put("process", event.process()).put("type", event.type().name().toLowerCase(Locale.ROOT))
-                .put("f", event.f()).put("error", event.error());
+                .put("process", event.process())
+                .put("type", event.type().name().toLowerCase(Locale.ROOT))
+                .put("f", event.f())
+                .put("error", event.error());
         line.set("value", event.value());
         Event.Facts facts = event.facts();
-        if (facts != null) line.putObject("facts").put("revision", facts.revision()).put("replica", facts.replica());
+        if (facts != null) {
+            line.putObject("facts").put("revision", facts.revision()).put("replica", facts.replica());
+        }
         return line;
     }
 }

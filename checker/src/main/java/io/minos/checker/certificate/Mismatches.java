@@ -61,14 +61,17 @@ public final class Mismatches {
         // The first search decides the verdict, so only that one may take the whole budget.
         while (doubt == null && search(rest, !all.isEmpty()) instanceof Failed failed) {
             if (!failed.isExhausted()) {
-                doubt = "the search for an order gave up at operation " + failed.obstacle().operation();
+                doubt = "the search for an order gave up at operation "
+                        + failed.obstacle().operation();
             } else if (all.size() == MISMATCHES_MAX) {
                 doubt = "no further response was checked after " + MISMATCHES_MAX + " wrong ones";
             } else {
                 Failed first = first(failed);
                 all.add(new DeadEnd(history, rest, first));
                 rest = without(one -> isPartOf(one, first.obstacle().operation()));
-                if (!symptoms.add(new Symptom(first.obstacle().operation().f(), first.obstacle().cause().field()))) dropRepetitions();
+                if (!symptoms.add(new Symptom(
+                        first.obstacle().operation().f(),
+                        first.obstacle().cause().field()))) dropRepetitions();
             }
         }
     }
@@ -93,8 +96,11 @@ public final class Mismatches {
 
     /** Bisects the responses, and begins with the one at which the search has stopped, which is mostly right. */
     private Failed first(Failed whole) {
-        List<RecordedOperation> responses = rest.operations().stream().filter(one -> one.outcome() == Outcome.ANSWERED).filter(isSuspect)
-                .sorted(Comparator.comparingLong(one -> one.completed().index())).toList();
+        List<RecordedOperation> responses = rest.operations().stream()
+                .filter(one -> one.outcome() == Outcome.ANSWERED)
+                .filter(isSuspect)
+                .sorted(Comparator.comparingLong(one -> one.completed().index()))
+                .toList();
         int hint = responses.indexOf(whole.obstacle().operation());
         int right = -1;
         int wrong = responses.size() - 1;
@@ -107,7 +113,8 @@ public final class Mismatches {
                     right = tried;
                     order = found.steps();
                 }
-                case Failed other when other.isExhausted() -> {
+                case Failed other
+                when other.isExhausted() -> {
                     hint = tried == hint ? hint : -1;
                     wrong = tried;
                     failed = other;
@@ -118,7 +125,9 @@ public final class Mismatches {
             }
         }
         RecordedOperation culprit = responses.get(wrong);
-        return failed.obstacle().operation().equals(culprit) && !failed.obstacle().awaitsChange() ? failed
+        return failed.obstacle().operation().equals(culprit)
+                        && !failed.obstacle().awaitsChange()
+                ? failed
                 : new Failed(true, new Obstacle(culprit, mismatch(culprit, order)), failed.cells());
     }
 
@@ -131,7 +140,8 @@ public final class Mismatches {
         var own = new CertificateStep.Perform(culprit.id());
         long before = revisionBefore(culprit);
         try {
-            for (CertificateStep step : order.stream().takeWhile(one -> !one.equals(own)).toList()) {
+            for (CertificateStep step :
+                    order.stream().takeWhile(one -> !one.equals(own)).toList()) {
                 int mark = store.journal().mark();
                 replay.take(step);
                 if (store.revision() <= before) continue;
@@ -148,19 +158,26 @@ public final class Mismatches {
 
     /** Compares each response with an order of the requests alone, and takes out those that have a known symptom. */
     private void dropRepetitions() {
-        Predicate<RecordedOperation> claims = one -> one.outcome() == Outcome.ANSWERED && isSuspect.test(one)
-                && one.family() != OperationFamily.COMPACTIONS;
+        Predicate<RecordedOperation> claims = one ->
+                one.outcome() == Outcome.ANSWERED && isSuspect.test(one) && one.family() != OperationFamily.COMPACTIONS;
         ParsedHistory requests = withoutClaims(claims);
         if (!(search(requests, true) instanceof Found found)) return;
         var replay = new Replay(new ReplayScope(requests, Claim.WHOLE, Allowances.NONE));
         found.steps().forEach(replay::take);
-        List<RecordedOperation> responses = rest.operations().stream().filter(claims).toList();
-        replay.store().advanceTo(responses.stream().mapToLong(one -> one.instruction() instanceof WatchDelivery delivery
-                ? delivery.revision() : one.revision()).reduce(replay.store().revision(), Math::max));
+        List<RecordedOperation> responses =
+                rest.operations().stream().filter(claims).toList();
+        replay.store()
+                .advanceTo(responses.stream()
+                        .mapToLong(one -> one.instruction() instanceof WatchDelivery delivery
+                                ? delivery.revision()
+                                : one.revision())
+                        .reduce(replay.store().revision(), Math::max));
         Set<Long> repetitions = new HashSet<>();
         Set<Long> endedWatches = new HashSet<>();
         for (RecordedOperation response : responses) {
-            long watch = response.instruction() instanceof WatchDelivery delivery ? delivery.watch().opened() : -1;
+            long watch = response.instruction() instanceof WatchDelivery delivery
+                    ? delivery.watch().opened()
+                    : -1;
             if (endedWatches.contains(watch) || hasKnownSymptom(response, replay)) {
                 repetitions.add(response.id());
                 if (watch >= 0) endedWatches.add(watch);
@@ -175,8 +192,11 @@ public final class Mismatches {
         int mark = ended.store().journal().mark();
         try {
             response.instruction().perform(execution);
-            return response.refusal() != null && all.stream().anyMatch(known -> known.operation().f().equals(response.f())
-                    && response.refusal().equals(known.operation().refusal()));
+            return response.refusal() != null
+                    && all.stream()
+                            .anyMatch(known -> known.operation().f().equals(response.f())
+                                    && response.refusal()
+                                            .equals(known.operation().refusal()));
         } catch (Mismatch mismatch) {
             return symptoms.contains(new Symptom(response.f(), mismatch.field()));
         } finally {
@@ -190,25 +210,44 @@ public final class Mismatches {
 
     /** A write keeps its revision and its time, and says nothing else. */
     private ParsedHistory withoutClaims(Predicate<RecordedOperation> isChosen) {
-        return rest.with(rest.operations().stream().filter(one -> !isChosen.test(one) || (one.mayTakeEffect() && one.writes()))
-                .map(one -> !isChosen.test(one) ? one : new RecordedOperation(one.id(), one.f(), one.family(), one.outcome(),
-                        one.invoked(), one.completed(), one.revision(), false, null, one.instruction().request())).toList());
+        return rest.with(rest.operations().stream()
+                .filter(one -> !isChosen.test(one) || (one.mayTakeEffect() && one.writes()))
+                .map(one -> !isChosen.test(one)
+                        ? one
+                        : new RecordedOperation(
+                                one.id(),
+                                one.f(),
+                                one.family(),
+                                one.outcome(),
+                                one.invoked(),
+                                one.completed(),
+                                one.revision(),
+                                false,
+                                null,
+                                one.instruction().request()))
+                .toList());
     }
 
     private ParsedHistory upTo(RecordedOperation last) {
         long end = last.completed().index();
         return rest.with(without(one -> isSuspect.test(one) && one.completed().index() > end).operations().stream()
-                .filter(one -> !isSuspect.test(one) || one.invoked().index() < end).toList());
+                .filter(one -> !isSuspect.test(one) || one.invoked().index() < end)
+                .toList());
     }
 
     private ParsedHistory without(Predicate<RecordedOperation> isLost) {
-        return rest.with(rest.operations().stream().filter(one -> !isLost.test(one) || (one.mayTakeEffect() && one.writes()))
-                .map(one -> isLost.test(one) ? one.unanswered() : one).toList());
+        return rest.with(rest.operations().stream()
+                .filter(one -> !isLost.test(one) || (one.mayTakeEffect() && one.writes()))
+                .map(one -> isLost.test(one) ? one.unanswered() : one)
+                .toList());
     }
 
     private static boolean isPartOf(RecordedOperation operation, RecordedOperation wrong) {
-        return operation.instruction() instanceof WatchDelivery one ? wrong.instruction() instanceof WatchDelivery other
-                && one.watch().opened() == other.watch().opened() && operation.id() >= wrong.id()
-                : !(wrong.instruction() instanceof WatchDelivery) && operation.invoked().equals(wrong.invoked());
+        return operation.instruction() instanceof WatchDelivery one
+                ? wrong.instruction() instanceof WatchDelivery other
+                        && one.watch().opened() == other.watch().opened()
+                        && operation.id() >= wrong.id()
+                : !(wrong.instruction() instanceof WatchDelivery)
+                        && operation.invoked().equals(wrong.invoked());
     }
 }

@@ -30,12 +30,15 @@ import org.jspecify.annotations.Nullable;
 public final class RunSearch {
     /** A search that is going to succeed seldom tries more than a few steps for each operation. */
     private static final long QUICK_ATTEMPTS = 300_000;
+
     private static final long QUICK_ATTEMPTS_PER_OPERATION = 40;
 
     /** Keeps the search of a history until its judgement is complete, since the search holds a copy of the history. */
     private static final class Kept {
         final History history;
-        @Nullable RunSearch search;
+
+        @Nullable
+        RunSearch search;
 
         Kept(History history) {
             this.history = history;
@@ -58,8 +61,11 @@ public final class RunSearch {
         // The revision at which a lock enters its queue is in no response, and a call that gives up hides two more.
         if (hasGivenUp()) retryWithout(OperationFamily.ELECTIONS::equals, budget);
         // No step undoes a change of such an object, so only its own check can tell whether a loss explains it.
-        if (result instanceof SearchResult.Failed failed && failed.obstacle().operation().family().isOfObjects()
-                && !new ReplayScope(parsed, claim, guaranteed()).operations().contains(failed.obstacle().operation())) {
+        if (result instanceof SearchResult.Failed failed
+                && failed.obstacle().operation().family().isOfObjects()
+                && !new ReplayScope(parsed, claim, guaranteed())
+                        .operations()
+                        .contains(failed.obstacle().operation())) {
             retryWithout(OperationFamily::isOfObjects, budget);
         }
         millis = (System.nanoTime() - start) / 1_000_000;
@@ -101,9 +107,20 @@ public final class RunSearch {
         }
     }
 
-    public static SearchResult search(ParsedHistory parsed, Claim claim, Allowances allowances, Budget budget, boolean isQuick) {
-        return StepSearch.search(parsed, claim, allowances, scope -> CertificateSearch.search(scope, budget.share(1),
-                isQuick ? QUICK_ATTEMPTS + QUICK_ATTEMPTS_PER_OPERATION * scope.operations().size() : Long.MAX_VALUE));
+    public static SearchResult search(
+            ParsedHistory parsed, Claim claim, Allowances allowances, Budget budget, boolean isQuick) {
+        return StepSearch.search(
+                parsed,
+                claim,
+                allowances,
+                scope -> CertificateSearch.search(
+                        scope,
+                        budget.share(1),
+                        isQuick
+                                ? QUICK_ATTEMPTS
+                                        + QUICK_ATTEMPTS_PER_OPERATION
+                                                * scope.operations().size()
+                                : Long.MAX_VALUE));
     }
 
     private SearchResult search(Budget budget, boolean isQuick) {
@@ -115,7 +132,9 @@ public final class RunSearch {
     }
 
     private void retryWithout(Predicate<OperationFamily> isOmitted, Budget budget) {
-        Set<OperationFamily> families = parsed.operations().stream().map(RecordedOperation::family).filter(isOmitted)
+        Set<OperationFamily> families = parsed.operations().stream()
+                .map(RecordedOperation::family)
+                .filter(isOmitted)
                 .collect(Collectors.toCollection(HashSet::new));
         if (families.isEmpty()) return;
         families.addAll(claim.withoutFamilies());
@@ -162,12 +181,14 @@ public final class RunSearch {
     /** Returns nothing unless the search has tried every order. */
     public synchronized Optional<DeadEnd> deadEnd() {
         return result instanceof SearchResult.Failed failed && failed.isExhausted()
-                ? Optional.of(new DeadEnd(history, parsed, failed)) : Optional.empty();
+                ? Optional.of(new DeadEnd(history, parsed, failed))
+                : Optional.empty();
     }
 
     /** Returns whether the certificate proves a family of operations. Its guarantee makes room for lost writes only. */
     public boolean proves(OperationFamily family) {
-        return proof().filter(one -> one.coversAllOf(family) && one.deviations().keySet().stream().allMatch(Deviation::undoes))
+        return proof().filter(one -> one.coversAllOf(family)
+                        && one.deviations().keySet().stream().allMatch(Deviation::undoes))
                 .isPresent();
     }
 
@@ -178,8 +199,12 @@ public final class RunSearch {
 
     /** Returns the operations that the certificate undoes. */
     public synchronized List<Long> lostWrites() {
-        return !(result instanceof SearchResult.Found(List<CertificateStep> steps)) ? List.of() : steps.stream()
-                .filter(step -> step instanceof CertificateStep.Deviate one && one.deviation().undoes())
-                .map(step -> ((CertificateStep.Deviate) step).operation()).toList();
+        return !(result instanceof SearchResult.Found(List<CertificateStep> steps))
+                ? List.of()
+                : steps.stream()
+                        .filter(step -> step instanceof CertificateStep.Deviate one
+                                && one.deviation().undoes())
+                        .map(step -> ((CertificateStep.Deviate) step).operation())
+                        .toList();
     }
 }

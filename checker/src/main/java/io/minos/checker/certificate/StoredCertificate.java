@@ -48,12 +48,16 @@ public final class StoredCertificate {
             RunCertificate certificate = CertificateFile.read(file, parsed);
             var guaranteed = new Allowances(parsed, List.of());
             boolean needsAcceptedBug = certificate.steps().stream()
-                    .anyMatch(step -> step instanceof CertificateStep.Deviate one && !guaranteed.allows(one.deviation()));
-            return certificate.claim().isWhole() && !needsAcceptedBug && CertificateFile.verify(file, parsed, List.of())
-                    .filter(proof -> proof.isWhole() && proof.replayed() > 0).isPresent();
+                    .anyMatch(
+                            step -> step instanceof CertificateStep.Deviate one && !guaranteed.allows(one.deviation()));
+            return certificate.claim().isWhole()
+                    && !needsAcceptedBug
+                    && CertificateFile.verify(file, parsed, List.of())
+                            .filter(proof -> proof.isWhole() && proof.replayed() > 0)
+                            .isPresent();
         } catch (Rejection | IOException | UncheckedIOException e) {
-            throw new HarnessFailure("the stored " + FILE + " proves nothing, because " + e.getMessage()
-                    + "; recheck the run", e);
+            throw new HarnessFailure(
+                    "the stored " + FILE + " proves nothing, because " + e.getMessage() + "; recheck the run", e);
         }
     }
 

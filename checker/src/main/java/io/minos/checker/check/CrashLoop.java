@@ -14,6 +14,7 @@ public final class CrashLoop {
     public static final Duration BOUND = Duration.ofSeconds(15);
     /** The field of an unexpected exit that quotes the last error in the node's log. */
     public static final String LOGGED = NodeExit.LOGGED;
+
     private static final int EXITS_MIN = 3;
 
     private CrashLoop() {}

@@ -23,15 +23,24 @@ final class Culprits {
         if (impasse != null && !impasse.next().isEmpty()) {
             long culprit = impasse.next().get(0).operation();
             // Several orders can be equally long. A state in which another operation is stuck may well suit this one.
-            boolean stuckInAll = impasse.next().stream().filter(next -> next.operation() == culprit).count()
-                    >= impasse.states().size() || impasse.next().stream().allMatch(next -> next.operation() == culprit);
+            boolean stuckInAll = impasse.next().stream()
+                                    .filter(next -> next.operation() == culprit)
+                                    .count()
+                            >= impasse.states().size()
+                    || impasse.next().stream().allMatch(next -> next.operation() == culprit);
             String possible = stuckInAll ? String.join(", or ", impasse.states()) : "";
             return new Impossible(culprit, null, possible.isEmpty() ? null : possible);
         }
-        List<Operation> operations = anomaly.operations().stream().map(history::operation).flatMap(Optional::stream).toList();
+        List<Operation> operations = anomaly.operations().stream()
+                .map(history::operation)
+                .flatMap(Optional::stream)
+                .toList();
         if (operations.isEmpty()) return null;
         Operation last = operations.get(operations.size() - 1);
-        Operation culprit = operations.stream().filter(operation -> operation.f().equals(F.WATCH)).findFirst().orElse(last);
+        Operation culprit = operations.stream()
+                .filter(operation -> operation.f().equals(F.WATCH))
+                .findFirst()
+                .orElse(last);
         return new Impossible(culprit.index(), null, null);
     }
 
@@ -39,8 +48,11 @@ final class Culprits {
     static Anomaly withSymptom(Anomaly anomaly, History history) {
         Impossible impossible = anomaly.impossible();
         if (impossible == null || anomaly.shape() != null || !anomaly.kind().equals("nonlinearizable")) return anomaly;
-        return history.operation(impossible.operation()).filter(Operation::ok).map(culprit -> symptom(culprit, anomaly, history))
-                .map(symptom -> anomaly.with(new Impossible(impossible.operation(), impossible.line(), impossible.possible(), symptom)))
+        return history.operation(impossible.operation())
+                .filter(Operation::ok)
+                .map(culprit -> symptom(culprit, anomaly, history))
+                .map(symptom -> anomaly.with(
+                        new Impossible(impossible.operation(), impossible.line(), impossible.possible(), symptom)))
                 .orElse(anomaly);
     }
 
@@ -48,14 +60,20 @@ final class Culprits {
         if (culprit.action() instanceof Action.Cas cas && Boolean.TRUE.equals(cas.succeeded())) return "lost-update";
         if (!(culprit.action() instanceof Action.Read read) || read.seen() == null) return null;
         if (read.seen().kv() == null) return "missing-key";
-        return anomaly.operations().stream().map(history::operation).flatMap(Optional::stream)
-                .anyMatch(other -> other.ok() && other.completed() < culprit.index()) ? "stale-read" : null;
+        return anomaly.operations().stream()
+                        .map(history::operation)
+                        .flatMap(Optional::stream)
+                        .anyMatch(other -> other.ok() && other.completed() < culprit.index())
+                ? "stale-read"
+                : null;
     }
 
     static Fingerprint fingerprint(String check, Anomaly anomaly, History history) {
         String what = anomaly.shape() == null ? anomaly.kind() : anomaly.shape();
-        String operation = Optional.ofNullable(anomaly.impossible()).flatMap(impossible -> history.operation(impossible.operation()))
-                .map(culprit -> culprit.action() instanceof CustomAction ? F.CUSTOM : kind(culprit.f())).orElse(Fingerprint.NONE);
+        String operation = Optional.ofNullable(anomaly.impossible())
+                .flatMap(impossible -> history.operation(impossible.operation()))
+                .map(culprit -> culprit.action() instanceof CustomAction ? F.CUSTOM : kind(culprit.f()))
+                .orElse(Fingerprint.NONE);
         return new Fingerprint(check, operation, what);
     }
 

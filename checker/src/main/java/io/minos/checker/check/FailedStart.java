@@ -21,14 +21,33 @@ public record FailedStart(Check logs) implements Check {
     @Override
     public CheckResult check(History history, Budget budget) {
         CheckResult seen = logs.check(history, budget);
-        boolean panicked = seen.anomalies().stream().anyMatch(anomaly -> anomaly.kind().equals("panic")
-                || StoreProfile.of(history).logs().crashes().stream()
-                        .anyMatch(crash -> crash.evenAtStart() && crash.message().isSurelyIn(anomaly.summary())));
-        boolean portTaken = seen.anomalies().stream().anyMatch(anomaly -> anomaly.summary().toLowerCase(Locale.ROOT).contains("address already in use"));
+        boolean panicked = seen.anomalies().stream()
+                .anyMatch(anomaly -> anomaly.kind().equals("panic")
+                        || StoreProfile.of(history).logs().crashes().stream()
+                                .anyMatch(crash ->
+                                        crash.evenAtStart() && crash.message().isSurelyIn(anomaly.summary())));
+        boolean portTaken = seen.anomalies().stream()
+                .anyMatch(anomaly -> anomaly.summary().toLowerCase(Locale.ROOT).contains("address already in use"));
         if (panicked && !portTaken) {
-            return new CheckResult(seen.check(), seen.promise(), Verdict.INVALID, "A node panicked while the cluster started. " + seen.reason(),
-                    seen.anomalies(), seen.anomalyCount(), seen.violations(), seen.facts(), seen.millis());
+            return new CheckResult(
+                    seen.check(),
+                    seen.promise(),
+                    Verdict.INVALID,
+                    "A node panicked while the cluster started. " + seen.reason(),
+                    seen.anomalies(),
+                    seen.anomalyCount(),
+                    seen.violations(),
+                    seen.facts(),
+                    seen.millis());
         }
-        return new CheckResult(seen.check(), seen.promise(), Verdict.UNKNOWN, "the cluster did not start, and no node panicked", List.of(), 0, seen.facts(), seen.millis());
+        return new CheckResult(
+                seen.check(),
+                seen.promise(),
+                Verdict.UNKNOWN,
+                "the cluster did not start, and no node panicked",
+                List.of(),
+                0,
+                seen.facts(),
+                seen.millis());
     }
 }

@@ -26,9 +26,18 @@ import java.util.stream.Stream;
  * @param survives the kinds of fault that a hunt draws only because they are named here; a history does not carry it
  * @param isolationUnstated whether the level is {@code read-uncommitted} only because nobody has named one
  */
-public record Guarantees(Reads reads, ConsistencyModel isolation, boolean durable, Coverage faults, Duration settle,
-        boolean stated, List<Damage> detects, Optional<Replicas> replicas, List<String> lostUnder,
-        List<String> survives, boolean isolationUnstated) {
+public record Guarantees(
+        Reads reads,
+        ConsistencyModel isolation,
+        boolean durable,
+        Coverage faults,
+        Duration settle,
+        boolean stated,
+        List<Damage> detects,
+        Optional<Replicas> replicas,
+        List<String> lostUnder,
+        List<String> survives,
+        boolean isolationUnstated) {
 
     /** The field of a scenario file and of the run event. */
     public static final String FIELD = "promises";
@@ -38,16 +47,26 @@ public record Guarantees(Reads reads, ConsistencyModel isolation, boolean durabl
     private static final int KINDS_NAMED_MAX = 5;
 
     /** What is expected of a store that states nothing: the strongest guarantees, under every fault. */
-    public static final Guarantees UNSTATED = new Guarantees(Reads.LINEARIZABLE, ConsistencyModel.STRICT_SERIALIZABLE,
-            true, Coverage.ALL, Duration.ofSeconds(10), false);
+    public static final Guarantees UNSTATED = new Guarantees(
+            Reads.LINEARIZABLE,
+            ConsistencyModel.STRICT_SERIALIZABLE,
+            true,
+            Coverage.ALL,
+            Duration.ofSeconds(10),
+            false);
 
     /** The consistency of reads, the strongest first. */
     public enum Reads {
-        LINEARIZABLE, SEQUENTIAL, READ_YOUR_WRITES, EVENTUAL;
+        LINEARIZABLE,
+        SEQUENTIAL,
+        READ_YOUR_WRITES,
+        EVENTUAL;
 
         /** @throws IllegalArgumentException if there is no such level */
         public static Reads named(String name) {
-            return Stream.of(values()).filter(level -> level.toString().equals(name)).findFirst()
+            return Stream.of(values())
+                    .filter(level -> level.toString().equals(name))
+                    .findFirst()
                     .orElseThrow(() -> new IllegalArgumentException("there are no " + name + " reads"));
         }
 
@@ -92,32 +111,66 @@ public record Guarantees(Reads reads, ConsistencyModel isolation, boolean durabl
     public record Replicas(Reads reads, ConsistencyModel isolation) {}
 
     /** Creates guarantees that name their isolation level. */
-    public Guarantees(Reads reads, ConsistencyModel isolation, boolean durable, Coverage faults, Duration settle,
-            boolean stated, List<Damage> detects, Optional<Replicas> replicas, List<String> lostUnder,
+    public Guarantees(
+            Reads reads,
+            ConsistencyModel isolation,
+            boolean durable,
+            Coverage faults,
+            Duration settle,
+            boolean stated,
+            List<Damage> detects,
+            Optional<Replicas> replicas,
+            List<String> lostUnder,
             List<String> survives) {
         this(reads, isolation, durable, faults, settle, stated, detects, replicas, lostUnder, survives, false);
     }
 
     /** Creates guarantees that name no kind of fault which the store survives. */
-    public Guarantees(Reads reads, ConsistencyModel isolation, boolean durable, Coverage faults, Duration settle,
-            boolean stated, List<Damage> detects, Optional<Replicas> replicas, List<String> lostUnder) {
+    public Guarantees(
+            Reads reads,
+            ConsistencyModel isolation,
+            boolean durable,
+            Coverage faults,
+            Duration settle,
+            boolean stated,
+            List<Damage> detects,
+            Optional<Replicas> replicas,
+            List<String> lostUnder) {
         this(reads, isolation, durable, faults, settle, stated, detects, replicas, lostUnder, List.of());
     }
 
     /** Creates guarantees under which every fault may lose writes that are not durable. */
-    public Guarantees(Reads reads, ConsistencyModel isolation, boolean durable, Coverage faults, Duration settle,
-            boolean stated, List<Damage> detects, Optional<Replicas> replicas) {
+    public Guarantees(
+            Reads reads,
+            ConsistencyModel isolation,
+            boolean durable,
+            Coverage faults,
+            Duration settle,
+            boolean stated,
+            List<Damage> detects,
+            Optional<Replicas> replicas) {
         this(reads, isolation, durable, faults, settle, stated, detects, replicas, List.of());
     }
 
     /** Creates guarantees that make no exception for replicas. */
-    public Guarantees(Reads reads, ConsistencyModel isolation, boolean durable, Coverage faults, Duration settle,
-            boolean stated, List<Damage> detects) {
+    public Guarantees(
+            Reads reads,
+            ConsistencyModel isolation,
+            boolean durable,
+            Coverage faults,
+            Duration settle,
+            boolean stated,
+            List<Damage> detects) {
         this(reads, isolation, durable, faults, settle, stated, detects, Optional.empty());
     }
 
     /** Creates guarantees that say nothing about damaged files. */
-    public Guarantees(Reads reads, ConsistencyModel isolation, boolean durable, Coverage faults, Duration settle,
+    public Guarantees(
+            Reads reads,
+            ConsistencyModel isolation,
+            boolean durable,
+            Coverage faults,
+            Duration settle,
             boolean stated) {
         this(reads, isolation, durable, faults, settle, stated, List.of());
     }
@@ -142,13 +195,26 @@ public record Guarantees(Reads reads, ConsistencyModel isolation, boolean durabl
 
     /** Returns whether writes are not durable, and this kind of fault may lose them. */
     public boolean allowsLossUnder(String faultKind) {
-        return !durable && (lostUnder.isEmpty() || lostUnder.contains(faultKind) || !covers(faultKind)
-                || (faultKind.equals("read-only-disk") && lostUnder.contains("power-cut")));
+        return !durable
+                && (lostUnder.isEmpty()
+                        || lostUnder.contains(faultKind)
+                        || !covers(faultKind)
+                        || (faultKind.equals("read-only-disk") && lostUnder.contains("power-cut")));
     }
 
     /** Returns the same guarantees, except that these kinds of fault may lose writes; every kind if there are none. */
     public Guarantees losingUnder(List<String> faultKinds) {
-        return new Guarantees(reads, isolation, false, faults, settle, true, detects, replicas, faultKinds, survives,
+        return new Guarantees(
+                reads,
+                isolation,
+                false,
+                faults,
+                settle,
+                true,
+                detects,
+                replicas,
+                faultKinds,
+                survives,
                 isolationUnstated);
     }
 
@@ -157,18 +223,38 @@ public record Guarantees(Reads reads, ConsistencyModel isolation, boolean durabl
         List<String> kinds = new ArrayList<>(faults.kinds());
         if (faults.except()) kinds.add(faultKind);
         else kinds.remove(faultKind);
-        return new Guarantees(reads, isolation, durable, new Coverage(kinds, faults.except()), settle, true, detects,
-                replicas, lostUnder, survives, isolationUnstated);
+        return new Guarantees(
+                reads,
+                isolation,
+                durable,
+                new Coverage(kinds, faults.except()),
+                settle,
+                true,
+                detects,
+                replicas,
+                lostUnder,
+                survives,
+                isolationUnstated);
     }
 
     /** Returns the same guarantees with other levels. */
     public Guarantees at(Reads otherReads, ConsistencyModel otherIsolation) {
-        return new Guarantees(otherReads, otherIsolation, durable, faults, settle, true, detects, replicas, lostUnder,
-                survives);
+        return new Guarantees(
+                otherReads, otherIsolation, durable, faults, settle, true, detects, replicas, lostUnder, survives);
     }
 
     public Guarantees withReplicas(Optional<Replicas> others) {
-        return new Guarantees(reads, isolation, durable, faults, settle, true, detects, others, lostUnder, survives,
+        return new Guarantees(
+                reads,
+                isolation,
+                durable,
+                faults,
+                settle,
+                true,
+                detects,
+                others,
+                lostUnder,
+                survives,
                 isolationUnstated);
     }
 
@@ -202,13 +288,15 @@ public record Guarantees(Reads reads, ConsistencyModel isolation, boolean durabl
         List<String> weaknesses = new ArrayList<>();
         if (!hasLinearizableReads()) weaknesses.add("reads are " + reads + ", not linearizable");
         if (isolation != reads.defaultIsolation()) weaknesses.add("transactions are " + isolation);
-        replicas.ifPresent(own -> weaknesses.add(
-                "at replicas, reads are " + own.reads() + " and transactions " + own.isolation()));
+        replicas.ifPresent(own ->
+                weaknesses.add("at replicas, reads are " + own.reads() + " and transactions " + own.isolation()));
         if (!durable) weaknesses.add("acknowledged writes may be lost" + lossCauses());
         if (!faults.equals(Coverage.ALL)) {
             String kinds = String.join(", ", faults.kinds());
-            weaknesses.add(faults.except() ? "nothing is guaranteed under " + kinds
-                    : "nothing is guaranteed under faults" + (kinds.isEmpty() ? "" : " other than " + kinds));
+            weaknesses.add(
+                    faults.except()
+                            ? "nothing is guaranteed under " + kinds
+                            : "nothing is guaranteed under faults" + (kinds.isEmpty() ? "" : " other than " + kinds));
         }
         return weaknesses;
     }
@@ -221,12 +309,16 @@ public record Guarantees(Reads reads, ConsistencyModel isolation, boolean durabl
     /** Adds them to a run event, if they are stated. */
     public void writeTo(ObjectNode run) {
         if (!stated) return;
-        ObjectNode value = run.putObject(FIELD).put("reads", reads.toString()).put("isolation", isolation.toString())
-                .put("durable", durable).put("settleMillis", settle.toMillis());
+        ObjectNode value = run.putObject(FIELD)
+                .put("reads", reads.toString())
+                .put("isolation", isolation.toString())
+                .put("durable", durable)
+                .put("settleMillis", settle.toMillis());
         if (!faults.equals(Coverage.ALL)) faults.kinds().forEach(value.putArray(faults.field())::add);
         if (isolationUnstated) value.put(ISOLATION_UNSTATED, true);
         if (!lostUnder.isEmpty()) lostUnder.forEach(value.putArray(LOST_UNDER)::add);
-        replicas.ifPresent(own -> value.putObject("replicas").put("reads", own.reads().toString())
+        replicas.ifPresent(own -> value.putObject("replicas")
+                .put("reads", own.reads().toString())
                 .put("isolation", own.isolation().toString()));
     }
 
@@ -245,20 +337,32 @@ public record Guarantees(Reads reads, ConsistencyModel isolation, boolean durabl
         JsonNode value = run.path(FIELD);
         if (value.isMissingNode()) return UNSTATED;
         try {
-            if (!value.path("durable").isBoolean() || !value.path("settleMillis").canConvertToInt()) {
+            if (!value.path("durable").isBoolean()
+                    || !value.path("settleMillis").canConvertToInt()) {
                 throw new IllegalArgumentException("durable must be true or false, and settleMillis an integer");
             }
             if (!value.has("reads") || !value.has("isolation")) {
                 throw new IllegalArgumentException("a history must state both reads and isolation");
             }
-            return new Guarantees(Reads.named(value.path("reads").asText()),
-                    ConsistencyModel.named(value.path("isolation").asText()), value.get("durable").asBoolean(),
-                    coverage(value), Duration.ofMillis(value.get("settleMillis").asLong()), true, List.of(),
-                    Optional.empty(), kinds(value, LOST_UNDER), List.of(), value.path(ISOLATION_UNSTATED).asBoolean())
-                    .withReplicas(value.optional("replicas").map(own -> new Replicas(Reads.named(own.path("reads").asText()),
-                            ConsistencyModel.named(own.path("isolation").asText()))));
+            return new Guarantees(
+                            Reads.named(value.path("reads").asText()),
+                            ConsistencyModel.named(value.path("isolation").asText()),
+                            value.get("durable").asBoolean(),
+                            coverage(value),
+                            Duration.ofMillis(value.get("settleMillis").asLong()),
+                            true,
+                            List.of(),
+                            Optional.empty(),
+                            kinds(value, LOST_UNDER),
+                            List.of(),
+                            value.path(ISOLATION_UNSTATED).asBoolean())
+                    .withReplicas(value.optional("replicas")
+                            .map(own -> new Replicas(
+                                    Reads.named(own.path("reads").asText()),
+                                    ConsistencyModel.named(own.path("isolation").asText()))));
         } catch (IllegalArgumentException e) {
-            throw new HarnessFailure("The guarantees in the history's first line are damaged: " + e.getMessage() + ".", e);
+            throw new HarnessFailure(
+                    "The guarantees in the history's first line are damaged: " + e.getMessage() + ".", e);
         }
     }
 

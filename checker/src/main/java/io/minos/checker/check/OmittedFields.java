@@ -53,7 +53,8 @@ public final class OmittedFields {
         }
         Kv kv = event.kv();
         Kv prev = event.prev();
-        return new WatchEvent(event.delete(),
+        return new WatchEvent(
+                event.delete(),
                 event.delete() ? new Kv(kv.key(), kv.value(), 0, kv.mod(), kv.version(), kv.lease()) : kv,
                 prev == null ? null : new Kv(prev.key(), prev.value(), prev.create(), prev.mod(), prev.version(), 0));
     }

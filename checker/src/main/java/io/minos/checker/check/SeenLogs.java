@@ -22,6 +22,14 @@ public record SeenLogs(Check logs, List<String> missing) implements Check {
         CheckResult seen = logs.check(history, budget);
         if (seen.verdict() == Verdict.INVALID) return Ruling.alsoUnknown(seen, String.join(", ", missing));
         String reason = String.join(", ", missing) + (seen.verdict() == Verdict.UNKNOWN ? "" : "; " + seen.reason());
-        return new CheckResult(seen.check(), seen.promise(), Verdict.UNKNOWN, reason, seen.anomalies(), seen.anomalyCount(), seen.facts(), seen.millis());
+        return new CheckResult(
+                seen.check(),
+                seen.promise(),
+                Verdict.UNKNOWN,
+                reason,
+                seen.anomalies(),
+                seen.anomalyCount(),
+                seen.facts(),
+                seen.millis());
     }
 }

@@ -33,27 +33,34 @@ public record SuccessfulRequests(Recording recording, double required) implement
 
     @Override
     public CheckResult check(History history, Budget budget) {
-        String guarantee = required == 0 ? "Each type of request succeeds at least once."
-                : required == 1 ? "Every request succeeds."
-                : "At least " + percent(required) + " of the requests succeed.";
+        String guarantee = required == 0
+                ? "Each type of request succeeds at least once."
+                : required == 1
+                        ? "Every request succeeds."
+                        : "At least " + percent(required) + " of the requests succeed.";
         Ruling ruling = new Ruling(name(), guarantee, history);
         List<Recorded> all = recording.operations();
-        List<Recorded> unsuccessful = all.stream().filter(operation -> !succeeded(operation)).toList();
+        List<Recorded> unsuccessful =
+                all.stream().filter(operation -> !succeeded(operation)).toList();
         int successes = all.size() - unsuccessful.size();
         double fraction = all.isEmpty() ? 0 : (double) successes / all.size();
-        String figure = successes + " of " + Quantity.of(all.size(), "request") + " succeeded ("
-                + percent(fraction) + ")";
+        String figure =
+                successes + " of " + Quantity.of(all.size(), "request") + " succeeded (" + percent(fraction) + ")";
         ruling.fact("okFraction", fraction);
         if (all.isEmpty()) {
             ruling.doubt("no request was sent");
         } else if (fraction < required) {
             List<Recorded> shown = unsuccessful.subList(0, Math.min(SHOWN_MAX, unsuccessful.size()));
-            ruling.anomaly("unavailable", "Only " + figure + "; --availability asks for " + percent(required)
-                    + ".", null,
+            ruling.anomaly(
+                    "unavailable",
+                    "Only " + figure + "; --availability asks for " + percent(required) + ".",
+                    null,
                     shown.stream().map(Recorded::index).toList(),
-                            shown.stream().map(SuccessfulRequests::describe).toList());
+                    shown.stream().map(SuccessfulRequests::describe).toList());
         }
-        Set<String> served = all.stream().filter(SuccessfulRequests::succeeded).map(Recorded::f)
+        Set<String> served = all.stream()
+                .filter(SuccessfulRequests::succeeded)
+                .map(Recorded::f)
                 .collect(Collectors.toSet());
         for (Recorded operation : unsuccessful) {
             if (served.add(operation.f())) {
@@ -69,13 +76,20 @@ public record SuccessfulRequests(Recording recording, double required) implement
     /** A store that stops serving for good has few requests against it, since each of them waits for its timeout. */
     private void findOutageAtTheEnd(Ruling ruling) {
         List<Recorded> all = recording.operations();
-        long lastSuccess = all.stream().filter(SuccessfulRequests::succeeded).mapToLong(Recorded::returnedNanos).max()
+        long lastSuccess = all.stream()
+                .filter(SuccessfulRequests::succeeded)
+                .mapToLong(Recorded::returnedNanos)
+                .max()
                 .orElse(Long.MAX_VALUE);
-        List<Recorded> after = all.stream().filter(request -> request.returnedNanos() > lastSuccess).toList();
+        List<Recorded> after = all.stream()
+                .filter(request -> request.returnedNanos() > lastSuccess)
+                .toList();
         long unserved = after.stream().mapToLong(Recorded::returnedNanos).max().orElse(Long.MIN_VALUE);
         // One request that was lost near the end is no outage. Every node must have left one unserved.
-        if (after.stream().map(Recorded::node).distinct().count() < all.stream().map(Recorded::node).distinct().count()
-                || after.size() < 2 || unserved - lastSuccess < OUTAGE_NANOS_MIN) {
+        if (after.stream().map(Recorded::node).distinct().count()
+                        < all.stream().map(Recorded::node).distinct().count()
+                || after.size() < 2
+                || unserved - lastSuccess < OUTAGE_NANOS_MIN) {
             return;
         }
         ruling.doubt("the store stopped serving: no request succeeded after " + lastSuccess / 1_000_000 + " ms, of "
@@ -85,7 +99,9 @@ public record SuccessfulRequests(Recording recording, double required) implement
     /** After the heal, some request must succeed and each node must respond. */
     private void findFailedRecovery(History history, Ruling ruling) {
         long healed = history.phaseIndex("recovery").orElse(Long.MAX_VALUE);
-        List<Recorded> after = recording.operations().stream().filter(request -> request.index() > healed).toList();
+        List<Recorded> after = recording.operations().stream()
+                .filter(request -> request.index() > healed)
+                .toList();
         if (after.isEmpty() || history.notes(F.FAULT_INJECT).isEmpty()) {
             return;
         }
@@ -94,13 +110,18 @@ public record SuccessfulRequests(Recording recording, double required) implement
             return;
         }
         Set<String> silent = after.stream().map(Recorded::node).collect(Collectors.toCollection(TreeSet::new));
-        after.stream().filter(request -> request.outcome() != Event.Type.INFO).map(Recorded::node)
+        after.stream()
+                .filter(request -> request.outcome() != Event.Type.INFO)
+                .map(Recorded::node)
                 .forEach(silent::remove);
-        silent.forEach(node -> ruling.doubt(node + " did not recover: all its requests after the heal are indeterminate"));
+        silent.forEach(
+                node -> ruling.doubt(node + " did not recover: all its requests after the heal are indeterminate"));
     }
 
     private static boolean succeeded(Recorded operation) {
-        return operation.ok() || operation.f().equals("cas") && COMPARE_FAILED.contains(operation.error().toString());
+        return operation.ok()
+                || operation.f().equals("cas")
+                        && COMPARE_FAILED.contains(operation.error().toString());
     }
 
     private static String describe(Recorded operation) {
@@ -110,7 +131,11 @@ public record SuccessfulRequests(Recording recording, double required) implement
 
     /** Rounds down, so that only all of them are 100%. */
     private static String percent(double fraction) {
-        return BigDecimal.valueOf(fraction).movePointRight(2).setScale(2, RoundingMode.DOWN).stripTrailingZeros()
-                .toPlainString() + "%";
+        return BigDecimal.valueOf(fraction)
+                        .movePointRight(2)
+                        .setScale(2, RoundingMode.DOWN)
+                        .stripTrailingZeros()
+                        .toPlainString()
+                + "%";
     }
 }

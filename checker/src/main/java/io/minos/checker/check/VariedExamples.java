@@ -27,6 +27,7 @@ final class VariedExamples {
     private final Map<Long, Anomaly> byStretch = new TreeMap<>();
     /** The loss of the oldest write, which is the nearest to the cause. */
     private final Map<String, Anomaly> earliest = new LinkedHashMap<>();
+
     private long stretchEvents = 256;
 
     void offer(Anomaly anomaly) {
@@ -36,12 +37,17 @@ final class VariedExamples {
             }
             return;
         }
-        Optional.ofNullable(anomaly.impossible()).map(Impossible::symptom)
-                .map(symptom -> symptom + Objects.toString(anomaly.variant(), "")).or(() -> Optional.ofNullable(anomaly.variant()))
+        Optional.ofNullable(anomaly.impossible())
+                .map(Impossible::symptom)
+                .map(symptom -> symptom + Objects.toString(anomaly.variant(), ""))
+                .or(() -> Optional.ofNullable(anomaly.variant()))
                 .ifPresent(symptom -> byMessage.putIfAbsent(symptom, anomaly));
         if (anomaly.kind().equals("lost")) {
-            earliest.merge(anomaly.kind(), anomaly, (kept, next) ->
-                    Collections.min(next.operations()) < Collections.min(kept.operations()) ? next : kept);
+            earliest.merge(
+                    anomaly.kind(),
+                    anomaly,
+                    (kept, next) ->
+                            Collections.min(next.operations()) < Collections.min(kept.operations()) ? next : kept);
         }
         byStretch.putIfAbsent(Collections.max(anomaly.operations()) / stretchEvents, anomaly);
         if (byStretch.size() > STRETCHES_MAX) {
@@ -53,6 +59,8 @@ final class VariedExamples {
     }
 
     List<Anomaly> examples() {
-        return Stream.of(byMessage.values(), byStretch.values(), earliest.values()).flatMap(Collection::stream).toList();
+        return Stream.of(byMessage.values(), byStretch.values(), earliest.values())
+                .flatMap(Collection::stream)
+                .toList();
     }
 }

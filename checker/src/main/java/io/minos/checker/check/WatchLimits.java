@@ -27,7 +27,8 @@ public record WatchLimits(int history, Duration delay, boolean cancelsWithoutRea
 
     /** @param fact returns a field of the run event as text, which is no number if the field is missing */
     public static WatchLimits of(UnaryOperator<String> fact) {
-        return new WatchLimits(number(fact.apply(HISTORY), 0),
+        return new WatchLimits(
+                number(fact.apply(HISTORY), 0),
                 Duration.ofMillis(number(fact.apply(DELAY), (int) OF_ETCD.delay.toMillis())),
                 Boolean.parseBoolean(fact.apply(CANCELS)));
     }

@@ -26,12 +26,17 @@ public record CertificateTiming(long readNanos, long searchNanos, long replayNan
             history = HistoryParser.parse(lines);
         }
         long read = System.nanoTime();
-        SearchResult result = CertificateSearch.search(new ReplayScope(history, RunCertificate.Claim.WHOLE, Allowances.NONE),
-                new Budget(System::nanoTime, Duration.ofMinutes(10).toNanos(), WORDS_MAX), Long.MAX_VALUE);
+        SearchResult result = CertificateSearch.search(
+                new ReplayScope(history, RunCertificate.Claim.WHOLE, Allowances.NONE),
+                new Budget(System::nanoTime, Duration.ofMinutes(10).toNanos(), WORDS_MAX),
+                Long.MAX_VALUE);
         long searched = System.nanoTime();
         boolean isProved = result instanceof SearchResult.Found found
-                && Proof.verify(history, new RunCertificate(history.fingerprint(), RunCertificate.Claim.WHOLE,
-                found.steps()), List.of()).isWhole();
+                && Proof.verify(
+                                history,
+                                new RunCertificate(history.fingerprint(), RunCertificate.Claim.WHOLE, found.steps()),
+                                List.of())
+                        .isWhole();
         return new CertificateTiming(read - start, searched - read, System.nanoTime() - searched, isProved);
     }
 }

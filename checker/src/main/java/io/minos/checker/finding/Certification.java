@@ -41,8 +41,8 @@ public final class Certification {
 
     private static final String GUARANTEE = "One order of all operations explains every response.";
     private static final String GAVE_UP = "the search for one order that explains all responses gave up";
-    private static final AnomalyKind UNEXPLAINED = new AnomalyKind("no-order", "Impossible history",
-            "no order of the operations explains all responses", GUARANTEE);
+    private static final AnomalyKind UNEXPLAINED = new AnomalyKind(
+            "no-order", "Impossible history", "no order of the operations explains all responses", GUARANTEE);
     private static final int OMISSIONS_MAX = 6;
     private static final int KINDS_SHOWN_MAX = 3;
 
@@ -56,7 +56,8 @@ public final class Certification {
     private final UnaryOperator<SearchResult> tampered;
     private Claim claim;
 
-    private Certification(History history, List<CheckResult> results, Budget budget, UnaryOperator<SearchResult> tampered) {
+    private Certification(
+            History history, List<CheckResult> results, Budget budget, UnaryOperator<SearchResult> tampered) {
         this.tampered = tampered;
         this.history = history;
         this.budget = budget;
@@ -77,20 +78,30 @@ public final class Certification {
      * @param dated gives the anomalies of a result their calls and origins
      * @throws io.minos.verifier.history.Rejection if the verifier rejects what the search has found
      */
-    public static List<CheckResult> addTo(List<CheckResult> results, History history, History checked, Budget budget,
+    public static List<CheckResult> addTo(
+            List<CheckResult> results,
+            History history,
+            History checked,
+            Budget budget,
             UnaryOperator<CheckResult> dated) {
         try {
             return addTo(results, history, checked, budget, dated, UnaryOperator.identity());
         } catch (OutOfMemoryError e) {
             var ruling = new Ruling(NAME, GUARANTEE, history);
             ruling.unfinished(GAVE_UP + " for lack of memory; raise the heap with MINOS_JAVA_OPTS");
-            return Stream.concat(results.stream(), Stream.of(ruling.result("no certificate was found"))).toList();
+            return Stream.concat(results.stream(), Stream.of(ruling.result("no certificate was found")))
+                    .toList();
         }
     }
 
     /** @param tampered changes the result of each search, so that a test can plant a bug there */
-    static List<CheckResult> addTo(List<CheckResult> results, History history, History checked, Budget budget,
-            UnaryOperator<CheckResult> dated, UnaryOperator<SearchResult> tampered) {
+    static List<CheckResult> addTo(
+            List<CheckResult> results,
+            History history,
+            History checked,
+            Budget budget,
+            UnaryOperator<CheckResult> dated,
+            UnaryOperator<SearchResult> tampered) {
         long start = System.nanoTime();
         StoredCertificate.keep(history, null);
         var certification = new Certification(history, results, budget, tampered);
@@ -99,7 +110,8 @@ public final class Certification {
         List<CheckResult> all = new ArrayList<>(certification.bugs.results());
         CheckResult own = certification.result(proof);
         if (proof != null) all.replaceAll(result -> ProvedChecks.marked(result, proof));
-        if (own.verdict() != Verdict.VALID || (proof != null && proof.replayed() > 0)
+        if (own.verdict() != Verdict.VALID
+                || (proof != null && proof.replayed() > 0)
                 || own.whySearchGaveUp().isPresent()) {
             all.add(dated.apply(own).in(certification.first.millis() + (System.nanoTime() - start) / 1_000_000));
         }
@@ -109,14 +121,19 @@ public final class Certification {
     private @Nullable Proof prove(List<CertificateStep> weakerParts) {
         for (int omissions = 0; omissions <= OMISSIONS_MAX; omissions++) {
             SearchResult result = search(true);
-            if (result instanceof SearchResult.Failed failed && !failed.isExhausted()
+            if (result instanceof SearchResult.Failed failed
+                    && !failed.isExhausted()
                     && isIndispensable(failed.obstacle().operation().family())) {
                 result = search(false);
             }
             if (result instanceof SearchResult.Found found) {
-                var certificate = new RunCertificate(parsed.fingerprint(), claim,
-                        Stream.concat(found.steps().stream(), weakerParts.stream()).toList());
-                Proof proof = first.proof().filter(same -> found == first.result() && weakerParts.isEmpty())
+                var certificate = new RunCertificate(
+                        parsed.fingerprint(),
+                        claim,
+                        Stream.concat(found.steps().stream(), weakerParts.stream())
+                                .toList());
+                Proof proof = first.proof()
+                        .filter(same -> found == first.result() && weakerParts.isEmpty())
                         .orElseGet(() -> Proof.verify(parsed, certificate, steps));
                 if (proof.replayed() > 0) StoredCertificate.keep(history, certificate);
                 return proof;
@@ -141,10 +158,12 @@ public final class Certification {
      * the objects that a store such as an SQL database implements itself, and the transactions beside them.
      */
     private boolean isIndispensable(OperationFamily family) {
-        boolean isOfDatabase = family.isOfObjects() || (family == OperationFamily.TRANSACTIONS
-                && parsed.operations().stream().anyMatch(one -> one.family().isOfObjects()));
-        boolean isDemonstrated = bugs.results().stream()
-                .anyMatch(result -> family.checks().contains(result.check()) && result.proved());
+        boolean isOfDatabase = family.isOfObjects()
+                || (family == OperationFamily.TRANSACTIONS
+                        && parsed.operations().stream()
+                                .anyMatch(one -> one.family().isOfObjects()));
+        boolean isDemonstrated =
+                bugs.results().stream().anyMatch(result -> family.checks().contains(result.check()) && result.proved());
         return bugs.isEmpty() && (!isDemonstrated || (parsed.header().namesStore() && !isOfDatabase));
     }
 
@@ -160,9 +179,13 @@ public final class Certification {
             }
             ruling.searchGaveUp(reason);
         } else if (steps.isEmpty() || !bugs.standsAlone(deadEnd)) {
-            String despite = !steps.isEmpty() ? ", not even with the other findings of this run"
-                    : first.guaranteed().isEmpty() ? "" : ", not even with what the store's guarantees allow under faults";
-            ruling.anomaly(deadEnd.anomaly(UNEXPLAINED.id(), "No order of the operations explains every response" + despite + ".")
+            String despite = !steps.isEmpty()
+                    ? ", not even with the other findings of this run"
+                    : first.guaranteed().isEmpty()
+                            ? ""
+                            : ", not even with what the store's guarantees allow under faults";
+            ruling.anomaly(deadEnd.anomaly(
+                            UNEXPLAINED.id(), "No order of the operations explains every response" + despite + ".")
                     .worded(UNEXPLAINED));
             return false;
         }

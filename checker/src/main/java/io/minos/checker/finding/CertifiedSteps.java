@@ -25,11 +25,15 @@ public final class CertifiedSteps implements ViolationExcuses.Steps {
         deadEnd = search.deadEnd();
         Allowances allowances = search.guaranteed();
         Stream<CertificateStep> steps = search.result() instanceof SearchResult.Found found
-                ? Stream.concat(found.steps().stream(), WeakSteps.of(search, checked).stream()) : Stream.of();
-        faultNanos = steps.map(step -> step instanceof CertificateStep.Deviate one ? one.fault()
+                ? Stream.concat(found.steps().stream(), WeakSteps.of(search, checked).stream())
+                : Stream.of();
+        faultNanos = steps.map(step -> step instanceof CertificateStep.Deviate one
+                        ? one.fault()
                         : step instanceof CertificateStep.BeginPeriod(long fault) ? fault : Allowances.Window.NO_FAULT)
-                .filter(fault -> fault != Allowances.Window.NO_FAULT).distinct()
-                .map(fault -> allowances.windowOf(fault).fromNanos()).collect(Collectors.toSet());
+                .filter(fault -> fault != Allowances.Window.NO_FAULT)
+                .distinct()
+                .map(fault -> allowances.windowOf(fault).fromNanos())
+                .collect(Collectors.toSet());
     }
 
     @Override

@@ -48,8 +48,16 @@ final class NamedBugs {
             "api", Set.of(OperationFamily.API),
             "auth", Set.of(OperationFamily.API));
     /** The checks that say nothing about the responses that the verifier replays. */
-    private static final Set<String> UNRELATED = Set.of("node-logs", "recovery", "availability", "leaks", "assertions",
-            "test-commands", "held-back-requests", "membership", "stuck-keys");
+    private static final Set<String> UNRELATED = Set.of(
+            "node-logs",
+            "recovery",
+            "availability",
+            "leaks",
+            "assertions",
+            "test-commands",
+            "held-back-requests",
+            "membership",
+            "stuck-keys");
 
     private final Map<String, AcceptedBug> stepsOfKnownBugs = new HashMap<>();
     private final FaultPeriods periods;
@@ -59,9 +67,14 @@ final class NamedBugs {
         this.results = results;
         periods = new FaultPeriods(history);
         if (anomalies(result -> true).allMatch(anomaly -> anomaly.looksLike() == null)) return;
-        for (BugDescription bug : StoreProfile.of(history).currentBugs(history.run().path("target").asText())) {
-            bug.step().ifPresent(step -> stepsOfKnownBugs.put(bug.bug().name(),
-                    bug.after().isPresent() ? AcceptedBug.whenDisturbed(step, parsed) : AcceptedBug.always(step)));
+        for (BugDescription bug : StoreProfile.of(history)
+                .currentBugs(history.run().path("target").asText())) {
+            bug.step()
+                    .ifPresent(step -> stepsOfKnownBugs.put(
+                            bug.bug().name(),
+                            bug.after().isPresent()
+                                    ? AcceptedBug.whenDisturbed(step, parsed)
+                                    : AcceptedBug.always(step)));
         }
     }
 
@@ -75,22 +88,33 @@ final class NamedBugs {
     }
 
     private static boolean concernsEveryKey(CheckResult result) {
-        return result.verdict() == Verdict.INVALID && !CONFINED.containsKey(result.check())
-                && !UNRELATED.contains(result.check()) && !result.check().startsWith("workload-");
+        return result.verdict() == Verdict.INVALID
+                && !CONFINED.containsKey(result.check())
+                && !UNRELATED.contains(result.check())
+                && !result.check().startsWith("workload-");
     }
 
     private static List<String> relaxations(Anomaly anomaly) {
-        return Optional.ofNullable(anomaly.prelude()).map(Prelude::origin).map(Origin::relaxations).orElse(List.of());
+        return Optional.ofNullable(anomaly.prelude())
+                .map(Prelude::origin)
+                .map(Origin::relaxations)
+                .orElse(List.of());
     }
 
     private List<AcceptedBug> steps(Anomaly anomaly) {
         KnownBug known = anomaly.looksLike();
-        if (known != null) return Stream.ofNullable(stepsOfKnownBugs.get(known.name())).toList();
+        if (known != null) {
+            return Stream.ofNullable(stepsOfKnownBugs.get(known.name())).toList();
+        }
         // A baseline may accept any of the explanations, so a step has only the time that the likeliest one gives it.
-        List<String> facts = Optional.ofNullable(anomaly.prelude()).map(Prelude::origin)
-                .flatMap(origin -> origin.explanations().stream().findFirst()).orElse(List.of());
-        return relaxations(anomaly).stream().flatMap(name -> Deviation.named(name).stream())
-                .map(deviation -> periods.accepted(deviation, facts)).toList();
+        List<String> facts = Optional.ofNullable(anomaly.prelude())
+                .map(Prelude::origin)
+                .flatMap(origin -> origin.explanations().stream().findFirst())
+                .orElse(List.of());
+        return relaxations(anomaly).stream()
+                .flatMap(name -> Deviation.named(name).stream())
+                .map(deviation -> periods.accepted(deviation, facts))
+                .toList();
     }
 
     /** Returns the steps by which the violations are named. */
@@ -109,13 +133,16 @@ final class NamedBugs {
      */
     boolean leaveNoCertificate() {
         if (results.stream().noneMatch(NamedBugs::concernsEveryKey)) return false;
-        return steps().isEmpty() || RelaxationSearch.showsFork(results)
-                || anomalies(NamedBugs::concernsEveryKey).anyMatch(anomaly -> anomaly.looksLike() != null
-                && steps(anomaly).isEmpty());
+        return steps().isEmpty()
+                || RelaxationSearch.showsFork(results)
+                || anomalies(NamedBugs::concernsEveryKey)
+                        .anyMatch(anomaly ->
+                                anomaly.looksLike() != null && steps(anomaly).isEmpty());
     }
 
     private static boolean namesEachWatch(CheckResult result) {
-        return result.check().equals("watch") && result.anomalyCount() == result.anomalies().size();
+        return result.check().equals("watch")
+                && result.anomalyCount() == result.anomalies().size();
     }
 
     private boolean isOwnBug(Anomaly anomaly, boolean hasSteps) {
@@ -125,10 +152,15 @@ final class NamedBugs {
     /** Returns the responses of the watches whose violations are no steps. All other watches must be exact. */
     Set<Long> responsesWithOwnBugs(ParsedHistory history) {
         boolean hasSteps = !steps().isEmpty();
-        Set<Long> named = anomalies(NamedBugs::namesEachWatch).filter(anomaly -> isOwnBug(anomaly, hasSteps))
-                .flatMap(anomaly -> anomaly.operations().stream()).collect(Collectors.toSet());
-        return history.operations().stream().filter(one -> one.instruction() instanceof WatchDelivery delivery
-                && named.contains(delivery.watch().opened())).map(RecordedOperation::id).collect(Collectors.toSet());
+        Set<Long> named = anomalies(NamedBugs::namesEachWatch)
+                .filter(anomaly -> isOwnBug(anomaly, hasSteps))
+                .flatMap(anomaly -> anomaly.operations().stream())
+                .collect(Collectors.toSet());
+        return history.operations().stream()
+                .filter(one -> one.instruction() instanceof WatchDelivery delivery
+                        && named.contains(delivery.watch().opened()))
+                .map(RecordedOperation::id)
+                .collect(Collectors.toSet());
     }
 
     /** Returns the families with violations that are no steps, and that no step of the run can be the cause of. */
@@ -152,18 +184,24 @@ final class NamedBugs {
         boolean[] isReported = {false};
         List<CheckResult> marked = new ArrayList<>();
         for (CheckResult result : results) {
-            marked.add(result.with(result.anomalies().stream().map(anomaly -> {
-                if (!reports(result.check(), anomaly, deadEnd)) return anomaly;
-                isReported[0] = true;
-                // A search of its own has shown the relaxation that this key needs.
-                return anomaly.looksLike() == null && !relaxations(anomaly).isEmpty() ? anomaly : unexplained(anomaly);
-            }).toList()));
+            marked.add(result.with(result.anomalies().stream()
+                    .map(anomaly -> {
+                        if (!reports(result.check(), anomaly, deadEnd)) return anomaly;
+                        isReported[0] = true;
+                        // A search of its own has shown the relaxation that this key needs.
+                        return anomaly.looksLike() == null
+                                        && !relaxations(anomaly).isEmpty()
+                                ? anomaly
+                                : unexplained(anomaly);
+                    })
+                    .toList()));
         }
         // A check lists only some of its violations. Those of known bugs aside, a search of its own has named them all.
-        boolean isCounted = results.stream().anyMatch(result -> concernsEveryKey(result)
-                && (operation.family() == OperationFamily.LISTINGS
-                || operation.family().checks().contains(result.check()))
-                && result.anomalies().stream().allMatch(anomaly -> anomaly.looksLike() == null));
+        boolean isCounted = results.stream()
+                .anyMatch(result -> concernsEveryKey(result)
+                        && (operation.family() == OperationFamily.LISTINGS
+                                || operation.family().checks().contains(result.check()))
+                        && result.anomalies().stream().allMatch(anomaly -> anomaly.looksLike() == null));
         results = marked;
         return isReported[0] || isCounted;
     }
@@ -178,7 +216,8 @@ final class NamedBugs {
         boolean isOfKey = deadEnd.isAbout(anomaly.key());
         // A known bug may well have struck earlier on the same key, and keeps its name for that.
         boolean isEarlier = anomaly.looksLike() != null
-                && anomaly.operations().stream().allMatch(index -> index < operation.invoked().index());
+                && anomaly.operations().stream()
+                        .allMatch(index -> index < operation.invoked().index());
         return anomaly.operations().contains(operation.invoked().index()) || ((isOfFamily || isOfKey) && !isEarlier);
     }
 

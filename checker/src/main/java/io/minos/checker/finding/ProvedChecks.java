@@ -22,7 +22,8 @@ final class ProvedChecks {
 
     static CheckResult marked(CheckResult result, Proof proof) {
         // The guarantees of the checks make room for lost writes, and for no other deviation.
-        boolean holds = result.verdict() == Verdict.VALID && !result.facts().containsKey(Excuse.EXCUSED)
+        boolean holds = result.verdict() == Verdict.VALID
+                && !result.facts().containsKey(Excuse.EXCUSED)
                 && proof.deviations().keySet().stream().allMatch(Deviation::undoes);
         return holds && follows(result.check(), proof) ? result.resting(CheckResult.Basis.PROVED) : result;
     }
@@ -38,8 +39,11 @@ final class ProvedChecks {
             case "list-append" -> proof.coversAllOf(LISTS) || proof.coversAllOf(Part.LISTS);
             case "isolation" -> proof.coversAllOf(Part.TRANSACTIONS);
             case "sequential-reads", "read-your-writes", "eventual-reads" -> proof.coversAllOf(Part.READS);
-            case "watch" -> proof.coversAllOf(WATCHES) && !proof.notCovered().containsKey("watch-response")
-                    && contract.revisions() && !contract.skipsEvents();
+            case "watch" ->
+                proof.coversAllOf(WATCHES)
+                        && !proof.notCovered().containsKey("watch-response")
+                        && contract.revisions()
+                        && !contract.skipsEvents();
             default -> false;
         };
     }

@@ -61,11 +61,18 @@ final class WeakSteps {
     /** Returns the parts of all weaker levels. They need no search, because their checks have searched for the orders. */
     static List<CertificateStep> of(RunSearch search, History checked) {
         return checked.derived(Parts.class, history -> {
-            History judged = Guarantees.of(history).replicas().isPresent() ? PrimaryCheck.viewOf(history) : history;
-            boolean statesWorkloads = !PlannedWorkloads.keyModels(history).isEmpty();
-            return new Parts(WeakScope.allOf(search.parsed()).stream().flatMap(scope -> FoundOrders.take(judged, check(scope, history))
-                    .flatMap(orders -> of(scope, search.guaranteed(), orders, statesWorkloads)).orElse(List.of()).stream()).toList());
-        }).steps();
+                    History judged =
+                            Guarantees.of(history).replicas().isPresent() ? PrimaryCheck.viewOf(history) : history;
+                    boolean statesWorkloads =
+                            !PlannedWorkloads.keyModels(history).isEmpty();
+                    return new Parts(WeakScope.allOf(search.parsed()).stream()
+                            .flatMap(scope -> FoundOrders.take(judged, check(scope, history))
+                                    .flatMap(orders -> of(scope, search.guaranteed(), orders, statesWorkloads))
+                                    .orElse(List.of())
+                                    .stream())
+                            .toList());
+                })
+                .steps();
     }
 
     private static String check(WeakScope scope, History history) {
@@ -81,11 +88,12 @@ final class WeakSteps {
      *
      * @param statesWorkloads false if the check has inferred the workload of each key, and may have done so differently
      */
-    static Optional<List<CertificateStep>> of(WeakScope scope, Allowances allowances, List<FoundOrder> orders,
-            boolean statesWorkloads) {
+    static Optional<List<CertificateStep>> of(
+            WeakScope scope, Allowances allowances, List<FoundOrder> orders, boolean statesWorkloads) {
         var writer = new WeakSteps(scope, allowances, orders);
         for (RecordedOperation operation : scope.operations()) {
-            boolean isLacking = operation.outcome() == Outcome.ANSWERED && !(operation.instruction() instanceof Listing)
+            boolean isLacking = operation.outcome() == Outcome.ANSWERED
+                    && !(operation.instruction() instanceof Listing)
                     && !writer.placed.containsKey(operation.id());
             if ((isLacking && !statesWorkloads) || !writer.add(operation)) return Optional.empty();
         }
@@ -108,10 +116,13 @@ final class WeakSteps {
             if (!one.entry.isLost()) continue;
             // The earliest window asks least of the reads that show the loss.
             Optional<Allowances.Window> window = allowances.windows(Deviation.LOST_WRITE).stream()
-                    .filter(any -> scope.mayLose(operation, any)).findFirst();
+                    .filter(any -> scope.mayLose(operation, any))
+                    .findFirst();
             if (window.isEmpty()) return false;
-            timeline.add(new Timed(one.base + one.entry.loss(),
-                    number -> new Deviate(Deviation.LOST_WRITE, operation.id(), window.get().fault(), 0)));
+            timeline.add(new Timed(
+                    one.base + one.entry.loss(),
+                    number -> new Deviate(
+                            Deviation.LOST_WRITE, operation.id(), window.get().fault(), 0)));
         }
         return true;
     }
@@ -122,13 +133,14 @@ final class WeakSteps {
      */
     private void addRead(RecordedOperation operation, List<Placed> own) {
         long time = scope.part() == WeakScope.Part.READS || own.isEmpty()
-                ? lastTimeOfProcess.getOrDefault(operation.process(), 0L) : 0;
+                ? lastTimeOfProcess.getOrDefault(operation.process(), 0L)
+                : 0;
         for (Placed one : own) {
             for (FoundOrder.Read read : one.entry.reads()) time = Math.max(time, one.base + read.time());
         }
         lastTimeOfProcess.merge(operation.process(), time, Math::max);
-        boolean spansOrders = scope.level().order() == Level.Order.SESSION_PER_KEY
-                && operation.instruction() instanceof Listing;
+        boolean spansOrders =
+                scope.level().order() == Level.Order.SESSION_PER_KEY && operation.instruction() instanceof Listing;
         timeline.add(new Timed(spansOrders ? Long.MAX_VALUE : time, number -> new Perform(operation.id())));
     }
 
@@ -138,8 +150,12 @@ final class WeakSteps {
         if (sight == Level.Sight.SNAPSHOT) {
             return new Commit(operation.id(), firstStepAfter(one.base + one.entry.snapshot()), List.of());
         }
-        return new Commit(operation.id(), number, one.entry.reads().stream()
-                .map(read -> new Commit.Read(read.key(), firstStepAfter(one.base + read.time()))).toList());
+        return new Commit(
+                operation.id(),
+                number,
+                one.entry.reads().stream()
+                        .map(read -> new Commit.Read(read.key(), firstStepAfter(one.base + read.time())))
+                        .toList());
     }
 
     private int firstStepAfter(long time) {

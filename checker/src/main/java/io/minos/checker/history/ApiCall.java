@@ -18,8 +18,13 @@ import org.jspecify.annotations.Nullable;
  * @param as null if Minos itself sends it, and no user of the workload {@code auth}
  */
 @Action.Name({ApiCall.RANGE, ApiCall.PUT, ApiCall.DELETE_RANGE, ApiCall.TXN, ApiCall.LEASE_GRANT, ApiCall.LEASE_REVOKE})
-public record ApiCall(String space, String rpc, JsonNode request, @Flag @Nullable Credentials as,
-        @Answer(required = true) @Nullable JsonNode response) implements Action {
+public record ApiCall(
+        String space,
+        String rpc,
+        JsonNode request,
+        @Flag @Nullable Credentials as,
+        @Answer(required = true) @Nullable JsonNode response)
+        implements Action {
     public static final String RANGE = "api-range";
     public static final String PUT = "api-put";
     public static final String DELETE_RANGE = "api-delete-range";
@@ -98,13 +103,15 @@ public record ApiCall(String space, String rpc, JsonNode request, @Flag @Nullabl
 
     /** kine answers the transaction on {@code compact_rev_key} with nothing but {@code succeeded}. */
     private boolean putsWithoutResponse(JsonNode response) {
-        return response.path("succeeded").asBoolean() && !response.has("responses")
+        return response.path("succeeded").asBoolean()
+                && !response.has("responses")
                 && request.path("success").path(0).has("request_put");
     }
 
     private static boolean changedKeys(JsonNode response) {
         for (JsonNode result : response.path("responses")) {
-            if (result.has("response_put") || changedKeys(result.path("response_delete_range"))
+            if (result.has("response_put")
+                    || changedKeys(result.path("response_delete_range"))
                     || changedKeys(result.path("response_txn"))) {
                 return true;
             }
@@ -114,20 +121,25 @@ public record ApiCall(String space, String rpc, JsonNode request, @Flag @Nullabl
 
     /** Returns whether the call can make a revision. The response to a revocation does not say whether it did. */
     public boolean mayMakeRevision() {
-        return response == null ? !readOnly() && !rpc.equals("LeaseGrant") : rpc.equals("LeaseRevoke") || madeRevision();
+        return response == null
+                ? !readOnly() && !rpc.equals("LeaseGrant")
+                : rpc.equals("LeaseRevoke") || madeRevision();
     }
 
     @Override
     public Effects effects() {
-        Change change = madeRevision() ? Change.CERTAIN : mayMakeRevision() ? Change.POSSIBLE
-                : readOnly() ? Change.READ_ONLY : Change.NONE;
-        return rpc.startsWith("Lease") ? new Effects(Subject.LEASE, List.of(), List.of(), change, false, List.of(), false)
+        Change change = madeRevision()
+                ? Change.CERTAIN
+                : mayMakeRevision() ? Change.POSSIBLE : readOnly() ? Change.READ_ONLY : Change.NONE;
+        return rpc.startsWith("Lease")
+                ? new Effects(Subject.LEASE, List.of(), List.of(), change, false, List.of(), false)
                 : Effects.onKeySpace(change, false);
     }
 
     @Override
     public String says() {
-        return (as == null ? "" : as + ": ") + ApiWords.request(rpc, request, response)
+        return (as == null ? "" : as + ": ")
+                + ApiWords.request(rpc, request, response)
                 + (response == null ? "" : " → " + ApiWords.response(rpc, response));
     }
 }

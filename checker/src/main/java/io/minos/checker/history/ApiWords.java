@@ -16,13 +16,16 @@ import org.jspecify.annotations.Nullable;
 final class ApiWords {
     private static final int LENGTH_MAX = 500;
     private static final Set<String> KEY_FIELDS = Set.of("key", "range_end", "value");
-    private static final Map<String, String> SIGNS = Map.of("EQUAL", "=", "NOT_EQUAL", "≠", "LESS", "<", "GREATER", ">");
+    private static final Map<String, String> SIGNS =
+            Map.of("EQUAL", "=", "NOT_EQUAL", "≠", "LESS", "<", "GREATER", ">");
 
     private ApiWords() {}
 
     /** If there is a response, the branches that a transaction did not take are left out. */
     static String request(String rpc, JsonNode request, @Nullable JsonNode response) {
-        return shortened(operation(rpc.replaceAll("(?<=.)(?=[A-Z])", "_").toLowerCase(Locale.ROOT), request,
+        return shortened(operation(
+                rpc.replaceAll("(?<=.)(?=[A-Z])", "_").toLowerCase(Locale.ROOT),
+                request,
                 response == null ? MissingNode.getInstance() : response));
     }
 
@@ -43,7 +46,8 @@ final class ApiWords {
         }
         return (kind.equals("delete_range") ? "delete" : kind.replace('_', '-'))
                 + (kind.startsWith("lease") ? "" : " " + keys(request))
-                + (request.has("value") ? "=" + bytes(request.get("value")) : "") + options(request);
+                + (request.has("value") ? "=" + bytes(request.get("value")) : "")
+                + options(request);
     }
 
     private static String branch(JsonNode operations, boolean ofSuccess, JsonNode response) {
@@ -55,7 +59,8 @@ final class ApiWords {
             JsonNode nested = response.path("responses").path(words.size()).path("response_txn");
             words.add(operation.properties().stream()
                     .map(only -> operation(only.getKey().replace("request_", ""), only.getValue(), nested))
-                    .findFirst().orElse("nothing"));
+                    .findFirst()
+                    .orElse("nothing"));
         }
         return "{" + String.join("; ", words) + "}";
     }
@@ -63,16 +68,22 @@ final class ApiWords {
     private static String compare(JsonNode compare) {
         String target = compare.path("target").asText("VERSION").toLowerCase(Locale.ROOT);
         JsonNode operand = compare.has(target) ? compare.get(target) : compare.path(target + "_revision");
-        return target + "(" + keys(compare) + ") " + SIGNS.getOrDefault(compare.path("result").asText("EQUAL"), "?") + " "
+        return target + "(" + keys(compare) + ") "
+                + SIGNS.getOrDefault(compare.path("result").asText("EQUAL"), "?") + " "
                 + (target.equals("value") ? "\"" + bytes(operand) + "\"" : operand.asText("0"));
     }
 
     private static String result(boolean ofTxn, JsonNode response) {
         if (ofTxn) {
             return (response.path("succeeded").asBoolean() ? "succeeded {" : "failed {")
-                    + joined(response.path("responses"), "; ", result -> result.properties().stream()
-                            .map(only -> result(only.getKey().equals("response_txn"), only.getValue()))
-                            .findFirst().orElse("nothing")) + "}";
+                    + joined(
+                            response.path("responses"),
+                            "; ",
+                            result -> result.properties().stream()
+                                    .map(only -> result(only.getKey().equals("response_txn"), only.getValue()))
+                                    .findFirst()
+                                    .orElse("nothing"))
+                    + "}";
         }
         List<String> parts = new ArrayList<>();
         for (Map.Entry<String, JsonNode> field : response.properties()) {
@@ -88,7 +99,8 @@ final class ApiWords {
     }
 
     private static String keyValue(JsonNode kv) {
-        return bytes(kv.path("key")) + "=" + bytes(kv.path("value")) + " (mod " + kv.path("mod_revision").asText("0") + ")";
+        return bytes(kv.path("key")) + "=" + bytes(kv.path("value")) + " (mod "
+                + kv.path("mod_revision").asText("0") + ")";
     }
 
     private static String keys(JsonNode request) {
@@ -97,8 +109,10 @@ final class ApiWords {
     }
 
     private static String options(JsonNode request) {
-        String options = request.properties().stream().filter(field -> !KEY_FIELDS.contains(field.getKey()))
-                .map(ApiWords::field).collect(Collectors.joining(", "));
+        String options = request.properties().stream()
+                .filter(field -> !KEY_FIELDS.contains(field.getKey()))
+                .map(ApiWords::field)
+                .collect(Collectors.joining(", "));
         return options.isEmpty() ? "" : " (" + options + ")";
     }
 

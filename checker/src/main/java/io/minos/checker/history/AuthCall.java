@@ -14,8 +14,12 @@ import org.jspecify.annotations.Nullable;
  * @param as null if Minos itself sends it
  */
 @Action.Name({AuthCall.LOGIN, AuthCall.CHANGE, AuthCall.GET, AuthCall.PROBE})
-public record AuthCall(String rpc, JsonNode request, @Flag @Nullable Credentials as,
-        @Answer(required = true) @Nullable JsonNode response) implements Action {
+public record AuthCall(
+        String rpc,
+        JsonNode request,
+        @Flag @Nullable Credentials as,
+        @Answer(required = true) @Nullable JsonNode response)
+        implements Action {
     public static final String LOGIN = "auth-login";
     public static final String CHANGE = "auth-change";
     public static final String GET = "auth-get";
@@ -53,12 +57,15 @@ public record AuthCall(String rpc, JsonNode request, @Flag @Nullable Credentials
 
     /** Returns the user that a request of the Auth service is about; empty if there is none. */
     public String user() {
-        return rpc.startsWith("Role") ? "" : request.path(request.has("user") ? "user" : "name").asText();
+        return rpc.startsWith("Role")
+                ? ""
+                : request.path(request.has("user") ? "user" : "name").asText();
     }
 
     /** Returns the role that a request of the Auth service is about; empty if there is none. */
     public String role() {
-        return request.path(rpc.startsWith("Role") && request.has("name") ? "name" : "role").asText();
+        return request.path(rpc.startsWith("Role") && request.has("name") ? "name" : "role")
+                .asText();
     }
 
     @Override
@@ -68,13 +75,17 @@ public record AuthCall(String rpc, JsonNode request, @Flag @Nullable Credentials
 
     @Override
     public String says() {
-        return (as == null ? "" : as + ": ") + rpc + fields(request)
+        return (as == null ? "" : as + ": ")
+                + rpc
+                + fields(request)
                 + (response == null ? "" : " →" + (response.isEmpty() ? " ok" : fields(response)));
     }
 
     private static String fields(JsonNode message) {
         StringBuilder words = new StringBuilder();
-        message.properties().forEach(field -> words.append(' ').append(field.getKey()).append('=').append(value(field.getValue())));
+        message.properties()
+                .forEach(field ->
+                        words.append(' ').append(field.getKey()).append('=').append(value(field.getValue())));
         return words.toString();
     }
 

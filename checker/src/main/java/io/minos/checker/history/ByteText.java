@@ -46,8 +46,8 @@ public final class ByteText {
         String digits = text.substring(mark + 1);
         int length = digits.matches("\\d{1,8}") ? Integer.parseInt(digits) : -1;
         if (mark == 0 || length < mark || length > BYTES_MAX) {
-            throw new IllegalArgumentException("\"" + PADDED_TO + "\" must follow a byte and precede a length of at most "
-                    + BYTES_MAX);
+            throw new IllegalArgumentException(
+                    "\"" + PADDED_TO + "\" must follow a byte and precede a length of at most " + BYTES_MAX);
         }
         return text.substring(0, mark) + text.substring(mark - 1, mark).repeat(length - mark);
     }

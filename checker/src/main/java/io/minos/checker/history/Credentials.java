@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
  * @param user empty if the request is anonymous
  * @param token from a login of the user; empty if the user is the common name of the client's certificate
  */
-public record Credentials(@Action.Flag String user, @Action.Flag String token) {
+public record Credentials(
+        @Action.Flag String user, @Action.Flag String token) {
     /** Those of a request that shows no token, and no certificate that names a user. */
     public static final Credentials ANONYMOUS = new Credentials("", "");
 

@@ -20,7 +20,12 @@ import org.jspecify.annotations.Nullable;
  * @param request one of the workload's records, or its JSON
  * @param result null until the store has responded
  */
-public record CustomAction(String workload, String name, String key, boolean readOnly, Object request,
+public record CustomAction(
+        String workload,
+        String name,
+        String key,
+        boolean readOnly,
+        Object request,
         @Answer @Nullable JsonNode result) implements Action {
     private static final int VALUE_SHOWN_MAX = 200;
 
@@ -37,7 +42,8 @@ public record CustomAction(String workload, String name, String key, boolean rea
     /** Returns a record's {@link Name}, or else its own name in small letters with hyphens. */
     public static String nameOf(Class<?> type) {
         Name name = type.getAnnotation(Name.class);
-        return name != null ? name.value()[0]
+        return name != null
+                ? name.value()[0]
                 : type.getSimpleName().replaceAll("(?<=.)(?=[A-Z])", "-").toLowerCase(Locale.ROOT);
     }
 
@@ -63,9 +69,14 @@ public record CustomAction(String workload, String name, String key, boolean rea
 
     @Override
     public Effects effects() {
-        return new Effects(Effects.Subject.OBJECTS, List.of(key), List.of(),
+        return new Effects(
+                Effects.Subject.OBJECTS,
+                List.of(key),
+                List.of(),
                 readOnly ? Effects.Change.READ_ONLY : Effects.Change.POSSIBLE,
-                readOnly || (result != null && !result.isNull()), List.of(), workload.equals(F.TEST_COMMANDS));
+                readOnly || (result != null && !result.isNull()),
+                List.of(),
+                workload.equals(F.TEST_COMMANDS));
     }
 
     @Override
@@ -88,7 +99,12 @@ public record CustomAction(String workload, String name, String key, boolean rea
         for (String field : ok ? List.of("key", "request", "result") : List.of("key", "request")) {
             if (!json.has(field)) throw MalformedEvent.missing(field);
         }
-        return new CustomAction(f.substring(0, colon), f.substring(colon + 1), json.get("key").asText(),
-                json.get("readOnly").asBoolean(), json.get("request"), ok ? json.get("result") : null);
+        return new CustomAction(
+                f.substring(0, colon),
+                f.substring(colon + 1),
+                json.get("key").asText(),
+                json.get("readOnly").asBoolean(),
+                json.get("request"),
+                ok ? json.get("result") : null);
     }
 }

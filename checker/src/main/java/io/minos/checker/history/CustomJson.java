@@ -32,11 +32,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Converts the requests and results of users' workloads to JSON and back, and compares results. */
 public final class CustomJson {
-    private static final ObjectMapper JSON = new ObjectMapper().disable(SerializationFeature.FAIL_ON_EMPTY_BEANS)
+    private static final ObjectMapper JSON = new ObjectMapper()
+            .disable(SerializationFeature.FAIL_ON_EMPTY_BEANS)
             .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
             .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-            .registerModule(new SimpleModule().addSerializer(BigDecimal.class, new Decimals())
+            .registerModule(new SimpleModule()
+                    .addSerializer(BigDecimal.class, new Decimals())
                     .addSerializer(TemporalAccessor.class, ToStringSerializer.instance)
                     .addSerializer(Duration.class, ToStringSerializer.instance)
                     .addDeserializer(Duration.class, new Durations()));
@@ -44,6 +46,7 @@ public final class CustomJson {
             JSON.copy().registerModule(new SimpleModule("sets").addSerializer(Set.class, new MarkedSets()));
     /** The only field of an object that stands for a set in an expected result. */
     private static final String ANY_ORDER = "\0any order";
+
     private static final Pattern DECIMAL = Pattern.compile("-?(0|[1-9]\\d*)(\\.\\d+)?");
 
     private CustomJson() {}
@@ -87,7 +90,9 @@ public final class CustomJson {
         JsonNode json = of(request);
         if (!(request instanceof Record) || !json.isObject()) return json;
         RecordComponent[] components = request.getClass().getRecordComponents();
-        return components.length > 1 ? json : of(components.length == 0 ? null : json.elements().next());
+        return components.length > 1
+                ? json
+                : of(components.length == 0 ? null : json.elements().next());
     }
 
     /**
@@ -125,17 +130,26 @@ public final class CustomJson {
     /** Sorting only makes it likely that each element meets its partner first. */
     private static boolean isSameInAnyOrder(JsonNode expected, JsonNode actual) {
         Comparator<JsonNode> byText = Comparator.comparing(JsonNode::asText);
-        Deque<JsonNode> unmatched = new ArrayDeque<>(actual.valueStream().sorted(byText).toList());
-        return expected.size() == actual.size() && expected.valueStream().sorted(byText).allMatch(element -> unmatched
-                .stream().filter(other -> isSame(element, other)).findFirst().map(unmatched::remove).orElse(false));
+        Deque<JsonNode> unmatched =
+                new ArrayDeque<>(actual.valueStream().sorted(byText).toList());
+        return expected.size() == actual.size()
+                && expected.valueStream()
+                        .sorted(byText)
+                        .allMatch(element -> unmatched.stream()
+                                .filter(other -> isSame(element, other))
+                                .findFirst()
+                                .map(unmatched::remove)
+                                .orElse(false));
     }
 
     /** As in the built-in models, 1 equals "1". */
     private static boolean isSameScalar(JsonNode one, JsonNode other) {
         if (one.isNull() != other.isNull() || one.isBoolean() != other.isBoolean()) return false;
-        return one.asText().equals(other.asText()) || ((one.isFloatingPointNumber() || other.isFloatingPointNumber())
-                && isNumeric(one) && isNumeric(other)
-                && Double.parseDouble(one.asText()) == Double.parseDouble(other.asText()));
+        return one.asText().equals(other.asText())
+                || ((one.isFloatingPointNumber() || other.isFloatingPointNumber())
+                        && isNumeric(one)
+                        && isNumeric(other)
+                        && Double.parseDouble(one.asText()) == Double.parseDouble(other.asText()));
     }
 
     private static boolean isNumeric(JsonNode value) {
@@ -145,8 +159,9 @@ public final class CustomJson {
     /** Returns a value as one line of about this length at most. */
     public static String brief(Object value, int lengthMax) {
         String text = value.toString();
-        return (text.length() <= lengthMax ? text
-                : text.substring(0, lengthMax / 2) + " … " + text.substring(text.length() - lengthMax / 2))
+        return (text.length() <= lengthMax
+                        ? text
+                        : text.substring(0, lengthMax / 2) + " … " + text.substring(text.length() - lengthMax / 2))
                 .replaceAll("[\\p{Cntrl}\\p{Cs}]+", " ");
     }
 }

@@ -14,8 +14,14 @@ import org.jspecify.annotations.Nullable;
  * @param shown every key-value pair that the response shows
  * @param blocks whether the call waits for other clients, so that its duration says nothing about the store
  */
-public record Effects(Subject subject, List<String> keys, List<Write> writes, Change change, boolean reads,
-        List<Kv> shown, boolean blocks) {
+public record Effects(
+        Subject subject,
+        List<String> keys,
+        List<Write> writes,
+        Change change,
+        boolean reads,
+        List<Kv> shown,
+        boolean blocks) {
     /** The effects of an operation that this version does not know. */
     public static final Effects UNKNOWN = onNoKey(Subject.UNKNOWN, false);
 
@@ -66,7 +72,8 @@ public record Effects(Subject subject, List<String> keys, List<Write> writes, Ch
      * @param value null if the key is deleted
      * @param lease the lease that the key is attached to; null if the request has no place for one
      */
-    public record Write(String key, @Nullable String value, @Nullable Long lease) {
+    public record Write(
+            String key, @Nullable String value, @Nullable Long lease) {
         public Write(String key, @Nullable String value) {
             this(key, value, null);
         }
@@ -94,11 +101,18 @@ public record Effects(Subject subject, List<String> keys, List<Write> writes, Ch
     }
 
     static Effects onKeySpace(Change change, boolean blocks) {
-        return new Effects(Subject.KEY_SPACE, List.of(), List.of(), change, change == Change.READ_ONLY, List.of(), blocks);
+        return new Effects(
+                Subject.KEY_SPACE, List.of(), List.of(), change, change == Change.READ_ONLY, List.of(), blocks);
     }
 
     static Effects onNoKey(Subject subject, boolean readOnly) {
-        return new Effects(subject, List.of(), List.of(), readOnly ? Change.READ_ONLY : Change.NONE, false, List.of(),
+        return new Effects(
+                subject,
+                List.of(),
+                List.of(),
+                readOnly ? Change.READ_ONLY : Change.NONE,
+                false,
+                List.of(),
                 subject == Subject.STREAM);
     }
 

@@ -44,11 +44,15 @@ public sealed interface ElectionAction extends Action {
     sealed interface Acquire extends ElectionAction {
         long lease();
 
-        @Nullable String key();
+        @Nullable
+        String key();
     }
 
     @Name(LOCK)
-    record Lock(String name, long lease, @Answer(required = true) @Nullable String key) implements Acquire {
+    record Lock(
+            String name,
+            long lease,
+            @Answer(required = true) @Nullable String key) implements Acquire {
         @Override
         public Effects effects() {
             return Effects.onKeySpace(Change.POSSIBLE, true);
@@ -75,8 +79,13 @@ public sealed interface ElectionAction extends Action {
 
     /** @param rev the create revision of the key */
     @Name(CAMPAIGN)
-    record Campaign(String name, long lease, String value, @Answer(required = true) @Nullable String key,
-            @Answer(required = true) long rev) implements Acquire {
+    record Campaign(
+            String name,
+            long lease,
+            String value,
+            @Answer(required = true) @Nullable String key,
+            @Answer(required = true) long rev)
+            implements Acquire {
         @Override
         public Effects effects() {
             return Effects.onKeySpace(Change.CERTAIN, true);
@@ -105,7 +114,9 @@ public sealed interface ElectionAction extends Action {
 
     /** Reads the oldest key. Without any, it fails with {@code election-no-leader}. */
     @Name(LEADER)
-    record Leader(String name, @Answer(required = true) @Name("kv") @Nullable Seen seen) implements ElectionAction {
+    record Leader(
+            String name,
+            @Answer(required = true) @Name("kv") @Nullable Seen seen) implements ElectionAction {
         @Override
         public Effects effects() {
             return Effects.onKeySpace(Change.READ_ONLY, false);
@@ -119,7 +130,8 @@ public sealed interface ElectionAction extends Action {
 
     /** Follows the leaders and their values on a stream, which the client closes after a short while. */
     @Name(OBSERVE)
-    record Observe(String name, @Answer(required = true) @Nullable List<Observed> responses) implements ElectionAction {
+    record Observe(
+            String name, @Answer(required = true) @Nullable List<Observed> responses) implements ElectionAction {
         public Observe {
             responses = responses == null ? null : List.copyOf(responses);
         }

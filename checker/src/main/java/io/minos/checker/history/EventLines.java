@@ -28,6 +28,7 @@ final class EventLines {
     private final LineParser parser = new LineParser();
     /** Line number minus index, from each index on at which that difference changes. */
     private final NavigableMap<Long, Long> offsets = new TreeMap<>();
+
     private long offset = Long.MIN_VALUE;
     private Iterator<Event> known = Collections.emptyIterator();
     private long events;
@@ -60,7 +61,9 @@ final class EventLines {
             if (consecutive && event.index() != previous.index() + 1) {
                 throw new HarnessFailure(file + " line " + lines.number() + " has index " + event.index()
                         + " after index " + previous.index() + ", so the file is damaged: "
-                        + (event.index() > previous.index() ? "events are missing." : "an event is repeated or out of order."));
+                        + (event.index() > previous.index()
+                                ? "events are missing."
+                                : "an event is repeated or out of order."));
             }
             consumer.accept(event);
             previous = event;
@@ -120,17 +123,20 @@ final class EventLines {
     /** Refuses to go on if the events so far, kept in memory, would leave the checks too little of such a heap. */
     void requireRoom(long heapBytes) {
         if (parser.heapBytes() > heapBytes * HEAP_SHARE_MAX) {
-            throw new HarnessFailure(file + " is too large for a heap of " + (heapBytes >> 20) + " MiB, which is full at line "
-                    + lines.number() + ": give Java more, as in MINOS_JAVA_OPTS=-Xmx" + Math.max(2, heapBytes >> 28) + "g.");
+            throw new HarnessFailure(file + " is too large for a heap of " + (heapBytes >> 20)
+                    + " MiB, which is full at line " + lines.number() + ": give Java more, as in MINOS_JAVA_OPTS=-Xmx"
+                    + Math.max(2, heapBytes >> 28) + "g.");
         }
     }
 
     /** Returns the failure with the file and the line of its event in front. */
     HarnessFailure located(HarnessFailure failure) {
-        String line = failure.eventIndex().map(index -> {
-            Map.Entry<Long, Long> known = offsets.floorEntry(index);
-            return known == null ? "" : " line " + (index + known.getValue());
-        }).orElse("");
+        String line = failure.eventIndex()
+                .map(index -> {
+                    Map.Entry<Long, Long> known = offsets.floorEntry(index);
+                    return known == null ? "" : " line " + (index + known.getValue());
+                })
+                .orElse("");
         return new HarnessFailure(file + line + ": " + failure.getMessage(), failure);
     }
 
@@ -138,12 +144,12 @@ final class EventLines {
         JsonNode run = first.value();
         int version = run == null ? 0 : run.path(HistoryFormat.VERSION_FIELD).asInt();
         if (!first.f().equals(F.RUN) || version <= 0) {
-            throw new HarnessFailure(file + " is not a history: line " + line + ", its first, is not a run event with a "
-                    + HistoryFormat.VERSION_FIELD + ".");
+            throw new HarnessFailure(file + " is not a history: line " + line
+                    + ", its first, is not a run event with a " + HistoryFormat.VERSION_FIELD + ".");
         }
         if (version > HistoryFormat.VERSION) {
-            throw new HarnessFailure(
-                    file + " has history format " + version + "; this Minos reads up to " + HistoryFormat.VERSION + ".");
+            throw new HarnessFailure(file + " has history format " + version + "; this Minos reads up to "
+                    + HistoryFormat.VERSION + ".");
         }
     }
 }

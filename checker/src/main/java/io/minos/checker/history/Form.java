@@ -21,16 +21,31 @@ final class Form {
      * @param element of what it is a list; null: it is none
      * @param nothing what it has when nothing was said
      */
-    record Part(String field, Class<?> type, @Nullable Class<?> element, boolean answer, boolean flag, boolean nullable, @Nullable Object nothing, Method accessor) {
+    record Part(
+            String field,
+            Class<?> type,
+            @Nullable Class<?> element,
+            boolean answer,
+            boolean flag,
+            boolean nullable,
+            @Nullable Object nothing,
+            Method accessor) {
         private static Part of(RecordComponent component) {
             Class<?> type = component.getType();
             Action.Name name = component.getAnnotation(Action.Name.class);
             boolean flag = component.isAnnotationPresent(Action.Flag.class);
             Object empty = !flag || type.isRecord() ? null : type == List.class ? List.of() : "";
-            return new Part(name == null ? component.getName() : name.value()[0], type,
-                    component.getGenericType() instanceof ParameterizedType list ? (Class<?>) list.getActualTypeArguments()[0] : null,
-                    component.isAnnotationPresent(Action.Answer.class), flag, component.getAnnotatedType().isAnnotationPresent(Nullable.class),
-                    type == long.class ? (Object) 0L : type == boolean.class ? (Object) false : empty, component.getAccessor());
+            return new Part(
+                    name == null ? component.getName() : name.value()[0],
+                    type,
+                    component.getGenericType() instanceof ParameterizedType list
+                            ? (Class<?>) list.getActualTypeArguments()[0]
+                            : null,
+                    component.isAnnotationPresent(Action.Answer.class),
+                    flag,
+                    component.getAnnotatedType().isAnnotationPresent(Nullable.class),
+                    type == long.class ? (Object) 0L : type == boolean.class ? (Object) false : empty,
+                    component.getAccessor());
         }
 
         /** Whether an {@code ok} always has it, and an invocation never. */
@@ -54,8 +69,10 @@ final class Form {
             .flatMap(type -> names(type).stream().map(name -> Map.entry(name, type)))
             .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
 
-    private static final OperationCatalog OF_WORKLOADS =
-            ServiceLoader.load(OperationCatalog.class, Form.class.getClassLoader()).findFirst().orElseThrow();
+    private static final OperationCatalog OF_WORKLOADS = ServiceLoader.load(
+                    OperationCatalog.class, Form.class.getClassLoader())
+            .findFirst()
+            .orElseThrow();
 
     private final List<String> names;
     private final Part[] parts;
@@ -65,7 +82,8 @@ final class Form {
         names = names(type);
         parts = Arrays.stream(type.getRecordComponents()).map(Part::of).toArray(Part[]::new);
         try {
-            constructor = type.getDeclaredConstructor(Arrays.stream(parts).map(Part::type).toArray(Class<?>[]::new));
+            constructor = type.getDeclaredConstructor(
+                    Arrays.stream(parts).map(Part::type).toArray(Class<?>[]::new));
             // Otherwise each call would walk the stack to check its caller's access.
             constructor.trySetAccessible();
             Arrays.stream(parts).forEach(part -> part.accessor.trySetAccessible());
@@ -80,8 +98,11 @@ final class Form {
     }
 
     private static Stream<Class<?>> actions(Class<?> type) {
-        return type.isRecord() ? Stream.of(type) : !type.isSealed() ? Stream.empty()
-                : Arrays.stream(type.getPermittedSubclasses()).flatMap(Form::actions);
+        return type.isRecord()
+                ? Stream.of(type)
+                : !type.isSealed()
+                        ? Stream.empty()
+                        : Arrays.stream(type.getPermittedSubclasses()).flatMap(Form::actions);
     }
 
     static Form of(Class<?> type) {
@@ -125,7 +146,8 @@ final class Form {
     }
 
     /** What a record says, component by component; its answers are null before it has any. */
-    @Nullable Object[] values(Object record) {
+    @Nullable
+    Object[] values(Object record) {
         @Nullable Object[] values = new Object[parts.length];
         boolean answered = false;
         for (int i = 0; i < parts.length; i++) {
@@ -151,7 +173,8 @@ final class Form {
             if (values[i] == null || part.flag && values[i].equals(part.nothing)) {
                 continue;
             }
-            words.append(!part.answer ? " " : answered ? ", " : " → ").append(part.flag ? "(" + part.field + ")" : values[i]);
+            words.append(!part.answer ? " " : answered ? ", " : " → ")
+                    .append(part.flag ? "(" + part.field + ")" : values[i]);
             answered |= part.answer;
         }
         return words.toString();

@@ -34,7 +34,8 @@ public final class GrowingHistory {
                 consumer.accept(event);
             }
         } catch (IOException e) {
-            throw new HarnessFailure("The history " + file + " cannot be read beyond byte " + readBytes + ": " + e.getMessage(), e);
+            throw new HarnessFailure(
+                    "The history " + file + " cannot be read beyond byte " + readBytes + ": " + e.getMessage(), e);
         }
     }
 }

@@ -14,8 +14,10 @@ final class LineWriter {
 
     /** @param out is neither flushed nor closed by this writer */
     LineWriter(BufferedWriter out) throws IOException {
-        json = new MaskingGenerator(HistoryFormat.MAPPER.createGenerator(out)
-                .disable(JsonGenerator.Feature.FLUSH_PASSED_TO_STREAM).setRootValueSeparator(null));
+        json = new MaskingGenerator(HistoryFormat.MAPPER
+                .createGenerator(out)
+                .disable(JsonGenerator.Feature.FLUSH_PASSED_TO_STREAM)
+                .setRootValueSeparator(null));
     }
 
     void write(Event event) throws IOException {
@@ -25,12 +27,14 @@ final class LineWriter {
         json.writeNumberField("time", event.timeNanos());
         text("process", event.process());
         text("node", event.node());
-        text("type", switch (event.type()) {
-            case INVOKE -> "invoke";
-            case OK -> "ok";
-            case FAIL -> "fail";
-            case INFO -> "info";
-        });
+        text(
+                "type",
+                switch (event.type()) {
+                    case INVOKE -> "invoke";
+                    case OK -> "ok";
+                    case FAIL -> "fail";
+                    case INFO -> "info";
+                });
         text("f", event.f());
         Value value = event.said();
         if (value != null) {

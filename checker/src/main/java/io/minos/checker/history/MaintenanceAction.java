@@ -20,8 +20,12 @@ public sealed interface MaintenanceAction extends Action.Administration {
      * @param hashRevision up to which the member has hashed; 0 before etcd 3.6, which does not report it
      */
     @Name(HASH_KV)
-    record HashKv(long revision, @Answer(required = true) @Nullable Long hash,
-            @Answer(required = true) long compactRevision, @Answer long hashRevision) implements MaintenanceAction {
+    record HashKv(
+            long revision,
+            @Answer(required = true) @Nullable Long hash,
+            @Answer(required = true) long compactRevision,
+            @Answer long hashRevision)
+            implements MaintenanceAction {
         public HashKv(long revision, @Nullable Long hash, long compactRevision) {
             this(revision, hash, compactRevision, 0);
         }
@@ -33,15 +37,24 @@ public sealed interface MaintenanceAction extends Action.Administration {
         @Override
         public String says() {
             return "hash the keys at " + (revision == 0 ? "the newest revision" : "revision " + revision)
-                    + (hash == null ? "" : " → " + hash + (compactRevision > 0 ? ", compacted at " + compactRevision : ""));
+                    + (hash == null
+                            ? ""
+                            : " → " + hash + (compactRevision > 0 ? ", compacted at " + compactRevision : ""));
         }
     }
 
     /** @param leader {@code 0} if the member knows none */
     @Name(STATUS)
-    record Status(@Answer(required = true) @Nullable String version, @Answer(required = true) @Nullable String leader,
-            @Answer long raftTerm, @Answer long raftIndex, @Answer long raftAppliedIndex, @Answer long dbSize,
-            @Answer long dbSizeInUse, @Answer boolean learner, @Answer(required = true) @Nullable List<String> errors)
+    record Status(
+            @Answer(required = true) @Nullable String version,
+            @Answer(required = true) @Nullable String leader,
+            @Answer long raftTerm,
+            @Answer long raftIndex,
+            @Answer long raftAppliedIndex,
+            @Answer long dbSize,
+            @Answer long dbSizeInUse,
+            @Answer boolean learner,
+            @Answer(required = true) @Nullable List<String> errors)
             implements MaintenanceAction {
         public Status {
             errors = errors == null ? null : List.copyOf(errors);
@@ -53,9 +66,12 @@ public sealed interface MaintenanceAction extends Action.Administration {
 
         @Override
         public String says() {
-            return version == null ? "status" : "status → version " + version + (learner ? ", a learner" : "")
-                    + ", leader " + leader + ", term " + raftTerm + ", committed " + raftIndex + ", applied "
-                    + raftAppliedIndex + ", " + dbSizeInUse + " of " + dbSize + " bytes in use, errors " + errors;
+            return version == null
+                    ? "status"
+                    : "status → version " + version + (learner ? ", a learner" : "")
+                            + ", leader " + leader + ", term " + raftTerm + ", committed " + raftIndex + ", applied "
+                            + raftAppliedIndex + ", " + dbSizeInUse + " of " + dbSize + " bytes in use, errors "
+                            + errors;
         }
     }
 
@@ -64,8 +80,12 @@ public sealed interface MaintenanceAction extends Action.Administration {
      * @param members all members after the change, like {@code attributes}
      */
     @Name(MEMBER_UPDATE)
-    record MemberUpdate(String id, String peerUrls, @Answer(required = true) @Nullable List<Member> members,
-            @Answer(required = true) @Nullable List<MemberAttributes> attributes) implements MaintenanceAction {
+    record MemberUpdate(
+            String id,
+            String peerUrls,
+            @Answer(required = true) @Nullable List<Member> members,
+            @Answer(required = true) @Nullable List<MemberAttributes> attributes)
+            implements MaintenanceAction {
         public MemberUpdate {
             members = members == null ? null : List.copyOf(members);
             attributes = attributes == null ? null : List.copyOf(attributes);

@@ -22,7 +22,13 @@ public final class MaskingGenerator extends JsonGeneratorDelegate {
     @Override
     public void writeString(String text) throws IOException {
         String field = Objects.requireNonNullElse(getOutputContext().getCurrentName(), "");
-        super.writeString(text == null ? null : field.equals("errorText") ? Secrets.maskedMessage(text)
-                : isNote || field.equals("error") ? Secrets.masked(field, text) : Secrets.maskedData(text));
+        super.writeString(
+                text == null
+                        ? null
+                        : field.equals("errorText")
+                                ? Secrets.maskedMessage(text)
+                                : isNote || field.equals("error")
+                                        ? Secrets.masked(field, text)
+                                        : Secrets.maskedData(text));
     }
 }

@@ -37,7 +37,9 @@ public sealed interface ObjectAction extends Action {
      * @param lists one for each read, in order
      */
     @Name(F.LIST_TXN)
-    record ListTxn(List<ListOp> ops, @Answer(required = true) @Nullable List<Elements> lists) implements ObjectAction {
+    record ListTxn(
+            List<ListOp> ops,
+            @Answer(required = true) @Nullable List<Elements> lists) implements ObjectAction {
         public ListTxn {
             ops = List.copyOf(ops);
             lists = lists == null ? null : List.copyOf(lists);
@@ -54,10 +56,18 @@ public sealed interface ObjectAction extends Action {
 
         @Override
         public Effects effects() {
-            List<Effects.Write> appends =
-                    ops.stream().filter(op -> !op.isRead()).map(op -> new Effects.Write(op.key(), op.append())).toList();
-            return new Effects(Subject.OBJECTS, keys(), appends, appends.isEmpty() ? Change.READ_ONLY : Change.CERTAIN,
-                    appends.size() < ops.size(), List.of(), false);
+            List<Effects.Write> appends = ops.stream()
+                    .filter(op -> !op.isRead())
+                    .map(op -> new Effects.Write(op.key(), op.append()))
+                    .toList();
+            return new Effects(
+                    Subject.OBJECTS,
+                    keys(),
+                    appends,
+                    appends.isEmpty() ? Change.READ_ONLY : Change.CERTAIN,
+                    appends.size() < ops.size(),
+                    List.of(),
+                    false);
         }
 
         @Override
@@ -102,8 +112,10 @@ public sealed interface ObjectAction extends Action {
      * @param results one for each select, in order
      */
     @Name(F.PREDICATE_TXN)
-    record PredicateTxn(String group, List<RowOp> ops, @Answer(required = true) @Nullable List<Rows> results)
-            implements ObjectAction {
+    record PredicateTxn(
+            String group,
+            List<RowOp> ops,
+            @Answer(required = true) @Nullable List<Rows> results) implements ObjectAction {
         public PredicateTxn {
             ops = List.copyOf(ops);
             results = results == null ? null : List.copyOf(results);
@@ -131,15 +143,23 @@ public sealed interface ObjectAction extends Action {
 
         @Override
         public List<String> keys() {
-            return Stream.concat(Stream.of(group), inserts().stream().map(Row::key)).toList();
+            return Stream.concat(Stream.of(group), inserts().stream().map(Row::key))
+                    .toList();
         }
 
         @Override
         public Effects effects() {
-            List<Effects.Write> writes =
-                    inserts().stream().map(row -> new Effects.Write(row.key(), Long.toString(row.number()))).toList();
-            return new Effects(Subject.OBJECTS, keys(), writes, writes.isEmpty() ? Change.READ_ONLY : Change.CERTAIN,
-                    writes.size() < ops.size(), List.of(), false);
+            List<Effects.Write> writes = inserts().stream()
+                    .map(row -> new Effects.Write(row.key(), Long.toString(row.number())))
+                    .toList();
+            return new Effects(
+                    Subject.OBJECTS,
+                    keys(),
+                    writes,
+                    writes.isEmpty() ? Change.READ_ONLY : Change.CERTAIN,
+                    writes.size() < ops.size(),
+                    List.of(),
+                    false);
         }
 
         @Override
@@ -147,9 +167,15 @@ public sealed interface ObjectAction extends Action {
             Iterator<Rows> found = results == null ? Collections.emptyIterator() : results.iterator();
             List<String> parts = new ArrayList<>();
             for (RowOp op : ops) {
-                parts.add(op.insert() != null ? "insert " + withinGroup(op.insert())
-                        : "select " + op.select() + (!found.hasNext() ? "" : found.next().rows().stream()
-                                .map(this::withinGroup).collect(Collectors.joining(" ", " → {", "}"))));
+                parts.add(
+                        op.insert() != null
+                                ? "insert " + withinGroup(op.insert())
+                                : "select " + op.select()
+                                        + (!found.hasNext()
+                                                ? ""
+                                                : found.next().rows().stream()
+                                                        .map(this::withinGroup)
+                                                        .collect(Collectors.joining(" ", " → {", "}"))));
             }
             return "txn on " + group + " [" + String.join(", ", parts) + "]";
         }
@@ -214,7 +240,8 @@ public sealed interface ObjectAction extends Action {
     }
 
     @Name(F.COUNTER_READ)
-    record CounterRead(String key, @Answer(required = true) @Nullable Long value) implements ObjectAction {
+    record CounterRead(
+            String key, @Answer(required = true) @Nullable Long value) implements ObjectAction {
         public CounterRead(String key) {
             this(key, null);
         }
@@ -255,8 +282,11 @@ public sealed interface ObjectAction extends Action {
 
     /** @param succeeded false if {@code from} holds less than the amount */
     @Name(F.TRANSFER)
-    record Transfer(String from, String to, long amount, @Answer(required = true) @Nullable Boolean succeeded)
-            implements ObjectAction {
+    record Transfer(
+            String from,
+            String to,
+            long amount,
+            @Answer(required = true) @Nullable Boolean succeeded) implements ObjectAction {
         public Transfer(String from, String to, long amount) {
             this(from, to, amount, null);
         }
@@ -279,8 +309,9 @@ public sealed interface ObjectAction extends Action {
 
     /** Reads all accounts of one bank in one transaction. */
     @Name(F.BALANCES)
-    record Balances(@Name("accounts") List<String> keys, @Answer(required = true) @Nullable List<Balance> balances)
-            implements ObjectAction {
+    record Balances(
+            @Name("accounts") List<String> keys,
+            @Answer(required = true) @Nullable List<Balance> balances) implements ObjectAction {
         public Balances {
             keys = List.copyOf(keys);
             balances = balances == null ? null : List.copyOf(balances);

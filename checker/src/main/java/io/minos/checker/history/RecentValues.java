@@ -24,7 +24,8 @@ final class RecentValues {
         return shared(FieldTypes.string(json, field));
     }
 
-    @Nullable String stringOrNull(JsonParser json, String field) throws IOException {
+    @Nullable
+    String stringOrNull(JsonParser json, String field) throws IOException {
         return json.currentToken() == JsonToken.VALUE_NULL ? null : string(json, field);
     }
 
@@ -47,7 +48,10 @@ final class RecentValues {
     Event.Facts facts(long revision, long raftTerm, @Nullable String memberId, boolean replica) {
         int slot = slot(Long.hashCode(revision) + Objects.hashCode(memberId), headers.length);
         Event.Facts known = headers[slot];
-        if (known == null || known.revision() != revision || known.raftTerm() != raftTerm || known.replica() != replica
+        if (known == null
+                || known.revision() != revision
+                || known.raftTerm() != raftTerm
+                || known.replica() != replica
                 || !Objects.equals(known.memberId(), memberId)) {
             known = new Event.Facts(revision, raftTerm, memberId, replica);
             headers[slot] = known;

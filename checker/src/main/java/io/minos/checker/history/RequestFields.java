@@ -34,7 +34,9 @@ public final class RequestFields {
         for (int i = 0; i < requested.size(); i++) {
             Action.Micro one = requested.get(i);
             Action.Micro other = answered.get(i);
-            boolean same = one instanceof Action.Micro.Read ? other instanceof Action.Micro.Read && one.key().equals(other.key()) : one.equals(other);
+            boolean same = one instanceof Action.Micro.Read
+                    ? other instanceof Action.Micro.Read && one.key().equals(other.key())
+                    : one.equals(other);
             if (!same) return false;
         }
         return true;

@@ -32,10 +32,16 @@ public final class SavedText {
     }
 
     private static InputStream decoded(InputStream in) throws IOException {
-        BOMInputStream text = BOMInputStream.builder().setInputStream(in)
-                .setByteOrderMarks(ByteOrderMark.UTF_8, ByteOrderMark.UTF_16LE, ByteOrderMark.UTF_16BE).get();
-        return !text.hasBOM() || text.hasBOM(ByteOrderMark.UTF_8) ? text : ReaderInputStream.builder()
-                .setReader(new InputStreamReader(text, Charset.forName(text.getBOMCharsetName()).newDecoder()))
-                .setCharset(StandardCharsets.UTF_8).get();
+        BOMInputStream text = BOMInputStream.builder()
+                .setInputStream(in)
+                .setByteOrderMarks(ByteOrderMark.UTF_8, ByteOrderMark.UTF_16LE, ByteOrderMark.UTF_16BE)
+                .get();
+        return !text.hasBOM() || text.hasBOM(ByteOrderMark.UTF_8)
+                ? text
+                : ReaderInputStream.builder()
+                        .setReader(new InputStreamReader(
+                                text, Charset.forName(text.getBOMCharsetName()).newDecoder()))
+                        .setCharset(StandardCharsets.UTF_8)
+                        .get();
     }
 }

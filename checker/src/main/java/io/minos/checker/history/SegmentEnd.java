@@ -18,14 +18,15 @@ import java.util.Optional;
  * @param driverHeapBytes what Minos's own heap held after a garbage collection
  * @param problem why no further segment could begin; empty if there was no such reason
  */
-public record SegmentEnd(List<Kv> kept, Map<String, List<Kv>> seen, Map<String, Usage> usage, long driverHeapBytes,
-        String problem) {
+public record SegmentEnd(
+        List<Kv> kept, Map<String, List<Kv>> seen, Map<String, Usage> usage, long driverHeapBytes, String problem) {
     /** The field of the run event with the number of this segment, from 1. */
     public static final String SEGMENT = "segment";
     /** The field of the run event with the number of segments that were planned. */
     public static final String SEGMENTS = "segments";
 
-    private static final ObjectMapper JSON = new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+    private static final ObjectMapper JSON = new ObjectMapper()
+            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
             .setDefaultSetterInfo(JsonSetter.Value.forContentNulls(Nulls.FAIL));
 
@@ -42,7 +43,8 @@ public record SegmentEnd(List<Kv> kept, Map<String, List<Kv>> seen, Map<String, 
             try {
                 return JSON.convertValue(note.value(), SegmentEnd.class);
             } catch (IllegalArgumentException e) {
-                throw new HarnessFailure("The history is malformed at event #" + note.index() + " (" + F.SEGMENT_END + ").", e);
+                throw new HarnessFailure(
+                        "The history is malformed at event #" + note.index() + " (" + F.SEGMENT_END + ").", e);
             }
         });
     }

@@ -31,13 +31,15 @@ public final class WatchedKeys {
             return candidate.startsWith(prefix);
         }
         String bytes = ByteText.expandOrKeep(candidate);
-        return end.isEmpty() ? bytes.equals(key)
+        return end.isEmpty()
+                ? bytes.equals(key)
                 : bytes.compareTo(key) >= 0 && (end.equals(OPEN_END) || bytes.compareTo(end) < 0);
     }
 
     @Override
     public String toString() {
-        return isPrefix() ? prefix + "*"
+        return isPrefix()
+                ? prefix + "*"
                 : ByteText.escape(end.isEmpty() ? key : "[" + key + ", " + (end.equals(OPEN_END) ? "…" : end) + ")");
     }
 }

@@ -21,8 +21,12 @@ public final class BoundedJson {
 
     /** Returns the factory for a mapper that is given to {@link #read}. */
     public static JsonFactory factory() {
-        return JsonFactory.builder().streamReadConstraints(
-                StreamReadConstraints.builder().maxDocumentLength(BYTES_MAX).maxTokenCount(TOKENS_MAX).build()).build();
+        return JsonFactory.builder()
+                .streamReadConstraints(StreamReadConstraints.builder()
+                        .maxDocumentLength(BYTES_MAX)
+                        .maxTokenCount(TOKENS_MAX)
+                        .build())
+                .build();
     }
 
     /** @throws HarnessFailure if the file exceeds a limit, or holds only {@code null} */
@@ -47,8 +51,12 @@ public final class BoundedJson {
     }
 
     private static HarnessFailure tooLarge(Path file) {
-        return new HarnessFailure(String.format(Locale.ROOT,
+        return new HarnessFailure(String.format(
+                Locale.ROOT,
                 "%s exceeds a limit: %d MiB, %,d JSON tokens or %,d levels of nesting.",
-                file, BYTES_MAX >> 20, TOKENS_MAX, StreamReadConstraints.DEFAULT_MAX_DEPTH));
+                file,
+                BYTES_MAX >> 20,
+                TOKENS_MAX,
+                StreamReadConstraints.DEFAULT_MAX_DEPTH));
     }
 }

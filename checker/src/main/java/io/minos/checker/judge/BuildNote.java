@@ -9,8 +9,8 @@ import java.util.Set;
 
 /** Reads what the nodes were seen to run. It replaces what the history's first line knew before they started. */
 final class BuildNote {
-    private static final Set<String> FACTS = Set.of("targetSha256", "targetFiles", "targetBuild", "finalTargetSha256",
-            "finalTargetBuild", "mixedVersions");
+    private static final Set<String> FACTS = Set.of(
+            "targetSha256", "targetFiles", "targetBuild", "finalTargetSha256", "finalTargetBuild", "mixedVersions");
 
     private BuildNote() {}
 

@@ -28,7 +28,8 @@ record Experiments(History history) {
     Experiment of(Verdict verdict, String reason, List<CheckResult> results) {
         String hypothesis = history.run().path(Judge.HYPOTHESIS).asText();
         boolean limited = new AvailabilityCheck().concerns(history);
-        Hypothesis stated = hypothesis.isEmpty() ? null
+        Hypothesis stated = hypothesis.isEmpty()
+                ? null
                 : unlessDegraded(limited ? byLimits(hypothesis, results) : new Hypothesis(hypothesis, verdict, reason));
         return new Experiment(stated, abort(), BlastRadii.of(history).orElse(null), driver());
     }
@@ -36,7 +37,9 @@ record Experiments(History history) {
     /** Minos cannot read a hypothesis. Only limits on the time after the faults say that it allows a degraded store. */
     private Hypothesis unlessDegraded(Hypothesis stated) {
         if (stated.outcome() != Verdict.VALID || !ServiceSummary.of(history).isDegradedWithoutLimit()) return stated;
-        return new Hypothesis(stated.text(), Verdict.UNKNOWN,
+        return new Hypothesis(
+                stated.text(),
+                Verdict.UNKNOWN,
                 "the service stayed degraded after the last heal, and the scenario has no limits.after to judge that");
     }
 
@@ -44,19 +47,26 @@ record Experiments(History history) {
     private Hypothesis byLimits(String text, List<CheckResult> results) {
         for (String check : List.of(AvailabilityCheck.NAME, FAULTS_CHECK)) {
             for (CheckResult result : results) {
-                if (result.check().equals(check) && result.verdict() != Verdict.VALID) return new Hypothesis(text, result.verdict(), result.reason());
+                if (result.check().equals(check) && result.verdict() != Verdict.VALID) {
+                    return new Hypothesis(text, result.verdict(), result.reason());
+                }
             }
         }
         Abort abort = abort();
         if (abort != null) return new Hypothesis(text, Verdict.UNKNOWN, abort.sentence());
-        return results.stream().filter(result -> result.check().equals(AvailabilityCheck.NAME)).findFirst()
+        return results.stream()
+                .filter(result -> result.check().equals(AvailabilityCheck.NAME))
+                .findFirst()
                 .map(result -> new Hypothesis(text, Verdict.VALID, result.reason()))
                 .orElse(new Hypothesis(text, Verdict.UNKNOWN, "its limits were not checked"));
     }
 
-    @Nullable Abort abort() {
+    @Nullable
+    Abort abort() {
         for (Event event : history.notes(F.ABORT)) {
-            if (event.value() != null) return new Abort(event.timeNanos(), event.value().path("reason").asText());
+            if (event.value() != null) {
+                return new Abort(event.timeNanos(), event.value().path("reason").asText());
+            }
         }
         return null;
     }
@@ -65,8 +75,14 @@ record Experiments(History history) {
         for (Event event : history.notes(F.RATE)) {
             JsonNode value = event.value();
             if (value != null && value.has("waiting")) {
-                return new Driver(history.run().path("rate").asDouble(), value.path("reached").asDouble(), value.path("waiting").asDouble(), value.path("resting").asDouble(),
-                        value.path("processors").asDouble(), value.path("ofProcessors").asInt(), value.path("machine").asDouble());
+                return new Driver(
+                        history.run().path("rate").asDouble(),
+                        value.path("reached").asDouble(),
+                        value.path("waiting").asDouble(),
+                        value.path("resting").asDouble(),
+                        value.path("processors").asDouble(),
+                        value.path("ofProcessors").asInt(),
+                        value.path("machine").asDouble());
             }
         }
         return null;

@@ -19,11 +19,16 @@ record FailFastNote(JsonNode value, String time, String ender) {
 
     static Optional<FailFastNote> in(History history) {
         String whole = history.run().has(SegmentEnd.SEGMENT) ? "segment" : "run";
-        return history.notes(F.FAIL_FAST).stream().max(Comparator.comparing(FailFastNote::isHold)).map(note ->
-                new FailFastNote(Objects.requireNonNullElse(note.value(), MissingNode.getInstance()),
+        return history.notes(F.FAIL_FAST).stream()
+                .max(Comparator.comparing(FailFastNote::isHold))
+                .map(note -> new FailFastNote(
+                        Objects.requireNonNullElse(note.value(), MissingNode.getInstance()),
                         String.format(Locale.ROOT, "%.1f s into the %s", note.timeNanos() / 1e9, whole),
-                        isHold(note) ? HOLD : PlayedRound.ofStorm(history).isEmpty() ? "--fail-fast"
-                                : "The check of the storm's rounds"));
+                        isHold(note)
+                                ? HOLD
+                                : PlayedRound.ofStorm(history).isEmpty()
+                                        ? "--fail-fast"
+                                        : "The check of the storm's rounds"));
     }
 
     private static boolean isHold(Event note) {
@@ -36,9 +41,14 @@ record FailFastNote(JsonNode value, String time, String ender) {
     }
 
     String sentence() {
-        if (ender.equals(HOLD)) return "--hold ended the history " + time + ", before the recovery and the final reads.";
-        return endedLoad() ? ender + " ended the load " + time + ". No later fault was injected, and the load did not resume after the heal."
-                : ender + " stopped checking during the load: " + value.path("gaveUp").asText() + ".";
+        if (ender.equals(HOLD)) {
+            return "--hold ended the history " + time + ", before the recovery and the final reads.";
+        }
+        return endedLoad()
+                ? ender + " ended the load " + time
+                        + ". No later fault was injected, and the load did not resume after the heal."
+                : ender + " stopped checking during the load: "
+                        + value.path("gaveUp").asText() + ".";
     }
 
     /** Returns the reason for the run's verdict, given the verdict and the reason of the checks. */
@@ -49,7 +59,8 @@ record FailFastNote(JsonNode value, String time, String ender) {
         if (verdict == Verdict.INVALID) {
             return reason + " The load was ended there, " + time + ".";
         }
-        return ender + " ended the load " + time + ", at a violation that the check of the whole history did not confirm ("
+        return ender + " ended the load " + time
+                + ", at a violation that the check of the whole history did not confirm ("
                 + value.path("check").asText() + ": " + value.path("reason").asText() + ")."
                 + (verdict == Verdict.VALID ? "" : " " + reason);
     }

@@ -20,6 +20,7 @@ final class Growth {
     private static final int WARM_UP_PARTS = 5;
     /** Kendall's rank correlation with time, from which growth counts as steady. */
     private static final double CORRELATION_MIN = 0.6;
+
     private static final double FACTOR_MIN = 1.2;
     private static final Unit MEBIBYTES = new Unit("MiB", 1 << 20, 8);
     private static final Unit MILLISECONDS = new Unit("ms", 1e6, 1);
@@ -33,11 +34,18 @@ final class Growth {
     static List<String> of(List<Segment> segments) {
         List<Segment> warm = segments.subList(segments.size() / WARM_UP_PARTS, segments.size());
         List<Optional<String>> found = new ArrayList<>();
-        for (String node : warm.stream().flatMap(segment -> segment.nodes().keySet().stream()).distinct().toList()) {
-            List<Segment.Node> figures = warm.stream().map(segment -> segment.nodes().get(node)).filter(Objects::nonNull).toList();
+        for (String node : warm.stream()
+                .flatMap(segment -> segment.nodes().keySet().stream())
+                .distinct()
+                .toList()) {
+            List<Segment.Node> figures = warm.stream()
+                    .map(segment -> segment.nodes().get(node))
+                    .filter(Objects::nonNull)
+                    .toList();
             found.add(of("The memory of " + node, figures.stream().mapToLong(Segment.Node::memoryBytes), MEBIBYTES));
             found.add(of("The disk use of " + node, figures.stream().mapToLong(Segment.Node::diskBytes), MEBIBYTES));
-            found.add(of("The median latency of " + node, figures.stream().mapToLong(Segment.Node::p50Nanos), MILLISECONDS));
+            found.add(of(
+                    "The median latency of " + node, figures.stream().mapToLong(Segment.Node::p50Nanos), MILLISECONDS));
         }
         found.add(of("The heap of Minos", warm.stream().mapToLong(Segment::driverHeapBytes), MEBIBYTES));
         return found.stream().flatMap(Optional::stream).toList();
@@ -46,14 +54,18 @@ final class Growth {
     private static Optional<String> of(String subject, LongStream figures, Unit unit) {
         long[] all = figures.filter(figure -> figure > 0).toArray();
         int count = Math.min(all.length, POINTS_MAX);
-        long[] points = IntStream.range(0, count).mapToLong(i -> all[i * all.length / count]).toArray();
+        long[] points = IntStream.range(0, count)
+                .mapToLong(i -> all[i * all.length / count])
+                .toArray();
         if (count < POINTS_MIN || correlation(points) < CORRELATION_MIN) {
             return Optional.empty();
         }
         double early = median(Arrays.copyOfRange(points, 0, count / 3)) / unit.size();
         double late = median(Arrays.copyOfRange(points, count - count / 3, count)) / unit.size();
-        return late < early * FACTOR_MIN || late - early < unit.noticeable() ? Optional.empty()
-                : Optional.of(String.format(Locale.ROOT, "%s grows steadily, from %,.1f to %,.1f %s.", subject, early, late, unit.name()));
+        return late < early * FACTOR_MIN || late - early < unit.noticeable()
+                ? Optional.empty()
+                : Optional.of(String.format(
+                        Locale.ROOT, "%s grows steadily, from %,.1f to %,.1f %s.", subject, early, late, unit.name()));
     }
 
     private static double correlation(long[] points) {

@@ -39,22 +39,25 @@ public final class MaelstromChecks {
      */
     public static CheckSelection select(String workload, History history, Recording recording) {
         ModelSpec spec = spec(workload, consistency(history.run()));
-        boolean searched = spec.model().equals("rw-register")
-                && spec.consistency().contains(ConsistencyModel.STRICT_SERIALIZABLE);
+        boolean searched =
+                spec.model().equals("rw-register") && spec.consistency().contains(ConsistencyModel.STRICT_SERIALIZABLE);
         List<Check> checks = new ArrayList<>();
         checks.add(searched ? new DependenciesThenSearch(spec.check(recording), recording) : spec.check(recording));
-        checks.add(new SuccessfulRequests(recording, history.run().path(AVAILABILITY).asDouble(0)));
+        checks.add(new SuccessfulRequests(
+                recording, history.run().path(AVAILABILITY).asDouble(0)));
         if (EventIndex.of(history).exits().stream().anyMatch(NodeExit::isUnexpected)) {
             checks.add(new NodeLogs(Map.of())); // The programs log what they like, so only the exits are judged.
         }
         List<SkippedCheck> skipped = new ArrayList<>();
         Check faults = new FaultsEffective();
-        boolean recorded = !history.notes(F.FAULT_INJECT).isEmpty() || !history.notes(F.FAULT_MISSED).isEmpty();
+        boolean recorded = !history.notes(F.FAULT_INJECT).isEmpty()
+                || !history.notes(F.FAULT_MISSED).isEmpty();
         if (history.run().has(PARTITIONS) ? recorded : faults.concerns(history)) {
             checks.add(faults);
         } else if (history.run().has(PARTITIONS)) {
             // No partition at all is recorded only if there was no message to drop.
-            skipped.add(new SkippedCheck(faults.name(),
+            skipped.add(new SkippedCheck(
+                    faults.name(),
                     "no node sent a message to another during the load, so no partition could affect them"));
         }
         return new CheckSelection(checks, skipped);
@@ -66,7 +69,8 @@ public final class MaelstromChecks {
 
     private static List<ConsistencyModel> consistency(JsonNode run) {
         try {
-            return run.has(CONSISTENCY_MODELS) ? ConsistencyModel.allNamed(run.get(CONSISTENCY_MODELS).asText())
+            return run.has(CONSISTENCY_MODELS)
+                    ? ConsistencyModel.allNamed(run.get(CONSISTENCY_MODELS).asText())
                     : List.of();
         } catch (IllegalArgumentException e) {
             throw new HarnessFailure("The run event of the history is damaged: " + e.getMessage() + ".", e);
@@ -84,7 +88,8 @@ public final class MaelstromChecks {
         public CheckResult check(History history, Budget budget) {
             CheckResult result = dependencies.check(history, budget);
             if (result.verdict() != Verdict.VALID) return result;
-            CheckResult search = spec("multi-register", List.of()).check(recording).check(history, budget);
+            CheckResult search =
+                    spec("multi-register", List.of()).check(recording).check(history, budget);
             return search.verdict() == Verdict.VALID ? result : search;
         }
     }

@@ -41,14 +41,35 @@ import org.jspecify.annotations.Nullable;
  * @param consistency what transactions must satisfy, all of it
  * @param refused the operations whose failure is an answer; null: as the format has it
  */
-public record ModelSpec(String model, @Nullable String initial, List<ConsistencyModel> consistency,
+public record ModelSpec(
+        String model,
+        @Nullable String initial,
+        List<ConsistencyModel> consistency,
         NamedCheck.Terms terms,
-        Recording.Keys keys, @Nullable Set<String> refused) {
+        Recording.Keys keys,
+        @Nullable Set<String> refused) {
     /** The names of elle-cli's earlier releases. Its later ones have Minos's names. */
-    private static final Map<String, String> OF_ELLE_CLI = Map.of("elle-list-append", "list-append",
-            "elle-rw-register", "rw-register", "jepsen-bank", "bank", "jepsen-counter", "counter",
-            "jepsen-long-fork", "long-fork", "jepsen-set", "set", "jepsen-set-full", "set-full",
-            "knossos-register", "register", "knossos-cas-register", "cas-register", "knossos-mutex", "ownerless-mutex");
+    private static final Map<String, String> OF_ELLE_CLI = Map.of(
+            "elle-list-append",
+            "list-append",
+            "elle-rw-register",
+            "rw-register",
+            "jepsen-bank",
+            "bank",
+            "jepsen-counter",
+            "counter",
+            "jepsen-long-fork",
+            "long-fork",
+            "jepsen-set",
+            "set",
+            "jepsen-set-full",
+            "set-full",
+            "knossos-register",
+            "register",
+            "knossos-cas-register",
+            "cas-register",
+            "knossos-mutex",
+            "ownerless-mutex");
 
     public ModelSpec {
         model = modelOf(model);
@@ -73,7 +94,9 @@ public record ModelSpec(String model, @Nullable String initial, List<Consistency
 
     /** Returns the model that judges a Maelstrom workload or a model of elle-cli; any other name is its own. */
     public static String modelOf(String name) {
-        return CheckRegistry.model(OF_ELLE_CLI.getOrDefault(name, name)).map(ModelDefinition::name).orElse(name);
+        return CheckRegistry.model(OF_ELLE_CLI.getOrDefault(name, name))
+                .map(ModelDefinition::name)
+                .orElse(name);
     }
 
     public static List<String> names() {
@@ -87,7 +110,9 @@ public record ModelSpec(String model, @Nullable String initial, List<Consistency
 
     /** Returns whether an engine searches for a linearization. */
     public boolean isSearched() {
-        return !hasConsistencyModels() && !decidesBy(ModelDefinition.Method.INVARIANT) && !decidesBy(ModelDefinition.Method.CERTIFICATE);
+        return !hasConsistencyModels()
+                && !decidesBy(ModelDefinition.Method.INVARIANT)
+                && !decidesBy(ModelDefinition.Method.CERTIFICATE);
     }
 
     /** Returns whether the model is a counter or a bank, whose reads are sums. */
@@ -97,21 +122,31 @@ public record ModelSpec(String model, @Nullable String initial, List<Consistency
 
     /** Returns why the model cannot be checked at {@link #consistency}; empty if it can. */
     public Optional<String> whyNotAtLevel() {
-        if (hasConsistencyModels() || isSequentialRegister()
-                || (!decidesBy(ModelDefinition.Method.INVARIANT) && consistency.equals(List.of(ConsistencyModel.STRICT_SERIALIZABLE)))) {
+        if (hasConsistencyModels()
+                || isSequentialRegister()
+                || (!decidesBy(ModelDefinition.Method.INVARIANT)
+                        && consistency.equals(List.of(ConsistencyModel.STRICT_SERIALIZABLE)))) {
             return Optional.empty();
         }
         if (hasSums()) {
-            return strongest().filter(level -> level.forbids(Phenomenon.LOST_UPDATE)).isPresent() ? Optional.empty()
+            return strongest()
+                            .filter(level -> level.forbids(Phenomenon.LOST_UPDATE))
+                            .isPresent()
+                    ? Optional.empty()
                     : Optional.of("of a " + model + " must be one level that loses no updates, such as linearizable, "
                             + "sequential, serializable or snapshot-isolation");
         }
-        return Optional.of(isRegister() ? "of a " + model + " must be linearizable or sequential"
-                : "is for list-append, rw-register, bank, counter, register and cas-register, not for " + model);
+        return Optional.of(
+                isRegister()
+                        ? "of a " + model + " must be linearizable or sequential"
+                        : "is for list-append, rw-register, bank, counter, register and cas-register, not for "
+                                + model);
     }
 
     private Optional<ConsistencyModel> strongest() {
-        return consistency.stream().filter(level -> consistency.stream().allMatch(level::contains)).findFirst();
+        return consistency.stream()
+                .filter(level -> consistency.stream().allMatch(level::contains))
+                .findFirst();
     }
 
     private boolean isRegister() {
@@ -123,7 +158,9 @@ public record ModelSpec(String model, @Nullable String initial, List<Consistency
     }
 
     private boolean decidesBy(ModelDefinition.Method method) {
-        return CheckRegistry.model(model).filter(definition -> definition.method() == method).isPresent();
+        return CheckRegistry.model(model)
+                .filter(definition -> definition.method() == method)
+                .isPresent();
     }
 
     /** Returns the operation that gives an object its initial value; empty: the model takes none. */
@@ -135,21 +172,32 @@ public record ModelSpec(String model, @Nullable String initial, List<Consistency
     /** Returns the operations that the model judges: with their keys, and after those that write the initial value. */
     public Recording prepare(Recording whole) {
         boolean transactions = hasConsistencyModels() || model.equals("multi-register");
-        Recording part = whole.format() == Format.MINOS ? whole.part(transactions) : quotedScalars(whole).apart();
+        Recording part = whole.format() == Format.MINOS
+                ? whole.part(transactions)
+                : quotedScalars(whole).apart();
         part = byObject(part.withFinalReads());
         if (transactions) part = part.asTransactions();
-        if (initial != null && !hasSums()) part = part.beginningWith(initial, initializer().orElseThrow());
+        if (initial != null && !hasSums()) {
+            part = part.beginningWith(initial, initializer().orElseThrow());
+        }
         return part.withValuesAsTexts(model);
     }
 
     /** Returns a text that the file has both as a string and otherwise, where {@link #prepare} tells them apart. */
     public Optional<String> ambiguousScalar(Recording whole) {
-        return whole.format() == Format.MINOS ? Optional.empty() : quotedScalars(whole).example();
+        return whole.format() == Format.MINOS
+                ? Optional.empty()
+                : quotedScalars(whole).example();
     }
 
     private QuotedScalars quotedScalars(Recording whole) {
-        return new QuotedScalars(whole, model, () -> byObject(whole.withFinalReads()).operations().stream().limit(1)
-                .anyMatch(first -> !Objects.equals(first.key(), whole.operations().get(0).key())));
+        return new QuotedScalars(
+                whole,
+                model,
+                () -> byObject(whole.withFinalReads()).operations().stream()
+                        .limit(1)
+                        .anyMatch(first -> !Objects.equals(
+                                first.key(), whole.operations().get(0).key())));
     }
 
     private Recording byObject(Recording recording) {
@@ -163,16 +211,21 @@ public record ModelSpec(String model, @Nullable String initial, List<Consistency
 
     /** @throws HarnessFailure one line with the place of a request that the model does not know */
     public Check check(Recording prepared, Engine engine, Optional<Engine> second, Crew crew) {
-        ModelDefinition definition = CheckRegistry.model(model).orElseThrow(() -> new IllegalArgumentException(
-                "there is no model " + model + "; there are " + String.join(", ", names())));
+        ModelDefinition definition = CheckRegistry.model(model)
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "there is no model " + model + "; there are " + String.join(", ", names())));
         var settings = new ModelDefinition.Settings(consistency, terms, refusals(prepared), engine, second, crew);
         try {
-            return new RecordedCheck(prepared, model.equals("set"),
+            return new RecordedCheck(
+                    prepared,
+                    model.equals("set"),
                     recording -> atLevel(definition.factory().apply(recording, settings), recording));
         } catch (HarnessFailure e) {
             if (e.getCause() == null) throw e;
-            throw new HarnessFailure(e.getMessage() + " The model " + model + " reads: "
-                    + String.join("; ", definition.operations()) + ".", e);
+            throw new HarnessFailure(
+                    e.getMessage() + " The model " + model + " reads: " + String.join("; ", definition.operations())
+                            + ".",
+                    e);
         }
     }
 
@@ -180,9 +233,15 @@ public record ModelSpec(String model, @Nullable String initial, List<Consistency
         if (isSequentialRegister()) {
             return new SequentialRegisters(check, recording, Models.named(model).spans(recording, refusals(recording)));
         }
-        return !hasSums() ? check : new RecordedLedgerCheck(check, recording, strongest().orElse(consistency.get(0)),
-                initial == null ? null : Recording.initialValue(initial), terms.overdrafts(),
-                refused != null && refused.contains("transfer"));
+        return !hasSums()
+                ? check
+                : new RecordedLedgerCheck(
+                        check,
+                        recording,
+                        strongest().orElse(consistency.get(0)),
+                        initial == null ? null : Recording.initialValue(initial),
+                        terms.overdrafts(),
+                        refused != null && refused.contains("transfer"));
     }
 
     private Refusals refusals(Recording recording) {

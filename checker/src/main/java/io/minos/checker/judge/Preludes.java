@@ -35,7 +35,10 @@ import java.util.stream.Stream;
 final class Preludes {
     /** The last of each sort are shown, so many at most. */
     private enum Sort {
-        RESTART(3), INSTALLED_SNAPSHOT(2), SAVED_SNAPSHOT(1), ELECTION(1);
+        RESTART(3),
+        INSTALLED_SNAPSHOT(2),
+        SAVED_SNAPSHOT(1),
+        ELECTION(1);
 
         private final int shownMax;
 
@@ -64,20 +67,31 @@ final class Preludes {
     }
 
     /** Reads all logs, so the judge calls it only if there is an anomaly. */
-    static List<CheckResult> addedTo(List<CheckResult> results, History history, Map<String, Supplier<Stream<String>>> logs) {
+    static List<CheckResult> addedTo(
+            List<CheckResult> results, History history, Map<String, Supplier<Stream<String>>> logs) {
         Preludes preludes = new Preludes(history, logs);
-        var origins = new OriginSearch(history, results.stream().flatMap(result -> result.anomalies().stream()).toList());
-        return results.stream().map(result -> result.with(result.anomalies().stream()
-                .map(anomaly -> preludes.addedTo(anomaly, origins))
-                .map(anomaly -> NodeCrash.titled(result.check(), anomaly, history)).toList())).toList();
+        var origins = new OriginSearch(
+                history,
+                results.stream().flatMap(result -> result.anomalies().stream()).toList());
+        return results.stream()
+                .map(result -> result.with(result.anomalies().stream()
+                        .map(anomaly -> preludes.addedTo(anomaly, origins))
+                        .map(anomaly -> NodeCrash.titled(result.check(), anomaly, history))
+                        .toList()))
+                .toList();
     }
 
     private void note(Event note, Set<String> started) {
         String node = note.value().path("node").asText();
         String state = note.value().path("state").asText();
         if (note.f().equals(F.LEADER)) {
-            add(Sort.ELECTION, note.timeNanos(), node + " was seen as the leader"
-                        + (note.value().has("term") ? " of term " + note.value().path("term").asLong() : ""));
+            add(
+                    Sort.ELECTION,
+                    note.timeNanos(),
+                    node + " was seen as the leader"
+                            + (note.value().has("term")
+                                    ? " of term " + note.value().path("term").asLong()
+                                    : ""));
         } else if (note.f().equals(F.NODE_EVENT) && state.equals("snapshot-installed")) {
             add(Sort.INSTALLED_SNAPSHOT, note.timeNanos(), node + " installed a snapshot from the leader");
         } else if ((note.f().equals(F.NODE_EVENT) && state.equals("restarted"))
@@ -105,16 +119,20 @@ final class Preludes {
     }
 
     private Anomaly addedTo(Anomaly anomaly, OriginSearch origins) {
-        return seenNanos(anomaly).map(seen -> {
-            Origin origin = origins.of(anomaly, seen);
-            long first = anomaly.calls().stream().mapToLong(Call::invokedNanos).reduce(origin.rightNanos(), Math::min);
-            List<Prelude.Entry> entries = new ArrayList<>(faults(first, seen));
-            for (Sort sort : Sort.values()) {
-                entries.addAll(latest(sort, seen));
-            }
-            entries.sort(Comparator.comparingLong(Prelude.Entry::timeNanos));
-            return anomaly.after(new Prelude(seen, entries, origin));
-        }).orElse(anomaly);
+        return seenNanos(anomaly)
+                .map(seen -> {
+                    Origin origin = origins.of(anomaly, seen);
+                    long first = anomaly.calls().stream()
+                            .mapToLong(Call::invokedNanos)
+                            .reduce(origin.rightNanos(), Math::min);
+                    List<Prelude.Entry> entries = new ArrayList<>(faults(first, seen));
+                    for (Sort sort : Sort.values()) {
+                        entries.addAll(latest(sort, seen));
+                    }
+                    entries.sort(Comparator.comparingLong(Prelude.Entry::timeNanos));
+                    return anomaly.after(new Prelude(seen, entries, origin));
+                })
+                .orElse(anomaly);
     }
 
     /** A node that restarted again and again is listed once, so that it does not push the others out. */
@@ -131,15 +149,22 @@ final class Preludes {
 
     private List<Prelude.Entry> faults(long firstNanos, long seenNanos) {
         List<FaultRecord> before = faults.stream()
-                .filter(fault -> fault.effectNanos() <= seenNanos && !wasIdle(fault)).toList();
+                .filter(fault -> fault.effectNanos() <= seenNanos && !wasIdle(fault))
+                .toList();
         List<FaultRecord> latest = last(before, FAULTS_SHOWN);
         List<FaultRecord> shown = before.stream()
-                .filter(fault -> latest.contains(fault) || fault.healedNanos() == null || fault.healedNanos() >= firstNanos).toList();
-        return last(shown, FAULTS_SHOWN_MAX).stream().map(fault -> {
-            boolean healed = fault.healedNanos() != null && fault.healedNanos() <= seenNanos;
-            String end = healed ? String.format(Locale.ROOT, "healed at %,.3f s", fault.healedNanos() / 1e9) : "still in force";
-            return new Prelude.Entry(fault.effectNanos(), "fault " + fault.describe() + ", " + end);
-        }).toList();
+                .filter(fault ->
+                        latest.contains(fault) || fault.healedNanos() == null || fault.healedNanos() >= firstNanos)
+                .toList();
+        return last(shown, FAULTS_SHOWN_MAX).stream()
+                .map(fault -> {
+                    boolean healed = fault.healedNanos() != null && fault.healedNanos() <= seenNanos;
+                    String end = healed
+                            ? String.format(Locale.ROOT, "healed at %,.3f s", fault.healedNanos() / 1e9)
+                            : "still in force";
+                    return new Prelude.Entry(fault.effectNanos(), "fault " + fault.describe() + ", " + end);
+                })
+                .toList();
     }
 
     /** The nemesis decides at the heal whether a fault had an effect. */
@@ -149,8 +174,11 @@ final class Preludes {
 
     /** A fault that misses its aim may still have killed a node on the way. */
     private boolean endedProcess(FaultRecord fault) {
-        return fault.target().stream().flatMap(node -> EventIndex.of(history).exits(node).stream()).anyMatch(exit ->
-                !exit.isUnexpected() && exit.nanos() >= fault.injectedNanos() && exit.nanos() <= fault.healedNanos());
+        return fault.target().stream()
+                .flatMap(node -> EventIndex.of(history).exits(node).stream())
+                .anyMatch(exit -> !exit.isUnexpected()
+                        && exit.nanos() >= fault.injectedNanos()
+                        && exit.nanos() <= fault.healedNanos());
     }
 
     private static <T> List<T> last(List<T> all, int count) {
@@ -165,7 +193,9 @@ final class Preludes {
         Impossible impossible = anomaly.impossible();
         if (impossible == null) {
             return history.notes(F.BROKEN_PROMISE).stream()
-                    .filter(note -> note.value().path("promise").asText().equals(anomaly.kind())).map(Event::timeNanos).findFirst();
+                    .filter(note -> note.value().path("promise").asText().equals(anomaly.kind()))
+                    .map(Event::timeNanos)
+                    .findFirst();
         }
         if (impossible.line() != null) {
             int place = Sorted.firstNotBelow(impossible.line(), history.events(), Event::index);

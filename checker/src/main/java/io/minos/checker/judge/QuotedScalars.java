@@ -22,7 +22,9 @@ import java.util.function.UnaryOperator;
  */
 public final class QuotedScalars {
     private enum Role {
-        OBJECT, KEY, VALUE,
+        OBJECT,
+        KEY,
+        VALUE,
         /** The model reads it as a number, a name or a text, with or without quotes. */
         PARSED
     }
@@ -45,15 +47,17 @@ public final class QuotedScalars {
     public QuotedScalars(Recording recording, String model, BooleanSupplier hasObjects) {
         this.recording = recording;
         this.model = model;
-        boolean hasQuotes = recording.operations().stream()
-                .anyMatch(one -> hasQuotes(one.asked()) || hasQuotes(one.answered()));
+        boolean hasQuotes =
+                recording.operations().stream().anyMatch(one -> hasQuotes(one.asked()) || hasQuotes(one.answered()));
         this.hasObjects = hasQuotes && hasObjects.getAsBoolean();
         if (hasQuotes) findAmbiguous();
     }
 
     private static boolean hasQuotes(Datum value) {
         if (value instanceof Datum.Scalar scalar) return scalar.quoted();
-        for (Datum part : value instanceof Datum.Items list ? list.items() : value.fieldsOrNone().values()) {
+        for (Datum part : value instanceof Datum.Items list
+                ? list.items()
+                : value.fieldsOrNone().values()) {
             if (hasQuotes(part)) return true;
         }
         return false;
@@ -63,7 +67,10 @@ public final class QuotedScalars {
         Set<Spelling> quoted = new HashSet<>();
         visit((role, scalar) -> {
             if (scalar.quoted()) quoted.add(new Spelling(role, scalar.text()));
-            if (scalar.quoted() && role == Role.PARSED && parsed.isEmpty() && scalar.text().matches("-?\\d{1,18}")) {
+            if (scalar.quoted()
+                    && role == Role.PARSED
+                    && parsed.isEmpty()
+                    && scalar.text().matches("-?\\d{1,18}")) {
                 parsed = Optional.of(scalar.text());
             }
             return scalar;
@@ -72,8 +79,11 @@ public final class QuotedScalars {
         boolean[] hasBareParsed = {false};
         visit((role, scalar) -> {
             var spelling = new Spelling(role, scalar.text());
-            if (!scalar.quoted() && role == Role.PARSED) hasBareParsed[0] |= scalar.text().matches("-?\\d+");
-            else if (!scalar.quoted() && quoted.remove(spelling)) ambiguous.add(spelling);
+            if (!scalar.quoted() && role == Role.PARSED) {
+                hasBareParsed[0] |= scalar.text().matches("-?\\d+");
+            } else if (!scalar.quoted() && quoted.remove(spelling)) {
+                ambiguous.add(spelling);
+            }
             return scalar;
         });
         if (!hasBareParsed[0]) parsed = Optional.empty();
@@ -87,13 +97,16 @@ public final class QuotedScalars {
     /** Returns the operations with such texts kept apart, and with a remark if the model cannot keep them apart. */
     public Recording apart() {
         Set<Spelling> both = Set.copyOf(ambiguous);
-        BiFunction<Role, Datum.Scalar, Datum> quote = (role, scalar) ->
-                scalar.quoted() && both.contains(new Spelling(role, scalar.text()))
-                        ? Datum.of('"' + scalar.text() + '"') : scalar;
-        Recording apart = both.isEmpty() ? recording
+        BiFunction<Role, Datum.Scalar, Datum> quote =
+                (role, scalar) -> scalar.quoted() && both.contains(new Spelling(role, scalar.text()))
+                        ? Datum.of('"' + scalar.text() + '"')
+                        : scalar;
+        Recording apart = both.isEmpty()
+                ? recording
                 : recording.with(recording.each(one -> changed(one, value -> inObject(value, quote))));
         return parsed.map(text -> apart.withRemark("it has numbers with quotes and without, and the model " + model
-                + " takes \"" + text + "\" for " + text)).orElse(apart);
+                        + " takes \"" + text + "\" for " + text))
+                .orElse(apart);
     }
 
     /** Returns the operations as if the file had no quotes. */
@@ -103,9 +116,23 @@ public final class QuotedScalars {
     }
 
     private static Recorded changed(Recorded one, UnaryOperator<Datum> change) {
-        return new Recorded(one.index(), one.line(), one.process(), one.f(), one.key(), change.apply(one.asked()),
-                change.apply(one.answered()), one.outcome(), one.error(), one.invoked(), one.returned(),
-                one.invokedNanos(), one.returnedNanos(), one.node(), one.finalPhase(), one.malformed(),
+        return new Recorded(
+                one.index(),
+                one.line(),
+                one.process(),
+                one.f(),
+                one.key(),
+                change.apply(one.asked()),
+                change.apply(one.answered()),
+                one.outcome(),
+                one.error(),
+                one.invoked(),
+                one.returned(),
+                one.invokedNanos(),
+                one.returnedNanos(),
+                one.node(),
+                one.finalPhase(),
+                one.malformed(),
                 one.annotations());
     }
 
@@ -125,14 +152,24 @@ public final class QuotedScalars {
     private Datum inModel(Datum value, BiFunction<Role, Datum.Scalar, Datum> change) {
         if (UNTYPED.contains(model)) return value;
         if (TRANSACTIONS.contains(model)) {
-            return items(value, (number, micro) -> items(micro,
-                    (place, item) -> place == 0 ? item : scalars(item, place == 1 ? Role.KEY : Role.VALUE, change)));
+            return items(
+                    value,
+                    (number, micro) -> items(
+                            micro,
+                            (place, item) ->
+                                    place == 0 ? item : scalars(item, place == 1 ? Role.KEY : Role.VALUE, change)));
         }
         if (model.equals("kafka")) {
-            return items(value, (number, micro) -> items(micro, (place, item) -> place == 2 ? second(item, change)
-                    : fields(item, log -> items(log, (position, pair) -> second(pair, change)))));
+            return items(
+                    value,
+                    (number, micro) -> items(
+                            micro,
+                            (place, item) -> place == 2
+                                    ? second(item, change)
+                                    : fields(item, log -> items(log, (position, pair) -> second(pair, change)))));
         }
-        return model.equals("versioned-register") ? second(value, change)
+        return model.equals("versioned-register")
+                ? second(value, change)
                 : scalars(value, PARSING.contains(model) ? Role.PARSED : Role.VALUE, change);
     }
 
@@ -145,7 +182,8 @@ public final class QuotedScalars {
 
     private static Datum scalars(Datum value, Role role, BiFunction<Role, Datum.Scalar, Datum> change) {
         if (value instanceof Datum.Scalar scalar) return change.apply(role, scalar);
-        return value instanceof Datum.Items ? items(value, (place, item) -> scalars(item, role, change))
+        return value instanceof Datum.Items
+                ? items(value, (place, item) -> scalars(item, role, change))
                 : fields(value, field -> scalars(field, role, change));
     }
 

@@ -83,9 +83,18 @@ final class RunVerdict {
         if (!failures.isEmpty()) facts.put(Judgement.HARNESS_FAILURES, failures);
         List<FaultRecord> faults = Stream.concat(injected.stream(), EventIndex.of(history).neverInjected().stream())
                 .toList();
-        return new Judgement(Judgement.FORMAT_VERSION, verdict, reason, facts, results, faults,
+        return new Judgement(
+                Judgement.FORMAT_VERSION,
+                verdict,
+                reason,
+                facts,
+                results,
+                faults,
                 ServiceSummary.of(main).availability(),
-                counts, Performances.of(history), experiment, checked.skipped(),
+                counts,
+                Performances.of(history),
+                experiment,
+                checked.skipped(),
                 coverage(history));
     }
 
@@ -107,35 +116,53 @@ final class RunVerdict {
         RunClues.addTo(facts, results, history, logs);
         PlayedEpisode.addFacts(history, facts);
         PlayedRound.describeStorm(history).ifPresent(storm -> facts.put(PlayedRound.FACT, storm));
-        PlanAccounting.of(main, results.stream().anyMatch(result -> result.check().equals(RecoveryCheck.NAME)))
+        PlanAccounting.of(
+                        main, results.stream().anyMatch(result -> result.check().equals(RecoveryCheck.NAME)))
                 .ifPresent(account -> account.addTo(facts));
         return facts;
     }
 
     private static List<String> harnessFailures(History history, List<CheckResult> results) {
-        return Stream.of(EventIndex.of(history).faults(RecordedFault.Stage.UNHEALED).stream()
-                        .flatMap(fault -> fault.warning().stream()),
-                history.notes(F.HARNESS_FAILURE).stream().map(Event::value).filter(Objects::nonNull)
-                        .map(note -> "The run ended early: " + note.path("reason").asText()),
-                results.stream().filter(result -> CrossCheck.of(result).filter(CrossCheck::isDisputed).isPresent())
-                        .map(result -> "In " + result.check() + ", two checkers of linearizability disagree: please report "
-                                + "that, with the history."),
-                results.stream().filter(CheckResult::crashed)
-                        .map(result -> "In " + result.check() + ", " + result.reason())).flatMap(all -> all).toList();
+        return Stream.of(
+                        EventIndex.of(history).faults(RecordedFault.Stage.UNHEALED).stream()
+                                .flatMap(fault -> fault.warning().stream()),
+                        history.notes(F.HARNESS_FAILURE).stream()
+                                .map(Event::value)
+                                .filter(Objects::nonNull)
+                                .map(note -> "The run ended early: "
+                                        + note.path("reason").asText()),
+                        results.stream()
+                                .filter(result -> CrossCheck.of(result)
+                                        .filter(CrossCheck::isDisputed)
+                                        .isPresent())
+                                .map(result -> "In " + result.check()
+                                        + ", two checkers of linearizability disagree: please report "
+                                        + "that, with the history."),
+                        results.stream()
+                                .filter(CheckResult::crashed)
+                                .map(result -> "In " + result.check() + ", " + result.reason()))
+                .flatMap(all -> all)
+                .toList();
     }
 
     private static ApiCoverage coverage(History history) {
-        return ApiCoverage.merge(history.notes(F.COVERAGE).stream().map(Event::value).filter(Objects::nonNull)
-                .map(ApiCoverage::ofEventValue).toList());
+        return ApiCoverage.merge(history.notes(F.COVERAGE).stream()
+                .map(Event::value)
+                .filter(Objects::nonNull)
+                .map(ApiCoverage::ofEventValue)
+                .toList());
     }
 
     static String reason(Verdict verdict, List<CheckResult> results, Counts counts, List<FaultRecord> faults) {
         if (counts.operations() == 0 && verdict != Verdict.INVALID) return "The history has no operations.";
         if (results.isEmpty()) return "Nothing was checked.";
-        List<CheckResult> deciding = results.stream().filter(result -> result.verdict() == verdict).toList();
+        List<CheckResult> deciding =
+                results.stream().filter(result -> result.verdict() == verdict).toList();
         if (verdict == Verdict.VALID) {
             return Quantity.of(deciding.size(), "check") + " held over " + Quantity.of(counts.operations(), "operation")
-                    + " and " + Quantity.of(faults.stream().filter(fault -> !fault.missed()).count(), "fault") + ".";
+                    + " and "
+                    + Quantity.of(
+                            faults.stream().filter(fault -> !fault.missed()).count(), "fault") + ".";
         }
         String more = deciding.size() == 1 ? "" : " (and " + (deciding.size() - 1) + " more)";
         return deciding.get(0).check() + ": " + deciding.get(0).reason() + more;
@@ -148,37 +175,52 @@ final class RunVerdict {
         run.remove(RunEnd.AWAITED);
         run.putAll(BuildNote.facts(history));
         ArrivalAccount.copy(history, run);
-        history.notes(F.RATE).stream().findFirst().map(Event::value)
-                .ifPresent(rate -> run.put(Judge.RATE_REACHED, rate.path("reached").asDouble()));
+        history.notes(F.RATE).stream()
+                .findFirst()
+                .map(Event::value)
+                .ifPresent(
+                        rate -> run.put(Judge.RATE_REACHED, rate.path("reached").asDouble()));
         List<String> weaknesses = Guarantees.of(history).weaknesses();
         if (!weaknesses.isEmpty()) run.put(Judge.WEAKER_PROMISES, String.join("; ", weaknesses));
         FailFastNote.in(history).ifPresent(note -> run.put(Judge.FAIL_FAST, note.sentence()));
         if (!excused.isEmpty()) run.put(Judge.EXCUSED_VIOLATIONS, excused);
-        history.notes(F.MESSAGES).stream().map(Event::value).filter(counts -> counts != null && counts.isObject())
+        history.notes(F.MESSAGES).stream()
+                .map(Event::value)
+                .filter(counts -> counts != null && counts.isObject())
                 .forEach(counts -> run.putAll(PlainJson.map(counts)));
         return run;
     }
 
     private static Counts counts(History history) {
-        List<Operation> operations = history.operations().stream().filter(operation -> !operation.f().equals(F.WATCH))
+        List<Operation> operations = history.operations().stream()
+                .filter(operation -> !operation.f().equals(F.WATCH))
                 .toList();
         Map<String, Long> byError = new TreeMap<>();
         for (Operation operation : operations) {
             if (operation.error() != null) byError.merge(operation.error(), 1L, Long::sum);
         }
-        return new Counts(operations.size(), operations.stream().filter(Operation::ok).count(),
+        return new Counts(
+                operations.size(),
+                operations.stream().filter(Operation::ok).count(),
                 operations.stream().filter(Operation::failed).count(),
                 operations.stream().filter(Operation::indefinite).count(),
-                byError, errorTexts(operations));
+                byError,
+                errorTexts(operations));
     }
 
     private static Map<String, List<String>> errorTexts(List<Operation> operations) {
         Map<String, List<String>> texts = new TreeMap<>();
-        operations.stream().filter(operation -> operation.error() != null && operation.errorText() != null)
-                .collect(Collectors.groupingBy(Operation::error,
+        operations.stream()
+                .filter(operation -> operation.error() != null && operation.errorText() != null)
+                .collect(Collectors.groupingBy(
+                        Operation::error,
                         Collectors.groupingBy(Operation::errorText, LinkedHashMap::new, Collectors.counting())))
-                .forEach((error, counts) -> texts.put(error, counts.keySet().stream()
-                        .sorted(Comparator.comparing(text -> -counts.get(text))).limit(ERROR_TEXTS_MAX).toList()));
+                .forEach((error, counts) -> texts.put(
+                        error,
+                        counts.keySet().stream()
+                                .sorted(Comparator.comparing(text -> -counts.get(text)))
+                                .limit(ERROR_TEXTS_MAX)
+                                .toList()));
         return texts;
     }
 }

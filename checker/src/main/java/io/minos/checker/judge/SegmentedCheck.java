@@ -38,9 +38,11 @@ final class SegmentedCheck {
     private final List<Map<Object, Object>> excuses = new ArrayList<>();
     /** The first result with the gravest verdict, or the last one while all are VALID. */
     private CheckResult shown;
+
     private int shownSegment;
     /** The first reason for an UNKNOWN, which a violation must not hide from a gate that waives it; or empty. */
     private String doubt = "";
+
     private final List<String> lostWrites = new ArrayList<>();
     private final AssertionCoverage assertions = new AssertionCoverage();
     private Optional<CrossCheck> crossCheck = Optional.empty();
@@ -64,32 +66,41 @@ final class SegmentedCheck {
             shown = result;
             shownSegment = segment;
         }
-        Object unknown = result.verdict() == Verdict.UNKNOWN ? result.reason() : result.facts().get(Ruling.ALSO_UNKNOWN);
+        Object unknown = result.verdict() == Verdict.UNKNOWN
+                ? result.reason()
+                : result.facts().get(Ruling.ALSO_UNKNOWN);
         if (unknown != null && doubt.isEmpty()) {
             doubt = "In segment " + segment + ": " + unknown;
         }
         anomalyCount += result.anomalyCount();
         millis += result.millis();
         assertions.add(result);
-        CrossCheck.of(result).ifPresent(next -> crossCheck = Optional.of(crossCheck.map(sum -> sum.plus(next)).orElse(next)));
+        CrossCheck.of(result)
+                .ifPresent(next -> crossCheck =
+                        Optional.of(crossCheck.map(sum -> sum.plus(next)).orElse(next)));
         allProved &= result.proved();
         result.basis().ifPresent(bases::add);
         result.whySearchGaveUp().ifPresent(why -> gaveUp = why + " in segment " + segment);
         lostWriteCount += result.lostWriteCount();
-        result.lostWrites().stream().limit(LOST_WRITES_MAX - lostWrites.size())
+        result.lostWrites().stream()
+                .limit(LOST_WRITES_MAX - lostWrites.size())
                 .forEach(write -> lostWrites.add("segment " + segment + ": " + write));
         if (anomalies.isEmpty()) {
             anomalies.addAll(result.anomalies());
-            result.violations().forEach(group -> violations.put(group.fingerprint(), // An extent is of one segment.
-                    new Violations(group.fingerprint(), group.count(), group.smallest())));
+            result.violations()
+                    .forEach(group -> violations.put(
+                            group.fingerprint(), // An extent is of one segment.
+                            new Violations(group.fingerprint(), group.count(), group.smallest())));
         } else {
             int before = anomalies.size();
             result.violations().forEach(group -> add(group, result.anomalies().get(group.smallest())));
             if (result.check().equals(NodeLogs.NAME)) {
                 // Panics share a fingerprint whatever their cause, so one example does not stand for the others.
                 List<Anomaly> examples = List.copyOf(anomalies.subList(before, anomalies.size()));
-                result.anomalies().stream().filter(anomaly -> !examples.contains(anomaly))
-                        .limit(Math.max(0, LOGGED_MAX - anomalies.size())).forEach(anomalies::add);
+                result.anomalies().stream()
+                        .filter(anomaly -> !examples.contains(anomaly))
+                        .limit(Math.max(0, LOGGED_MAX - anomalies.size()))
+                        .forEach(anomalies::add);
             }
         }
         // A bug that first shows in a later segment may share its fingerprint with an earlier one.
@@ -99,31 +110,45 @@ final class SegmentedCheck {
             }
         }
         if (result.facts().get(Excuse.FACT) instanceof Collection<?> granted) {
-            granted.stream().filter(Map.class::isInstance).limit(EXCUSED_MAX - excuses.size()).forEach(excuse -> {
-                Map<Object, Object> fields = new LinkedHashMap<>((Map<?, ?>) excuse);
-                fields.put(SegmentEnd.SEGMENT, segment);
-                excuses.add(fields);
-            });
+            granted.stream()
+                    .filter(Map.class::isInstance)
+                    .limit(EXCUSED_MAX - excuses.size())
+                    .forEach(excuse -> {
+                        Map<Object, Object> fields = new LinkedHashMap<>((Map<?, ?>) excuse);
+                        fields.put(SegmentEnd.SEGMENT, segment);
+                        excuses.add(fields);
+                    });
         }
-        if (result.facts().get(NodeLogs.EXCUSED) instanceof Collection<?> crashes && result.check().equals(NodeLogs.NAME)) {
-            crashes.stream().limit(EXCUSED_MAX - excusedCrashes.size())
+        if (result.facts().get(NodeLogs.EXCUSED) instanceof Collection<?> crashes
+                && result.check().equals(NodeLogs.NAME)) {
+            crashes.stream()
+                    .limit(EXCUSED_MAX - excusedCrashes.size())
                     .forEach(crash -> excusedCrashes.add("segment " + segment + ": " + crash));
         }
     }
 
     private static Optional<List<?>> relaxations(Anomaly anomaly) {
-        return Optional.ofNullable(anomaly.prelude()).map(Prelude::origin)
-                .map(origin -> List.of(origin.name(), origin.relaxations(),
+        return Optional.ofNullable(anomaly.prelude())
+                .map(Prelude::origin)
+                .map(origin -> List.of(
+                        origin.name(),
+                        origin.relaxations(),
                         origin.explanations().stream().limit(1).toList()));
     }
 
     private static boolean isSameBug(Anomaly one, Anomaly other) {
-        return one.kind().equals(other.kind()) && Objects.equals(one.shape(), other.shape())
-                && Objects.equals(one.looksLike(), other.looksLike()) && relaxations(one).equals(relaxations(other))
-                && Optional.ofNullable(one.crash()).map(Crash::frame).equals(Optional.ofNullable(other.crash()).map(Crash::frame))
-                && Optional.ofNullable(one.impossible()).map(Impossible::symptom)
+        return one.kind().equals(other.kind())
+                && Objects.equals(one.shape(), other.shape())
+                && Objects.equals(one.looksLike(), other.looksLike())
+                && relaxations(one).equals(relaxations(other))
+                && Optional.ofNullable(one.crash())
+                        .map(Crash::frame)
+                        .equals(Optional.ofNullable(other.crash()).map(Crash::frame))
+                && Optional.ofNullable(one.impossible())
+                        .map(Impossible::symptom)
                         .equals(Optional.ofNullable(other.impossible()).map(Impossible::symptom))
-                && (!one.operations().isEmpty() || one.kind().equals(NodeLogs.STACK_TRACE)
+                && (!one.operations().isEmpty()
+                        || one.kind().equals(NodeLogs.STACK_TRACE)
                         || NodeLogs.withoutNumbers(one.summary()).equals(NodeLogs.withoutNumbers(other.summary())));
     }
 
@@ -132,9 +157,11 @@ final class SegmentedCheck {
         if (known == null) {
             anomalies.add(example);
         }
-        violations.put(group.fingerprint(), known == null
-                ? new Violations(group.fingerprint(), group.count(), anomalies.size() - 1)
-                : new Violations(group.fingerprint(), known.count() + group.count(), known.smallest()));
+        violations.put(
+                group.fingerprint(),
+                known == null
+                        ? new Violations(group.fingerprint(), group.count(), anomalies.size() - 1)
+                        : new Violations(group.fingerprint(), known.count() + group.count(), known.smallest()));
     }
 
     CheckResult result() {
@@ -160,9 +187,18 @@ final class SegmentedCheck {
         }
         String reason = shown.verdict() == Verdict.VALID
                 ? "held in " + Quantity.of(segments, "segment") + "; in the last: " + shown.reason()
-                : "In segment " + shownSegment + (alike == 1 ? "" : " and " + (alike - 1) + " more") + ": " + shown.reason();
-        var whole = new CheckResult(shown.check(), shown.promise(), shown.verdict(), reason, anomalies, anomalyCount,
-                List.copyOf(violations.values()), facts, millis);
+                : "In segment " + shownSegment + (alike == 1 ? "" : " and " + (alike - 1) + " more") + ": "
+                        + shown.reason();
+        var whole = new CheckResult(
+                shown.check(),
+                shown.promise(),
+                shown.verdict(),
+                reason,
+                anomalies,
+                anomalyCount,
+                List.copyOf(violations.values()),
+                facts,
+                millis);
         return bases.size() == 1 ? whole.resting(bases.iterator().next()) : whole;
     }
 }

@@ -53,9 +53,11 @@ import org.jspecify.annotations.Nullable;
 public final class SegmentedJudgement {
     /** The fact of a run with a sentence for each figure that grows steadily. */
     public static final String GROWTH = "growth";
+
     private static final String DURATION = "durationMillis";
     private static final int EXCUSED_MAX = 20;
-    private static final List<String> SHARED_FACTS = List.of("command", "target", "targetSha256", "scenarioSha256", SegmentEnd.SEGMENTS);
+    private static final List<String> SHARED_FACTS =
+            List.of("command", "target", "targetSha256", "scenarioSha256", SegmentEnd.SEGMENTS);
     /** The wall clock may be set back during a run. */
     private static final Duration CLOCK_STEP_MAX = Duration.ofHours(1);
 
@@ -78,6 +80,7 @@ public final class SegmentedJudgement {
     private final List<Window> writeOutages = new ArrayList<>();
     /** Those of the first segment in which the store stayed degraded, or else of the last segment. */
     private @Nullable ServiceLevels levels;
+
     private ApiCoverage coverage = ApiCoverage.NONE;
     private Experiment experiment = Experiment.NONE;
     private Verdict gravest = Verdict.VALID;
@@ -104,10 +107,12 @@ public final class SegmentedJudgement {
         int number = segments.size() + 1;
         long start = startNanos(history);
         difference(number, history, start).ifPresent(difference -> {
-            throw new HarnessFailure("Segment " + number + " does not belong in this place of the run: " + difference + ".");
+            throw new HarnessFailure(
+                    "Segment " + number + " does not belong in this place of the run: " + difference + ".");
         });
         for (CheckResult result : judgement.checks()) {
-            checks.computeIfAbsent(result.check(), absent -> new SegmentedCheck(result)).add(number, result);
+            checks.computeIfAbsent(result.check(), absent -> new SegmentedCheck(result))
+                    .add(number, result);
         }
         judgement.skipped().forEach(check -> skipped.putIfAbsent(check.check(), check));
         addFaults(number, start, judgement);
@@ -122,27 +127,42 @@ public final class SegmentedJudgement {
         if (problem.isEmpty()) {
             problem = end.map(SegmentEnd::problem).orElse("segment " + number + " was cut off");
         }
-        segments.add(new Segment(number, start, judgement.verdict(), judgement.reason(), judgement.counts().operations(),
-                judgement.effectiveFaults().size(), nodes(history, end), end.map(SegmentEnd::driverHeapBytes).orElse(0L)));
+        segments.add(new Segment(
+                number,
+                start,
+                judgement.verdict(),
+                judgement.reason(),
+                judgement.counts().operations(),
+                judgement.effectiveFaults().size(),
+                nodes(history, end),
+                end.map(SegmentEnd::driverHeapBytes).orElse(0L)));
         return segments.get(number - 1);
     }
 
     private Optional<String> difference(int number, History history, long startNanos) {
         if (history.run().path(SegmentEnd.SEGMENT).asInt() != number) {
-            return Optional.of("its history is that of segment " + history.run().path(SegmentEnd.SEGMENT).asInt());
+            return Optional.of("its history is that of segment "
+                    + history.run().path(SegmentEnd.SEGMENT).asInt());
         } else if (number > planned) {
             return Optional.of("the first segment plans only " + planned);
         } else if (number > 1 && startNanos < segments.get(number - 2).startNanos() - CLOCK_STEP_MAX.toNanos()) {
             return Optional.of("it started before the segment that precedes it");
         }
-        return SHARED_FACTS.stream().filter(name -> !history.run().path(name).asText().equals(first.path(name).asText()))
-                .findFirst().map(name -> "its field " + name + " differs from the first segment's");
+        return SHARED_FACTS.stream()
+                .filter(name -> !history.run()
+                        .path(name)
+                        .asText()
+                        .equals(first.path(name).asText()))
+                .findFirst()
+                .map(name -> "its field " + name + " differs from the first segment's");
     }
 
     private long startNanos(History history) {
         try {
-            return Duration.between(Instant.parse(String.valueOf(run.get("started"))),
-                    Instant.parse(history.run().path("started").asText())).toNanos();
+            return Duration.between(
+                            Instant.parse(String.valueOf(run.get("started"))),
+                            Instant.parse(history.run().path("started").asText()))
+                    .toNanos();
         } catch (DateTimeException | ArithmeticException e) {
             throw new HarnessFailure("Segment " + (segments.size() + 1) + " does not say when it started.", e);
         }
@@ -151,35 +171,68 @@ public final class SegmentedJudgement {
     /** Times count from the start of the run. The segment's own result has all evidence of each fault. */
     private void addFaults(int number, long start, Judgement judgement) {
         for (FaultRecord fault : judgement.faults()) {
-            faults.add(new FaultRecord(number + "/" + fault.id(), fault.kind(), fault.target(), fault.parameters(),
-                    start + fault.injectedNanos(), fault.healedNanos() == null ? null : start + fault.healedNanos(),
-                    fault.effective(), fault.evidence().stream().limit(1).toList(), fault.when(), fault.missed(),
+            faults.add(new FaultRecord(
+                    number + "/" + fault.id(),
+                    fault.kind(),
+                    fault.target(),
+                    fault.parameters(),
+                    start + fault.injectedNanos(),
+                    fault.healedNanos() == null ? null : start + fault.healedNanos(),
+                    fault.effective(),
+                    fault.evidence().stream().limit(1).toList(),
+                    fault.when(),
+                    fault.missed(),
                     fault.tookEffectNanos() == null ? null : start + fault.tookEffectNanos()));
         }
         Availability seen = judgement.availability();
         seen.windows().forEach(window -> windows.add(new Window(start + window.fromNanos(), start + window.toNanos())));
-        seen.recoveries().forEach(recovery -> recoveries.add(new Recovery(number + "/" + recovery.fault(),
-                recovery.newLeaderMillis(), recovery.firstSuccessMillis(), recovery.afterHealMillis(), recovery.writesMillis())));
-        seen.leaderChanges().forEach(change ->
-                leaderChanges.add(new LeaderChange(start + change.timeNanos(), change.node(), change.term())));
+        seen.recoveries()
+                .forEach(recovery -> recoveries.add(new Recovery(
+                        number + "/" + recovery.fault(),
+                        recovery.newLeaderMillis(),
+                        recovery.firstSuccessMillis(),
+                        recovery.afterHealMillis(),
+                        recovery.writesMillis())));
+        seen.leaderChanges()
+                .forEach(change ->
+                        leaderChanges.add(new LeaderChange(start + change.timeNanos(), change.node(), change.term())));
         ServiceLevels service = seen.service();
         if (service == null) return;
         service.longest().forEach((measure, outage) -> longest.merge(measure, outage, LongestOutage::or));
-        service.writeOutages().forEach(one -> writeOutages.add(new Window(start + one.fromNanos(), start + one.toNanos())));
+        service.writeOutages()
+                .forEach(one -> writeOutages.add(new Window(start + one.fromNanos(), start + one.toNanos())));
         if (levels == null || levels.degraded() == null) levels = service;
     }
 
     private Availability availability() {
-        return new Availability(windows, recoveries, leaderChanges, levels == null ? null : new ServiceLevels(longest,
-                writeOutages, levels.before(), levels.during(), levels.after(), levels.degraded(), levels.unrecovered(),
-                levels.degradedExcuse()));
+        return new Availability(
+                windows,
+                recoveries,
+                leaderChanges,
+                levels == null
+                        ? null
+                        : new ServiceLevels(
+                                longest,
+                                writeOutages,
+                                levels.before(),
+                                levels.during(),
+                                levels.after(),
+                                levels.degraded(),
+                                levels.unrecovered(),
+                                levels.degradedExcuse()));
     }
 
     private void addOperations(History history, Judgement judgement) {
         judgement.counts().byError().forEach((error, count) -> errors.merge(error, count, Long::sum));
-        judgement.performance().forEach(kind -> performance.computeIfAbsent(kind.f(), SegmentedPerformance::new).add(kind));
-        answered(history).forEach(operation ->
-                performance.computeIfAbsent(operation.f(), SegmentedPerformance::new).addLatency(latency(operation)));
+        judgement
+                .performance()
+                .forEach(kind -> performance
+                        .computeIfAbsent(kind.f(), SegmentedPerformance::new)
+                        .add(kind));
+        answered(history)
+                .forEach(operation -> performance
+                        .computeIfAbsent(operation.f(), SegmentedPerformance::new)
+                        .addLatency(latency(operation)));
         coverage = ApiCoverage.merge(List.of(coverage, judgement.coverage()));
     }
 
@@ -192,18 +245,28 @@ public final class SegmentedJudgement {
             sumOfRates += reached.doubleValue();
             run.put(Judge.RATE_REACHED, Math.round(sumOfRates * 10 / number) / 10.0);
         }
-        PlanAccount.in(judgement.run()).ifPresent(account -> PlanAccount.in(run)
-                .map(earlier -> earlier.plus(account, !judgement.effectiveFaults().isEmpty())).orElse(account).addTo(run));
-        Optional.ofNullable(judgement.run().get(RunClues.FACT)).ifPresent(clues -> run.putIfAbsent(RunClues.FACT, clues));
-        Optional.ofNullable(judgement.run().get(Judge.WEAKER_PROMISES)).ifPresent(weaker -> run.put(Judge.WEAKER_PROMISES, weaker));
+        PlanAccount.in(judgement.run())
+                .ifPresent(account -> PlanAccount.in(run)
+                        .map(earlier -> earlier.plus(
+                                account, !judgement.effectiveFaults().isEmpty()))
+                        .orElse(account)
+                        .addTo(run));
+        Optional.ofNullable(judgement.run().get(RunClues.FACT))
+                .ifPresent(clues -> run.putIfAbsent(RunClues.FACT, clues));
+        Optional.ofNullable(judgement.run().get(Judge.WEAKER_PROMISES))
+                .ifPresent(weaker -> run.put(Judge.WEAKER_PROMISES, weaker));
         Optional.ofNullable(judgement.run().get(Judge.FAIL_FAST))
                 .ifPresent(sentence -> run.put(Judge.FAIL_FAST, "In segment " + number + ", " + sentence));
-        judgement.harnessFailures().stream().limit(EXCUSED_MAX - failures.size()).forEach(text -> failures.add("In segment " + number + ": " + text));
+        judgement.harnessFailures().stream()
+                .limit(EXCUSED_MAX - failures.size())
+                .forEach(text -> failures.add("In segment " + number + ": " + text));
         if (!failures.isEmpty()) {
             run.put(Judgement.HARNESS_FAILURES, List.copyOf(failures));
         }
         if (judgement.run().get(Judge.EXCUSED_VIOLATIONS) instanceof Collection<?> sentences) {
-            sentences.stream().limit(EXCUSED_MAX - excused.size()).forEach(text -> excused.add("Segment " + number + ", " + text));
+            sentences.stream()
+                    .limit(EXCUSED_MAX - excused.size())
+                    .forEach(text -> excused.add("Segment " + number + ", " + text));
             run.put(Judge.EXCUSED_VIOLATIONS, List.copyOf(excused));
         }
         if (judgement.run().get(Excuse.EXCUSED_COUNT) instanceof Number count) {
@@ -213,7 +276,8 @@ public final class SegmentedJudgement {
     }
 
     private static Stream<Operation> answered(History history) {
-        return history.operations().stream().filter(operation -> operation.ok() && !operation.f().equals(F.WATCH));
+        return history.operations().stream()
+                .filter(operation -> operation.ok() && !operation.f().equals(F.WATCH));
     }
 
     private static long latency(Operation operation) {
@@ -224,11 +288,19 @@ public final class SegmentedJudgement {
         Map<String, Segment.Node> nodes = new LinkedHashMap<>();
         for (JsonNode name : history.run().path("nodes")) {
             String node = name.asText();
-            long[] latencies = answered(history).filter(operation -> node.equals(operation.node()))
-                    .mapToLong(SegmentedJudgement::latency).sorted().toArray();
+            long[] latencies = answered(history)
+                    .filter(operation -> node.equals(operation.node()))
+                    .mapToLong(SegmentedJudgement::latency)
+                    .sorted()
+                    .toArray();
             SegmentEnd.Usage usage = end.map(note -> note.usage().get(node)).orElse(new SegmentEnd.Usage(0, 0));
-            nodes.put(node, new Segment.Node(usage.memoryBytes(), usage.diskBytes(), Distribution.rank(latencies, 0.5),
-                    Distribution.rank(latencies, 0.99)));
+            nodes.put(
+                    node,
+                    new Segment.Node(
+                            usage.memoryBytes(),
+                            usage.diskBytes(),
+                            Distribution.rank(latencies, 0.5),
+                            Distribution.rank(latencies, 0.99)));
         }
         return nodes;
     }
@@ -248,32 +320,72 @@ public final class SegmentedJudgement {
 
     /** Returns the judgement of the run, as far as its segments have been added. */
     public Judgement judgement() {
-        List<CheckResult> results = Stream.concat(checks.values().stream().map(SegmentedCheck::result), Stream.of(completeness())).toList();
+        List<CheckResult> results = Stream.concat(
+                        checks.values().stream().map(SegmentedCheck::result), Stream.of(completeness()))
+                .toList();
         Verdict verdict = results.stream().map(CheckResult::verdict).reduce(gravest, Verdict::and);
-        List<Performance> kinds = performance.values().stream().map(kind -> kind.over(segments.size()))
-                .sorted(Comparator.comparingLong(Performance::operations).reversed()).toList();
-        var counts = new Counts(kinds.stream().mapToLong(Performance::operations).sum(), kinds.stream().mapToLong(Performance::ok).sum(),
-                kinds.stream().mapToLong(Performance::fail).sum(), kinds.stream().mapToLong(Performance::info).sum(), errors);
-        boolean aCheckDecides = checks.values().stream().anyMatch(check -> check.result().verdict() == verdict);
-        String reason = verdict == Verdict.VALID || aCheckDecides ? RunVerdict.reason(verdict, results, counts, faults)
-                : segments.stream().filter(segment -> segment.verdict() == verdict).findFirst()
-                        .map(segment -> "In segment " + segment.number() + ": " + segment.reason()).orElse(completeness().reason());
+        List<Performance> kinds = performance.values().stream()
+                .map(kind -> kind.over(segments.size()))
+                .sorted(Comparator.comparingLong(Performance::operations).reversed())
+                .toList();
+        var counts = new Counts(
+                kinds.stream().mapToLong(Performance::operations).sum(),
+                kinds.stream().mapToLong(Performance::ok).sum(),
+                kinds.stream().mapToLong(Performance::fail).sum(),
+                kinds.stream().mapToLong(Performance::info).sum(),
+                errors);
+        boolean aCheckDecides =
+                checks.values().stream().anyMatch(check -> check.result().verdict() == verdict);
+        String reason = verdict == Verdict.VALID || aCheckDecides
+                ? RunVerdict.reason(verdict, results, counts, faults)
+                : segments.stream()
+                        .filter(segment -> segment.verdict() == verdict)
+                        .findFirst()
+                        .map(segment -> "In segment " + segment.number() + ": " + segment.reason())
+                        .orElse(completeness().reason());
         Map<String, Object> facts = new LinkedHashMap<>(run);
         facts.put(DURATION, segmentMillis * segments.size());
-        Optional.of(Growth.of(segments)).filter(growth -> !growth.isEmpty()).ifPresent(growth -> facts.put(GROWTH, growth));
+        Optional.of(Growth.of(segments))
+                .filter(growth -> !growth.isEmpty())
+                .ifPresent(growth -> facts.put(GROWTH, growth));
         Hypothesis stated = experiment.hypothesis();
-        return new Judgement(Judgement.FORMAT_VERSION, verdict, reason, facts, results, faults,
-                availability(), counts, kinds,
-                new Experiment(stated == null ? null : new Hypothesis(stated.text(), verdict, reason), experiment.abort(),
-                        experiment.blastRadius(), experiment.driver()),
-                skipped.values().stream().filter(check -> !checks.containsKey(check.check())).toList(), coverage);
+        return new Judgement(
+                Judgement.FORMAT_VERSION,
+                verdict,
+                reason,
+                facts,
+                results,
+                faults,
+                availability(),
+                counts,
+                kinds,
+                new Experiment(
+                        stated == null ? null : new Hypothesis(stated.text(), verdict, reason),
+                        experiment.abort(),
+                        experiment.blastRadius(),
+                        experiment.driver()),
+                skipped.values().stream()
+                        .filter(check -> !checks.containsKey(check.check()))
+                        .toList(),
+                coverage);
     }
 
     private CheckResult completeness() {
         boolean complete = segments.size() == planned && problem.isEmpty();
-        String reason = complete ? planned + " of " + planned + " segments ran" : segments.size() == planned ? problem
-                : segments.size() + " of " + planned + " segments have been checked" + (problem.isEmpty() ? "" : "; " + problem);
-        return new CheckResult(SegmentEnd.SEGMENTS, "Every segment of the run has been recorded and checked.",
-                complete ? Verdict.VALID : Verdict.UNKNOWN, reason, List.of(), 0, Map.of(), 0);
+        String reason = complete
+                ? planned + " of " + planned + " segments ran"
+                : segments.size() == planned
+                        ? problem
+                        : segments.size() + " of " + planned + " segments have been checked"
+                                + (problem.isEmpty() ? "" : "; " + problem);
+        return new CheckResult(
+                SegmentEnd.SEGMENTS,
+                "Every segment of the run has been recorded and checked.",
+                complete ? Verdict.VALID : Verdict.UNKNOWN,
+                reason,
+                List.of(),
+                0,
+                Map.of(),
+                0);
     }
 }

@@ -32,8 +32,16 @@ final class SegmentedPerformance {
     }
 
     Performance over(int segments) {
-        return new Performance(f, operations, ok, fail, operations - ok - fail, Math.round(sumOfRates * 10 / segments) / 10.0,
-                percentile(50), percentile(99), maxNanos);
+        return new Performance(
+                f,
+                operations,
+                ok,
+                fail,
+                operations - ok - fail,
+                Math.round(sumOfRates * 10 / segments) / 10.0,
+                percentile(50),
+                percentile(99),
+                maxNanos);
     }
 
     private long percentile(int percent) {

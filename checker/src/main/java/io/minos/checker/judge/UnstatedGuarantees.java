@@ -34,9 +34,16 @@ import java.util.function.Function;
  */
 final class UnstatedGuarantees {
     /** A fault with one of these traits can end a process, or discard what it has written. */
-    private static final FaultTrait[] DESTRUCTIVE = {FaultTrait.ENDS_PROCESS, FaultTrait.SETS_FAILPOINT,
-        FaultTrait.RUNS_COMMAND, FaultTrait.LOSES_UNSYNCED_DATA, FaultTrait.WRITE_PROTECTS_DISK, FaultTrait.FAILS_DISK,
-        FaultTrait.DAMAGES_FILES};
+    private static final FaultTrait[] DESTRUCTIVE = {
+        FaultTrait.ENDS_PROCESS,
+        FaultTrait.SETS_FAILPOINT,
+        FaultTrait.RUNS_COMMAND,
+        FaultTrait.LOSES_UNSYNCED_DATA,
+        FaultTrait.WRITE_PROTECTS_DISK,
+        FaultTrait.FAILS_DISK,
+        FaultTrait.DAMAGES_FILES
+    };
+
     private static final List<String> USUAL_KINDS = List.of("kill", "power-cut");
 
     private UnstatedGuarantees() {}
@@ -65,7 +72,8 @@ final class UnstatedGuarantees {
                         + " that may in promises.lostUnder, as in [" + String.join(", ", destructive) + "]");
             }
         }
-        if (stated.isolationUnstated() && !history.operations(Action.Txn.class, ObjectAction.class).isEmpty()) {
+        if (stated.isolationUnstated()
+                && !history.operations(Action.Txn.class, ObjectAction.class).isEmpty()) {
             strict = strict.at(strict.reads(), ConsistencyModel.READ_COMMITTED);
             conditions.add("transactions need not be read-committed; state promises.isolation");
         }
@@ -82,23 +90,36 @@ final class UnstatedGuarantees {
     }
 
     private static boolean mayNeedLoss(CheckedHistory checked, List<CheckResult> results) {
-        return checked.excusedCount() > 0 || results.stream()
-                .anyMatch(result -> result.lostWriteCount() > 0 || result.facts().containsKey(Certification.STEPS));
+        return checked.excusedCount() > 0
+                || results.stream()
+                        .anyMatch(result ->
+                                result.lostWriteCount() > 0 || result.facts().containsKey(Certification.STEPS));
     }
 
     /** A run from before closing records keeps its pass if the fault could have caused a failover. */
     private static boolean losesByDefault(RecordedFault fault, History history) {
         boolean isOlderRun = history.run().has("command") && !history.run().has(RunEnd.AWAITED);
         return fault.mayHave(DESTRUCTIVE)
-                || (isOlderRun && (fault.mayHave(FaultTrait.values()) || fault.kinds().contains("transfer-leader")));
+                || (isOlderRun
+                        && (fault.mayHave(FaultTrait.values()) || fault.kinds().contains("transfer-leader")));
     }
 
     private static History restated(History history, Guarantees guarantees) {
         ObjectNode run = history.run().deepCopy();
         guarantees.writeTo(run);
         return history.with(history.events().stream()
-                .map(event -> !event.f().equals(F.RUN) || !event.process().equals(Event.RUNNER) ? event
-                        : new Event(event.index(), event.timeNanos(), event.process(), event.node(), event.type(),
-                                event.f(), run, null, null)).toList());
+                .map(event -> !event.f().equals(F.RUN) || !event.process().equals(Event.RUNNER)
+                        ? event
+                        : new Event(
+                                event.index(),
+                                event.timeNanos(),
+                                event.process(),
+                                event.node(),
+                                event.type(),
+                                event.f(),
+                                run,
+                                null,
+                                null))
+                .toList());
     }
 }

@@ -28,7 +28,9 @@ public record OwnerlessMutex(String name) implements Model<Boolean, OwnerlessMut
 
     @Override
     public Footprint footprint(Action action) {
-        if (Boolean.FALSE.equals(action.done())) return new Footprint(List.of(), List.of(fact(action.acquires())), List.of());
+        if (Boolean.FALSE.equals(action.done())) {
+            return new Footprint(List.of(), List.of(fact(action.acquires())), List.of());
+        }
         return new Footprint(List.of(fact(action.acquires())), List.of(fact(!action.acquires())), List.of());
     }
 
@@ -48,7 +50,9 @@ public record OwnerlessMutex(String name) implements Model<Boolean, OwnerlessMut
 
     @Override
     public String describeAction(Action action) {
-        String told = action.done() == null ? "" : !action.done() ? " → refused" : action.acquires() ? " → acquired" : " → released";
+        String told = action.done() == null
+                ? ""
+                : !action.done() ? " → refused" : action.acquires() ? " → acquired" : " → released";
         return (action.acquires() ? "acquire " : "release ") + name + told;
     }
 }

@@ -24,9 +24,11 @@ record Places(Map<String, Place> places) {
     static Places of(Collection<Action> certain, Collection<Action> perhaps) {
         Set<String> values = new HashSet<>();
         Set<String> repeated = new HashSet<>();
-        for (Collection<Action> actions : List.of(certain, perhaps)) for (Action action : actions) {
-            String value = value(action);
-            if (value != null && !value.isEmpty() && !values.add(value)) repeated.add(value);
+        for (Collection<Action> actions : List.of(certain, perhaps)) {
+            for (Action action : actions) {
+                String value = value(action);
+                if (value != null && !value.isEmpty() && !values.add(value)) repeated.add(value);
+            }
         }
         TreeSet<Integer> lengths = new TreeSet<>();
         values.forEach(value -> lengths.add(value.length()));
@@ -48,10 +50,15 @@ record Places(Map<String, Place> places) {
 
     /** Of texts that go on from one another the last: it has the values of all. */
     private static List<String> longest(Collection<Action> certain) {
-        List<String> texts = new ArrayList<>(new TreeSet<>(certain.stream().filter(Action.Get.class::isInstance).map(get -> ((Action.Get) get).seen()).toList()));
+        List<String> texts = new ArrayList<>(new TreeSet<>(certain.stream()
+                .filter(Action.Get.class::isInstance)
+                .map(get -> ((Action.Get) get).seen())
+                .toList()));
         List<String> longest = new ArrayList<>();
         // In alphabetical order a text comes right before those that begin with it.
-        for (int i = 0; i < texts.size(); i++) if (i + 1 == texts.size() || !texts.get(i + 1).startsWith(texts.get(i))) longest.add(texts.get(i));
+        for (int i = 0; i < texts.size(); i++) {
+            if (i + 1 == texts.size() || !texts.get(i + 1).startsWith(texts.get(i))) longest.add(texts.get(i));
+        }
         return longest;
     }
 
@@ -62,7 +69,9 @@ record Places(Map<String, Place> places) {
         ways[0] = 1;
         for (int end = 1; end <= text.length(); end++) {
             for (int length : lengths) {
-                if (length > end || ways[end - length] == 0 || !values.contains(text.substring(end - length, end))) continue;
+                if (length > end || ways[end - length] == 0 || !values.contains(text.substring(end - length, end))) {
+                    continue;
+                }
                 ways[end] = Math.min(2, ways[end] + ways[end - length]);
                 before[end] = end - length;
             }

@@ -81,11 +81,15 @@ public record UnorderedQueue(String name) implements Model<Set<List<String>>, Fi
     /** Whoever took something, known or not, may have left it empty. */
     @Override
     public Footprint footprint(FifoQueue.Action action) {
-        if (action instanceof FifoQueue.Action.Enqueue enqueue) return new Footprint(List.of(new Fact(name, enqueue.value())), List.of(), List.of());
+        if (action instanceof FifoQueue.Action.Enqueue enqueue) {
+            return new Footprint(List.of(new Fact(name, enqueue.value())), List.of(), List.of());
+        }
         Cell taken = ((FifoQueue.Action.Dequeue) action).taken();
         Fact empty = new Fact(name, null);
         if (taken == null) return new Footprint(List.of(empty), List.of(), List.of());
-        return taken.missing() ? new Footprint(List.of(), List.of(empty), List.of()) : new Footprint(List.of(empty), List.of(new Fact(name, taken.value())), List.of());
+        return taken.missing()
+                ? new Footprint(List.of(), List.of(empty), List.of())
+                : new Footprint(List.of(empty), List.of(new Fact(name, taken.value())), List.of());
     }
 
     @Override
@@ -95,7 +99,10 @@ public record UnorderedQueue(String name) implements Model<Set<List<String>>, Fi
 
     @Override
     public String describe(Set<List<String>> state) {
-        return name + " " + state.stream().map(content -> content.isEmpty() ? "is empty" : "holds " + String.join(", ", content)).collect(Collectors.joining(" or "));
+        return name + " "
+                + state.stream()
+                        .map(content -> content.isEmpty() ? "is empty" : "holds " + String.join(", ", content))
+                        .collect(Collectors.joining(" or "));
     }
 
     @Override

@@ -17,8 +17,8 @@ import java.util.stream.Stream;
  * @param missingLogs a phrase for each log that should be there and is not
  * @param clockDrift present in a simulation: the greatest drift of a member's clock, as a fraction
  */
-public record CheckContext(Map<String, Supplier<Stream<String>>> logs, List<String> missingLogs,
-        OptionalDouble clockDrift) {
+public record CheckContext(
+        Map<String, Supplier<Stream<String>>> logs, List<String> missingLogs, OptionalDouble clockDrift) {
     /** For a history alone. */
     public static final CheckContext NONE = withLogs(Map.of());
 
@@ -33,8 +33,11 @@ public record CheckContext(Map<String, Supplier<Stream<String>>> logs, List<Stri
         history.run().path("nodes").forEach(node -> nodes.add(node.asText()));
         for (String node : nodes) {
             Supplier<Stream<String>> log = logs.get(node);
-            if (log == null) missing.add("there is no log of " + node);
-            else if (!SegmentEnd.continues(history) && isEmpty(log)) missing.add("the log of " + node + " is empty (a node must print at least one line)");
+            if (log == null) {
+                missing.add("there is no log of " + node);
+            } else if (!SegmentEnd.continues(history) && isEmpty(log)) {
+                missing.add("the log of " + node + " is empty (a node must print at least one line)");
+            }
         }
         return new CheckContext(logs, missing, OptionalDouble.empty());
     }

@@ -19,8 +19,12 @@ import java.util.stream.Stream;
  * @param operations the check has something to judge if the load sends one of these; empty: any load will do
  * @param needs what the store must guarantee
  */
-public record CheckDefinition(String name, Function<CheckContext, Check> factory, List<String> operations,
-        List<Need> needs, Set<Trait> traits) {
+public record CheckDefinition(
+        String name,
+        Function<CheckContext, Check> factory,
+        List<String> operations,
+        List<Need> needs,
+        Set<Trait> traits) {
     /** Where a check runs, and what it needs of the cluster. */
     public enum Trait {
         /** It reads the nodes' logs. */
@@ -55,8 +59,8 @@ public record CheckDefinition(String name, Function<CheckContext, Check> factory
     }
 
     static CheckDefinition of(Function<CheckContext, Check> factory, Trait... traits) {
-        return new CheckDefinition(factory.apply(CheckContext.NONE).name(), factory, List.of(), List.of(),
-                Set.of(traits));
+        return new CheckDefinition(
+                factory.apply(CheckContext.NONE).name(), factory, List.of(), List.of(), Set.of(traits));
     }
 
     CheckDefinition judging(String... judged) {
@@ -64,8 +68,14 @@ public record CheckDefinition(String name, Function<CheckContext, Check> factory
     }
 
     CheckDefinition needing(RequiredGuarantee... needed) {
-        return new CheckDefinition(name, factory, operations,
-                Stream.of(needed).map(need -> new Need(need.description(), need::isMetBy)).toList(), traits);
+        return new CheckDefinition(
+                name,
+                factory,
+                operations,
+                Stream.of(needed)
+                        .map(need -> new Need(need.description(), need::isMetBy))
+                        .toList(),
+                traits);
     }
 
     public boolean has(Trait trait) {
@@ -75,7 +85,9 @@ public record CheckDefinition(String name, Function<CheckContext, Check> factory
     /** Returns the check, which leaves the reads at replicas to a check of their own. */
     Check create(CheckContext context, Guarantees guarantees) {
         Check check = factory.apply(context);
-        return isExcusable() && guarantees.replicas().isPresent() && !name.equals(ReplicaReads.NAME) ? new PrimaryCheck(check) : check;
+        return isExcusable() && guarantees.replicas().isPresent() && !name.equals(ReplicaReads.NAME)
+                ? new PrimaryCheck(check)
+                : check;
     }
 
     public boolean isExcusable() {
@@ -84,7 +96,9 @@ public record CheckDefinition(String name, Function<CheckContext, Check> factory
 
     /** Returns why the check does not apply to a store with these guarantees; empty if it does. */
     public Optional<String> unmetNeed(Guarantees guarantees) {
-        return needs.stream().filter(need -> !need.isMetBy().test(guarantees)).findFirst()
+        return needs.stream()
+                .filter(need -> !need.isMetBy().test(guarantees))
+                .findFirst()
                 .map(need -> "the store does not guarantee " + need.description());
     }
 }

@@ -85,17 +85,27 @@ public final class CheckRegistry {
     private static final Duration UNBOUNDED = Duration.ofDays(1);
 
     private static final List<CheckDefinition> OF_ORDER = List.of(
-            of(new AuthCheck(), VIOLATED_BY_LOSS, SIMULATED).judging(AuthCall.CHANGE).needing(LINEARIZABLE),
-            of(new ApiCheck(), VIOLATED_BY_LOSS, SIMULATED).judging(ApiCall.RANGE).needing(STRICT),
+            of(new AuthCheck(), VIOLATED_BY_LOSS, SIMULATED)
+                    .judging(AuthCall.CHANGE)
+                    .needing(LINEARIZABLE),
+            of(new ApiCheck(), VIOLATED_BY_LOSS, SIMULATED)
+                    .judging(ApiCall.RANGE)
+                    .needing(STRICT),
             of(new LinearizableRegister(), VIOLATED_BY_LOSS, SIMULATED)
-                    .judging(F.READ, F.WRITE).needing(LINEARIZABLE),
-            of(new LinearizableTxn(), VIOLATED_BY_LOSS, SIMULATED).judging(F.TXN).needing(STRICT),
-            of(new SerializableTxn(), VIOLATED_BY_LOSS, SIMULATED_IF_NAMED).judging(F.TXN).needing(STRICT));
+                    .judging(F.READ, F.WRITE)
+                    .needing(LINEARIZABLE),
+            of(new LinearizableTxn(), VIOLATED_BY_LOSS, SIMULATED)
+                    .judging(F.TXN)
+                    .needing(STRICT),
+            of(new SerializableTxn(), VIOLATED_BY_LOSS, SIMULATED_IF_NAMED)
+                    .judging(F.TXN)
+                    .needing(STRICT));
 
     private static final List<CheckDefinition> OF_READS = List.of(
             of(new DurableWrites(), EXCUSABLE, SIMULATED, IMPLIED).needing(DURABLE),
             of(new FreshReads(), EXCUSABLE, SIMULATED, IMPLIED).judging(F.READ),
-            of(new WeakReads(Reads.SEQUENTIAL), VIOLATED_BY_LOSS, SIMULATED, IMPLIED).judging(F.READ, F.ADD),
+            of(new WeakReads(Reads.SEQUENTIAL), VIOLATED_BY_LOSS, SIMULATED, IMPLIED)
+                    .judging(F.READ, F.ADD),
             of(new WeakReads(Reads.READ_YOUR_WRITES), VIOLATED_BY_LOSS, SIMULATED, IMPLIED)
                     .judging(F.READ, F.ADD),
             of(new WeakReads(Reads.EVENTUAL), EXCUSABLE, SIMULATED, IMPLIED).judging(F.READ, F.ADD),
@@ -112,7 +122,9 @@ public final class CheckRegistry {
             of(new RevisionMonotonic(), VIOLATED_BY_LOSS, SIMULATED).needing(LINEARIZABLE),
             of(new SerializableReads(), VIOLATED_BY_LOSS, SIMULATED),
             of(new Sessions(), VIOLATED_BY_LOSS, SIMULATED).judging(F.READ_AT).needing(LINEARIZABLE),
-            of(new Compactions(), VIOLATED_BY_LOSS, SIMULATED).judging(F.READ_AT).needing(LINEARIZABLE),
+            of(new Compactions(), VIOLATED_BY_LOSS, SIMULATED)
+                    .judging(F.READ_AT)
+                    .needing(LINEARIZABLE),
             of(new KeyVersions(), VIOLATED_BY_LOSS, SIMULATED),
             of(new Responses(), SIMULATED, IMPLIED),
             of(new Quota(), OF_MEMBERS, SIMULATED).judging(F.ALARMS),
@@ -135,31 +147,49 @@ public final class CheckRegistry {
             Set.of("node-logs", "recovery", "stuck-keys", "leaks", "availability", "faults", "evidence");
 
     private static final List<ModelDefinition> MODELS = Stream.of(
-            Models.all().stream().map(ModelDefinition::searching),
-            Stream.of(
-                    ModelDefinition.ofCertificate(),
-                    ModelDefinition.ofTransactions("list-append", "lists", Transactions.Kind.LISTS,
-                            "txn [[append key element] [r key elements] …]"),
-                    ModelDefinition.ofTransactions("rw-register", "registers", Transactions.Kind.REGISTERS,
-                            "txn [[w key value] [r key value] …]")),
-            NamedChecks.all().stream().map(ModelDefinition::ofInvariant))
-            .<ModelDefinition>flatMap(models -> models).toList();
+                    Models.all().stream().map(ModelDefinition::searching),
+                    Stream.of(
+                            ModelDefinition.ofCertificate(),
+                            ModelDefinition.ofTransactions(
+                                    "list-append",
+                                    "lists",
+                                    Transactions.Kind.LISTS,
+                                    "txn [[append key element] [r key elements] …]"),
+                            ModelDefinition.ofTransactions(
+                                    "rw-register",
+                                    "registers",
+                                    Transactions.Kind.REGISTERS,
+                                    "txn [[w key value] [r key value] …]")),
+                    NamedChecks.all().stream().map(ModelDefinition::ofInvariant))
+            .<ModelDefinition>flatMap(models -> models)
+            .toList();
 
     /** The Maelstrom workloads whose model has another name. */
-    private static final Map<String, String> MODEL_OF_WORKLOAD = Map.of("broadcast", "g-set", "g-counter", "pn-counter",
-            "lin-kv", "cas-register", "txn-list-append", "list-append", "txn-rw-register", "rw-register");
+    private static final Map<String, String> MODEL_OF_WORKLOAD = Map.of(
+            "broadcast",
+            "g-set",
+            "g-counter",
+            "pn-counter",
+            "lin-kv",
+            "cas-register",
+            "txn-list-append",
+            "list-append",
+            "txn-rw-register",
+            "rw-register");
 
     private CheckRegistry() {}
 
     /** Returns the checks of runs, in the order in which reports show them. */
     public static List<CheckDefinition> checks() {
-        return Stream.of(OF_ORDER, ofWorkloads(false), OF_READS, ofWorkloads(true), OF_CLUSTER).flatMap(List::stream)
+        return Stream.of(OF_ORDER, ofWorkloads(false), OF_READS, ofWorkloads(true), OF_CLUSTER)
+                .flatMap(List::stream)
                 .toList();
     }
 
     /** A lease may only seem wrong because a read or a watch was, so reports show the checks of leases later. */
     private static List<CheckDefinition> ofWorkloads(boolean withLeases) {
-        return WorkloadRegistry.all().stream().filter(workload -> workload.leases().isZero() != withLeases)
+        return WorkloadRegistry.all().stream()
+                .filter(workload -> workload.leases().isZero() != withLeases)
                 .flatMap(workload -> workload.checks().stream().map(check -> defined(check, workload.traits())))
                 .toList();
     }
@@ -168,7 +198,8 @@ public final class CheckRegistry {
         Set<CheckDefinition.Trait> traits = EnumSet.of(VIOLATED_BY_LOSS);
         if (!stated.contains(WorkloadDefinition.Trait.NOT_SIMULATED)) traits.add(SIMULATED);
         return of(context -> check.factory().apply(context.clockDrift()), traits.toArray(CheckDefinition.Trait[]::new))
-                .judging(check.operation()).needing(check.needs().toArray(RequiredGuarantee[]::new));
+                .judging(check.operation())
+                .needing(check.needs().toArray(RequiredGuarantee[]::new));
     }
 
     /** Returns the names of {@link #checks}. */
@@ -205,8 +236,10 @@ public final class CheckRegistry {
     /** @throws IllegalArgumentException one line, which names the unknown check and the known ones */
     public static List<Check> named(List<String> names, Map<String, Supplier<Stream<String>>> logs) {
         requireKnown(names);
-        return checks().stream().filter(check -> names.contains(check.name()))
-                .map(check -> check.factory().apply(CheckContext.withLogs(logs))).toList();
+        return checks().stream()
+                .filter(check -> names.contains(check.name()))
+                .map(check -> check.factory().apply(CheckContext.withLogs(logs)))
+                .toList();
     }
 
     static void requireKnown(Collection<String> names) {
@@ -219,9 +252,13 @@ public final class CheckRegistry {
     }
 
     private static Check replicaReads(CheckContext context) {
-        return new ReplicaReads(levels -> Stream.of(OF_ORDER, ofWorkloads(false), OF_READS).flatMap(List::stream)
-                .filter(check -> !check.operations().isEmpty() && !check.operations().contains(F.WATCH))
-                .filter(check -> check.unmetNeed(levels).isEmpty()).map(check -> check.factory().apply(context)).toList());
+        return new ReplicaReads(levels -> Stream.of(OF_ORDER, ofWorkloads(false), OF_READS)
+                .flatMap(List::stream)
+                .filter(check ->
+                        !check.operations().isEmpty() && !check.operations().contains(F.WATCH))
+                .filter(check -> check.unmetNeed(levels).isEmpty())
+                .map(check -> check.factory().apply(context))
+                .toList());
     }
 
     private static Check watch(CheckContext context) {

@@ -58,8 +58,14 @@ public record CheckSelection(List<Check> checks, List<SkippedCheck> skipped) {
      * @param notJudged the checks that the store or the cluster declares to have no basis for
      * @param hasLogs whether the nodes' logs can be read
      */
-    public record Prospect(List<String> named, Collection<String> requested, Predicate<String> supported,
-            Guarantees guarantees, Collection<String> notJudged, boolean hasLogs, int nodes) {}
+    public record Prospect(
+            List<String> named,
+            Collection<String> requested,
+            Predicate<String> supported,
+            Guarantees guarantees,
+            Collection<String> notJudged,
+            boolean hasLogs,
+            int nodes) {}
 
     public CheckSelection {
         checks = List.copyOf(checks);
@@ -70,8 +76,11 @@ public record CheckSelection(List<Check> checks, List<SkippedCheck> skipped) {
     public static List<SkippedCheck> skippedIn(Prospect run) {
         List<SkippedCheck> skipped = new ArrayList<>();
         for (CheckDefinition check : CheckRegistry.checks()) {
-            List<String> requested = check.operations().stream().filter(run.requested()::contains).toList();
-            boolean wanted = run.named().isEmpty() ? check.operations().isEmpty() || !requested.isEmpty()
+            List<String> requested = check.operations().stream()
+                    .filter(run.requested()::contains)
+                    .toList();
+            boolean wanted = run.named().isEmpty()
+                    ? check.operations().isEmpty() || !requested.isEmpty()
                     : run.named().contains(check.name());
             if (!wanted || (run.named().isEmpty() && lacksRevisions(check.name(), run.notJudged()))) continue;
             skipReason(check, run.guarantees(), run.named().isEmpty() ? run.notJudged() : List.of())
@@ -94,8 +103,8 @@ public record CheckSelection(List<Check> checks, List<SkippedCheck> skipped) {
         return Optional.empty();
     }
 
-    private static Optional<String> skipReason(CheckDefinition check, Guarantees guarantees,
-            Collection<String> notJudged) {
+    private static Optional<String> skipReason(
+            CheckDefinition check, Guarantees guarantees, Collection<String> notJudged) {
         return notJudged.contains(check.name()) ? Optional.of(NO_BASIS) : check.unmetNeed(guarantees);
     }
 
@@ -104,47 +113,57 @@ public record CheckSelection(List<Check> checks, List<SkippedCheck> skipped) {
         if (neverStarted(history)) {
             Check start = new FailedStart(new NodeLogs(context.logs()));
             return new CheckSelection(
-                    AssertionCheck.hasFailure(history) ? List.of(new AssertionCheck(), start) : List.of(start), List.of());
+                    AssertionCheck.hasFailure(history) ? List.of(new AssertionCheck(), start) : List.of(start),
+                    List.of());
         }
         List<String> named = texts(history.run().path(NAMED));
         List<Check> missing = PlannedWorkloads.missingChecks(history, CheckRegistry.names());
         CheckRegistry.requireKnown(named.stream()
-                .filter(name -> missing.stream().noneMatch(check -> check.name().equals(name))).toList());
+                .filter(name -> missing.stream().noneMatch(check -> check.name().equals(name)))
+                .toList());
         Set<String> wanted = named.isEmpty() ? concerning(history, context) : withImplied(named, history);
         if (FaultsEffective.isPlanned(history)) {
             wanted.add(new FaultsEffective().name()); // a nemesis that did nothing must not pass
         }
         List<String> notJudged = texts(history.run().path(NOT_JUDGED));
-        CheckSelection chosen = choose(history, context, check -> wanted.contains(check.name()),
-                named.isEmpty() ? notJudged : List.of());
+        CheckSelection chosen = choose(
+                history, context, check -> wanted.contains(check.name()), named.isEmpty() ? notJudged : List.of());
         // The reader of a VALID must see what it does not cover.
         List<SkippedCheck> skipped = new ArrayList<>(chosen.skipped());
         if (DurableWrites.lacksFinalReads(history) && !wanted.contains(DurableWrites.NAME)) {
-            skipped.add(new SkippedCheck(DurableWrites.NAME, "the history has no final-read, so a lost write may not show"));
+            skipped.add(new SkippedCheck(
+                    DurableWrites.NAME, "the history has no final-read, so a lost write may not show"));
         }
         if (!named.isEmpty()) {
             Set<String> unlisted = concerning(history, context);
             unlisted.removeAll(wanted);
-            choose(history, context, check -> unlisted.contains(check.name()), notJudged).checks()
+            choose(history, context, check -> unlisted.contains(check.name()), notJudged)
+                    .checks()
                     .forEach(check -> skipped.add(new SkippedCheck(check.name(), NOT_LISTED)));
         }
         List<Check> idle = named.isEmpty() ? PlannedWorkloads.idleChecks(history, WorkloadRegistry.all()) : List.of();
-        return new CheckSelection(Stream.of(missing, idle, chosen.checks()).flatMap(List::stream).toList(), skipped);
+        return new CheckSelection(
+                Stream.of(missing, idle, chosen.checks()).flatMap(List::stream).toList(), skipped);
     }
 
     /** Chooses for a simulation. A check that the scenario names is chosen even if the history does not concern it. */
     public static CheckSelection forSimulation(History history, List<String> named, double clockDrift) {
         CheckContext context = CheckContext.ofSimulation(clockDrift);
         Set<String> wanted = named.isEmpty() ? concerning(history, context) : withImplied(named, history);
-        return choose(history, context, check -> wanted.contains(check.name())
-                && (check.has(Trait.SIMULATED) || !named.isEmpty() && check.has(Trait.SIMULATED_IF_NAMED)), List.of());
+        return choose(
+                history,
+                context,
+                check -> wanted.contains(check.name())
+                        && (check.has(Trait.SIMULATED) || !named.isEmpty() && check.has(Trait.SIMULATED_IF_NAMED)),
+                List.of());
     }
 
     /** Returns the names of the checks that can decide a simulation. */
     public static List<String> simulated() {
         return CheckRegistry.checks().stream()
                 .filter(check -> check.has(Trait.SIMULATED) || check.has(Trait.SIMULATED_IF_NAMED))
-                .map(CheckDefinition::name).toList();
+                .map(CheckDefinition::name)
+                .toList();
     }
 
     /** Returns the names together with those of the checks that no pass can do without. */
@@ -152,28 +171,34 @@ public record CheckSelection(List<Check> checks, List<SkippedCheck> skipped) {
         Set<String> all = new LinkedHashSet<>(names);
         for (CheckDefinition check : CheckRegistry.checks()) {
             // Linearizability is a claim about all fields of a key, versions included.
-            boolean implied = check.has(Trait.IMPLIED) || check.name().equals(KeyVersions.NAME)
-                    && names.stream().anyMatch(name -> name.startsWith("linearizable-"));
+            boolean implied = check.has(Trait.IMPLIED)
+                    || check.name().equals(KeyVersions.NAME)
+                            && names.stream().anyMatch(name -> name.startsWith("linearizable-"));
             if (implied && check.factory().apply(CheckContext.NONE).concerns(history)) all.add(check.name());
         }
         return all;
     }
 
     private static Set<String> concerning(History history, CheckContext context) {
-        return CheckRegistry.checks().stream().filter(check -> check.factory().apply(context).concerns(history))
-                .map(CheckDefinition::name).collect(Collectors.toCollection(HashSet::new));
+        return CheckRegistry.checks().stream()
+                .filter(check -> check.factory().apply(context).concerns(history))
+                .map(CheckDefinition::name)
+                .collect(Collectors.toCollection(HashSet::new));
     }
 
-    private static CheckSelection choose(History history, CheckContext context, Predicate<CheckDefinition> wanted,
-            List<String> notJudged) {
+    private static CheckSelection choose(
+            History history, CheckContext context, Predicate<CheckDefinition> wanted, List<String> notJudged) {
         Guarantees guarantees = Guarantees.of(history);
         List<Check> checks = new ArrayList<>();
         List<SkippedCheck> skipped = new ArrayList<>();
         for (CheckDefinition check : CheckRegistry.checks()) {
-            if (!wanted.test(check) || (lacksRevisions(check.name(), notJudged) && !Told.hasRevisions(history))) continue;
-            skipReason(check, guarantees, notJudged).ifPresentOrElse(
-                    reason -> skipped.add(new SkippedCheck(check.name(), reason)),
-                    () -> checks.add(check.create(context, guarantees)));
+            if (!wanted.test(check) || (lacksRevisions(check.name(), notJudged) && !Told.hasRevisions(history))) {
+                continue;
+            }
+            skipReason(check, guarantees, notJudged)
+                    .ifPresentOrElse(
+                            reason -> skipped.add(new SkippedCheck(check.name(), reason)),
+                            () -> checks.add(check.create(context, guarantees)));
         }
         skipped.sort(Comparator.comparingInt(check -> notJudged.indexOf(check.check())));
         return new CheckSelection(checks, skipped);
@@ -182,7 +207,9 @@ public record CheckSelection(List<Check> checks, List<SkippedCheck> skipped) {
     private static boolean neverStarted(History history) {
         List<Event> phases = history.notes(F.PHASE);
         JsonNode only = phases.size() == 1 ? phases.get(0).value() : null;
-        return only != null && only.path("name").asText().equals("setup") && history.notes(F.BROKEN_PROMISE).isEmpty();
+        return only != null
+                && only.path("name").asText().equals("setup")
+                && history.notes(F.BROKEN_PROMISE).isEmpty();
     }
 
     private static List<String> texts(JsonNode list) {

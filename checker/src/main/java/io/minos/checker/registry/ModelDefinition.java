@@ -24,7 +24,11 @@ import java.util.function.BiFunction;
  * @param operations the operations that it knows, one a line
  * @param factory throws a {@code HarnessFailure} for an operation that the model does not know
  */
-public record ModelDefinition(String name, String description, List<String> operations, Method method,
+public record ModelDefinition(
+        String name,
+        String description,
+        List<String> operations,
+        Method method,
         BiFunction<Recording, Settings, Check> factory) {
     /** How a model decides, and thus which settings matter. */
     public enum Method {
@@ -43,32 +47,56 @@ public record ModelDefinition(String name, String description, List<String> oper
      *
      * @param second an engine that must agree with the first
      */
-    public record Settings(List<ConsistencyModel> consistency, NamedCheck.Terms terms, Refusals refusals, Engine engine,
-            Optional<Engine> second, Crew crew) {}
+    public record Settings(
+            List<ConsistencyModel> consistency,
+            NamedCheck.Terms terms,
+            Refusals refusals,
+            Engine engine,
+            Optional<Engine> second,
+            Crew crew) {}
 
     public ModelDefinition {
         operations = List.copyOf(operations);
     }
 
     static <S, A> ModelDefinition searching(NamedModel<S, A> model) {
-        return new ModelDefinition(model.name(), model.description(), model.words(), Method.SEARCH,
-                (recording, settings) -> new ModelCheck<>(model, model.spans(recording, settings.refusals()),
-                        settings.engine(), settings.second(), settings.crew()));
+        return new ModelDefinition(
+                model.name(),
+                model.description(),
+                model.words(),
+                Method.SEARCH,
+                (recording, settings) -> new ModelCheck<>(
+                        model,
+                        model.spans(recording, settings.refusals()),
+                        settings.engine(),
+                        settings.second(),
+                        settings.crew()));
     }
 
     static ModelDefinition ofCertificate() {
-        return new ModelDefinition(EtcdReport.MODEL, EtcdModelCheck.DESCRIPTION, EtcdModelCheck.OPERATIONS, Method.CERTIFICATE,
+        return new ModelDefinition(
+                EtcdReport.MODEL,
+                EtcdModelCheck.DESCRIPTION,
+                EtcdModelCheck.OPERATIONS,
+                Method.CERTIFICATE,
                 (recording, settings) -> new EtcdModelCheck(recording));
     }
 
     static ModelDefinition ofTransactions(String name, String objects, Transactions.Kind kind, String operation) {
-        return new ModelDefinition(name, "transactions over " + objects + ", checked by their dependency graph",
-                List.of(operation), Method.DEPENDENCIES,
+        return new ModelDefinition(
+                name,
+                "transactions over " + objects + ", checked by their dependency graph",
+                List.of(operation),
+                Method.DEPENDENCIES,
                 (recording, settings) -> new TxnsCheck(name, recording, kind, settings.consistency()));
     }
 
     static ModelDefinition ofInvariant(NamedCheck check) {
-        return new ModelDefinition(check.name(), check.description(), check.words(), Method.INVARIANT,
+        return new ModelDefinition(
+                check.name(),
+                check.description(),
+                check.words(),
+                Method.INVARIANT,
                 (recording, settings) -> check.of(recording, settings.terms()));
     }
 }

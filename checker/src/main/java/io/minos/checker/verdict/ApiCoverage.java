@@ -36,8 +36,8 @@ public record ApiCoverage(@JsonValue Map<String, Row> rows) {
      * @param reason why no workload of Minos sends it; empty if one does
      */
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
-    public record Row(long sent, long answered, Map<String, Long> sentUnder, Map<String, Long> answeredUnder,
-            String reason) {
+    public record Row(
+            long sent, long answered, Map<String, Long> sentUnder, Map<String, Long> answeredUnder, String reason) {
         public Row {
             sentUnder = byKind(sentUnder);
             answeredUnder = byKind(answeredUnder);
@@ -46,12 +46,17 @@ public record ApiCoverage(@JsonValue Map<String, Row> rows) {
 
         private static Map<String, Long> byKind(@Nullable Map<String, Long> counts) {
             return counts == null || counts.isEmpty()
-                    ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(Map.copyOf(counts)));
+                    ? Map.of()
+                    : Collections.unmodifiableMap(new TreeMap<>(Map.copyOf(counts)));
         }
 
         private Row plus(Row other) {
-            return new Row(sent + other.sent, answered + other.answered, sum(sentUnder, other.sentUnder),
-                    sum(answeredUnder, other.answeredUnder), other.reason.isEmpty() ? "" : reason);
+            return new Row(
+                    sent + other.sent,
+                    answered + other.answered,
+                    sum(sentUnder, other.sentUnder),
+                    sum(answeredUnder, other.answeredUnder),
+                    other.reason.isEmpty() ? "" : reason);
         }
 
         private static Map<String, Long> sum(Map<String, Long> one, Map<String, Long> other) {
@@ -112,8 +117,10 @@ public record ApiCoverage(@JsonValue Map<String, Row> rows) {
             if (row.sent > 0) {
                 json.put("sent", row.sent).put("answered", row.answered);
             }
-            row.sentUnder.forEach((kind, count) -> json.withObjectProperty("sentUnder").put(kind, count));
-            row.answeredUnder.forEach((kind, count) -> json.withObjectProperty("answeredUnder").put(kind, count));
+            row.sentUnder.forEach(
+                    (kind, count) -> json.withObjectProperty("sentUnder").put(kind, count));
+            row.answeredUnder.forEach(
+                    (kind, count) -> json.withObjectProperty("answeredUnder").put(kind, count));
             if (!row.reason.isEmpty()) {
                 json.put("reason", row.reason);
             }
@@ -126,8 +133,14 @@ public record ApiCoverage(@JsonValue Map<String, Row> rows) {
         Map<String, Row> rows = new LinkedHashMap<>();
         for (Map.Entry<String, JsonNode> entry : value.path("rows").properties()) {
             JsonNode json = entry.getValue();
-            rows.put(entry.getKey(), new Row(count(json.path("sent")), count(json.path("answered")),
-                    counts(json.path("sentUnder")), counts(json.path("answeredUnder")), json.path("reason").asText()));
+            rows.put(
+                    entry.getKey(),
+                    new Row(
+                            count(json.path("sent")),
+                            count(json.path("answered")),
+                            counts(json.path("sentUnder")),
+                            counts(json.path("answeredUnder")),
+                            json.path("reason").asText()));
         }
         return new ApiCoverage(rows);
     }

@@ -12,7 +12,10 @@ import java.util.Objects;
  * @param file the file whose loss in a power cut keeps the node from starting, with {@code #} for each number in its path;
  *     empty if the message names that file, or if no single file stands out
  */
-public record Crash(String message, String frame, @JsonInclude(JsonInclude.Include.NON_EMPTY) String file) {
+public record Crash(
+        String message,
+        String frame,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) String file) {
     public Crash {
         message = Brief.of(Objects.requireNonNullElse(message, ""));
         frame = Objects.requireNonNullElse(frame, "");

@@ -16,14 +16,22 @@ import org.jspecify.annotations.Nullable;
  * @param driver null: nobody measured it
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public record Experiment(@Nullable Hypothesis hypothesis, @Nullable Abort abort, @Nullable BlastRadius blastRadius, @Nullable Driver driver) {
+public record Experiment(
+        @Nullable Hypothesis hypothesis,
+        @Nullable Abort abort,
+        @Nullable BlastRadius blastRadius,
+        @Nullable Driver driver) {
     /** Of a history that says nothing of it. */
     public static final Experiment NONE = new Experiment(null, null, null, null);
 
     /** What there is to say besides the outcome. */
     public List<String> sentences() {
-        return Stream.of(Stream.ofNullable(abort).map(Abort::sentence), Stream.ofNullable(blastRadius).map(BlastRadius::sentence), Stream.ofNullable(driver).map(Driver::sentence))
-                .flatMap(each -> each).toList();
+        return Stream.of(
+                        Stream.ofNullable(abort).map(Abort::sentence),
+                        Stream.ofNullable(blastRadius).map(BlastRadius::sentence),
+                        Stream.ofNullable(driver).map(Driver::sentence))
+                .flatMap(each -> each)
+                .toList();
     }
 
     /**
@@ -56,7 +64,11 @@ public record Experiment(@Nullable Hypothesis hypothesis, @Nullable Abort abort,
      * @param operations of the load that were sent to a node while it was under a fault
      * @param down the members that were down at some time although no fault had hit them
      */
-    public record BlastRadius(int nodes, int ofNodes, long operations, long ofOperations,
+    public record BlastRadius(
+            int nodes,
+            int ofNodes,
+            long operations,
+            long ofOperations,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> down) {
         public BlastRadius {
             down = Parts.list(down);
@@ -68,20 +80,26 @@ public record Experiment(@Nullable Hypothesis hypothesis, @Nullable Abort abort,
 
         public String sentence() {
             if (!down.isEmpty()) {
-                return "At most " + nodes + " of " + ofNodes + " nodes " + (nodes == 1 ? "was" : "were") + " under faults or down at a time; "
-                        + String.join(" and ", down) + " went down without a fault.";
+                return "At most " + nodes + " of " + ofNodes + " nodes " + (nodes == 1 ? "was" : "were")
+                        + " under faults or down at a time; " + String.join(" and ", down)
+                        + " went down without a fault.";
             }
-            return "At most " + nodes + " of " + ofNodes + (ofNodes == 1 ? " node " : " nodes ") + (nodes == 1 ? "was" : "were")
-                    + " under faults at a time, and " + percent((double) operations / Math.max(1, ofOperations)) + " of the load went to them meanwhile.";
+            return "At most " + nodes + " of " + ofNodes + (ofNodes == 1 ? " node " : " nodes ")
+                    + (nodes == 1 ? "was" : "were") + " under faults at a time, and "
+                    + percent((double) operations / Math.max(1, ofOperations)) + " of the load went to them meanwhile.";
         }
     }
 
     /** What kept the load from being faster. */
     public enum Bound {
-        @JsonProperty("none") NONE,
-        @JsonProperty("store") STORE,
-        @JsonProperty("machine") MACHINE,
-        @JsonProperty("driver") DRIVER
+        @JsonProperty("none")
+        NONE,
+        @JsonProperty("store")
+        STORE,
+        @JsonProperty("machine")
+        MACHINE,
+        @JsonProperty("driver")
+        DRIVER
     }
 
     /**
@@ -95,9 +113,17 @@ public record Experiment(@Nullable Hypothesis hypothesis, @Nullable Abort abort,
      * @param ofProcessors that this machine has
      * @param machine part of these that was busy, whoever with
      */
-    public record Driver(double asked, double reached, double waiting, double resting, double processors, int ofProcessors, double machine) {
+    public record Driver(
+            double asked,
+            double reached,
+            double waiting,
+            double resting,
+            double processors,
+            int ofProcessors,
+            double machine) {
         /** Less than this part of what was asked for is worth a word. */
         private static final double ENOUGH = 0.8;
+
         private static final double BUSY = 0.9;
         /** A client that has an answer must be told what to do next. */
         private static final double OCCUPIED = 0.8;
@@ -114,16 +140,23 @@ public record Experiment(@Nullable Hypothesis hypothesis, @Nullable Abort abort,
 
         public String sentence() {
             String busy = String.format(Locale.ROOT, "%.1f of %d processors", processors, ofProcessors);
-            String clients = "its clients waited for responses " + percent(waiting) + " of the time" + (resting < 0.005 ? "" : " and backed off after errors " + percent(resting));
+            String clients = "its clients waited for responses " + percent(waiting) + " of the time"
+                    + (resting < 0.005 ? "" : " and backed off after errors " + percent(resting));
             String rates = asked > 0
-                    ? String.format(Locale.ROOT, "%,.0f operations a second were requested, and %,.0f reached", asked, reached)
+                    ? String.format(
+                            Locale.ROOT, "%,.0f operations a second were requested, and %,.0f reached", asked, reached)
                     : String.format(Locale.ROOT, "At rate max, %,.0f operations a second were reached", reached);
-            return rates + switch (bound()) {
-                case NONE -> "; the driver took " + busy + ", and " + clients + ".";
-                case STORE -> ". The store was the bottleneck: " + clients.replaceFirst("its", "the") + ", and the driver took " + busy + ". More clients may reach more.";
-                case MACHINE -> ". This machine was the bottleneck: its processors were busy " + percent(machine) + " of the time, and the driver took " + busy + ".";
-                case DRIVER -> ". The driver was the bottleneck: it took " + busy + ", and " + clients + ".";
-            };
+            return rates
+                    + switch (bound()) {
+                        case NONE -> "; the driver took " + busy + ", and " + clients + ".";
+                        case STORE ->
+                            ". The store was the bottleneck: " + clients.replaceFirst("its", "the")
+                                    + ", and the driver took " + busy + ". More clients may reach more.";
+                        case MACHINE ->
+                            ". This machine was the bottleneck: its processors were busy " + percent(machine)
+                                    + " of the time, and the driver took " + busy + ".";
+                        case DRIVER -> ". The driver was the bottleneck: it took " + busy + ", and " + clients + ".";
+                    };
         }
     }
 

@@ -14,5 +14,11 @@ import org.jspecify.annotations.Nullable;
  * @param duringFault how many that node acknowledged during that fault
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public record Extent(String operation, long lost, long acknowledged, boolean complete, @Nullable String fault,
-        @Nullable String node, long duringFault) {}
+public record Extent(
+        String operation,
+        long lost,
+        long acknowledged,
+        boolean complete,
+        @Nullable String fault,
+        @Nullable String node,
+        long duringFault) {}

@@ -24,7 +24,8 @@ public record Fingerprint(String promise, String operation, String what) {
     public static Fingerprint of(String text) {
         String[] parts = text.split("/", PARTS);
         if (parts.length < PARTS) {
-            throw new IllegalArgumentException("a fingerprint has the form check/operation/what, and this has not: " + text);
+            throw new IllegalArgumentException(
+                    "a fingerprint has the form check/operation/what, and this has not: " + text);
         }
         return new Fingerprint(parts[0], parts[1], parts[2]);
     }

@@ -16,7 +16,11 @@ import org.jspecify.annotations.Nullable;
  * @param context the indices of a few further operations that show how its numbers came about
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public record Impossible(long operation, @Nullable Long line, @Nullable String possible, @Nullable String symptom,
+public record Impossible(
+        long operation,
+        @Nullable Long line,
+        @Nullable String possible,
+        @Nullable String symptom,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Long> context) {
     public Impossible {
         context = Parts.list(context);

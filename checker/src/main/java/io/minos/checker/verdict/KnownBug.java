@@ -30,6 +30,8 @@ public record KnownBug(String name, String what, List<String> mendedIn, String l
             return "no version yet";
         }
         int last = mendedIn.size() - 1;
-        return last == 0 ? mendedIn.get(0) : String.join(", ", mendedIn.subList(0, last)) + " and " + mendedIn.get(last);
+        return last == 0
+                ? mendedIn.get(0)
+                : String.join(", ", mendedIn.subList(0, last)) + " and " + mendedIn.get(last);
     }
 }

@@ -19,16 +19,38 @@ import java.util.Objects;
  *     if only its symptom may be stated; empty if its kind says what a check has observed, and in older results
  */
 @JsonInclude(JsonInclude.Include.NON_DEFAULT)
-public record Origin(long rightNanos, long wrongNanos, String operation, List<String> keys, List<String> nodes,
-        List<Suspect> suspects, boolean passing, List<String> relaxations, List<List<String>> explanations,
+public record Origin(
+        long rightNanos,
+        long wrongNanos,
+        String operation,
+        List<String> keys,
+        List<String> nodes,
+        List<Suspect> suspects,
+        boolean passing,
+        List<String> relaxations,
+        List<List<String>> explanations,
         String name) {
-    public Origin(long rightNanos, long wrongNanos, String operation, List<String> keys, List<String> nodes,
-            List<Suspect> suspects, boolean passing, List<String> relaxations, List<List<String>> explanations) {
+    public Origin(
+            long rightNanos,
+            long wrongNanos,
+            String operation,
+            List<String> keys,
+            List<String> nodes,
+            List<Suspect> suspects,
+            boolean passing,
+            List<String> relaxations,
+            List<List<String>> explanations) {
         this(rightNanos, wrongNanos, operation, keys, nodes, suspects, passing, relaxations, explanations, "");
     }
 
-    public Origin(long rightNanos, long wrongNanos, String operation, List<String> keys, List<String> nodes,
-            List<Suspect> suspects, boolean passing) {
+    public Origin(
+            long rightNanos,
+            long wrongNanos,
+            String operation,
+            List<String> keys,
+            List<String> nodes,
+            List<Suspect> suspects,
+            boolean passing) {
         this(rightNanos, wrongNanos, operation, keys, nodes, suspects, passing, List.of(), List.of());
     }
 

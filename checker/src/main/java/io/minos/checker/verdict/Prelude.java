@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param origin when its damage arose; null in older results
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
-public record Prelude(long seenNanos, List<Entry> events, @Nullable Origin origin) {
+public record Prelude(
+        long seenNanos, List<Entry> events, @Nullable Origin origin) {
     public Prelude {
         events = Parts.list(events);
     }

@@ -20,9 +20,15 @@ import org.jspecify.annotations.Nullable;
  * @param degradedExcuse a clause with what may explain {@code degraded}, if that need not be the store
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
-public record ServiceLevels(Map<Measure, LongestOutage> longest, List<Judgement.Window> writeOutages,
-        @Nullable Period before, @Nullable Period during, @Nullable Period after, @Nullable Period degraded,
-        List<String> unrecovered, @Nullable String degradedExcuse) {
+public record ServiceLevels(
+        Map<Measure, LongestOutage> longest,
+        List<Judgement.Window> writeOutages,
+        @Nullable Period before,
+        @Nullable Period during,
+        @Nullable Period after,
+        @Nullable Period degraded,
+        List<String> unrecovered,
+        @Nullable String degradedExcuse) {
 
     public ServiceLevels {
         longest = Parts.map(longest);
@@ -37,7 +43,10 @@ public record ServiceLevels(Map<Measure, LongestOutage> longest, List<Judgement.
      * @param nanosMax the longest time between two successes
      * @param open whether an outage had not ended when the clients stopped, so that {@code nanosMax} bounds nothing
      */
-    public record LongestOutage(long nanosMin, long nanosMax, @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean open) {
+    public record LongestOutage(
+            long nanosMin,
+            long nanosMax,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean open) {
         /** Returns VALID only if the upper bound keeps the limit, and INVALID only if the lower bound exceeds it. */
         public Verdict against(long limitNanos) {
             if (nanosMin > limitNanos) return Verdict.INVALID;
@@ -45,8 +54,8 @@ public record ServiceLevels(Map<Measure, LongestOutage> longest, List<Judgement.
         }
 
         public LongestOutage or(LongestOutage other) {
-            return new LongestOutage(Math.max(nanosMin, other.nanosMin), Math.max(nanosMax, other.nanosMax),
-                    open || other.open);
+            return new LongestOutage(
+                    Math.max(nanosMin, other.nanosMin), Math.max(nanosMax, other.nanosMax), open || other.open);
         }
     }
 
@@ -58,8 +67,17 @@ public record ServiceLevels(Map<Measure, LongestOutage> longest, List<Judgement.
      * @param byError the number of errors by name, as {@code errorsByNode} has it by node
      */
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
-    public record Period(long nanos, long requests, long errors, long successes, long reads, long writes, long p50Nanos,
-            long p99Nanos, Map<String, Long> byError, Map<String, Long> errorsByNode) {
+    public record Period(
+            long nanos,
+            long requests,
+            long errors,
+            long successes,
+            long reads,
+            long writes,
+            long p50Nanos,
+            long p99Nanos,
+            Map<String, Long> byError,
+            Map<String, Long> errorsByNode) {
         public Period {
             byError = Parts.map(byError);
             errorsByNode = Parts.map(errorsByNode);
@@ -80,14 +98,17 @@ public record ServiceLevels(Map<Measure, LongestOutage> longest, List<Judgement.
         if (degraded == null || before == null) return Optional.empty();
         boolean fails = Math.round(100 * degraded.errorShare()) > Math.round(100 * before.errorShare());
         return Optional.of("The store did not return to its steady state after the last heal: at the end of the load "
-                + "it served " + figures(degraded, fails) + ", against " + figures(before, fails) + " before the faults."
+                + "it served " + figures(degraded, fails) + ", against " + figures(before, fails)
+                + " before the faults."
                 + (degradedExcuse == null ? "" : " The store may not be to blame, because " + degradedExcuse + "."));
     }
 
     private static String figures(Period period, boolean withErrors) {
         double millis = period.p50Nanos() / 1e6;
         return String.format(Locale.ROOT, "%,.0f requests a second", period.perSecond(period.successes()))
-                + (millis == 0 ? "" : String.format(Locale.ROOT, " at a median of %,." + (millis < 10 ? 1 : 0) + "f ms", millis))
+                + (millis == 0
+                        ? ""
+                        : String.format(Locale.ROOT, " at a median of %,." + (millis < 10 ? 1 : 0) + "f ms", millis))
                 + (withErrors ? " with " + Math.round(100 * period.errorShare()) + "% errors" : "");
     }
 }

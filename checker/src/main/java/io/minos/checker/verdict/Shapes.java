@@ -24,6 +24,7 @@ public final class Shapes {
     public static final String FROM_NOWHERE = "from-nowhere";
     /** A transaction was refused because it reads a compacted or future revision or a forbidden key, and its writes took effect. */
     public static final String REFUSED_TXN_APPLIED = "refused-txn-applied";
+
     public static final String PROMOTED_BY_UPDATE = "promoted-by-update";
 
     /** A transaction that puts and deletes one key was not refused. */

@@ -8,7 +8,10 @@ import java.util.List;
  *
  * @param excuses if it is skipped because all its violations are excused, these excuses, as in a check's facts
  */
-public record SkippedCheck(String check, String reason, @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Object> excuses) {
+public record SkippedCheck(
+        String check,
+        String reason,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Object> excuses) {
     public SkippedCheck {
         excuses = Parts.list(excuses);
     }

@@ -11,7 +11,11 @@ import org.jspecify.annotations.Nullable;
  * @param extent null unless they are lost writes
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public record Violations(Fingerprint fingerprint, long count, int smallest, @Nullable Extent extent) {
+public record Violations(
+        Fingerprint fingerprint,
+        long count,
+        int smallest,
+        @Nullable Extent extent) {
     public Violations(Fingerprint fingerprint, long count, int smallest) {
         this(fingerprint, count, smallest, null);
     }

@@ -14,8 +14,10 @@ public interface CompanionWorkload extends ClientWorkload {
 
     @Override
     default Optional<String> missingAmong(List<WorkloadDefinition> running) {
-        return running.stream().anyMatch(other -> other.share() > 0 && !other.kind().equals(F.TEST_COMMANDS))
-                ? Optional.empty() : Optional.of("a workload with a share of the load");
+        return running.stream()
+                        .anyMatch(other -> other.share() > 0 && !other.kind().equals(F.TEST_COMMANDS))
+                ? Optional.empty()
+                : Optional.of("a workload with a share of the load");
     }
 
     @Override

@@ -21,8 +21,8 @@ public interface CustomWorkload extends WorkloadDefinition {
     /** Returns the model or the checker. By default the workload itself implements one of them. */
     default Specification specification() {
         if (this instanceof Specification itself) return itself;
-        throw new IllegalArgumentException("it has no model and no checker; implement SequentialModel, or override"
-                + " specification");
+        throw new IllegalArgumentException(
+                "it has no model and no checker; implement SequentialModel, or override" + " specification");
     }
 
     /**

@@ -10,6 +10,9 @@ final class DefaultKinds extends ClassValue<String> {
 
     @Override
     protected String computeValue(Class<?> type) {
-        return type.getSimpleName().replace("Workload", "").replaceAll("(?<=.)(?=[A-Z])", "-").toLowerCase(Locale.ROOT);
+        return type.getSimpleName()
+                .replace("Workload", "")
+                .replaceAll("(?<=.)(?=[A-Z])", "-")
+                .toLowerCase(Locale.ROOT);
     }
 }

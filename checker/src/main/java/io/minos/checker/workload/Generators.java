@@ -33,8 +33,8 @@ public final class Generators {
      * @param request as in {@link #of}
      * @param update returns the state after a completion, and must not modify the old state
      */
-    public static <S> OperationGenerator stateful(S initial, BiFunction<S, Context, ?> request,
-            BiFunction<S, Completion, S> update) {
+    public static <S> OperationGenerator stateful(
+            S initial, BiFunction<S, Context, ?> request, BiFunction<S, Completion, S> update) {
         return new Stateful<>(initial, request, update);
     }
 
@@ -78,9 +78,12 @@ public final class Generators {
             implements Combinator {
         @Override
         public Optional<Step> next(Context context) {
-            return Optional.ofNullable(request.apply(state, context)).map(drawn -> new Step(
-                    drawn instanceof Action action ? action : CustomAction.of(context.workload(), context.key(), drawn),
-                    this));
+            return Optional.ofNullable(request.apply(state, context))
+                    .map(drawn -> new Step(
+                            drawn instanceof Action action
+                                    ? action
+                                    : CustomAction.of(context.workload(), context.key(), drawn),
+                            this));
         }
 
         @Override
@@ -92,10 +95,12 @@ public final class Generators {
     private record Mixed(List<OperationGenerator> parts) implements Combinator {
         @Override
         public Optional<Step> next(Context context) {
-            List<Integer> untried = new ArrayList<>(IntStream.range(0, parts.size()).boxed().toList());
+            List<Integer> untried =
+                    new ArrayList<>(IntStream.range(0, parts.size()).boxed().toList());
             while (!untried.isEmpty()) {
                 int index = untried.remove(context.random().nextInt(untried.size()));
-                Optional<Step> step = parts.get(index).next(context)
+                Optional<Step> step = parts.get(index)
+                        .next(context)
                         .map(own -> Combinator.around(own, new Mixed(Combinator.replaced(parts, index, own.next()))));
                 if (step.isPresent()) return step;
             }
@@ -109,14 +114,16 @@ public final class Generators {
 
         @Override
         public OperationGenerator observe(Completion completion) {
-            return new Mixed(parts.stream().map(part -> part.observe(completion)).toList());
+            return new Mixed(
+                    parts.stream().map(part -> part.observe(completion)).toList());
         }
     }
 
     private record Limited(int left, OperationGenerator inner) implements Combinator {
         @Override
         public Optional<Step> next(Context context) {
-            return left <= 0 ? Optional.empty()
+            return left <= 0
+                    ? Optional.empty()
                     : inner.next(context).map(step -> Combinator.around(step, new Limited(left - 1, step.next())));
         }
 
@@ -141,8 +148,8 @@ public final class Generators {
         @Override
         public Optional<Step> next(Context context) {
             return inner.next(context)
-                    .map(step -> Combinator.around(step,
-                            new Until(condition, step.next(), with(sent, step.request()))));
+                    .map(step ->
+                            Combinator.around(step, new Until(condition, step.next(), with(sent, step.request()))));
         }
 
         @Override
@@ -152,7 +159,8 @@ public final class Generators {
 
         @Override
         public OperationGenerator observe(Completion completion) {
-            return sent.contains(completion.request()) && condition.test(completion) ? mix()
+            return sent.contains(completion.request()) && condition.test(completion)
+                    ? mix()
                     : new Until(condition, inner.observe(completion), without(sent, completion.request()));
         }
     }
@@ -165,8 +173,10 @@ public final class Generators {
             if (left.get(0).isExhausted() && sent.isEmpty()) {
                 return new Phases(left.subList(1, left.size()), sent).next(context);
             }
-            return left.get(0).next(context).map(step -> Combinator.around(step,
-                    new Phases(Combinator.replaced(left, 0, step.next()), with(sent, step.request()))));
+            return left.get(0)
+                    .next(context)
+                    .map(step -> Combinator.around(
+                            step, new Phases(Combinator.replaced(left, 0, step.next()), with(sent, step.request()))));
         }
 
         @Override
@@ -176,7 +186,8 @@ public final class Generators {
 
         @Override
         public OperationGenerator observe(Completion completion) {
-            return new Phases(left.stream().map(phase -> phase.observe(completion)).toList(),
+            return new Phases(
+                    left.stream().map(phase -> phase.observe(completion)).toList(),
                     without(sent, completion.request()));
         }
     }
@@ -189,8 +200,8 @@ public final class Generators {
                         .map(step -> Combinator.around(step, new Reserved(clients, step.next(), others)));
             }
             // The others count from 0 again, so that reservations can be nested.
-            var rest = new Context(context.random(), context.nowNanos(), context.client() - clients, context.key(),
-                    context.number());
+            var rest = new Context(
+                    context.random(), context.nowNanos(), context.client() - clients, context.key(), context.number());
             return others.next(rest).map(step -> Combinator.around(step, new Reserved(clients, reserved, step.next())));
         }
 

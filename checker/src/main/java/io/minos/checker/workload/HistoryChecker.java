@@ -19,8 +19,16 @@ public non-sealed interface HistoryChecker<O> extends Specification {
      * @param result JSON's null unless it is OK
      * @param isFinal whether it was sent after the load, when all faults were healed
      */
-    record Entry<O>(long index, long completed, String process, String node, String key, O request, Event.Type type,
-            JsonNode result, boolean isFinal) {
+    record Entry<O>(
+            long index,
+            long completed,
+            String process,
+            String node,
+            String key,
+            O request,
+            Event.Type type,
+            JsonNode result,
+            boolean isFinal) {
         public boolean ok() {
             return type == Event.Type.OK;
         }

@@ -29,16 +29,23 @@ record KeyedGenerator(int width, OperationGenerator template, List<Copy> copies)
         Copy after(Completion completion) {
             int write = completion.request().readOnly() ? 0 : 1;
             boolean decided = completion.ok() || completion.failed();
-            return new Copy(key, generator.observe(completion), overlapping - (decided ? write : 0),
+            return new Copy(
+                    key,
+                    generator.observe(completion),
+                    overlapping - (decided ? write : 0),
                     indeterminate + (decided ? 0 : write));
         }
     }
 
     @Override
     public Optional<Step> next(Context context) {
-        List<Copy> live = new ArrayList<>(copies.stream().filter(copy -> !copy.isRetired()).toList());
+        List<Copy> live = new ArrayList<>(
+                copies.stream().filter(copy -> !copy.isRetired()).toList());
         List<Integer> untried = new ArrayList<>(IntStream.range(0, live.size())
-                .filter(index -> live.get(index).overlapping() < OVERLAPPING_MAX).limit(width).boxed().toList());
+                .filter(index -> live.get(index).overlapping() < OVERLAPPING_MAX)
+                .limit(width)
+                .boxed()
+                .toList());
         if (untried.size() < width) {
             // The number of a key's first request is unique also among several of these generators.
             live.add(new Copy(context.workload() + "/" + context.number(), template, 0, 0));
@@ -55,8 +62,10 @@ record KeyedGenerator(int width, OperationGenerator template, List<Copy> copies)
 
     private Optional<Step> stepOf(List<Copy> live, int index, Context context) {
         Copy copy = live.get(index);
-        return copy.generator().next(context.withKey(copy.key())).map(step -> Combinator.around(step,
-                new KeyedGenerator(width, template, Combinator.replaced(live, index, copy.after(step)))));
+        return copy.generator()
+                .next(context.withKey(copy.key()))
+                .map(step -> Combinator.around(
+                        step, new KeyedGenerator(width, template, Combinator.replaced(live, index, copy.after(step)))));
     }
 
     @Override
@@ -67,7 +76,11 @@ record KeyedGenerator(int width, OperationGenerator template, List<Copy> copies)
     @Override
     public OperationGenerator observe(Completion completion) {
         String key = completion.request().firstKey();
-        return new KeyedGenerator(width, template,
-                copies.stream().map(copy -> copy.key().equals(key) ? copy.after(completion) : copy).toList());
+        return new KeyedGenerator(
+                width,
+                template,
+                copies.stream()
+                        .map(copy -> copy.key().equals(key) ? copy.after(completion) : copy)
+                        .toList());
     }
 }

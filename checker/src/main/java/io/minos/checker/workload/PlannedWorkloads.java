@@ -38,8 +38,9 @@ public final class PlannedWorkloads {
         run.withObjectProperty(PREFIXES).put(workload.prefix(), workload.kind());
         ObjectNode stated = run.withObjectProperty(WORKLOADS).putObject(workload.kind());
         stated.put("keys", workload.keyModel().name().toLowerCase(Locale.ROOT));
-        workload.checks().forEach(check ->
-                stated.withArrayProperty("checks").add(check.factory().apply(OptionalDouble.empty()).name()));
+        workload.checks()
+                .forEach(check -> stated.withArrayProperty("checks")
+                        .add(check.factory().apply(OptionalDouble.empty()).name()));
         if (workload instanceof CustomWorkload custom) {
             stated.withArrayProperty("checks").add(CHECK_PREFIX + custom.kind());
             ObjectNode judgedBy = stated.putObject(JUDGED_BY);
@@ -60,8 +61,13 @@ public final class PlannedWorkloads {
     public static Map<String, KeyModel> keyModels(History history) {
         Map<String, KeyModel> models = new HashMap<>();
         for (Map.Entry<String, JsonNode> prefix : history.run().path(PREFIXES).properties()) {
-            String stated = history.run().path(WORKLOADS).path(prefix.getValue().asText()).path("keys").asText();
-            Stream.of(KeyModel.values()).filter(model -> model.name().equalsIgnoreCase(stated))
+            String stated = history.run()
+                    .path(WORKLOADS)
+                    .path(prefix.getValue().asText())
+                    .path("keys")
+                    .asText();
+            Stream.of(KeyModel.values())
+                    .filter(model -> model.name().equalsIgnoreCase(stated))
                     .forEach(model -> models.put(prefix.getKey(), model));
         }
         return models;
@@ -70,10 +76,13 @@ public final class PlannedWorkloads {
     /** Returns a check that is UNKNOWN for each one that a workload of the history had, and that is not among these. */
     public static List<Check> missingChecks(History history, List<String> known) {
         List<Check> missing = new ArrayList<>();
-        for (Map.Entry<String, JsonNode> workload : history.run().path(WORKLOADS).properties()) {
+        for (Map.Entry<String, JsonNode> workload :
+                history.run().path(WORKLOADS).properties()) {
             for (JsonNode name : workload.getValue().path("checks")) {
                 if (!known.contains(name.asText())) {
-                    missing.add(new MissingCheck(name.asText(), workload.getKey(),
+                    missing.add(new MissingCheck(
+                            name.asText(),
+                            workload.getKey(),
                             "is not on the class path, so its check cannot run; name its jar with --classpath"));
                 }
             }
@@ -87,14 +96,20 @@ public final class PlannedWorkloads {
      */
     public static List<Check> idleChecks(History history, List<WorkloadDefinition> known) {
         return known.stream()
-                .filter(workload -> needsOwnCheck(workload) && history.run().path(WORKLOADS).has(workload.kind()))
-                .flatMap(workload -> workload.checks().isEmpty() && !(workload instanceof CustomWorkload)
-                        ? Stream.of(missingCheck(workload.kind(), workload.kind(),
-                                "has no check, so nothing judges it"))
-                        : workload.checks().stream().map(own -> own.factory().apply(OptionalDouble.empty()))
-                        .filter(check -> !check.concerns(history))
-                        .<Check>map(check -> new MissingCheck(check.name(), workload.kind(),
-                                "was planned, but the history does not concern its check; see that check's concerns")))
+                .filter(workload ->
+                        needsOwnCheck(workload) && history.run().path(WORKLOADS).has(workload.kind()))
+                .flatMap(
+                        workload -> workload.checks().isEmpty() && !(workload instanceof CustomWorkload)
+                                ? Stream.of(missingCheck(
+                                        workload.kind(), workload.kind(), "has no check, so nothing judges it"))
+                                : workload.checks().stream()
+                                        .map(own -> own.factory().apply(OptionalDouble.empty()))
+                                        .filter(check -> !check.concerns(history))
+                                        .<Check>map(
+                                                check -> new MissingCheck(
+                                                        check.name(),
+                                                        workload.kind(),
+                                                        "was planned, but the history does not concern its check; see that check's concerns")))
                 .toList();
     }
 

@@ -10,11 +10,13 @@ public enum RequiredGuarantee {
     LINEARIZABLE("linearizable reads", Guarantees::hasLinearizableReads),
     STRICT("strictly serializable transactions with linearizable reads", Guarantees::isStrictlySerializable),
     SNAPSHOTS("snapshot isolation or repeatable read", Guarantees::hasSnapshots),
-    NO_LOST_UPDATES("an isolation level that forbids lost updates",
+    NO_LOST_UPDATES(
+            "an isolation level that forbids lost updates",
             guarantees -> guarantees.isolation().forbids(Phenomenon.LOST_UPDATE)),
     DURABLE("durable writes", Guarantees::durable);
 
     private final String description;
+
     @SuppressWarnings("ImmutableEnumChecker") // The predicates have no state.
     private final Predicate<Guarantees> isMetBy;
 

@@ -13,9 +13,12 @@ public final class UserFailure {
 
     /** Returns the exception in one line, with its first place outside the JDK. */
     public static String describe(Throwable thrown) {
-        return CustomJson.brief(thrown, MESSAGE_MAX) + Stream.of(thrown.getStackTrace())
-                .filter(frame -> frame.getModuleName() == null).findFirst()
-                .map(frame -> " at " + frame.getFileName() + ":" + frame.getLineNumber()).orElse("");
+        return CustomJson.brief(thrown, MESSAGE_MAX)
+                + Stream.of(thrown.getStackTrace())
+                        .filter(frame -> frame.getModuleName() == null)
+                        .findFirst()
+                        .map(frame -> " at " + frame.getFileName() + ":" + frame.getLineNumber())
+                        .orElse("");
     }
 
     /** Calls the generator of the workload with this prefix, and names that workload if the generator throws. */

@@ -152,8 +152,8 @@ public interface WorkloadDefinition {
      *
      * @param notJudged the checks that the store or the cluster has no basis for
      */
-    default Optional<String> whyUnjudged(Guarantees guarantees, Collection<String> notJudged,
-            Predicate<String> supports) {
+    default Optional<String> whyUnjudged(
+            Guarantees guarantees, Collection<String> notJudged, Predicate<String> supports) {
         return Optional.empty();
     }
 
@@ -191,7 +191,8 @@ public interface WorkloadDefinition {
      */
     default List<String> threats() {
         if (!leases().isZero()) return List.of("clock-jump", "pause");
-        return keyModel() == KeyModel.TRANSACTIONS ? List.of("client-reset", "kill", "power-cut")
+        return keyModel() == KeyModel.TRANSACTIONS
+                ? List.of("client-reset", "kill", "power-cut")
                 : List.of("partition", "kill");
     }
 

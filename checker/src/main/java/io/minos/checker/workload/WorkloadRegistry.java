@@ -64,10 +64,9 @@ public final class WorkloadRegistry implements OperationCatalog {
         CustomWorkload workload = instance(name, CustomWorkload.class);
         Map<String, WorkloadDefinition> others = new LinkedHashMap<>(byKind());
         others.values().removeIf(other -> other.getClass().isInstance(workload));
-        flaw(workload, others)
-                .ifPresent(flaw -> {
-                    throw new IllegalArgumentException("the workload " + name + " " + flaw);
-                });
+        flaw(workload, others).ifPresent(flaw -> {
+            throw new IllegalArgumentException("the workload " + name + " " + flaw);
+        });
         return workload;
     }
 
@@ -88,9 +87,12 @@ public final class WorkloadRegistry implements OperationCatalog {
             throw new IllegalArgumentException("there is no class " + name + "; name its jar with --classpath", e);
         } catch (ReflectiveOperationException | LinkageError e) {
             boolean threw = e.getCause() != null || e instanceof LinkageError;
-            throw new IllegalArgumentException("the class " + name
-                    + (threw ? " cannot be created: " + Objects.requireNonNullElse(e.getCause(), e)
-                    : " must be public, and have a public constructor without arguments"), e);
+            throw new IllegalArgumentException(
+                    "the class " + name
+                            + (threw
+                                    ? " cannot be created: " + Objects.requireNonNullElse(e.getCause(), e)
+                                    : " must be public, and have a public constructor without arguments"),
+                    e);
         }
     }
 
@@ -106,7 +108,9 @@ public final class WorkloadRegistry implements OperationCatalog {
 
     private static List<String> names(Class<?> operation) {
         if (operation.isSealed()) {
-            return Stream.of(operation.getPermittedSubclasses()).flatMap(one -> names(one).stream()).toList();
+            return Stream.of(operation.getPermittedSubclasses())
+                    .flatMap(one -> names(one).stream())
+                    .toList();
         }
         Action.Name name = operation.getAnnotation(Action.Name.class);
         return name == null ? List.of() : List.of(name.value());
@@ -126,7 +130,8 @@ public final class WorkloadRegistry implements OperationCatalog {
         try {
             for (WorkloadDefinition workload : ServiceLoader.load(WorkloadDefinition.class, loader)) {
                 flaw(workload, all).ifPresent(flaw -> {
-                    throw new HarnessFailure("The workload " + workload.getClass().getName() + " " + flaw + ".");
+                    throw new HarnessFailure(
+                            "The workload " + workload.getClass().getName() + " " + flaw + ".");
                 });
                 all.put(workload.kind(), workload);
             }
@@ -137,8 +142,9 @@ public final class WorkloadRegistry implements OperationCatalog {
     }
 
     private static Optional<String> flaw(WorkloadDefinition workload, Map<String, WorkloadDefinition> others) {
-        if (!(workload instanceof Record) || !Arrays.stream(workload.getClass().getRecordComponents())
-                .allMatch(part -> PARAMETER_TYPES.contains(part.getType()))) {
+        if (!(workload instanceof Record)
+                || !Arrays.stream(workload.getClass().getRecordComponents())
+                        .allMatch(part -> PARAMETER_TYPES.contains(part.getType()))) {
             return Optional.of("must be a record whose components are of the types int, boolean, Duration, String,"
                     + " List, Map or Path");
         }
@@ -154,7 +160,9 @@ public final class WorkloadRegistry implements OperationCatalog {
         List<String> taken = new ArrayList<>(workload.operations().isEmpty() ? List.of() : names(Action.class));
         others.values().forEach(other -> other.operations().forEach(operation -> taken.addAll(names(operation))));
         for (Class<?> operation : workload.operations()) {
-            if (!operation.isRecord() || !Modifier.isPublic(operation.getModifiers()) || names(operation).isEmpty()
+            if (!operation.isRecord()
+                    || !Modifier.isPublic(operation.getModifiers())
+                    || names(operation).isEmpty()
                     || !Collections.disjoint(taken, names(operation))) {
                 return Optional.of("has the operation " + operation.getSimpleName()
                         + ", which must be a public record with a @Name that no other operation has");
@@ -162,7 +170,8 @@ public final class WorkloadRegistry implements OperationCatalog {
             taken.addAll(names(operation));
         }
         return Optional.ofNullable(others.get(workload.kind()))
-                .or(() -> others.values().stream().filter(other -> !prefix.isEmpty() && prefix.equals(other.prefix()))
+                .or(() -> others.values().stream()
+                        .filter(other -> !prefix.isEmpty() && prefix.equals(other.prefix()))
                         .findFirst())
                 .map(other -> "must have another kind and another prefix than " + other.kind());
     }

@@ -18,7 +18,8 @@ class CulpritsTest {
 
     @Test
     void what_was_possible_instead_of_a_response_never_includes_that_response() {
-        assertThat(possible(new Next(5, "read x → 2 fails at 1"), new Next(6, "read x → 1 fails at 2"))).isNull();
+        assertThat(possible(new Next(5, "read x → 2 fails at 1"), new Next(6, "read x → 1 fails at 2")))
+                .isNull();
         assertThat(possible(new Next(5, "read x → 3 fails at 1"), new Next(5, "read x → 3 fails at 2")))
                 .isEqualTo("x is 1, or x is 2");
     }

@@ -31,11 +31,23 @@ class IsolationAnomalyTest extends OwnClientFixture {
         for (boolean invoking : List.of(true, false)) {
             process = 0;
             for (String txn : txns.split("; ", -1)) {
-                List<String> words = Stream.of(txn.split(" ")).filter(word -> !word.equals("fail")).toList();
-                String ops = "'ops':" + words.stream().map(word -> "{'key':'" + word.charAt(0) + "'"
-                        + (word.contains("+") ? ",'append':" + word.charAt(2) : "") + "}").toList();
-                String lists = ",'lists':" + words.stream().filter(word -> word.contains("?")).map(word ->
-                        "{'elements':" + word.chars().skip(2).mapToObj(Character::toString).toList() + "}").toList();
+                List<String> words = Stream.of(txn.split(" "))
+                        .filter(word -> !word.equals("fail"))
+                        .toList();
+                String ops = "'ops':"
+                        + words.stream()
+                                .map(word -> "{'key':'" + word.charAt(0) + "'"
+                                        + (word.contains("+") ? ",'append':" + word.charAt(2) : "") + "}")
+                                .toList();
+                String lists = ",'lists':"
+                        + words.stream()
+                                .filter(word -> word.contains("?"))
+                                .map(word -> "{'elements':"
+                                        + word.chars()
+                                                .skip(2)
+                                                .mapToObj(Character::toString)
+                                                .toList() + "}")
+                                .toList();
                 String type = invoking ? "invoke" : txn.startsWith("fail") ? "fail" : "ok";
                 event(type, "list-txn", type.equals("ok") ? ops + lists : ops);
                 process++;
@@ -45,6 +57,8 @@ class IsolationAnomalyTest extends OwnClientFixture {
         List<TxnsCheck> checks = List.of(ListAppendCheck.of(run));
         LevelTable table = LevelTable.of(run, checks, Budget.unlimited());
 
-        assertThat(IsolationAnomaly.examples(run, checks, table, Budget.unlimited()).keySet()).hasToString(anomalies);
+        assertThat(IsolationAnomaly.examples(run, checks, table, Budget.unlimited())
+                        .keySet())
+                .hasToString(anomalies);
     }
 }

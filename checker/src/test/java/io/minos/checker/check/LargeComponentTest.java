@@ -34,12 +34,14 @@ class LargeComponentTest {
     }
 
     private static CheckResult check(String line, ConsistencyModel model) {
-        return new TxnsCheck("list-append", TxnNotation.txns(line), model).check(History.of(List.of()), Budget.unlimited());
+        return new TxnsCheck("list-append", TxnNotation.txns(line), model)
+                .check(History.of(List.of()), Budget.unlimited());
     }
 
     @Test
     void write_skews_alone_are_valid_under_snapshot_isolation() {
-        assertThat(check(writeSkews(), ConsistencyModel.SNAPSHOT_ISOLATION).verdict()).isEqualTo(Verdict.VALID);
+        assertThat(check(writeSkews(), ConsistencyModel.SNAPSHOT_ISOLATION).verdict())
+                .isEqualTo(Verdict.VALID);
     }
 
     @Test
@@ -57,13 +59,15 @@ class LargeComponentTest {
         StringJoiner line = new StringJoiner(" | ");
         for (int i = 0; i < LENGTH; i++) {
             String before = i == 0 ? "" : "1";
-            line.add("0 a%d?[%s] a%d+1".formatted(i, before, i + 1)).add("1 b%d?[%s] b%d+1".formatted(i, before, i + 1));
+            line.add("0 a%d?[%s] a%d+1".formatted(i, before, i + 1))
+                    .add("1 b%d?[%s] b%d+1".formatted(i, before, i + 1));
             line.add("2 a%1$d?[1] b%2$d?[]".formatted(i + 1, 1)).add("3 b%1$d?[1] a%2$d?[]".formatted(i + 1, 1));
         }
 
         CheckResult result = check(line.toString(), ConsistencyModel.CONSISTENT_VIEW);
 
         assertThat(result.facts()).containsEntry(Ruling.PASSED, Ruling.PROVED);
-        assertThat(check(line.toString(), ConsistencyModel.READ_COMMITTED).verdict()).isEqualTo(Verdict.VALID);
+        assertThat(check(line.toString(), ConsistencyModel.READ_COMMITTED).verdict())
+                .isEqualTo(Verdict.VALID);
     }
 }

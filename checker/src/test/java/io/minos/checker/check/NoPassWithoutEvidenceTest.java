@@ -59,20 +59,27 @@ class NoPassWithoutEvidenceTest {
     @Test
     void nothing_need_be_answered_while_a_fault_holds_the_whole_cluster() {
         assertThat(evidence(NODES + LOAD + "fault f1 kill n1 n2 n3 | 0! r r/1 | +6000 | healed f1 true | 0 r r/1 1 | "
-                + "0 final * r/1=1 | 0:n2 final * r/1=1 | 0:n3 final * r/1=1").verdict()).isEqualTo(Verdict.VALID);
+                                + "0 final * r/1=1 | 0:n2 final * r/1=1 | 0:n3 final * r/1=1")
+                        .verdict())
+                .isEqualTo(Verdict.VALID);
     }
 
     @Test
     void a_kind_of_request_that_always_fails_is_unknown_unless_it_is_rare() {
         assertThat(evidence(LOAD + "0! del r/1 | ".repeat(9)).verdict()).isEqualTo(Verdict.VALID);
-        assertThat(evidence(LOAD + "0! del r/1 #refused | ".repeat(10)).reason()).isEqualTo("none of 10 delete requests was answered (last error: refused)");
+        assertThat(evidence(LOAD + "0! del r/1 #refused | ".repeat(10)).reason())
+                .isEqualTo("none of 10 delete requests was answered (last error: refused)");
     }
 
     @Test
     void each_planned_workload_needs_its_own_successes_and_probes_do_not_count() {
         List<Event> events = Notation.events("strict | " + LOAD + "0! w c/1 1 | 0 w p/n1 1");
         ObjectNode run = (ObjectNode) events.get(0).value();
-        run.put("target", "etcd").put("concurrency", 1).putObject(EnoughEvidence.WORKLOADS).put("r/", "register").put("c/", "sessions");
+        run.put("target", "etcd")
+                .put("concurrency", 1)
+                .putObject(EnoughEvidence.WORKLOADS)
+                .put("r/", "register")
+                .put("c/", "sessions");
 
         CheckResult result = new EnoughEvidence().check(History.of(events), Budget.unlimited());
 
@@ -117,18 +124,29 @@ class NoPassWithoutEvidenceTest {
 
         CheckResult result = new RecoveryCheck().check(History.of(events), Budget.unlimited());
 
-        assertThat((result.verdict() + " " + String.join(" ", result.anomalies().stream().map(Anomaly::kind).toList())).strip())
+        assertThat((result.verdict() + " "
+                                + String.join(
+                                        " ",
+                                        result.anomalies().stream()
+                                                .map(Anomaly::kind)
+                                                .toList()))
+                        .strip())
                 .isEqualTo(expected);
     }
 
     @Test
     void a_fault_that_was_never_injected_is_not_the_last_one_to_be_healed() {
-        List<Event> events = Notation.events("fault f1 pause n1 | healed f1 true | 0 w x 1 | +5000 | fault m kill n1 | healed m false");
-        ((ObjectNode) events.get(events.size() - 1).value()).putArray("evidence").addObject()
-                .put("what", "not-injected").put("detail", "the load ended before it was due");
+        List<Event> events = Notation.events(
+                "fault f1 pause n1 | healed f1 true | 0 w x 1 | +5000 | fault m kill n1 | healed m false");
+        ((ObjectNode) events.get(events.size() - 1).value())
+                .putArray("evidence")
+                .addObject()
+                .put("what", "not-injected")
+                .put("detail", "the load ended before it was due");
         History history = History.of(events);
 
-        assertThat(EventIndex.of(history).allHealedNanos()).isLessThanOrEqualTo(history.operations().get(0).invokedNanos());
+        assertThat(EventIndex.of(history).allHealedNanos())
+                .isLessThanOrEqualTo(history.operations().get(0).invokedNanos());
     }
 
     @ParameterizedTest(name = "{0}: {1}")
@@ -140,23 +158,37 @@ class NoPassWithoutEvidenceTest {
             UNKNOWN; EXIT | +8000 | EXIT | fault f1 kill n1 | healed f1 true | 0 w x 2 | +8000 | EXIT
             """)
     void a_node_that_exits_at_every_start_for_15_seconds_has_not_recovered(Verdict expected, String exits) {
-        List<Event> events = Notation.events("nodes n1 n2 | 0 w x 1 | 0:n2! r x | "
-                + exits.replace("EXIT", "node n2 exited") + " | 0:n2! r x");
-        events.stream().map(Event::value).filter(value -> value != null && value.has("state"))
+        List<Event> events = Notation.events(
+                "nodes n1 n2 | 0 w x 1 | 0:n2! r x | " + exits.replace("EXIT", "node n2 exited") + " | 0:n2! r x");
+        events.stream()
+                .map(Event::value)
+                .filter(value -> value != null && value.has("state"))
                 .forEach(value -> ((ObjectNode) value).put("detail", "unexpected, exit status 2"));
 
-        assertThat(new RecoveryCheck().check(History.of(events), Budget.unlimited()).verdict()).isEqualTo(expected);
+        assertThat(new RecoveryCheck()
+                        .check(History.of(events), Budget.unlimited())
+                        .verdict())
+                .isEqualTo(expected);
     }
 
     @Test
     void a_crash_loop_is_reported_with_the_error_of_its_last_exit() {
-        List<Event> events = Notation.events("nodes n1 n2 | 0 w x 1 | 0:n2! r x | node n2 exited | +8000 | node n2 exited"
-                + " | +8000 | node n2 exited | 0:n2! r x");
-        Iterator<String> errors = List.of("port in use", "port in use", "no snapshot found").iterator();
-        events.stream().map(Event::value).filter(value -> value != null && value.has("state")).forEach(value ->
-                ((ObjectNode) value).put("detail", "unexpected, exit status 1").put(CrashLoop.LOGGED, errors.next()));
+        List<Event> events =
+                Notation.events("nodes n1 n2 | 0 w x 1 | 0:n2! r x | node n2 exited | +8000 | node n2 exited"
+                        + " | +8000 | node n2 exited | 0:n2! r x");
+        Iterator<String> errors =
+                List.of("port in use", "port in use", "no snapshot found").iterator();
+        events.stream()
+                .map(Event::value)
+                .filter(value -> value != null && value.has("state"))
+                .forEach(value -> ((ObjectNode) value)
+                        .put("detail", "unexpected, exit status 1")
+                        .put(CrashLoop.LOGGED, errors.next()));
 
-        assertThat(new RecoveryCheck().check(History.of(events), Budget.unlimited()).anomalies()).singleElement()
+        assertThat(new RecoveryCheck()
+                        .check(History.of(events), Budget.unlimited())
+                        .anomalies())
+                .singleElement()
                 .satisfies(anomaly -> assertThat(anomaly.summary()).endsWith(". n2 logged: no snapshot found."));
     }
 
@@ -166,11 +198,16 @@ class NoPassWithoutEvidenceTest {
         String exits = " | node n2 exited | node n3 exited";
         List<Event> events = Notation.events("nodes " + nodes + " | 0 w x 1 | 0! r x | 0:n2! r x | 0:n3! r x" + exits
                 + " | +8000" + exits + " | +8000" + exits + " | 0! r x | 0:n2! r x | 0:n3! r x");
-        events.stream().map(Event::value).filter(value -> value != null && value.has("state"))
+        events.stream()
+                .map(Event::value)
+                .filter(value -> value != null && value.has("state"))
                 .forEach(value -> ((ObjectNode) value).put("detail", "unexpected, exit status 1"));
 
-        assertThat(new RecoveryCheck().check(History.of(events), Budget.unlimited()).anomalies())
-                .filteredOn(anomaly -> anomaly.summary().startsWith("n1")).hasSize(share == null ? 0 : 1)
+        assertThat(new RecoveryCheck()
+                        .check(History.of(events), Budget.unlimited())
+                        .anomalies())
+                .filteredOn(anomaly -> anomaly.summary().startsWith("n1"))
+                .hasSize(share == null ? 0 : 1)
                 .allMatch(anomaly -> anomaly.summary().contains(share + " of the nodes exited whenever"));
     }
 
@@ -201,7 +238,8 @@ class NoPassWithoutEvidenceTest {
         List<Event> events = Notation.events(before + " | node n1 exited");
         ((ObjectNode) events.get(events.size() - 1).value()).put("detail", "unexpected, exit status " + status);
 
-        CheckResult result = new NodeLogs(Map.of("n1", () -> Stream.of("serving"))).check(History.of(events), Budget.unlimited());
+        CheckResult result =
+                new NodeLogs(Map.of("n1", () -> Stream.of("serving"))).check(History.of(events), Budget.unlimited());
 
         assertThat(result.verdict()).isEqualTo(expected);
     }
@@ -210,7 +248,8 @@ class NoPassWithoutEvidenceTest {
     void a_check_that_could_not_look_is_skipped_and_cannot_carry_a_pass() {
         Map<String, Supplier<Stream<String>>> logs = Map.of("n1", () -> Stream.of("raft: 1 became leader at term 2"));
 
-        Judgement judgement = new Judge(Runnable::run, Duration.ofSeconds(10)).judge(Notation.history(LOAD), List.of(new RaftLog(logs)));
+        Judgement judgement = new Judge(Runnable::run, Duration.ofSeconds(10))
+                .judge(Notation.history(LOAD), List.of(new RaftLog(logs)));
 
         assertThat(judgement.checks()).isEmpty();
         assertThat(judgement.skipped()).extracting(SkippedCheck::check).containsExactly("raft-log");
@@ -219,12 +258,17 @@ class NoPassWithoutEvidenceTest {
 
     @Test
     void the_first_finding_is_the_lost_write_and_not_the_probe_that_reuses_its_revision() {
-        History history = Notation.history("nodes n1 | 0 add s/1 @2 | 0 add s/2 @3 | phase recovery | 1 w p/n1 1 @3 | 1 r p/n1 1~3 @3 | 2 final s/ s/1~2 @3");
+        History history = Notation.history(
+                "nodes n1 | 0 add s/1 @2 | 0 add s/2 @3 | phase recovery | 1 w p/n1 1 @3 | 1 r p/n1 1~3 @3 | 2 final s/ s/1~2 @3");
 
-        Judgement judgement = new Judge(Runnable::run, Duration.ofSeconds(10)).judge(history, CheckRegistry.concerning(history, Map.of()));
+        Judgement judgement = new Judge(Runnable::run, Duration.ofSeconds(10))
+                .judge(history, CheckRegistry.concerning(history, Map.of()));
 
         assertThat(judgement.reason()).startsWith("set: s/2 is lost");
-        assertThat(judgement.checks()).filteredOn(check -> check.check().equals("revision")).extracting(CheckResult::verdict).containsExactly(Verdict.INVALID);
+        assertThat(judgement.checks())
+                .filteredOn(check -> check.check().equals("revision"))
+                .extracting(CheckResult::verdict)
+                .containsExactly(Verdict.INVALID);
     }
 
     private static CheckResult evidence(String line) {
@@ -238,7 +282,9 @@ class NoPassWithoutEvidenceTest {
         assertThat(evidence(refused + "0! cas r/1 1 2 | ".repeat(9)).verdict()).isEqualTo(Verdict.VALID);
         assertThat(evidence(refused + "0! cas r/1 1 2 | ".repeat(10)).reason())
                 .isEqualTo("none of 11 cas requests wrote, and 10 ended in an error");
-        assertThat(evidence(refused + "0! cas r/1 1 2 | ".repeat(10) + "0 cas r/1 1 2").verdict()).isEqualTo(Verdict.VALID);
+        assertThat(evidence(refused + "0! cas r/1 1 2 | ".repeat(10) + "0 cas r/1 1 2")
+                        .verdict())
+                .isEqualTo(Verdict.VALID);
     }
 
     private static String reasonAfterTenErrors(Action request, Action response, String error) {
@@ -257,12 +303,14 @@ class NoPassWithoutEvidenceTest {
         ApiCall failed = txn.answered(json.readTree("{\"responses\": [{\"response_put\": {}}]}"));
         ApiCall held = txn.answered(json.readTree("{\"succeeded\": true, \"responses\": [{\"response_put\": {}}]}"));
 
-        assertThat(reasonAfterTenErrors(txn, failed, "no-leader")).contains("none of 11 api-txn requests wrote after a comparison that held");
+        assertThat(reasonAfterTenErrors(txn, failed, "no-leader"))
+                .contains("none of 11 api-txn requests wrote after a comparison that held");
         assertThat(reasonAfterTenErrors(txn, held, "no-leader")).doesNotContain("none of 11");
         assertThat(reasonAfterTenErrors(txn, failed, "permission-denied")).doesNotContain("none of 11");
 
         var user = new Credentials("user", "token");
-        assertThat(reasonAfterTenErrors(txn.by(user), failed.by(user), "no-leader")).doesNotContain("none of 11");
+        assertThat(reasonAfterTenErrors(txn.by(user), failed.by(user), "no-leader"))
+                .doesNotContain("none of 11");
         Script many = new Script().write(2);
         for (int i = 0; i < 40; i++) {
             many.ok(1, txn.by(user), failed.by(user), 2).failed(1, txn.by(user), "no-leader");
@@ -271,8 +319,12 @@ class NoPassWithoutEvidenceTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"wipe n2, false, UNKNOWN", "wipe n2, true, INVALID", "kill n2, false, INVALID",
-        "wipe n1, false, INVALID"})
+    @CsvSource({
+        "wipe n2, false, UNKNOWN",
+        "wipe n2, true, INVALID",
+        "kill n2, false, INVALID",
+        "wipe n1, false, INVALID"
+    })
     void one_node_that_stays_down_is_no_outage_of_the_cluster(String fault, String joins, Verdict expected) {
         List<Event> events = Notation.events("nodes n1 n2 | fault f1 " + fault
                 + " | healed f1 true | 0 w p/n1 1 | 0:n2! w p/n2 1 | +70000 | 0:n2! w p/n2 2");

@@ -19,8 +19,8 @@ import java.util.Map;
 
 /** Writes a history as a user's own client would, and runs the checks that it selects. */
 abstract class OwnClientFixture {
-    final List<String> lines = new ArrayList<>(List.of(
-            "{'index':0,'time':0,'process':'runner','type':'info','f':'run','value':{'historyVersion':1}}"));
+    final List<String> lines = new ArrayList<>(
+            List.of("{'index':0,'time':0,'process':'runner','type':'info','f':'run','value':{'historyVersion':1}}"));
     private long nanos;
     int process;
 
@@ -62,7 +62,9 @@ abstract class OwnClientFixture {
     }
 
     void balances(int x, int y) {
-        ok("balances", "'accounts':['a/x','b/y']",
+        ok(
+                "balances",
+                "'accounts':['a/x','b/y']",
                 ",'balances':[{'account':'a/x','balance':" + x + "},{'account':'b/y','balance':" + y + "}]");
     }
 
@@ -103,6 +105,7 @@ abstract class OwnClientFixture {
         History history = history();
         return new Judge(Runnable::run, Duration.ofMinutes(5))
                 .judge(history, CheckSelection.forRun(history, CheckContext.NONE), Map.of()).checks().stream()
-                .filter(result -> result.verdict() != Verdict.VALID).toList();
+                        .filter(result -> result.verdict() != Verdict.VALID)
+                        .toList();
     }
 }

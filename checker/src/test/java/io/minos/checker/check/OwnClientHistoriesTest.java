@@ -50,7 +50,8 @@ class OwnClientHistoriesTest extends OwnClientFixture {
 
         assertThat(CheckSelection.forRun(history(), CheckContext.NONE).skipped())
                 .contains(new SkippedCheck("linearizable-register", "the scenario does not list it under checks"))
-                .extracting(SkippedCheck::check).doesNotContain("responses", "evidence", "watch");
+                .extracting(SkippedCheck::check)
+                .doesNotContain("responses", "evidence", "watch");
     }
 
     @Test
@@ -153,8 +154,10 @@ class OwnClientHistoriesTest extends OwnClientFixture {
     void a_search_that_gives_up_says_so() {
         countToTen();
 
-        assertThat(new CounterCheck().check(history(), Budget.unlimited()).reason()).endsWith("; linearizable");
-        assertThat(new CounterCheck().check(history(), Budget.ofSteps(1, 1)).reason()).contains("gave up on 1 of 1");
+        assertThat(new CounterCheck().check(history(), Budget.unlimited()).reason())
+                .endsWith("; linearizable");
+        assertThat(new CounterCheck().check(history(), Budget.ofSteps(1, 1)).reason())
+                .contains("gave up on 1 of 1");
     }
 
     @Test

@@ -30,8 +30,11 @@ class OwnClientWeakGuaranteesTest extends OwnClientFixture {
     }
 
     @ParameterizedTest
-    @CsvSource({"strict-serializable, 29, only 30 was possible", "serializable, -1, read -1 in account a/x",
-        "serializable, 41, a total of 41 in some of the accounts"})
+    @CsvSource({
+        "strict-serializable, 29, only 30 was possible",
+        "serializable, -1, read -1 in account a/x",
+        "serializable, 41, a total of 41 in some of the accounts"
+    })
     void a_read_of_some_accounts_is_checked(String isolation, int balance, String reason) {
         guarantee("linearizable", isolation);
         ok("open-accounts", "'accounts':['a/x','b/y'],'balance':20", "");
@@ -94,8 +97,11 @@ class OwnClientWeakGuaranteesTest extends OwnClientFixture {
     }
 
     @ParameterizedTest
-    @CsvSource({"sequential, sequential-reads, 0", "sequential, sequential-reads, 1",
-        "read-your-writes, read-your-writes, 0"})
+    @CsvSource({
+        "sequential, sequential-reads, 0",
+        "sequential, sequential-reads, 1",
+        "read-your-writes, read-your-writes, 0"
+    })
     void a_range_has_the_guaranteed_level_of_reads(String reads, String check, int reader) {
         guarantee(reads, "read-uncommitted");
         writeAndRead();
@@ -132,7 +138,8 @@ class OwnClientWeakGuaranteesTest extends OwnClientFixture {
         writeAndRead();
 
         assertThat(CheckSelection.forRun(history(), CheckContext.NONE).skipped())
-                .extracting(SkippedCheck::check).contains("durable-writes");
+                .extracting(SkippedCheck::check)
+                .contains("durable-writes");
     }
 
     @ParameterizedTest
@@ -271,8 +278,13 @@ class OwnClientWeakGuaranteesTest extends OwnClientFixture {
     }
 
     @ParameterizedTest
-    @CsvSource({"sequential, 0, true", "sequential, 2, true", "read-your-writes, 0, true", "read-your-writes, 2, false",
-        "eventual, 0, false"})
+    @CsvSource({
+        "sequential, 0, true",
+        "sequential, 2, true",
+        "read-your-writes, 0, true",
+        "read-your-writes, 2, false",
+        "eventual, 0, false"
+    })
     void the_order_in_which_a_client_saw_two_writes_decides_which_must_stay(String reads, int reader, boolean isLost) {
         guarantee(reads, "read-uncommitted");
         writeAndRead();

@@ -43,8 +43,10 @@ class PredicateHistoriesTest extends OwnClientFixture {
         settle();
         concurrently("09:" + finalRows);
 
-        assertThat(notValid()).allMatch(result -> result.verdict() == Verdict.INVALID)
-                .flatMap(CheckResult::anomalies).map(Anomaly::kind)
+        assertThat(notValid())
+                .allMatch(result -> result.verdict() == Verdict.INVALID)
+                .flatMap(CheckResult::anomalies)
+                .map(Anomaly::kind)
                 .containsExactly(kinds == null ? new String[0] : kinds.split(" "));
     }
 
@@ -80,7 +82,9 @@ class PredicateHistoriesTest extends OwnClientFixture {
     private void play(String level, String txns) {
         guarantee("linearizable", level);
         for (int i = 0; i < 10; i++) {
-            ok("predicate-txn", "'group':'e/','ops':[{'select':{'min':1,'max':1}},{'insert':" + evidence(i) + "}]",
+            ok(
+                    "predicate-txn",
+                    "'group':'e/','ops':[{'select':{'min':1,'max':1}},{'insert':" + evidence(i) + "}]",
                     ",'results':[{'rows':[]}]");
         }
         concurrently(txns.split("; "));
@@ -89,8 +93,11 @@ class PredicateHistoriesTest extends OwnClientFixture {
     @Override
     void settle() {
         super.settle();
-        ok("predicate-txn", "'group':'e/','ops':[{'select':{'min':0,'max':0}}]",
-                ",'results':[{'rows':" + IntStream.range(0, 10).mapToObj(this::evidence).toList() + "}]");
+        ok(
+                "predicate-txn",
+                "'group':'e/','ops':[{'select':{'min':0,'max':0}}]",
+                ",'results':[{'rows':"
+                        + IntStream.range(0, 10).mapToObj(this::evidence).toList() + "}]");
     }
 
     private String evidence(int i) {
@@ -109,12 +116,18 @@ class PredicateHistoriesTest extends OwnClientFixture {
                         ops.add("{'insert':" + row(word.substring(1)) + "}");
                     } else if (word.contains(":")) {
                         ops.add("{'select':{'min':" + word.charAt(0) + ",'max':" + word.charAt(1) + "}}");
-                        results.add("{'rows':" + Stream.of(word.substring(3).split(",")).filter(row -> !row.isEmpty())
-                                .map(this::row).toList() + "}");
+                        results.add("{'rows':"
+                                + Stream.of(word.substring(3).split(","))
+                                        .filter(row -> !row.isEmpty())
+                                        .map(this::row)
+                                        .toList()
+                                + "}");
                     }
                 }
                 String type = invoking ? "invoke" : txn.matches("(fail|info).*") ? txn.substring(0, 4) : "ok";
-                event(type, "predicate-txn",
+                event(
+                        type,
+                        "predicate-txn",
                         "'group':'g/','ops':" + ops + (type.equals("ok") ? ",'results':" + results : ""));
                 process++;
             }

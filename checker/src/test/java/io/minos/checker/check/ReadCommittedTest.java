@@ -31,13 +31,25 @@ class ReadCommittedTest {
             snapshot-isolation;    r,x,1 r,x,2;       true
             """)
     void a_transaction_reads_a_key_again_while_another_commits(String level, String reads, boolean violates) {
-        List<Event> events = Notation.events("facts target=mystore | 0 txn w,x,1 | (1 txn " + reads + " | 2 txn w,x,2 w,y,2 | 1)");
+        List<Event> events =
+                Notation.events("facts target=mystore | 0 txn w,x,1 | (1 txn " + reads + " | 2 txn w,x,2 w,y,2 | 1)");
         Guarantees strongest = Guarantees.UNSTATED;
-        new Guarantees(strongest.reads(), ConsistencyModel.named(level), true, strongest.faults(), strongest.settle(), true, List.of())
+        new Guarantees(
+                        strongest.reads(),
+                        ConsistencyModel.named(level),
+                        true,
+                        strongest.faults(),
+                        strongest.settle(),
+                        true,
+                        List.of())
                 .writeTo((ObjectNode) events.get(0).value());
 
-        List<CheckResult> checks = new Judge(Runnable::run, Duration.ofMinutes(1)).judgeRun(History.of(events), CheckContext.NONE).checks();
+        List<CheckResult> checks = new Judge(Runnable::run, Duration.ofMinutes(1))
+                .judgeRun(History.of(events), CheckContext.NONE)
+                .checks();
 
-        assertThat(checks.stream().anyMatch(check -> check.verdict() == Verdict.INVALID)).as("%s", checks).isEqualTo(violates);
+        assertThat(checks.stream().anyMatch(check -> check.verdict() == Verdict.INVALID))
+                .as("%s", checks)
+                .isEqualTo(violates);
     }
 }

@@ -101,11 +101,23 @@ class ResponseFieldsTest {
             VALID;   (1 r x 1 @2 | 0 w x 1 @2 | 1)
             """)
     void a_lower_term_is_impossible_only_later_in_the_same_life_of_a_member(Verdict expected, String line) {
-        List<Event> events = Notation.events(line).stream().map(event -> event.facts() == null ? event : new Event(event.index(), event.timeNanos(),
-                event.process(), event.node(), event.type(), event.f(), event.said(), null,
-                new Event.Facts(2, event.f().equals(F.WRITE) ? 5 : 4, event.node()))).toList();
+        List<Event> events = Notation.events(line).stream()
+                .map(event -> event.facts() == null
+                        ? event
+                        : new Event(
+                                event.index(),
+                                event.timeNanos(),
+                                event.process(),
+                                event.node(),
+                                event.type(),
+                                event.f(),
+                                event.said(),
+                                null,
+                                new Event.Facts(2, event.f().equals(F.WRITE) ? 5 : 4, event.node())))
+                .toList();
 
-        assertThat(new Responses().check(History.of(events), Budget.unlimited()).verdict()).isEqualTo(expected);
+        assertThat(new Responses().check(History.of(events), Budget.unlimited()).verdict())
+                .isEqualTo(expected);
     }
 
     @ParameterizedTest(name = "{0}: {1}")
@@ -114,17 +126,34 @@ class ResponseFieldsTest {
             INVALID; simulated | leader n1 1 | 0 grant 7 2 | 0 w x 1 @2 | 0 alive 7 2
             """)
     void a_keep_alive_may_have_the_header_of_a_leader_without_clients(Verdict expected, String line) {
-        List<Event> events = Notation.events(line).stream().map(event -> {
-            if (event.f().equals(F.RUN)) {
-                ObjectNode run = JsonNodeFactory.instance.objectNode().put("target", "simulator").put("concurrency", 1);
-                return new Event(event.index(), 0, event.process(), null, event.type(), event.f(), run, null, null);
-            }
-            String member = event.f().contains("alive") ? "4" : "1";
-            return event.type() != Event.Type.OK ? event : new Event(event.index(), event.timeNanos(), event.process(),
-                    event.node(), event.type(), event.f(), event.said(), null, new Event.Facts(2, 1, member));
-        }).toList();
+        List<Event> events = Notation.events(line).stream()
+                .map(event -> {
+                    if (event.f().equals(F.RUN)) {
+                        ObjectNode run = JsonNodeFactory.instance
+                                .objectNode()
+                                .put("target", "simulator")
+                                .put("concurrency", 1);
+                        return new Event(
+                                event.index(), 0, event.process(), null, event.type(), event.f(), run, null, null);
+                    }
+                    String member = event.f().contains("alive") ? "4" : "1";
+                    return event.type() != Event.Type.OK
+                            ? event
+                            : new Event(
+                                    event.index(),
+                                    event.timeNanos(),
+                                    event.process(),
+                                    event.node(),
+                                    event.type(),
+                                    event.f(),
+                                    event.said(),
+                                    null,
+                                    new Event.Facts(2, 1, member));
+                })
+                .toList();
 
-        assertThat(new Responses().check(History.of(events), Budget.unlimited()).verdict()).isEqualTo(expected);
+        assertThat(new Responses().check(History.of(events), Budget.unlimited()).verdict())
+                .isEqualTo(expected);
     }
 
     @ParameterizedTest(name = "{0}: {1}")
@@ -177,36 +206,49 @@ class ResponseFieldsTest {
     void of_many_stale_reads_each_is_blamed_itself_also_where_the_counterexample_is_not_shrunk() {
         StringBuilder line = new StringBuilder();
         for (int key = 0, revision = 2; key < 60; key++, revision += 2) {
-            line.append("0 w r/%1$d 1 @%2$d | 0 w r/%1$d 2 @%3$d | 1 r r/%1$d 1~%2$d @%2$d | ".formatted(key, revision, revision + 1));
-            line.append("1 r r/%1$d 2~%2$d @%2$d | ".formatted(key, revision + 1).repeat(500));
+            line.append("0 w r/%1$d 1 @%2$d | 0 w r/%1$d 2 @%3$d | 1 r r/%1$d 1~%2$d @%2$d | "
+                    .formatted(key, revision, revision + 1));
+            line.append(
+                    "1 r r/%1$d 2~%2$d @%2$d | ".formatted(key, revision + 1).repeat(500));
         }
         History history = Notation.history(line.toString());
 
         assertThat(new LinearizableRegister().check(history, Budget.unlimited()).anomalies())
                 .hasSize(20)
-                .allSatisfy(anomaly -> assertThat(history.operation(anomaly.impossible().operation()).orElseThrow().f())
+                .allSatisfy(anomaly -> assertThat(
+                                history.operation(anomaly.impossible().operation())
+                                        .orElseThrow()
+                                        .f())
                         .isEqualTo(F.READ));
     }
 
     @Test
     void a_plain_read_of_a_leased_key_is_no_violation() {
-        History history = Notation.history("0 grant 7 2 | 0 put 7 l/a 1 @2 | 0 r l/a 1~2.2.1^7 @2 | +3000 | 0 r l/a - @3");
+        History history =
+                Notation.history("0 grant 7 2 | 0 put 7 l/a 1 @2 | 0 r l/a 1~2.2.1^7 @2 | +3000 | 0 r l/a - @3");
 
-        assertThat(CheckRegistry.concerning(history, Map.of())).allSatisfy(check ->
-                assertThat(check.check(history, Budget.unlimited()).verdict()).as(check.name()).isNotEqualTo(Verdict.INVALID));
+        assertThat(CheckRegistry.concerning(history, Map.of()))
+                .allSatisfy(check -> assertThat(
+                                check.check(history, Budget.unlimited()).verdict())
+                        .as(check.name())
+                        .isNotEqualTo(Verdict.INVALID));
     }
 
     @Test
     void a_refusal_of_an_old_revision_is_checked_in_a_history_without_compactions_too() {
-        assertThat(new Compactions().concerns(Notation.history("0 w x 1 @2 | 0! rat x 2 #future-revision"))).isTrue();
-        assertThat(new Compactions().concerns(Notation.history("0 w x 1 @2 | 0! rat x 3 #future-revision"))).isFalse();
+        assertThat(new Compactions().concerns(Notation.history("0 w x 1 @2 | 0! rat x 2 #future-revision")))
+                .isTrue();
+        assertThat(new Compactions().concerns(Notation.history("0 w x 1 @2 | 0! rat x 3 #future-revision")))
+                .isFalse();
         expect(new Compactions(), "future", "0 w x 1 @2 | 0! rat x 2 #future-revision");
     }
 
     @Test
     void a_read_of_a_failed_write_names_that_write() {
-        CheckResult withRevisions = new KeyVersions().check(Notation.history("0 w x 1 @2 | 1! w x 2 | 0 r x 2~3 @3"), Budget.unlimited());
-        CheckResult without = new Responses().check(Notation.history("0 w x 1 | 1! w x 2 | 0 r x 2"), Budget.unlimited());
+        CheckResult withRevisions =
+                new KeyVersions().check(Notation.history("0 w x 1 @2 | 1! w x 2 | 0 r x 2~3 @3"), Budget.unlimited());
+        CheckResult without =
+                new Responses().check(Notation.history("0 w x 1 | 1! w x 2 | 0 r x 2"), Budget.unlimited());
 
         assertThat(withRevisions.anomalies().get(0).operations()).contains(2L, 4L);
         assertThat(without.anomalies().get(0).operations()).containsExactly(2L, 4L);
@@ -216,7 +258,9 @@ class ResponseFieldsTest {
     void keys_that_the_budget_does_not_reach_make_the_check_unknown() {
         History history = History.of(SimulatedEtcd.events(1, new SimulatedEtcd.Load(3_000, 4, 45, 0.04, false)));
 
-        assertThat(new KeyVersions().check(history, Budget.unlimited()).verdict()).isEqualTo(Verdict.VALID);
-        assertThat(new KeyVersions().check(history, Budget.ofSteps(1, 1_000)).verdict()).isEqualTo(Verdict.UNKNOWN);
+        assertThat(new KeyVersions().check(history, Budget.unlimited()).verdict())
+                .isEqualTo(Verdict.VALID);
+        assertThat(new KeyVersions().check(history, Budget.ofSteps(1, 1_000)).verdict())
+                .isEqualTo(Verdict.UNKNOWN);
     }
 }

@@ -26,7 +26,14 @@ public final class Script {
     public Script ok(int node, Action request, Action response, long revision) {
         String process = "" + events.size();
         add(process, "n" + node, Event.Type.INVOKE, request.f(), request, null, null);
-        return add(process, "n" + node, Event.Type.OK, request.f(), response, null, new Event.Facts(revision, term, "" + node));
+        return add(
+                process,
+                "n" + node,
+                Event.Type.OK,
+                request.f(),
+                response,
+                null,
+                new Event.Facts(revision, term, "" + node));
     }
 
     public Script ok(Action action, long revision) {
@@ -56,8 +63,17 @@ public final class Script {
     public Script failed(int node, Action request, String error, String text) {
         failed(node, request, error);
         Event last = events.remove(events.size() - 1);
-        events.add(new Event(last.index(), last.timeNanos(), last.process(), last.node(), last.type(), last.f(),
-                request, error, null, text));
+        events.add(new Event(
+                last.index(),
+                last.timeNanos(),
+                last.process(),
+                last.node(),
+                last.type(),
+                last.f(),
+                request,
+                error,
+                null,
+                text));
         return this;
     }
 
@@ -113,7 +129,13 @@ public final class Script {
         return add(Event.RUNNER, null, Event.Type.INFO, F.RUN, new Value.Json(json), null, null);
     }
 
-    private Script add(String process, @Nullable String node, Event.Type type, String f, Value value, @Nullable String error,
+    private Script add(
+            String process,
+            @Nullable String node,
+            Event.Type type,
+            String f,
+            Value value,
+            @Nullable String error,
             Event.@Nullable Facts facts) {
         nanos += 1_000_000;
         events.add(new Event(events.size(), nanos, process, node, type, f, value, error, facts));
@@ -121,7 +143,10 @@ public final class Script {
     }
 
     public Script fault(String kind) {
-        var json = JsonNodeFactory.instance.objectNode().put("id", "f" + events.size()).put("kind", kind);
+        var json = JsonNodeFactory.instance
+                .objectNode()
+                .put("id", "f" + events.size())
+                .put("kind", kind);
         json.putArray("target").add("n2");
         return add(Event.NEMESIS, null, Event.Type.INFO, F.FAULT_INJECT, new Value.Json(json), null, null);
     }

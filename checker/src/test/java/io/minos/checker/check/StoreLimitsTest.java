@@ -34,39 +34,54 @@ class StoreLimitsTest {
             live;     1; 0 w x 2 @3 | 0 w x 3 @4 | +6000
             """)
     void a_watch_may_skip_only_what_later_writes_had_pushed_out(String expected, int history, String line) {
-        ChecksTest.expect(new WatchCheck(), expected,
-                "facts watchHistory=" + history + " | w1 watch * from 1 | 0 w x 1 @2 | w1 > x=1~2 | " + line + " | w1.");
+        ChecksTest.expect(
+                new WatchCheck(),
+                expected,
+                "facts watchHistory=" + history + " | w1 watch * from 1 | 0 w x 1 @2 | w1 > x=1~2 | " + line
+                        + " | w1.");
     }
 
     @ParameterizedTest
     @CsvSource({"valid, 29000", "live, 31000"})
     void an_event_may_take_as_long_as_the_store_states(String expected, int millis) {
-        ChecksTest.expect(new WatchCheck(), expected,
-                "facts watchDelayMillis=30000 | w1 watch x from 1 | 0 w x 1 @2 | w1 > x=1~2 | 0 w x 2 @3 | +" + millis + " | w1.");
+        ChecksTest.expect(
+                new WatchCheck(),
+                expected,
+                "facts watchDelayMillis=30000 | w1 watch x from 1 | 0 w x 1 @2 | w1 > x=1~2 | 0 w x 2 @3 | +" + millis
+                        + " | w1.");
     }
 
     @ParameterizedTest
     @CsvSource({"outlives, false, 9500", "valid, true, 9500", "outlives, true, 10500"})
     void a_put_renews_a_lease_only_where_it_is_a_session(String expected, boolean session, int millis) {
-        ChecksTest.expect(new LeaseCheck(), expected, "facts leasesRenewedByUse=" + session
-                + " | 0 grant 7 2 | +1500 | 0 put 7 l/a @5 | 0 range l/ l/a=1~5^7 @5 | +" + millis + " | 0 range l/ l/a=1~5^7 @5 | +9000 | 9 range l/ @99");
+        ChecksTest.expect(
+                new LeaseCheck(),
+                expected,
+                "facts leasesRenewedByUse=" + session
+                        + " | 0 grant 7 2 | +1500 | 0 put 7 l/a @5 | 0 range l/ l/a=1~5^7 @5 | +" + millis
+                        + " | 0 range l/ l/a=1~5^7 @5 | +9000 | 9 range l/ @99");
     }
 
     @Test
     void a_backend_must_leave_a_log_like_any_node() {
         History history = Notation.history("facts nodes=n1 backends=b1");
 
-        assertThat(CheckContext.expectingLogs(history, Map.of("n1", () -> Stream.of("serving"))).missingLogs())
+        assertThat(CheckContext.expectingLogs(history, Map.of("n1", () -> Stream.of("serving")))
+                        .missingLogs())
                 .containsExactly("there is no log of b1");
     }
 
     @ParameterizedTest
     @CsvSource({"b1, true", "b1 b2, false", "n1 b1, true", "n1 n2, false"})
     void silence_is_suspect_while_a_majority_of_each_tier_is_spared(String hit, boolean suspect) {
-        History history = Notation.history("facts nodes=n1,n2,n3 backends=b1,b2,b3 | 0 w x 1 @2 | 0 r x 1~2 @2"
-                + " | fault f1 kill " + hit + " | active f1 | 0? w x 2 | +6000 | healed f1 true | 1 w x 3 @4 | 1 r x 3~4 @4");
+        History history = Notation.history(
+                "facts nodes=n1,n2,n3 backends=b1,b2,b3 | 0 w x 1 @2 | 0 r x 1~2 @2" + " | fault f1 kill " + hit
+                        + " | active f1 | 0? w x 2 | +6000 | healed f1 true | 1 w x 3 @4 | 1 r x 3~4 @4");
 
-        assertThat(new EnoughEvidence().check(history, Budget.unlimited()).reason().contains("a majority of the nodes was not hit"))
+        assertThat(new EnoughEvidence()
+                        .check(history, Budget.unlimited())
+                        .reason()
+                        .contains("a majority of the nodes was not hit"))
                 .isEqualTo(suspect);
     }
 
@@ -75,7 +90,8 @@ class StoreLimitsTest {
     void a_read_of_the_past_is_judged_without_the_current_revision(String seen, Verdict expected) {
         History history = Notation.history("0 w x 1 @2 | 0 w x 2 @3 | 0 r x 2~3.2.2 @3 | 0 rat x 2 " + seen);
 
-        assertThat(new KeyVersions().check(history, Budget.unlimited()).verdict()).isEqualTo(expected);
+        assertThat(new KeyVersions().check(history, Budget.unlimited()).verdict())
+                .isEqualTo(expected);
     }
 
     @ParameterizedTest
@@ -89,15 +105,19 @@ class StoreLimitsTest {
             INVALID; FATAL cannot open the log
             """)
     void the_end_of_a_session_in_postgres_is_no_crash(Verdict expected, String line) {
-        assertThat(new NodeLogs(Map.of("n1", line::lines)).check(Notation.history("nodes n1"), Budget.unlimited()).verdict())
+        assertThat(new NodeLogs(Map.of("n1", line::lines))
+                        .check(Notation.history("nodes n1"), Budget.unlimited())
+                        .verdict())
                 .isEqualTo(expected);
     }
 
     @Test
     void a_store_that_may_lose_unsynced_writes_in_a_power_cut_may_lose_them_on_a_read_only_disk() {
-        assertThat(Guarantees.UNSTATED.without("power-cut").covers("read-only-disk")).isFalse();
+        assertThat(Guarantees.UNSTATED.without("power-cut").covers("read-only-disk"))
+                .isFalse();
         assertThat(Guarantees.UNSTATED.without("power-cut").covers("kill")).isTrue();
-        assertThat(Guarantees.UNSTATED.without("pause").covers("read-only-disk")).isTrue();
+        assertThat(Guarantees.UNSTATED.without("pause").covers("read-only-disk"))
+                .isTrue();
     }
 
     @Test
@@ -105,7 +125,8 @@ class StoreLimitsTest {
         Guarantees all = Guarantees.UNSTATED;
         var only = new Guarantees.Coverage(List.of("read-only-disk"), false);
 
-        assertThat(new Guarantees(all.reads(), all.isolation(), true, only, all.settle(), true).covers("read-only-disk"))
+        assertThat(new Guarantees(all.reads(), all.isolation(), true, only, all.settle(), true)
+                        .covers("read-only-disk"))
                 .isTrue();
     }
 }

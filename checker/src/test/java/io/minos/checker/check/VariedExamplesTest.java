@@ -19,7 +19,10 @@ class VariedExamplesTest {
         ruling.anomaly("stale", "late", null, List.of(9_000L), List.of());
         ruling.anomaly("panic", "no lease", null, List.of(), List.of());
 
-        assertThat(ruling.result("").anomalies()).hasSize(20).extracting(Anomaly::summary)
-                .startsWith("early 0").contains("late", "no lease");
+        assertThat(ruling.result("").anomalies())
+                .hasSize(20)
+                .extracting(Anomaly::summary)
+                .startsWith("early 0")
+                .contains("late", "no lease");
     }
 }

@@ -35,7 +35,8 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 class WatchRequestsCheckTest {
     private static final ObjectMapper JSON = JsonMapper.builder()
-            .enable(JsonReadFeature.ALLOW_SINGLE_QUOTES, JsonReadFeature.ALLOW_UNQUOTED_FIELD_NAMES).build();
+            .enable(JsonReadFeature.ALLOW_SINGLE_QUOTES, JsonReadFeature.ALLOW_UNQUOTED_FIELD_NAMES)
+            .build();
     private static final String A2 = "{key:'~/a',value:'1',create:2,mod:2,version:1}";
     /** Revision 2 puts a, 3 puts b and c, 4 deletes a, and 5 puts a again, with the value that it had. */
     private static final Map<String, String> EVENTS = Map.of(
@@ -62,7 +63,15 @@ class WatchRequestsCheckTest {
     }
 
     private void add(String process, Event.Type type, String f, JsonNode value, long revision) {
-        events.add(new Event(events.size(), nanos++, process, "n1", type, f, new Value.Json(value), null,
+        events.add(new Event(
+                events.size(),
+                nanos++,
+                process,
+                "n1",
+                type,
+                f,
+                new Value.Json(value),
+                null,
                 revision == 0 ? null : new Event.Facts(revision, 2, "a")));
     }
 
@@ -79,16 +88,22 @@ class WatchRequestsCheckTest {
     }
 
     private void call(String rpc, String request, String response, long revision) {
-        ok(new ApiCall("~/", rpc, json(request)).f(), "{space:'~/',rpc:'" + rpc + "',request:" + request + "}",
-                "{response:" + response + "}", revision);
+        ok(
+                new ApiCall("~/", rpc, json(request)).f(),
+                "{space:'~/',rpc:'" + rpc + "',request:" + request + "}",
+                "{response:" + response + "}",
+                revision);
     }
 
     /** The same changes as {@link #writes}, by calls in a key space. */
     private void calls() {
         binary = true;
         call("Put", "{key:'~/a',value:'1'}", "{}", 2);
-        call("Txn", "{success:[{request_put:{key:'~/b',value:'2'}},{request_put:{key:'~/c',value:'3'}}]}",
-                "{succeeded:true,responses:[{response_put:{}},{response_put:{}}]}", 3);
+        call(
+                "Txn",
+                "{success:[{request_put:{key:'~/b',value:'2'}},{request_put:{key:'~/c',value:'3'}}]}",
+                "{succeeded:true,responses:[{response_put:{}},{response_put:{}}]}",
+                3);
         call("DeleteRange", "{key:'~/a'}", "{deleted:1}", 4);
         call("Put", "{key:'~/a',value:'1'}", "{}", 5);
     }
@@ -110,12 +125,19 @@ class WatchRequestsCheckTest {
         } else if (rest.equals(".")) {
             add(watch, Event.Type.OK, F.WATCH, requests.get(watch), 0);
         } else if (rest.startsWith("<")) {
-            add(watch, Event.Type.INFO, F.WATCH_RESPONSE, json("{revision:5,watchId:0}")
-                    .setAll(json(rest.substring(1))), 0);
+            add(
+                    watch,
+                    Event.Type.INFO,
+                    F.WATCH_RESPONSE,
+                    json("{revision:5,watchId:0}").setAll(json(rest.substring(1))),
+                    0);
         } else {
-            requests.put(watch, json("{prefix:'~/',startRevision:2,prevKv:false,stream:'s'}").put("watch", watch)
-                    .put("binary", binary)
-                    .setAll(json(rest)));
+            requests.put(
+                    watch,
+                    json("{prefix:'~/',startRevision:2,prevKv:false,stream:'s'}")
+                            .put("watch", watch)
+                            .put("binary", binary)
+                            .setAll(json(rest)));
             add(watch, Event.Type.INVOKE, F.WATCH, requests.get(watch), 0);
         }
     }
@@ -130,8 +152,11 @@ class WatchRequestsCheckTest {
     }
 
     private void assertKinds(String script, String kind) {
-        assertThat(judge(script).anomalies()).extracting(Anomaly::kind).as(script)
-                .isSubsetOf(kind).hasSizeGreaterThanOrEqualTo(kind.equals("none") ? 0 : 1);
+        assertThat(judge(script).anomalies())
+                .extracting(Anomaly::kind)
+                .as(script)
+                .isSubsetOf(kind)
+                .hasSizeGreaterThanOrEqualTo(kind.equals("none") ? 0 : 1);
     }
 
     @ParameterizedTest
@@ -230,11 +255,16 @@ class WatchRequestsCheckTest {
     @Test
     void a_key_that_one_transaction_puts_and_deletes_has_two_events() {
         calls();
-        call("Txn", "{success:[{request_put:{key:'~/d',value:'4'}},{request_delete_range:{key:'~/d',range_end:'\\u0000'}}]}",
-                "{succeeded:true,responses:[{response_put:{}},{response_delete_range:{deleted:1}}]}", 6);
+        call(
+                "Txn",
+                "{success:[{request_put:{key:'~/d',value:'4'}},{request_delete_range:{key:'~/d',range_end:'\\u0000'}}]}",
+                "{succeeded:true,responses:[{response_put:{}},{response_delete_range:{deleted:1}}]}",
+                6);
 
-        assertKinds("v {startRevision:6}; v< CREATED; v< {revision:6,events:["
-                + "{type:'put',kv:{key:'~/d',value:'4',create:6,mod:6,version:1}},{type:'delete',kv:{key:'~/d',mod:6}}]}", "none");
+        assertKinds(
+                "v {startRevision:6}; v< CREATED; v< {revision:6,events:["
+                        + "{type:'put',kv:{key:'~/d',value:'4',create:6,mod:6,version:1}},{type:'delete',kv:{key:'~/d',mod:6}}]}",
+                "none");
     }
 
     @ParameterizedTest
@@ -242,7 +272,8 @@ class WatchRequestsCheckTest {
             {progress:true,watchId:-1} | progress-out-of-step
             {progress:true}            |
             """)
-    void a_deletion_of_unknown_revision_is_named_as_overtaken_only_by_requested_progress(String progress, String shape) {
+    void a_deletion_of_unknown_revision_is_named_as_overtaken_only_by_requested_progress(
+            String progress, String shape) {
         ok(F.WRITE, "{key:'~/a',value:'1'}", "{}", 2);
         add("1", Event.Type.INVOKE, F.DELETE, json("{key:'~/a'}"), 0);
         add("1", Event.Type.INFO, F.DELETE, json("{key:'~/a'}"), 0);
@@ -266,9 +297,11 @@ class WatchRequestsCheckTest {
     @Test
     void a_gap_beside_an_accepted_watch_from_revision_minus_one_is_named_as_the_known_bug() {
         writes();
-        CheckResult result = judge("v {}; v< CREATED; w {startRevision:-1}; w< {created:true,watchId:1}; v< {events:[A5]}");
+        CheckResult result =
+                judge("v {}; v< CREATED; w {startRevision:-1}; w< {created:true,watchId:1}; v< {events:[A5]}");
 
-        assertThat(KnownBugs.of("etcd", "3.6.5").namedIn(result).anomalies()).isNotEmpty()
+        assertThat(KnownBugs.of("etcd", "3.6.5").namedIn(result).anomalies())
+                .isNotEmpty()
                 .allSatisfy(anomaly -> assertThat(anomaly.looksLike().name()).isEqualTo("etcd pull request 20693"));
         assertThat(KnownBugs.of("etcd", "3.6.6").namedIn(result).anomalies())
                 .allMatch(anomaly -> anomaly.looksLike() == null);

@@ -33,8 +33,8 @@ final class EveryExplanation {
      * @param live the transactions that are committed and not undone, in order
      * @param past the events that this one had to see, at a level that is transitive
      */
-    private record Point(int txn, @Nullable SmallFault undoneBy, List<Integer> live, List<List<Integer>> values,
-            int past) {}
+    private record Point(
+            int txn, @Nullable SmallFault undoneBy, List<Integer> live, List<List<Integer>> values, int past) {}
 
     /** The step of an external read, a point that has what it returned, and the events that it observes there. */
     private record Placed(int step, int key, int point, int observed) {}
@@ -61,7 +61,12 @@ final class EveryExplanation {
             }
             if (txn.f().equals("delete") && !txn.writes() && level.isOfEachKey()) {
                 // A delete that found nothing may still leave a tombstone for the other replicas.
-                txns.add(new SmallTxn(txn.process(), "delete", Ending.INFO, txn.end(), txn.end(),
+                txns.add(new SmallTxn(
+                        txn.process(),
+                        "delete",
+                        Ending.INFO,
+                        txn.end(),
+                        txn.end(),
                         List.of(new Step(Verb.WRITE, txn.steps().get(0).key(), List.of()))));
             }
         }
@@ -69,23 +74,32 @@ final class EveryExplanation {
         txns.sort(Comparator.comparing(SmallTxn::writes));
         acknowledged = those(SmallTxn::ok);
         finals = those(history::isFinal);
-        predecessors = txns.stream().mapToInt(txn -> those(other -> level.orders(other, txn))).toArray();
+        predecessors = txns.stream()
+                .mapToInt(txn -> those(other -> level.orders(other, txn)))
+                .toArray();
         commit = new int[txns.size()];
         push(-1, null, List.of(), 0);
     }
 
     static boolean exists(SmallHistory history, LevelRow level) {
         if (!level.isOfEachKey()) return new EveryExplanation(history, level, any -> true).extend(0);
-        return IntStream.range(0, KEYS).allMatch(key -> converges(history, key)
-                && new EveryExplanation(history, level, any -> any == key).extend(0));
+        return IntStream.range(0, KEYS)
+                .allMatch(key ->
+                        converges(history, key) && new EveryExplanation(history, level, any -> any == key).extend(0));
     }
 
     /** The final reads of a key differ only by the values of indeterminate requests, and a tombstone is none. */
     private static boolean converges(SmallHistory history, int key) {
-        return history.txns().stream().filter(history::isFinal).flatMap(txn -> txn.steps().stream())
-                .filter(read -> read.key() == key && history.txns().stream().noneMatch(txn ->
-                        txn.ending() == Ending.INFO && txn.steps().contains(new Step(Verb.WRITE, key, read.value()))))
-                .distinct().count() <= 1;
+        return history.txns().stream()
+                        .filter(history::isFinal)
+                        .flatMap(txn -> txn.steps().stream())
+                        .filter(read -> read.key() == key
+                                && history.txns().stream()
+                                        .noneMatch(txn -> txn.ending() == Ending.INFO
+                                                && txn.steps().contains(new Step(Verb.WRITE, key, read.value()))))
+                        .distinct()
+                        .count()
+                <= 1;
     }
 
     private boolean extend(int committed) {
@@ -136,10 +150,12 @@ final class EveryExplanation {
 
     /** The fault that ends last demands the least of what follows. Only dirty reads depend on when it began. */
     private List<SmallFault> faultsThatCanUndo(SmallTxn txn, int committed) {
-        return history.faults().stream().filter(fault -> history.mayUndo(fault, txn) && !isOver(fault, committed))
+        return history.faults().stream()
+                .filter(fault -> history.mayUndo(fault, txn) && !isOver(fault, committed))
                 .filter(fault -> (those(other -> other.ok() && other.end() < fault.injected()) & ~committed) == 0)
                 .sorted(Comparator.comparingInt(SmallFault::healed).reversed())
-                .limit(level.rule() == Rule.UNCOMMITTED ? Integer.MAX_VALUE : 1).toList();
+                .limit(level.rule() == Rule.UNCOMMITTED ? Integer.MAX_VALUE : 1)
+                .toList();
     }
 
     /** Returns whether the undos of a fault precede a transaction. */
@@ -160,7 +176,8 @@ final class EveryExplanation {
         int last = order.size() - 1;
         boolean isTransfer = txns.get(t).f().equals("transfer") && txns.get(t).writes();
         // Every final-read is repeated, so it shows one state.
-        boolean isState = txns.get(t).f().equals("final-read") && !history.workload().followsReads();
+        boolean isState =
+                txns.get(t).f().equals("final-read") && !history.workload().followsReads();
         if (!(level.isAtLeast(Rule.PREFIX) || isState) || isTransfer) {
             place(t, 0, isTransfer ? last : earliest(t), last, new ArrayList<>(), views);
             return views;
@@ -178,7 +195,8 @@ final class EveryExplanation {
         int follows = due(t) | (level.isAtLeast(Rule.PREFIX) ? predecessors[t] : 0);
         for (int p = order.size() - 1; p > 0; p--) {
             SmallFault fault = order.get(p).undoneBy();
-            if (fault == null ? has(follows, order.get(p).txn())
+            if (fault == null
+                    ? has(follows, order.get(p).txn())
                     : precedes(fault, t) && (has(finals, t) || level.isAtLeast(Rule.ATOMIC))) {
                 return p;
             }
@@ -269,12 +287,18 @@ final class EveryExplanation {
     private boolean allows(SmallTxn txn, List<Placed> placed, int mustSee) {
         int seen = mustSee;
         for (Placed read : placed) {
-            if (seen != 0 && (seen & events(event -> event > read.point() && txnAt(event).writes(read.key()))) != 0) {
+            if (seen != 0
+                    && (seen
+                                    & events(event ->
+                                            event > read.point() && txnAt(event).writes(read.key())))
+                            != 0) {
                 return false;
             }
             if (level.rule() == Rule.MONOTONIC) seen |= read.observed();
-            if (level.rule() == Rule.CURSOR && commitsAfter(read.point(), other -> other.writes(read.key()))
-                    && txn.with(txn.steps().subList(read.step(), txn.steps().size())).writes(read.key())) {
+            if (level.rule() == Rule.CURSOR
+                    && commitsAfter(read.point(), other -> other.writes(read.key()))
+                    && txn.with(txn.steps().subList(read.step(), txn.steps().size()))
+                            .writes(read.key())) {
                 return false;
             }
         }
@@ -309,16 +333,21 @@ final class EveryExplanation {
         int key = txns.get(t).steps().get(at).key();
         List<Integer> list = txns.get(t).steps().get(at).value();
         List<Integer> own = after(List.of(), ownWrites(txns.get(t), at));
-        Predicate<Integer> definite = element -> those(txn -> txn.ok()
-                && txn.steps().contains(new Step(Verb.APPEND, key, List.of(element)))) != 0;
+        Predicate<Integer> definite = element ->
+                those(txn -> txn.ok() && txn.steps().contains(new Step(Verb.APPEND, key, List.of(element)))) != 0;
         List<Integer> shown = list.stream().filter(definite).toList();
-        if (Set.copyOf(list).size() < list.size() || !list.containsAll(own) || !list.stream().allMatch(element ->
-                own.contains(element) || otherWriters(t, new Step(Verb.APPEND, key, List.of(element))) != 0)) {
+        if (Set.copyOf(list).size() < list.size()
+                || !list.containsAll(own)
+                || !list.stream()
+                        .allMatch(element -> own.contains(element)
+                                || otherWriters(t, new Step(Verb.APPEND, key, List.of(element))) != 0)) {
             return false;
         }
         for (Point point : order) {
-            if (point.undoneBy() != null && point.undoneBy().injected() > txns.get(t).end()) break;
-            List<Integer> state = point.values().get(key).stream().filter(definite).toList();
+            if (point.undoneBy() != null
+                    && point.undoneBy().injected() > txns.get(t).end()) break;
+            List<Integer> state =
+                    point.values().get(key).stream().filter(definite).toList();
             if (!shown.equals(state.stream().limit(shown.size()).toList())) continue;
             if (shown.size() == state.size()) return true;
             // The read may lack the later appends of the last transaction.
@@ -342,7 +371,8 @@ final class EveryExplanation {
     }
 
     private void push(int t, @Nullable SmallFault undoneBy, List<Integer> live, int past) {
-        List<List<Integer>> values = new ArrayList<>(Collections.nCopies(KEYS, history.workload().initial()));
+        List<List<Integer>> values =
+                new ArrayList<>(Collections.nCopies(KEYS, history.workload().initial()));
         for (int writer : live) {
             for (Step step : txns.get(writer).steps()) {
                 if (step.writes()) values.set(step.key(), after(values.get(step.key()), List.of(step)));
@@ -374,7 +404,10 @@ final class EveryExplanation {
         for (Step write : writes) {
             if (write.verb() == Verb.ADD && value.isEmpty()) continue; // The account is missing.
             List<Integer> next = new ArrayList<>(write.verb() == Verb.APPEND ? value : List.of());
-            next.addAll(write.verb() == Verb.ADD ? List.of(value.get(0) + write.value().get(0)) : write.value());
+            next.addAll(
+                    write.verb() == Verb.ADD
+                            ? List.of(value.get(0) + write.value().get(0))
+                            : write.value());
             value = next;
         }
         return value;
@@ -393,7 +426,8 @@ final class EveryExplanation {
     }
 
     private static IntStream members(int set) {
-        return IntStream.range(0, Integer.SIZE - Integer.numberOfLeadingZeros(set)).filter(t -> has(set, t));
+        return IntStream.range(0, Integer.SIZE - Integer.numberOfLeadingZeros(set))
+                .filter(t -> has(set, t));
     }
 
     private static boolean has(int set, int t) {

@@ -16,7 +16,9 @@ final class EverySubset {
 
     private EverySubset(SmallHistory history) {
         this.history = history;
-        additions = history.txns().stream().filter(txn -> txn.writes() && txn.ending() != Ending.FAIL).toList();
+        additions = history.txns().stream()
+                .filter(txn -> txn.writes() && txn.ending() != Ending.FAIL)
+                .toList();
     }
 
     static boolean exists(SmallHistory history) {
@@ -32,8 +34,10 @@ final class EverySubset {
         for (int i = 0; i < additions.size(); i++) {
             if ((lost & 1 << i) != 0 && !mayBeLost(additions.get(i), Integer.MAX_VALUE)) return false;
         }
-        return history.txns().stream().filter(txn -> txn.ok() && !txn.writes()).allMatch(txn -> txn.steps().stream()
-                .allMatch(read -> subsets().anyMatch(shown -> mayShow(txn, read, shown, lost))));
+        return history.txns().stream()
+                .filter(txn -> txn.ok() && !txn.writes())
+                .allMatch(txn -> txn.steps().stream()
+                        .allMatch(read -> subsets().anyMatch(shown -> mayShow(txn, read, shown, lost))));
     }
 
     private boolean mayShow(SmallTxn reader, Step read, int shown, int lost) {
@@ -42,8 +46,10 @@ final class EverySubset {
             SmallTxn addition = additions.get(i);
             if (!addition.writes(read.key())) continue;
             boolean isLost = (lost & 1 << i) != 0;
-            boolean isOwn = history.reads() == Reads.READ_YOUR_WRITES && addition.process() == reader.process()
-                    && addition.end() < reader.start() && !(isLost && mayBeLost(addition, reader.end()));
+            boolean isOwn = history.reads() == Reads.READ_YOUR_WRITES
+                    && addition.process() == reader.process()
+                    && addition.end() < reader.start()
+                    && !(isLost && mayBeLost(addition, reader.end()));
             boolean must = addition.ok() && (history.isFinal(reader) ? !isLost : isOwn);
             boolean may = addition.start() < reader.end() && !(isLost && history.isFinal(reader));
             if ((shown & 1 << i) != 0 ? !may : must) return false;

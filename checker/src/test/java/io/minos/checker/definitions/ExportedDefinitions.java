@@ -20,15 +20,16 @@ public final class ExportedDefinitions {
             boolean imported = cell.workload().isImported();
             Path group = Files.createDirectories(Path.of(arguments[0], imported ? cell.toString() : "definitions"));
             if (imported) {
-                Files.write(group.resolve("options"),
+                Files.write(
+                        group.resolve("options"),
                         List.of("--model", cell.workload().kind, "--consistency-model", cell.guarantee()));
             }
             var random = new SplittableRandom(Oracles.seed(cell.toString().hashCode()));
             List<SmallHistory> drawn = new ArrayList<>();
             while (drawn.size() < each) drawn.addAll(cell.draw(random));
             for (int i = 0; i < each; i++) {
-                Files.writeString(group.resolve(cell + "." + i + (imported ? ".edn" : ".jsonl")),
-                        cell.text(drawn.get(i)));
+                Files.writeString(
+                        group.resolve(cell + "." + i + (imported ? ".edn" : ".jsonl")), cell.text(drawn.get(i)));
             }
         }
     }

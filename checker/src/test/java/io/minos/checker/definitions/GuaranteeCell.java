@@ -31,7 +31,12 @@ record GuaranteeCell(SmallWorkload workload, Reads reads, ConsistencyModel isola
     private static final int MUTATIONS_MAX = 12;
     private static final int DRAWS_MAX = 24;
 
-    enum LossKind { DURABLE, NO_FAULT, ONE_FAULT, SEVERAL_FAULTS }
+    enum LossKind {
+        DURABLE,
+        NO_FAULT,
+        ONE_FAULT,
+        SEVERAL_FAULTS
+    }
 
     /** Returns a cell for every guarantee under which Minos runs a workload. */
     static List<GuaranteeCell> all() {
@@ -41,8 +46,8 @@ record GuaranteeCell(SmallWorkload workload, Reads reads, ConsistencyModel isola
                 for (Reads reads : workload.followsReads() ? Reads.values() : new Reads[0]) {
                     cells.add(new GuaranteeCell(workload, reads, reads.defaultIsolation(), loss));
                 }
-                for (ConsistencyModel level : workload.followsReads() ? new ConsistencyModel[0]
-                        : ConsistencyModel.values()) {
+                for (ConsistencyModel level :
+                        workload.followsReads() ? new ConsistencyModel[0] : ConsistencyModel.values()) {
                     cells.add(new GuaranteeCell(workload, Reads.LINEARIZABLE, level, loss));
                 }
             }
@@ -52,10 +57,13 @@ record GuaranteeCell(SmallWorkload workload, Reads reads, ConsistencyModel isola
     }
 
     private boolean isSkippedByMinos() {
-        var guarantees = new Guarantees(reads, isolation, loss == LossKind.DURABLE, Guarantees.Coverage.ALL,
-                Duration.ZERO, true);
-        return !workload.isImported() && WorkloadRegistry.named(workload.kind).orElseThrow()
-                .whyUnjudged(guarantees, List.of(), f -> !f.equals("guarded-txn")).isPresent();
+        var guarantees = new Guarantees(
+                reads, isolation, loss == LossKind.DURABLE, Guarantees.Coverage.ALL, Duration.ZERO, true);
+        return !workload.isImported()
+                && WorkloadRegistry.named(workload.kind)
+                        .orElseThrow()
+                        .whyUnjudged(guarantees, List.of(), f -> !f.equals("guarded-txn"))
+                        .isPresent();
     }
 
     String guarantee() {
@@ -71,7 +79,8 @@ record GuaranteeCell(SmallWorkload workload, Reads reads, ConsistencyModel isola
     }
 
     private boolean isLegal(SmallHistory history, LevelRow level) {
-        return workload == SmallWorkload.COUNTER && level.isOfEachKey() ? EverySubset.exists(history)
+        return workload == SmallWorkload.COUNTER && level.isOfEachKey()
+                ? EverySubset.exists(history)
                 : EveryExplanation.exists(history, level);
     }
 
@@ -85,8 +94,9 @@ record GuaranteeCell(SmallWorkload workload, Reads reads, ConsistencyModel isola
         List<SmallHistory> drawn = List.of();
         for (int i = 0; drawn.isEmpty() || i < (loses || workload.followsReads() ? DRAWS_MAX / 8 : DRAWS_MAX); i++) {
             drawn = drawAtTheBoundary(random);
-            if (drawn.stream().anyMatch(history -> isLegal(history) != (loses ? isLegal(history.asDurable())
-                    : isLegal(history, rival)))) {
+            if (drawn.stream()
+                    .anyMatch(history ->
+                            isLegal(history) != (loses ? isLegal(history.asDurable()) : isLegal(history, rival)))) {
                 break;
             }
         }
@@ -128,17 +138,20 @@ record GuaranteeCell(SmallWorkload workload, Reads reads, ConsistencyModel isola
     /** Returns the results of {@code minos check}, without those about the amount of evidence. */
     List<CheckResult> judge(SmallHistory small, Path directory) {
         if (!workload.isImported()) {
-            History history = HistoryReader.read(Path.of("history.jsonl"),
+            History history = HistoryReader.read(
+                    Path.of("history.jsonl"),
                     new ByteArrayInputStream(text(small).getBytes(StandardCharsets.UTF_8)));
             return JUDGE.judgeRun(history, CheckContext.NONE).checks().stream()
-                    .filter(result -> !List.of("evidence", "recovery").contains(result.check())).toList();
+                    .filter(result -> !List.of("evidence", "recovery").contains(result.check()))
+                    .toList();
         }
         try {
             Path file = Files.writeString(directory.resolve(this + ".edn"), text(small));
-            ModelSpec spec = new ModelSpec(workload.kind, null, List.of(isolation), NamedCheck.Terms.NONE,
-                    Recording.Keys.AUTO, null);
+            ModelSpec spec = new ModelSpec(
+                    workload.kind, null, List.of(isolation), NamedCheck.Terms.NONE, Recording.Keys.AUTO, null);
             Recording recording = spec.prepare(HistoryFile.read(file, null));
-            return JUDGE.judge(recording.history(), List.of(spec.check(recording))).checks();
+            return JUDGE.judge(recording.history(), List.of(spec.check(recording)))
+                    .checks();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -146,6 +159,7 @@ record GuaranteeCell(SmallWorkload workload, Reads reads, ConsistencyModel isola
 
     @Override
     public String toString() {
-        return workload + "." + guarantee() + "." + loss.name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return workload + "." + guarantee() + "."
+                + loss.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

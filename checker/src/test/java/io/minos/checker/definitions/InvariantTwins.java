@@ -23,30 +23,63 @@ final class InvariantTwins {
     private InvariantTwins() {}
 
     static List<ModelTwin> all() {
-        Function<Dice, Request> elements = dice -> new Request("read", null,
-                dice.below(12) == 0 ? list(1, 1) : dice.someNumbers());
+        Function<Dice, Request> elements =
+                dice -> new Request("read", null, dice.below(12) == 0 ? list(1, 1) : dice.someNumbers());
         Function<Dice, Request> sum = dice -> new Request("read", null, dice.below(6) - 1);
         return List.of(
-                new ModelTwin("comments", dice -> dice.coin() ? new Request("write", dice.fresh())
-                        : new Request("read", null, dice.someNumbers()), null, InvariantTwins::comments),
+                new ModelTwin(
+                        "comments",
+                        dice -> dice.coin()
+                                ? new Request("write", dice.fresh())
+                                : new Request("read", null, dice.someNumbers()),
+                        null,
+                        InvariantTwins::comments),
                 new ModelTwin("sequential", InvariantTwins::subkeyRequest, null, InvariantTwins::sequential),
-                new ModelTwin("sequential", dice -> new Request("add", list(0, "s" + dice.fresh())),
-                        InvariantTwins::namedSubkeys, InvariantTwins::sequentialAdds),
-                new ModelTwin("set-full", dice -> dice.coin() ? new Request("add", dice.fresh()) : elements.apply(dice),
-                        elements, InvariantTwins::growingSet),
-                new ModelTwin("g-set", dice -> dice.coin() ? new Request("add", dice.fresh()) : elements.apply(dice),
-                        elements, InvariantTwins::growingSet),
-                new ModelTwin("pn-counter", dice -> dice.below(3) > 0 ? new Request("add", dice.oneOf(-1, 1, 2))
-                        : sum.apply(dice), sum, InvariantTwins::eventualCounter),
-                new ModelTwin("total-queue", dice -> dice.below(3) > 0 ? new Request("enqueue", dice.fresh())
-                        : new Request("dequeue", null, dice.oneOf(null, 1, 2)),
-                        dice -> new Request("drain", null, dice.someNumbers()), InvariantTwins::totalQueue),
-                new ModelTwin("unique-ids", dice -> new Request("generate", null,
-                        dice.oneOf(1, "\"1\"", 2, ":a", "\"a\"", list(1, 2), list("\"1\"", 2))), null,
-                        calls -> with(calls, SmallCall::ok).stream().map(SmallCall::answered).distinct().count()
+                new ModelTwin(
+                        "sequential",
+                        dice -> new Request("add", list(0, "s" + dice.fresh())),
+                        InvariantTwins::namedSubkeys,
+                        InvariantTwins::sequentialAdds),
+                new ModelTwin(
+                        "set-full",
+                        dice -> dice.coin() ? new Request("add", dice.fresh()) : elements.apply(dice),
+                        elements,
+                        InvariantTwins::growingSet),
+                new ModelTwin(
+                        "g-set",
+                        dice -> dice.coin() ? new Request("add", dice.fresh()) : elements.apply(dice),
+                        elements,
+                        InvariantTwins::growingSet),
+                new ModelTwin(
+                        "pn-counter",
+                        dice -> dice.below(3) > 0 ? new Request("add", dice.oneOf(-1, 1, 2)) : sum.apply(dice),
+                        sum,
+                        InvariantTwins::eventualCounter),
+                new ModelTwin(
+                        "total-queue",
+                        dice -> dice.below(3) > 0
+                                ? new Request("enqueue", dice.fresh())
+                                : new Request("dequeue", null, dice.oneOf(null, 1, 2)),
+                        dice -> new Request("drain", null, dice.someNumbers()),
+                        InvariantTwins::totalQueue),
+                new ModelTwin(
+                        "unique-ids",
+                        dice -> new Request(
+                                "generate",
+                                null,
+                                dice.oneOf(1, "\"1\"", 2, ":a", "\"a\"", list(1, 2), list("\"1\"", 2))),
+                        null,
+                        calls -> with(calls, SmallCall::ok).stream()
+                                        .map(SmallCall::answered)
+                                        .distinct()
+                                        .count()
                                 == with(calls, SmallCall::ok).size()),
-                new ModelTwin("echo", dice -> new Request("echo", 1, dice.oneOf(1, 1, 1, 1, 2, "\"1\"")), null,
-                        calls -> with(calls, SmallCall::ok).stream().allMatch(one -> one.answered().equals(1))),
+                new ModelTwin(
+                        "echo",
+                        dice -> new Request("echo", 1, dice.oneOf(1, 1, 1, 1, 2, "\"1\"")),
+                        null,
+                        calls -> with(calls, SmallCall::ok).stream()
+                                .allMatch(one -> one.answered().equals(1))),
                 new ModelTwin("long-fork", InvariantTwins::forkRequest, null, InvariantTwins::longFork));
     }
 
@@ -70,8 +103,9 @@ final class InvariantTwins {
 
     /** Each read by itself sees a prefix of some order of the writes that keeps real time. */
     private static boolean comments(List<SmallCall> calls) {
-        return reads(calls).stream().allMatch(read -> ModelTwin.orders(named(calls, "write"))
-                .anyMatch(order -> seesPrefix(read, Set.copyOf((List<?>) read.answered()), order)));
+        return reads(calls).stream()
+                .allMatch(read -> ModelTwin.orders(named(calls, "write"))
+                        .anyMatch(order -> seesPrefix(read, Set.copyOf((List<?>) read.answered()), order)));
     }
 
     private static Request subkeyRequest(Dice dice) {
@@ -93,18 +127,20 @@ final class InvariantTwins {
             Set<Object> found = found(read);
             boolean begun = named(calls, "write").stream()
                     .anyMatch(write -> write.asked().equals(read.asked()) && write.invoked() < read.completed());
-            return (begun || found.isEmpty()) && IntStream.range(0, found.size())
-                    .allMatch(number -> found.contains("\"" + read.asked() + "_" + number + "\""));
+            return (begun || found.isEmpty())
+                    && IntStream.range(0, found.size())
+                            .allMatch(number -> found.contains("\"" + read.asked() + "_" + number + "\""));
         });
     }
 
     private static Set<Object> found(SmallCall read) {
-        return ((List<?>) ((List<?>) read.answered()).get(1)).stream().filter(Objects::nonNull)
-                .collect(Collectors.toSet());
+        return ((List<?>) ((List<?>) read.answered()).get(1))
+                .stream().filter(Objects::nonNull).collect(Collectors.toSet());
     }
 
     private static Request namedSubkeys(Dice dice) {
-        List<Object> subkeys = new ArrayList<>(dice.someNumbers().stream().map(number -> "s" + number).toList());
+        List<Object> subkeys = new ArrayList<>(
+                dice.someNumbers().stream().map(number -> "s" + number).toList());
         // A name that no add has is UNKNOWN, because the client may record its subkeys in another way.
         subkeys.remove("s" + dice.fresh());
         Collections.reverse(subkeys);
@@ -122,7 +158,8 @@ final class InvariantTwins {
         for (SmallCall read : reads(calls)) {
             List<?> elements = (List<?>) read.answered();
             if (Set.copyOf(elements).size() < elements.size()) return false;
-            if (!arguments(with(named(calls, "add"), add -> add.mayPrecede(read))).containsAll(elements)) return false;
+            if (!arguments(with(named(calls, "add"), add -> add.mayPrecede(read)))
+                    .containsAll(elements)) return false;
             if (read.isFinal() && !elements.containsAll(known)) return false;
             known.addAll(elements);
         }
@@ -134,8 +171,8 @@ final class InvariantTwins {
             Stream<Integer> sums = Stream.of(0);
             for (SmallCall add : with(named(calls, "add"), one -> one.mayPrecede(read))) {
                 int amount = (Integer) add.asked();
-                sums = sums.flatMap(sum -> read.isFinal() && add.ok() ? Stream.of(sum + amount)
-                        : Stream.of(sum, sum + amount));
+                sums = sums.flatMap(
+                        sum -> read.isFinal() && add.ok() ? Stream.of(sum + amount) : Stream.of(sum, sum + amount));
             }
             return sums.anyMatch(read.answered()::equals);
         });
@@ -156,8 +193,14 @@ final class InvariantTwins {
     private static Request forkRequest(Dice dice) {
         if (dice.coin()) return new Request("write", list(list(":w", dice.fresh(), 1)));
         List<Object> seen = dice.someNumbers();
-        return new Request("read", IntStream.rangeClosed(1, 7).mapToObj(key -> list(":r", key, null)).toList(),
-                IntStream.rangeClosed(1, 7).mapToObj(key -> list(":r", key, seen.contains(key) ? 1 : null)).toList());
+        return new Request(
+                "read",
+                IntStream.rangeClosed(1, 7)
+                        .mapToObj(key -> list(":r", key, null))
+                        .toList(),
+                IntStream.rangeClosed(1, 7)
+                        .mapToObj(key -> list(":r", key, seen.contains(key) ? 1 : null))
+                        .toList());
     }
 
     /** All reads see prefixes of one order of the writes, which need not keep real time. */
@@ -165,12 +208,16 @@ final class InvariantTwins {
         List<SmallCall> unordered = with(named(calls, "write"), write -> !write.failed()).stream()
                 .map(write -> new SmallCall(0, "write", write.asked(), null, "info", write.invoked(), 0, false))
                 .toList();
-        return ModelTwin.orders(unordered).anyMatch(order -> reads(calls).stream()
-                .allMatch(read -> seesPrefix(read, writesSeenBy(read), order)));
+        return ModelTwin.orders(unordered)
+                .anyMatch(order -> reads(calls).stream().allMatch(read -> seesPrefix(read, writesSeenBy(read), order)));
     }
 
     private static Set<Object> writesSeenBy(SmallCall read) {
-        return ((List<?>) read.answered()).stream().map(micro -> (List<?>) micro).filter(micro -> micro.get(2) != null)
-                .map(micro -> list(list(":w", micro.get(1), 1))).collect(Collectors.toSet());
+        return ((List<?>) read.answered())
+                .stream()
+                        .map(micro -> (List<?>) micro)
+                        .filter(micro -> micro.get(2) != null)
+                        .map(micro -> list(list(":w", micro.get(1), 1)))
+                        .collect(Collectors.toSet());
     }
 }

@@ -29,7 +29,9 @@ final class KafkaDefinition {
     }
 
     static boolean allows(List<LogCall> calls) {
-        List<LogCall> open = calls.stream().filter(call -> call.type.equals("info") && !call.sent().isEmpty()).toList();
+        List<LogCall> open = calls.stream()
+                .filter(call -> call.type.equals("info") && !call.sent().isEmpty())
+                .toList();
         for (int outcomes = 0; outcomes < (1 << open.size()); outcomes++) {
             List<LogCall> committed = new ArrayList<>();
             for (LogCall call : calls) {
@@ -43,8 +45,12 @@ final class KafkaDefinition {
     }
 
     private boolean explains() {
-        return buildsLogs() && hasCommitOrder() && calls.stream().map(call -> call.process).distinct()
-                .allMatch(process -> producesInOrder(process) && consumesInOrder(process));
+        return buildsLogs()
+                && hasCommitOrder()
+                && calls.stream()
+                        .map(call -> call.process)
+                        .distinct()
+                        .allMatch(process -> producesInOrder(process) && consumesInOrder(process));
     }
 
     /** The logs are what the drain read, and that is exactly what was committed. */
@@ -58,13 +64,15 @@ final class KafkaDefinition {
                 log.add(message);
             }
         }
-        List<Message> sent = committed.stream().flatMap(call -> call.sent().stream()).toList();
+        List<Message> sent =
+                committed.stream().flatMap(call -> call.sent().stream()).toList();
         return sent.size() == byValue.size() && sent.stream().allMatch(this::isInItsLog);
     }
 
     private boolean isInItsLog(Message sent) {
         Message found = byValue.get(sent.value());
-        return found != null && found.key() == sent.key()
+        return found != null
+                && found.key() == sent.key()
                 && (sent.offset() == LogCall.NO_OFFSET || sent.offset() == found.offset());
     }
 
@@ -73,10 +81,16 @@ final class KafkaDefinition {
         List<LogCall> left = new ArrayList<>(calls);
         Set<Integer> visible = new HashSet<>();
         while (!left.isEmpty()) {
-            int firstEnd = left.stream().filter(call -> !call.type.equals("info")).mapToInt(call -> call.completed)
-                    .min().orElse(Integer.MAX_VALUE);
-            LogCall next = left.stream().filter(call -> call.invoked < firstEnd
-                    && call.polled().stream().map(Message::value).allMatch(visible::contains)).findFirst().orElse(null);
+            int firstEnd = left.stream()
+                    .filter(call -> !call.type.equals("info"))
+                    .mapToInt(call -> call.completed)
+                    .min()
+                    .orElse(Integer.MAX_VALUE);
+            LogCall next = left.stream()
+                    .filter(call -> call.invoked < firstEnd
+                            && call.polled().stream().map(Message::value).allMatch(visible::contains))
+                    .findFirst()
+                    .orElse(null);
             if (next == null) return false;
             left.remove(next);
             if (committed.contains(next)) next.sent().forEach(message -> visible.add(message.value()));
@@ -85,15 +99,20 @@ final class KafkaDefinition {
     }
 
     private boolean producesInOrder(int process) {
-        List<Message> sent = committed.stream().filter(call -> call.process == process)
-                .flatMap(call -> call.sent().stream()).map(message -> byValue.get(message.value()))
-                .sorted(Comparator.comparingInt(Message::key)).toList();
+        List<Message> sent = committed.stream()
+                .filter(call -> call.process == process)
+                .flatMap(call -> call.sent().stream())
+                .map(message -> byValue.get(message.value()))
+                .sorted(Comparator.comparingInt(Message::key))
+                .toList();
         return sent.equals(sent.stream()
-                .sorted(Comparator.comparingInt(Message::key).thenComparingInt(Message::offset)).toList());
+                .sorted(Comparator.comparingInt(Message::key).thenComparingInt(Message::offset))
+                .toList());
     }
 
     private boolean consumesInOrder(int process) {
-        List<LogCall> own = calls.stream().filter(call -> call.process == process).toList();
+        List<LogCall> own =
+                calls.stream().filter(call -> call.process == process).toList();
         return logs.keySet().stream().allMatch(key -> consumesInOrder(own, key));
     }
 
@@ -112,7 +131,9 @@ final class KafkaDefinition {
             if (subscribes) places = anywhere;
             Set<Integer> rewound = null;
             for (Step step : call.steps) {
-                List<Message> batch = step.messages().stream().filter(message -> message.key() == key).toList();
+                List<Message> batch = step.messages().stream()
+                        .filter(message -> message.key() == key)
+                        .toList();
                 if (step.isSend() || batch.isEmpty()) continue;
                 if (call.rebalanced.contains(key)) places = anywhere;
                 int start = Collections.indexOfSubList(log, batch);

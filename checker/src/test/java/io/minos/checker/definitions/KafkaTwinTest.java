@@ -38,23 +38,27 @@ class KafkaTwinTest {
         int observable = 0;
         int undecided = 0;
         for (int seed = 0; seed < HISTORIES; seed++) {
-            List<LogCall> calls = SimulatedBroker.history(
-                    Oracles.seed(1_000_000L * bug.name().hashCode() + seed), bug, true);
+            List<LogCall> calls =
+                    SimulatedBroker.history(Oracles.seed(1_000_000L * bug.name().hashCode() + seed), bug, true);
             boolean isLegal = KafkaDefinition.allows(calls);
-            boolean isEmpty = calls.stream().allMatch(call -> !call.type.equals("ok") || call.polled().isEmpty());
+            boolean isEmpty = calls.stream()
+                    .allMatch(call -> !call.type.equals("ok") || call.polled().isEmpty());
             Verdict expected = !isLegal ? Verdict.INVALID : isEmpty ? Verdict.UNKNOWN : Verdict.VALID;
             CheckResult result = ImportedVerdicts.of("kafka", LogCall.edn(calls), directory);
             if (!isLegal) observable++;
             // Nobody can tell a loss between two final readers from a lag of the second.
-            if (!isLegal && result.verdict() == Verdict.UNKNOWN && result.reason().startsWith("the last final poll")) {
+            if (!isLegal
+                    && result.verdict() == Verdict.UNKNOWN
+                    && result.reason().startsWith("the last final poll")) {
                 undecided++;
             } else if (result.verdict() != expected) {
                 wrong.add(expected + ", not " + describe(result, calls));
             }
         }
         if (System.getProperty("minos.histories") != null) {
-            System.out.printf("%s: %d histories, %d observable, %d undecided, %d wrong%n", bug, HISTORIES, observable,
-                    undecided, wrong.size());
+            System.out.printf(
+                    "%s: %d histories, %d observable, %d undecided, %d wrong%n",
+                    bug, HISTORIES, observable, undecided, wrong.size());
         }
 
         assertThat(wrong.stream().min(Comparator.comparingInt(String::length))).isEmpty();
@@ -97,8 +101,12 @@ class KafkaTwinTest {
 
         CheckResult result = ImportedVerdicts.of("kafka", LogCall.edn(calls), directory);
 
-        assertThat(result.anomalies().isEmpty() ? result.verdict().name() : result.anomalies().get(0).kind())
-                .as(result.reason()).isEqualTo(expected);
+        assertThat(
+                        result.anomalies().isEmpty()
+                                ? result.verdict().name()
+                                : result.anomalies().get(0).kind())
+                .as(result.reason())
+                .isEqualTo(expected);
         assertThat(KafkaDefinition.allows(calls)).isEqualTo(expected.equals("VALID"));
     }
 
@@ -124,8 +132,11 @@ class KafkaTwinTest {
     }
 
     private static List<Message> messages(String offsets) {
-        return offsets.chars().filter(Character::isDigit).map(Character::getNumericValue)
-                .mapToObj(offset -> new Message(0, offset + 1, offset)).toList();
+        return offsets.chars()
+                .filter(Character::isDigit)
+                .map(Character::getNumericValue)
+                .mapToObj(offset -> new Message(0, offset + 1, offset))
+                .toList();
     }
 
     private static String describe(CheckResult result, List<LogCall> calls) {

@@ -10,11 +10,26 @@ import java.util.stream.Stream;
 record LevelRow(Rule rule, Respects respects) {
     /** From {@link #ATOMIC} on, a transaction also must see those that precede it in the respected order. */
     enum Rule {
-        UNCOMMITTED, COMMITTED, CURSOR, MONOTONIC, EVENTUAL, OWN_WRITES, ATOMIC, UPDATE_ATOMIC, CAUSAL, PARALLEL,
-        PREFIX, SNAPSHOT, SERIAL
+        UNCOMMITTED,
+        COMMITTED,
+        CURSOR,
+        MONOTONIC,
+        EVENTUAL,
+        OWN_WRITES,
+        ATOMIC,
+        UPDATE_ATOMIC,
+        CAUSAL,
+        PARALLEL,
+        PREFIX,
+        SNAPSHOT,
+        SERIAL
     }
 
-    enum Respects { NOTHING, SESSIONS, REAL_TIME }
+    enum Respects {
+        NOTHING,
+        SESSIONS,
+        REAL_TIME
+    }
 
     static final LevelRow STRICT = new LevelRow(Rule.SERIAL, Respects.REAL_TIME);
 
@@ -32,31 +47,38 @@ record LevelRow(Rule rule, Respects respects) {
     }
 
     static LevelRow named(String name) {
-        Respects respects = name.startsWith("strong-session-") || name.equals("causal") ? Respects.SESSIONS
+        Respects respects = name.startsWith("strong-session-") || name.equals("causal")
+                ? Respects.SESSIONS
                 : name.startsWith("strong-") || name.startsWith("strict-") ? Respects.REAL_TIME : Respects.NOTHING;
-        return new LevelRow(switch (name.replaceFirst("strong-session-|strong-|strict-", "")) {
-            case "read-uncommitted" -> Rule.UNCOMMITTED;
-            case "read-committed" -> Rule.COMMITTED;
-            case "cursor-stability" -> Rule.CURSOR;
-            case "monotonic-atomic-view" -> Rule.MONOTONIC;
-            case "read-atomic" -> Rule.ATOMIC;
-            case "update-atomic" -> Rule.UPDATE_ATOMIC;
-            case "causal", "causal-cerone" -> Rule.CAUSAL;
-            case "parallel-snapshot-isolation", "consistent-view" -> Rule.PARALLEL;
-            case "prefix" -> Rule.PREFIX;
-            case "snapshot-isolation" -> Rule.SNAPSHOT;
-            case "repeatable-read", "serializable" -> Rule.SERIAL;
-            default -> throw new AssertionError("The level " + name + " has no definition; add it to LevelRow.");
-        }, respects);
+        return new LevelRow(
+                switch (name.replaceFirst("strong-session-|strong-|strict-", "")) {
+                    case "read-uncommitted" -> Rule.UNCOMMITTED;
+                    case "read-committed" -> Rule.COMMITTED;
+                    case "cursor-stability" -> Rule.CURSOR;
+                    case "monotonic-atomic-view" -> Rule.MONOTONIC;
+                    case "read-atomic" -> Rule.ATOMIC;
+                    case "update-atomic" -> Rule.UPDATE_ATOMIC;
+                    case "causal", "causal-cerone" -> Rule.CAUSAL;
+                    case "parallel-snapshot-isolation", "consistent-view" -> Rule.PARALLEL;
+                    case "prefix" -> Rule.PREFIX;
+                    case "snapshot-isolation" -> Rule.SNAPSHOT;
+                    case "repeatable-read", "serializable" -> Rule.SERIAL;
+                    default ->
+                        throw new AssertionError("The level " + name + " has no definition; add it to LevelRow.");
+                },
+                respects);
     }
 
     /** Returns a row for transactions that differs a little from this one. */
     LevelRow neighbour(SplittableRandom random) {
         LevelRow other = this;
-        List<Rule> rules = Stream.of(Rule.values()).filter(any -> !new LevelRow(any, respects).isOfEachKey()).toList();
+        List<Rule> rules = Stream.of(Rule.values())
+                .filter(any -> !new LevelRow(any, respects).isOfEachKey())
+                .toList();
         while (other.equals(this)) {
             int index = Math.max(0, Math.min(rules.size() - 1, rules.indexOf(rule) + random.nextInt(-2, 3)));
-            other = random.nextInt(4) > 0 ? new LevelRow(rules.get(index), respects)
+            other = random.nextInt(4) > 0
+                    ? new LevelRow(rules.get(index), respects)
                     : new LevelRow(rule, Respects.values()[random.nextInt(Respects.values().length)]);
         }
         return other;
@@ -79,7 +101,8 @@ record LevelRow(Rule rule, Respects respects) {
         if (!first.ok() || first.end() > second.start()) return false;
         boolean session = first.process() == second.process();
         if (isOfEachKey()) {
-            return session && first.steps().get(0).key() == second.steps().get(0).key()
+            return session
+                    && first.steps().get(0).key() == second.steps().get(0).key()
                     && (second.writes() || (rule == Rule.OWN_WRITES && first.writes()));
         }
         return respects == Respects.REAL_TIME || (respects == Respects.SESSIONS && session);

@@ -22,6 +22,7 @@ final class LogCall {
     final List<Step> steps = new ArrayList<>();
     /** The logs of an assign or a subscribe. */
     final Set<Integer> keys = new TreeSet<>();
+
     final Set<Integer> rebalanced = new TreeSet<>();
     boolean seeksToBeginning;
     String type = "info";
@@ -34,11 +35,17 @@ final class LogCall {
     }
 
     List<Message> sent() {
-        return steps.stream().filter(Step::isSend).flatMap(step -> step.messages().stream()).toList();
+        return steps.stream()
+                .filter(Step::isSend)
+                .flatMap(step -> step.messages().stream())
+                .toList();
     }
 
     List<Message> polled() {
-        return steps.stream().filter(step -> !step.isSend()).flatMap(step -> step.messages().stream()).toList();
+        return steps.stream()
+                .filter(step -> !step.isSend())
+                .flatMap(step -> step.messages().stream())
+                .toList();
     }
 
     static String edn(List<LogCall> calls) {
@@ -51,8 +58,12 @@ final class LogCall {
     }
 
     private String event(boolean completes) {
-        String value = steps.isEmpty() ? keys.toString()
-                : steps.stream().map(step -> text(step, completes && step.hasResult())).toList().toString();
+        String value = steps.isEmpty()
+                ? keys.toString()
+                : steps.stream()
+                        .map(step -> text(step, completes && step.hasResult()))
+                        .toList()
+                        .toString();
         return "{:process " + process + " :type :" + (completes ? type : "invoke") + " :f :" + f + " :value " + value
                 + (seeksToBeginning ? " :seek-to-beginning? true" : "")
                 + (completes && !rebalanced.isEmpty() ? " :rebalance-log [{:keys " + rebalanced + "}]" : "") + "}\n";
@@ -66,7 +77,9 @@ final class LogCall {
         if (!withResult) return "[:poll]";
         return step.messages().stream()
                 .collect(Collectors.groupingBy(Message::key, Collectors.mapping(LogCall::pair, Collectors.toList())))
-                .entrySet().stream().map(log -> log.getKey() + " " + log.getValue())
+                .entrySet()
+                .stream()
+                .map(log -> log.getKey() + " " + log.getValue())
                 .collect(Collectors.joining(" ", "[:poll {", "}]"));
     }
 

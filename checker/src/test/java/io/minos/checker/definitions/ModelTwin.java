@@ -13,7 +13,10 @@ import java.util.stream.Stream;
  *
  * @param finalRead draws the operation with which a history ends; null if the model needs none
  */
-record ModelTwin(String model, Function<Dice, Request> load, Function<Dice, Request> finalRead,
+record ModelTwin(
+        String model,
+        Function<Dice, Request> load,
+        Function<Dice, Request> finalRead,
         Predicate<List<SmallCall>> allows) {
     /** An operation with the response that it gets if it succeeds, which is drawn without regard to any state. */
     record Request(String f, Object asked, Object answered) {
@@ -73,8 +76,15 @@ record ModelTwin(String model, Function<Dice, Request> load, Function<Dice, Requ
             SmallCall begun = open[client];
             if (begun != null) {
                 String type = (String) dice.oneOf("ok", "ok", "ok", "ok", "ok", "ok", "info", "fail");
-                calls.add(new SmallCall(begun.process(), begun.f(), begun.asked(), begun.answered(), type,
-                        begun.invoked(), clock, false));
+                calls.add(new SmallCall(
+                        begun.process(),
+                        begun.f(),
+                        begun.asked(),
+                        begun.answered(),
+                        type,
+                        begun.invoked(),
+                        clock,
+                        false));
                 if (type.equals("info")) processes[client] += 2;
                 open[client] = null;
             } else if (left > 0) {
@@ -87,8 +97,8 @@ record ModelTwin(String model, Function<Dice, Request> load, Function<Dice, Requ
     }
 
     private static SmallCall call(int process, Request request, int clock, boolean isFinal) {
-        return new SmallCall(process, request.f(), request.asked(), request.answered(), "ok", clock, clock + 1,
-                isFinal);
+        return new SmallCall(
+                process, request.f(), request.asked(), request.answered(), "ok", clock, clock + 1, isFinal);
     }
 
     /** Returns every order in which the calls can take effect. An indeterminate one need not. */
@@ -97,7 +107,8 @@ record ModelTwin(String model, Function<Dice, Request> load, Function<Dice, Requ
         Stream<List<SmallCall>> longer = left.stream()
                 .filter(first -> left.stream().noneMatch(other -> other.precedes(first)))
                 .flatMap(first -> orders(SmallCall.with(left, other -> !other.equals(first)))
-                        .map(rest -> Stream.concat(Stream.of(first), rest.stream()).toList()));
+                        .map(rest ->
+                                Stream.concat(Stream.of(first), rest.stream()).toList()));
         return left.stream().anyMatch(SmallCall::ok) ? longer : Stream.concat(Stream.of(List.of()), longer);
     }
 }

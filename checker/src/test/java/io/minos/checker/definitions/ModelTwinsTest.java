@@ -29,8 +29,15 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ModelTwinsTest {
     private static final int HISTORIES = Oracles.histories(100, 2_000);
     /** The tests that have the twins of the other models. */
-    private static final Map<String, String> ELSEWHERE = Map.of("kafka", "KafkaTwinTest", "list-append",
-            "DefinitionsTest", "rw-register", "DefinitionsTest", "etcd", "EtcdModelCheckTest");
+    private static final Map<String, String> ELSEWHERE = Map.of(
+            "kafka",
+            "KafkaTwinTest",
+            "list-append",
+            "DefinitionsTest",
+            "rw-register",
+            "DefinitionsTest",
+            "etcd",
+            "EtcdModelCheckTest");
 
     @TempDir
     Path directory;

@@ -29,11 +29,18 @@ final class ObjectTwins {
                 twin("cas-register", dice -> access(dice, 3), ObjectTwins::register),
                 twin("versioned-register", ObjectTwins::versionedAccess, ObjectTwins::versionedRegister),
                 twin("multi-register", ObjectTwins::transaction, ObjectTwins::multiRegister),
-                twin("kv", dice -> dice.coin() ? new Request((String) dice.oneOf("put", "append"), dice.oneOf("a", "b"))
-                        : new Request("get", null, dice.oneOf("\"\"", "a", "b", "ab", "ba")), ObjectTwins::text),
-                twin("set", dice -> dice.coin()
-                        ? new Request((String) dice.oneOf("add", "add", "remove"), dice.below(2))
-                        : new Request("contains", dice.below(2), dice.coin()), ObjectTwins::set),
+                twin(
+                        "kv",
+                        dice -> dice.coin()
+                                ? new Request((String) dice.oneOf("put", "append"), dice.oneOf("a", "b"))
+                                : new Request("get", null, dice.oneOf("\"\"", "a", "b", "ab", "ba")),
+                        ObjectTwins::text),
+                twin(
+                        "set",
+                        dice -> dice.coin()
+                                ? new Request((String) dice.oneOf("add", "add", "remove"), dice.below(2))
+                                : new Request("contains", dice.below(2), dice.coin()),
+                        ObjectTwins::set),
                 twin("fifo-queue", ObjectTwins::queueAccess, () -> queue(true)),
                 twin("unordered-queue", ObjectTwins::queueAccess, () -> queue(false)),
                 twin("mutex", dice -> lockAccess(dice, false), () -> new Lock(true, false)),
@@ -41,10 +48,18 @@ final class ObjectTwins {
                 twin("reentrant-mutex", dice -> lockAccess(dice, false), () -> new Lock(true, true)),
                 twin("fenced-mutex", dice -> lockAccess(dice, true), () -> new Lock(true, false)),
                 twin("reentrant-fenced-mutex", dice -> lockAccess(dice, true), () -> new Lock(true, true)),
-                twin("counter", dice -> dice.coin() ? new Request("add", dice.oneOf(-1, 1, 2))
-                        : new Request("read", null, dice.below(4)), ObjectTwins::counter),
-                new ModelTwin("bank", ObjectTwins::bankAccess, dice -> balances(dice.below(4)), calls -> IntStream
-                        .rangeClosed(0, 3).anyMatch(first -> isLinearizable(calls, () -> bank(first)))));
+                twin(
+                        "counter",
+                        dice -> dice.coin()
+                                ? new Request("add", dice.oneOf(-1, 1, 2))
+                                : new Request("read", null, dice.below(4)),
+                        ObjectTwins::counter),
+                new ModelTwin(
+                        "bank",
+                        ObjectTwins::bankAccess,
+                        dice -> balances(dice.below(4)),
+                        calls -> IntStream.rangeClosed(0, 3)
+                                .anyMatch(first -> isLinearizable(calls, () -> bank(first)))));
     }
 
     private static ModelTwin twin(String model, Function<Dice, Request> load, Supplier<Predicate<SmallCall>> object) {
@@ -99,7 +114,8 @@ final class ObjectTwins {
         Object key = dice.oneOf(1, "\"1\"");
         List<Object> write = list(":w", dice.oneOf(1, "\"1\""), dice.below(2));
         List<Object> read = list(":r", key, dice.oneOf(null, null, 0, 1));
-        return dice.coin() ? new Request("txn", list(write, list(":r", key, null)), list(write, read))
+        return dice.coin()
+                ? new Request("txn", list(write, list(":r", key, null)), list(write, read))
                 : new Request("txn", list(list(":r", key, null), write), list(read, write));
     }
 
@@ -136,7 +152,8 @@ final class ObjectTwins {
     }
 
     private static Request queueAccess(Dice dice) {
-        return dice.coin() ? new Request("enqueue", dice.oneOf(1, 2))
+        return dice.coin()
+                ? new Request("enqueue", dice.oneOf(1, 2))
                 : new Request("dequeue", null, dice.oneOf(null, 1, 2));
     }
 
@@ -164,7 +181,8 @@ final class ObjectTwins {
     }
 
     private static Request lockAccess(Dice dice, boolean fenced) {
-        return dice.below(3) == 0 ? new Request("release", null)
+        return dice.below(3) == 0
+                ? new Request("release", null)
                 : new Request("acquire", null, fenced ? dice.oneOf(1, 2, 3) : null);
     }
 
@@ -205,7 +223,8 @@ final class ObjectTwins {
 
     private static Request bankAccess(Dice dice) {
         int from = dice.below(2);
-        return dice.below(3) == 0 ? balances(dice.below(4))
+        return dice.below(3) == 0
+                ? balances(dice.below(4))
                 : new Request("transfer", Map.of("from", from, "to", 1 - from, "amount", 1 + dice.below(2)));
     }
 

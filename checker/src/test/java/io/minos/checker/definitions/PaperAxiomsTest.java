@@ -36,11 +36,21 @@ class PaperAxiomsTest {
 
     /** Biswas and Enea, "On the complexity of checking transactional consistency", OOPSLA 2019, figure 5. */
     @ParameterizedTest
-    @ValueSource(strings = {"strong-session-monotonic-atomic-view", "strong-session-read-atomic", "causal",
-        "strong-session-prefix", "strong-session-snapshot-isolation", "strong-session-serializable"})
+    @ValueSource(
+            strings = {
+                "strong-session-monotonic-atomic-view",
+                "strong-session-read-atomic",
+                "causal",
+                "strong-session-prefix",
+                "strong-session-snapshot-isolation",
+                "strong-session-serializable"
+            })
     void registers_follow_the_axioms_of_biswas_and_enea(String level) {
-        compare(SmallWorkload.IMPORTED_REGISTERS, level, () -> findsEachWriter()
-                && orders(all().skip(1).toList()).anyMatch(order -> satisfiesAxiom(level, order)));
+        compare(
+                SmallWorkload.IMPORTED_REGISTERS,
+                level,
+                () -> findsEachWriter()
+                        && orders(all().skip(1).toList()).anyMatch(order -> satisfiesAxiom(level, order)));
     }
 
     /** Adya's thesis has PL-2, PL-2+ and PL-3; Cerone and Gotsman (PODC 2016) give the cycles of snapshot isolation. */
@@ -54,14 +64,21 @@ class PaperAxiomsTest {
     private void compare(SmallWorkload workload, String level, BooleanSupplier paper) {
         var random = new SplittableRandom(Oracles.seed(level.hashCode()));
         int legal = 0;
-        for (int i = 0; i < HISTORIES || Math.min(legal, i - legal) < HISTORIES / 10;) {
+        for (int i = 0; i < HISTORIES || Math.min(legal, i - legal) < HISTORIES / 10; ) {
             SloppyStore store = new SloppyStore(random, workload, Reads.LINEARIZABLE, true, 0);
             for (int mutations = random.nextInt(5); mutations > 0; mutations--) store.mutate();
             SmallHistory history = store.history();
             if (history.txns().size() > TXNS_MAX || !isOfThePapers(history)) continue;
             txns.clear();
-            txns.add(new SmallTxn(-1, "txn", SmallTxn.Ending.OK, 0, 0, IntStream.range(0, EveryExplanation.KEYS)
-                    .mapToObj(key -> new Step(SmallTxn.Verb.WRITE, key, List.of())).toList()));
+            txns.add(new SmallTxn(
+                    -1,
+                    "txn",
+                    SmallTxn.Ending.OK,
+                    0,
+                    0,
+                    IntStream.range(0, EveryExplanation.KEYS)
+                            .mapToObj(key -> new Step(SmallTxn.Verb.WRITE, key, List.of()))
+                            .toList()));
             txns.addAll(history.txns());
             boolean explained = EveryExplanation.exists(history, LevelRow.named(level));
             assertThat(explained).as("%s", history).isEqualTo(paper.getAsBoolean());
@@ -71,7 +88,10 @@ class PaperAxiomsTest {
     }
 
     private static boolean isOfThePapers(SmallHistory history) {
-        List<Step> writes = history.txns().stream().flatMap(txn -> txn.steps().stream()).filter(Step::writes).toList();
+        List<Step> writes = history.txns().stream()
+                .flatMap(txn -> txn.steps().stream())
+                .filter(Step::writes)
+                .toList();
         for (SmallTxn txn : history.txns()) {
             for (int at = 0; at < txn.steps().size(); at++) {
                 List<Integer> own = EveryExplanation.after(List.of(), EveryExplanation.ownWrites(txn, at));
@@ -106,8 +126,10 @@ class PaperAxiomsTest {
                     }
                     return false;
                 }
-                int writer = writers(read.key()).filter(any -> version.apply(read.key(), any).equals(read.value()))
-                        .findFirst().orElse(t);
+                int writer = writers(read.key())
+                        .filter(any -> version.apply(read.key(), any).equals(read.value()))
+                        .findFirst()
+                        .orElse(t);
                 if (writer == t) return false;
                 reads.add(new ReadFrom(t, at, read.key(), writer));
             }
@@ -123,13 +145,17 @@ class PaperAxiomsTest {
         for (ReadFrom read : reads) {
             int t3 = read.reader();
             Predicate<Integer> visible = t2 -> switch (level.replace("strong-session-", "")) {
-                case "monotonic-atomic-view" -> reads.stream().anyMatch(earlier -> earlier.reader() == t3
-                        && earlier.step() < read.step() && earlier.writer() == t2);
+                case "monotonic-atomic-view" ->
+                    reads.stream()
+                            .anyMatch(earlier ->
+                                    earlier.reader() == t3 && earlier.step() < read.step() && earlier.writer() == t2);
                 case "read-atomic" -> step.test(t2, t3);
                 case "causal" -> reaches(step, t2, t3);
                 case "prefix" -> all().anyMatch(t4 -> !before.test(t4, t2) && step.test(t4, t3));
-                case "snapshot-isolation" -> all().anyMatch(t4 -> !before.test(t4, t2) && (step.test(t4, t3)
-                        || (before.test(t4, t3) && txns.get(t4).conflictsWith(txns.get(t3)))));
+                case "snapshot-isolation" ->
+                    all().anyMatch(t4 -> !before.test(t4, t2)
+                            && (step.test(t4, t3)
+                                    || (before.test(t4, t3) && txns.get(t4).conflictsWith(txns.get(t3)))));
                 default -> before.test(t2, t3);
             };
             if (writers(read.key()).anyMatch(t2 -> before.test(read.writer(), t2) && visible.test(t2))) return false;
@@ -140,26 +166,36 @@ class PaperAxiomsTest {
     /** Tries every order of each key's writers. */
     private boolean hasVersionOrders(String level, List<List<Integer>> chosen) {
         if (chosen.size() < EveryExplanation.KEYS) {
-            return orders(writers(chosen.size()).skip(1).toList()).anyMatch(order -> hasVersionOrders(level,
-                    Stream.concat(chosen.stream(), Stream.of(Stream.concat(Stream.of(0), order.stream()).toList()))
-                            .toList()));
+            return orders(writers(chosen.size()).skip(1).toList())
+                    .anyMatch(order -> hasVersionOrders(
+                            level,
+                            Stream.concat(
+                                            chosen.stream(),
+                                            Stream.of(Stream.concat(Stream.of(0), order.stream())
+                                                    .toList()))
+                                    .toList()));
         }
-        if (!findsEachWriter((key, t) -> EveryExplanation.after(List.of(), chosen.get(key).stream()
-                .limit(chosen.get(key).indexOf(t) + 1L).flatMap(any -> writes(any, key).stream()).toList()))) {
+        if (!findsEachWriter((key, t) -> EveryExplanation.after(
+                List.of(),
+                chosen.get(key).stream()
+                        .limit(chosen.get(key).indexOf(t) + 1L)
+                        .flatMap(any -> writes(any, key).stream())
+                        .toList()))) {
             return false;
         }
-        BiPredicate<Integer, Integer> depends = (a, b) -> readsFrom(a, b)
-                || chosen.stream().anyMatch(order -> isNext(order, a, b));
-        BiPredicate<Integer, Integer> anti = (a, b) -> !a.equals(b) && reads.stream()
-                .anyMatch(read -> read.reader() == a && isNext(chosen.get(read.key()), read.writer(), b));
+        BiPredicate<Integer, Integer> depends =
+                (a, b) -> readsFrom(a, b) || chosen.stream().anyMatch(order -> isNext(order, a, b));
+        BiPredicate<Integer, Integer> anti = (a, b) -> !a.equals(b)
+                && reads.stream()
+                        .anyMatch(read -> read.reader() == a && isNext(chosen.get(read.key()), read.writer(), b));
         BiPredicate<Integer, Integer> edge = switch (level) {
             case "snapshot-isolation" ->
-                    depends.or((a, c) -> all().anyMatch(b -> depends.test(a, b) && anti.test(b, c)));
+                depends.or((a, c) -> all().anyMatch(b -> depends.test(a, b) && anti.test(b, c)));
             case "serializable" -> depends.or(anti);
             default -> depends;
         };
-        return all().noneMatch(a -> reaches(edge, a, a) || (level.equals("consistent-view")
-                && all().anyMatch(b -> anti.test(a, b) && reaches(depends, b, a))));
+        return all().noneMatch(a -> reaches(edge, a, a)
+                || (level.equals("consistent-view") && all().anyMatch(b -> anti.test(a, b) && reaches(depends, b, a))));
     }
 
     private static boolean isNext(List<Integer> order, int a, int b) {
@@ -171,22 +207,31 @@ class PaperAxiomsTest {
     }
 
     private boolean reaches(BiPredicate<Integer, Integer> edge, int from, int to) {
-        List<Integer> reached = new ArrayList<>(all().filter(next -> edge.test(from, next)).toList());
+        List<Integer> reached =
+                new ArrayList<>(all().filter(next -> edge.test(from, next)).toList());
         for (int i = 0; i < reached.size(); i++) {
             int at = reached.get(i);
-            reached.addAll(all().filter(next -> !reached.contains(next) && edge.test(at, next)).toList());
+            reached.addAll(all().filter(next -> !reached.contains(next) && edge.test(at, next))
+                    .toList());
         }
         return reached.contains(to);
     }
 
     private static Stream<List<Integer>> orders(List<Integer> all) {
-        return all.isEmpty() ? Stream.of(all) : all.stream().flatMap(first ->
-                orders(all.stream().filter(other -> !other.equals(first)).toList())
-                        .map(rest -> Stream.concat(Stream.of(first), rest.stream()).toList()));
+        return all.isEmpty()
+                ? Stream.of(all)
+                : all.stream()
+                        .flatMap(first -> orders(all.stream()
+                                        .filter(other -> !other.equals(first))
+                                        .toList())
+                                .map(rest -> Stream.concat(Stream.of(first), rest.stream())
+                                        .toList()));
     }
 
     private List<Step> writes(int t, int key) {
-        return txns.get(t).steps().stream().filter(step -> step.writes() && step.key() == key).toList();
+        return txns.get(t).steps().stream()
+                .filter(step -> step.writes() && step.key() == key)
+                .toList();
     }
 
     private Stream<Integer> writers(int key) {

@@ -16,12 +16,30 @@ import java.util.TreeSet;
  */
 final class SimulatedBroker {
     enum Bug {
-        NONE, ABORT_DOES_NOT_REWIND, ASSIGN_MOVES_POSITION, SEEK_IS_IGNORED, UNLOGGED_REBALANCE, POLL_SKIPS,
-        POLL_REPEATS, POLL_INVENTS, READS_ABORTED, READS_UNCOMMITTED, TORN_COMMIT, DUPLICATES, REORDERS_SENDS,
-        WRONG_OFFSET, LOSES_MESSAGE, LOSES_HEAD, LOSES_TAIL
+        NONE,
+        ABORT_DOES_NOT_REWIND,
+        ASSIGN_MOVES_POSITION,
+        SEEK_IS_IGNORED,
+        UNLOGGED_REBALANCE,
+        POLL_SKIPS,
+        POLL_REPEATS,
+        POLL_INVENTS,
+        READS_ABORTED,
+        READS_UNCOMMITTED,
+        TORN_COMMIT,
+        DUPLICATES,
+        REORDERS_SENDS,
+        WRONG_OFFSET,
+        LOSES_MESSAGE,
+        LOSES_HEAD,
+        LOSES_TAIL
     }
 
-    private enum State { OPEN, COMMITTED, ABORTED }
+    private enum State {
+        OPEN,
+        COMMITTED,
+        ABORTED
+    }
 
     private static final int KEYS = 2;
     private static final int INDETERMINATE_MAX = 4;
@@ -57,6 +75,7 @@ final class SimulatedBroker {
         final Set<Integer> topics = new TreeSet<>();
         /** The client learns of a rebalance in its next poll. */
         final Set<Integer> rebalanced = new TreeSet<>();
+
         Transaction running;
 
         Client(boolean subscribes) {
@@ -139,8 +158,11 @@ final class SimulatedBroker {
             end(client, txn);
         } else {
             Step request = txn.call.steps.get(txn.done);
-            txn.call.steps.set(txn.done++, request.isSend() ? send(txn, request.messages().get(0))
-                    : poll(client, txn.call, drains && oneIn(8) ? 0 : 1 + random.nextInt(3)));
+            txn.call.steps.set(
+                    txn.done++,
+                    request.isSend()
+                            ? send(txn, request.messages().get(0))
+                            : poll(client, txn.call, drains && oneIn(8) ? 0 : 1 + random.nextInt(3)));
         }
     }
 
@@ -186,7 +208,8 @@ final class SimulatedBroker {
         LogCall call = invoke(client, "txn");
         for (int i = random.nextInt(3); i >= 0; i--) {
             boolean sends = oneIn(2);
-            call.steps.add(new Step(sends,
+            call.steps.add(new Step(
+                    sends,
                     sends ? List.of(new Message(random.nextInt(KEYS), values++, LogCall.NO_OFFSET)) : List.of(),
                     false));
         }
@@ -208,8 +231,10 @@ final class SimulatedBroker {
         }
         if (strikes(Bug.WRONG_OFFSET, 8)) offset++;
         boolean isPlaced = acknowledgesOffsets && !oneIn(8);
-        return new Step(true,
-                List.of(new Message(message.key(), message.value(), isPlaced ? offset : LogCall.NO_OFFSET)), true);
+        return new Step(
+                true,
+                List.of(new Message(message.key(), message.value(), isPlaced ? offset : LogCall.NO_OFFSET)),
+                true);
     }
 
     private Step poll(Client client, LogCall call, int messagesMax) {
@@ -270,8 +295,14 @@ final class SimulatedBroker {
     }
 
     private static void forgetResults(LogCall call) {
-        call.steps.replaceAll(step -> new Step(step.isSend(), !step.isSend() ? List.of() : step.messages().stream()
-                .map(sent -> new Message(sent.key(), sent.value(), LogCall.NO_OFFSET)).toList(), false));
+        call.steps.replaceAll(step -> new Step(
+                step.isSend(),
+                !step.isSend()
+                        ? List.of()
+                        : step.messages().stream()
+                                .map(sent -> new Message(sent.key(), sent.value(), LogCall.NO_OFFSET))
+                                .toList(),
+                false));
     }
 
     private void decide(Transaction txn, boolean commits) {
@@ -286,9 +317,11 @@ final class SimulatedBroker {
     private void drain() {
         List<Entry> log = logs.get(random.nextInt(KEYS));
         int cut = random.nextInt(log.size() + 1);
-        List<Entry> lost = bug == Bug.LOSES_HEAD ? log.subList(0, cut)
-                : bug == Bug.LOSES_TAIL ? log.subList(cut, log.size())
-                : bug == Bug.LOSES_MESSAGE ? log.subList(Math.max(0, cut - 1), cut) : List.of();
+        List<Entry> lost = bug == Bug.LOSES_HEAD
+                ? log.subList(0, cut)
+                : bug == Bug.LOSES_TAIL
+                        ? log.subList(cut, log.size())
+                        : bug == Bug.LOSES_MESSAGE ? log.subList(Math.max(0, cut - 1), cut) : List.of();
         lost.forEach(entry -> entry.state = State.ABORTED);
         if (oneIn(4)) {
             Client slow = rewound();

@@ -22,12 +22,15 @@ final class SloppyStore {
     private final boolean repeatsValues;
     /** Whether few things go wrong but the views, so that anomalies of four or five transactions get their chance. */
     private final boolean plain;
+
     private final List<SmallTxn> txns = new ArrayList<>();
     /** The transactions in the order in which the store applies them, also those that it does not keep. */
     private final List<Integer> log;
+
     private final SmallHistory frame;
     /** The transactions that are never applied, and those that readers miss from {@link #lostAt} on. */
     private int aborted;
+
     private int lost;
     private final int lostAt;
     private int values;
@@ -36,17 +39,26 @@ final class SloppyStore {
         this.random = random;
         this.workload = workload;
         plain = !workload.followsReads() && oneIn(2);
-        keys = plain ? 2 : switch (workload) {
-            case SET -> EveryExplanation.KEYS;
-            case COUNTER -> 1 + random.nextInt(5) / 4;
-            case REGISTER -> 1 + random.nextInt(2);
-            case BANK, LONG_FORK -> 2 + random.nextInt(2);
-            default -> List.of(1, 2, 2, 2, 3).get(random.nextInt(5));
-        };
+        keys = plain
+                ? 2
+                : switch (workload) {
+                    case SET -> EveryExplanation.KEYS;
+                    case COUNTER -> 1 + random.nextInt(5) / 4;
+                    case REGISTER -> 1 + random.nextInt(2);
+                    case BANK, LONG_FORK -> 2 + random.nextInt(2);
+                    default -> List.of(1, 2, 2, 2, 3).get(random.nextInt(5));
+                };
         repeatsValues = !workload.hasLists() && oneIn(25);
         if (workload == SmallWorkload.BANK) {
-            txns.add(new SmallTxn(40, "open-accounts", Ending.OK, 1400, 1401,
-                    IntStream.range(0, keys).mapToObj(key -> new Step(Verb.WRITE, key, List.of(3))).toList()));
+            txns.add(new SmallTxn(
+                    40,
+                    "open-accounts",
+                    Ending.OK,
+                    1400,
+                    1401,
+                    IntStream.range(0, keys)
+                            .mapToObj(key -> new Step(Verb.WRITE, key, List.of(3)))
+                            .toList()));
         }
         boolean loses = faults > 0 && !durable;
         boolean isLong = !loses && oneIn(10);
@@ -60,12 +72,17 @@ final class SloppyStore {
             windows.add(new SmallFault(injected, injected + 10 * (1 + random.nextInt(2))));
         }
         // Minos passes eventual reads without a final-read only if no write is indeterminate.
-        boolean asRange = !oneIn(3) || (reads == Reads.EVENTUAL && !txns.stream().allMatch(SmallTxn::ok));
+        boolean asRange =
+                !oneIn(3) || (reads == Reads.EVENTUAL && !txns.stream().allMatch(SmallTxn::ok));
         if (!workload.isImported()) readInTheEnd(asRange);
         frame = new SmallHistory(workload, List.of(), reads, durable, windows, settle, asRange || oneIn(2));
-        List<Integer> applied = txns.stream().map(txn -> random.nextInt(txn.start(), txn.end())
-                + (oneIn(6) ? random.nextInt(-60, 60) : 0)).toList();
-        log = IntStream.range(0, txns.size()).boxed().sorted(Comparator.comparing(applied::get)).toList();
+        List<Integer> applied = txns.stream()
+                .map(txn -> random.nextInt(txn.start(), txn.end()) + (oneIn(6) ? random.nextInt(-60, 60) : 0))
+                .toList();
+        log = IntStream.range(0, txns.size())
+                .boxed()
+                .sorted(Comparator.comparing(applied::get))
+                .toList();
         lostAt = windows.isEmpty() ? end : pick(windows).injected();
         for (int t : log) {
             if (txns.get(t).ending() == Ending.FAIL || (!txns.get(t).ok() && oneIn(3))) aborted |= 1 << t;
@@ -94,16 +111,19 @@ final class SloppyStore {
             int client = random.nextInt(process.length);
             now = Math.max(now, busyUntil[client] / 10 * 10) + 10;
             busyUntil[client] = now + 1 + (concurrent || oneIn(5) ? 10 * random.nextInt(5) : 0);
-            Ending ending = plain && !oneIn(4) ? Ending.OK
-                    : oneIn(7) ? Ending.INFO : oneIn(12) ? Ending.FAIL : Ending.OK;
-            long writers = txns.stream().filter(txn -> txn.writes() && txn.start() > 1500).count();
+            Ending ending =
+                    plain && !oneIn(4) ? Ending.OK : oneIn(7) ? Ending.INFO : oneIn(12) ? Ending.FAIL : Ending.OK;
+            long writers = txns.stream()
+                    .filter(txn -> txn.writes() && txn.start() > 1500)
+                    .count();
             boolean writes = writers < writersMax
-                    && (plain ? writers < 2 || oneIn(3)
+                    && (plain
+                            ? writers < 2 || oneIn(3)
                             : (writers == 0 || random.nextInt(count) >= i - 1) && !oneIn(4));
             List<Step> steps = new ArrayList<>();
             String f = request(writes, (int) writers, steps);
-            txns.add(new SmallTxn(process[client], f, writes || oneIn(4) ? ending : Ending.OK, now, busyUntil[client],
-                    steps));
+            txns.add(new SmallTxn(
+                    process[client], f, writes || oneIn(4) ? ending : Ending.OK, now, busyUntil[client], steps));
             if (txns.get(txns.size() - 1).ending() == Ending.INFO) process[client] += process.length;
         }
         return IntStream.of(busyUntil).max().orElseThrow();
@@ -135,7 +155,9 @@ final class SloppyStore {
                 boolean compares = writes && oneIn(3);
                 if (compares || !writes) steps.add(read(key));
                 if (writes) steps.add(write(key, !compares));
-                return compares ? "cas" : !writes ? "read" : steps.get(0).value().isEmpty() ? "delete" : "write";
+                return compares
+                        ? "cas"
+                        : !writes ? "read" : steps.get(0).value().isEmpty() ? "delete" : "write";
             }
             case SET, LONG_FORK -> {
                 boolean isSet = workload == SmallWorkload.SET;
@@ -161,7 +183,10 @@ final class SloppyStore {
                     else if (oneIn(3)) steps.add(read(random.nextInt(keys)));
                     if (writes) steps.add(write(writers % keys, false));
                     if (writes && oneIn(5)) steps.add(write((writers + 1) % keys, false));
-                    boolean guarded = workload == SmallWorkload.TXN && writes && !steps.get(0).writes() && oneIn(3);
+                    boolean guarded = workload == SmallWorkload.TXN
+                            && writes
+                            && !steps.get(0).writes()
+                            && oneIn(3);
                     return guarded ? "guarded-txn" : workload.read();
                 }
                 int length = 1 + random.nextInt(3) + random.nextInt(2);
@@ -198,17 +223,19 @@ final class SloppyStore {
     }
 
     private int kept(int t, int length) {
-        int first = log.subList(0, length).stream().mapToInt(other -> 1 << other).sum();
+        int first =
+                log.subList(0, length).stream().mapToInt(other -> 1 << other).sum();
         return first & ~aborted & ~(txns.get(t).end() > lostAt ? lost : 0) & ~(1 << t);
     }
 
     private int sloppyView(int t) {
-        return (isOpening(0) && !oneIn(8) ? 1 : 0) | switch (random.nextInt(8)) {
-            case 0, 1, 2 -> kept(t, random.nextInt(log.indexOf(t) + 1));
-            case 3 -> kept(t, random.nextInt(log.size() + 1));
-            case 4 -> (view(t) ^ 1 << random.nextInt(log.size())) & ~(oneIn(4) ? 0 : 1 << t);
-            default -> (view(t) | (oneIn(2) ? lost & ~(1 << t) : 0)) & random.nextInt();
-        };
+        return (isOpening(0) && !oneIn(8) ? 1 : 0)
+                | switch (random.nextInt(8)) {
+                    case 0, 1, 2 -> kept(t, random.nextInt(log.indexOf(t) + 1));
+                    case 3 -> kept(t, random.nextInt(log.size() + 1));
+                    case 4 -> (view(t) ^ 1 << random.nextInt(log.size())) & ~(oneIn(4) ? 0 : 1 << t);
+                    default -> (view(t) | (oneIn(2) ? lost & ~(1 << t) : 0)) & random.nextInt();
+                };
     }
 
     private void answer(int t, int view, boolean wholly) {
@@ -232,8 +259,11 @@ final class SloppyStore {
             // A write returns the value that it replaced, and a delete whether it found one.
             Step write = steps.get(0);
             Step read = new Step(Verb.READ, write.key(), valueOf(write.key(), view));
-            steps = txn.f().equals("write") ? List.of(read, write) : read.value().isEmpty() ? List.of(read)
-                    : List.of(new Step(Verb.DIFFERS, write.key(), List.of()), write);
+            steps = txn.f().equals("write")
+                    ? List.of(read, write)
+                    : read.value().isEmpty()
+                            ? List.of(read)
+                            : List.of(new Step(Verb.DIFFERS, write.key(), List.of()), write);
         }
         if (txn.f().equals("cas") && txn.ok() && steps.size() == 2 && oneIn(5)) {
             // A refusal returns the current value, or shows only that it was not the expected one.
@@ -244,17 +274,24 @@ final class SloppyStore {
     }
 
     private List<Integer> valueOf(int key, int view) {
-        return EveryExplanation.after(workload.initial(), log.stream().filter(t -> (view & 1 << t) != 0)
-                .flatMap(t -> txns.get(t).steps().stream())
-                .filter(step -> step.writes() && step.key() == key).toList());
+        return EveryExplanation.after(
+                workload.initial(),
+                log.stream()
+                        .filter(t -> (view & 1 << t) != 0)
+                        .flatMap(t -> txns.get(t).steps().stream())
+                        .filter(step -> step.writes() && step.key() == key)
+                        .toList());
     }
 
     /** Returns a value without the own writes, or one that is intermediate, out of order or never written. */
     private List<Integer> damaged(List<Integer> value, int key, int view) {
         if (oneIn(3) || workload == SmallWorkload.SET || workload == SmallWorkload.LONG_FORK) return valueOf(key, view);
-        if (workload.hasSums()) return value.stream().map(sum -> sum + pick(List.of(-1, 1))).toList();
+        if (workload.hasSums()) {
+            return value.stream().map(sum -> sum + pick(List.of(-1, 1))).toList();
+        }
         List<Integer> other = new ArrayList<>(workload.hasLists() ? value : List.of());
-        int element = other.isEmpty() || oneIn(4) ? 1 + random.nextInt(values + 1)
+        int element = other.isEmpty() || oneIn(4)
+                ? 1 + random.nextInt(values + 1)
                 : other.remove(random.nextInt(other.size()));
         if (other.isEmpty() || oneIn(2)) other.add(random.nextInt(other.size() + 1), element);
         return other;

@@ -5,7 +5,14 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /** An operation in Jepsen's terms. Its values are numbers, texts in EDN, lists, maps or null. */
-record SmallCall(int process, String f, Object asked, Object answered, String type, int invoked, int completed,
+record SmallCall(
+        int process,
+        String f,
+        Object asked,
+        Object answered,
+        String type,
+        int invoked,
+        int completed,
         boolean isFinal) {
     boolean ok() {
         return type.equals("ok");

@@ -12,8 +12,14 @@ import java.util.stream.Stream;
  * @param reads what the store guarantees for reads outside transactions
  * @param finalPhase whether the runner announces the final phase at {@link #FINAL_PHASE}
  */
-record SmallHistory(SmallWorkload workload, List<SmallTxn> txns, Reads reads, boolean durable, List<SmallFault> faults,
-        int settle, boolean finalPhase) {
+record SmallHistory(
+        SmallWorkload workload,
+        List<SmallTxn> txns,
+        Reads reads,
+        boolean durable,
+        List<SmallFault> faults,
+        int settle,
+        boolean finalPhase) {
     /** Every write and every fault has settled by this time. */
     static final int FINAL_PHASE = 5000;
 
@@ -33,10 +39,11 @@ record SmallHistory(SmallWorkload workload, List<SmallTxn> txns, Reads reads, bo
 
     /** Returns whether the transaction only reads, and begins after every fault and acknowledged write has settled. */
     boolean isFinal(SmallTxn read) {
-        return read.ok() && read.isReadRequest() && !workload.isImported()
+        return read.ok()
+                && read.isReadRequest()
+                && !workload.isImported()
                 && faults.stream().allMatch(fault -> fault.healed() + settle < read.start())
-                && txns.stream().allMatch(txn -> !txn.ok() || txn.isReadRequest()
-                        || txn.end() + settle < read.start());
+                && txns.stream().allMatch(txn -> !txn.ok() || txn.isReadRequest() || txn.end() + settle < read.start());
     }
 
     boolean mayUndo(SmallFault fault, SmallTxn txn) {
@@ -45,11 +52,13 @@ record SmallHistory(SmallWorkload workload, List<SmallTxn> txns, Reads reads, bo
 
     @Override
     public String toString() {
-        String head = workload.isImported() ? "imported"
-                : "reads " + reads + ", durable " + durable + ", settle " + settle;
-        return Stream.of(Stream.of(head),
+        String head =
+                workload.isImported() ? "imported" : "reads " + reads + ", durable " + durable + ", settle " + settle;
+        return Stream.of(
+                        Stream.of(head),
                         faults.stream().map(fault -> "%5d..%-5d fault".formatted(fault.injected(), fault.healed())),
                         txns.stream().map(txn -> txn + (isFinal(txn) ? "  (final)" : "")))
-                .flatMap(lines -> lines).collect(Collectors.joining("\n"));
+                .flatMap(lines -> lines)
+                .collect(Collectors.joining("\n"));
     }
 }

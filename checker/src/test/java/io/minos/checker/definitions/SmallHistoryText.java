@@ -42,7 +42,9 @@ final class SmallHistoryText {
     private void pad() {
         List<Integer> one = List.of(1);
         if (workload == SmallWorkload.BANK) {
-            pad("open-accounts", new Step(Verb.WRITE, PADDING, List.of(3)),
+            pad(
+                    "open-accounts",
+                    new Step(Verb.WRITE, PADDING, List.of(3)),
                     new Step(Verb.WRITE, PADDING + 1, List.of(3)));
         }
         for (int i = 0; i < (workload.passesWithOneWrite() ? 1 : 10); i++) {
@@ -59,16 +61,30 @@ final class SmallHistoryText {
                 }
                 case BANK -> {
                     int from = PADDING + i % 2;
-                    pad("transfer", new Step(Verb.COVERS, from, one), new Step(Verb.ADD, from, List.of(-1)),
+                    pad(
+                            "transfer",
+                            new Step(Verb.COVERS, from, one),
+                            new Step(Verb.ADD, from, List.of(-1)),
                             new Step(Verb.ADD, from ^ 1, one));
-                    pad("balances", new Step(Verb.READ, PADDING, List.of(2 + i % 2)),
+                    pad(
+                            "balances",
+                            new Step(Verb.READ, PADDING, List.of(2 + i % 2)),
                             new Step(Verb.READ, PADDING + 1, List.of(4 - i % 2)));
                 }
                 default -> {
                     String f = workload.read();
                     pad(f, new Step(workload.hasLists() ? Verb.APPEND : Verb.WRITE, key, value));
-                    pad(f, new Step(Verb.READ, key, workload.hasLists() ? IntStream.rangeClosed(100, 100 + i).boxed()
-                            .toList() : value), new Step(Verb.READ, key + 1, List.of()));
+                    pad(
+                            f,
+                            new Step(
+                                    Verb.READ,
+                                    key,
+                                    workload.hasLists()
+                                            ? IntStream.rangeClosed(100, 100 + i)
+                                                    .boxed()
+                                                    .toList()
+                                            : value),
+                            new Step(Verb.READ, key + 1, List.of()));
                 }
             }
         }
@@ -80,7 +96,8 @@ final class SmallHistoryText {
     }
 
     private String edn() {
-        for (SmallTxn txn : Stream.concat(padding.stream(), history.txns().stream()).toList()) {
+        for (SmallTxn txn :
+                Stream.concat(padding.stream(), history.txns().stream()).toList()) {
             lines.add(new Line(txn.start(), edn(txn, "invoke")));
             lines.add(new Line(txn.end(), edn(txn, type(txn))));
         }
@@ -89,28 +106,47 @@ final class SmallHistoryText {
     }
 
     private String edn(SmallTxn txn, String type) {
-        return "{:process " + txn.process() + ", :type :" + type + ", :f :txn, :value " + list(txn.steps(), step -> {
-            String f = step.verb() == Verb.APPEND ? "append" : step.writes() ? "w" : "r";
-            String value = !step.writes() && !type.equals("ok") ? "nil" : !step.writes() && workload.hasLists()
-                    ? step.value().toString() : step.value().isEmpty() ? "nil" : step.value().get(0).toString();
-            return "[:" + f + " " + step.key() + " " + value + "]";
-        }) + "}\n";
+        return "{:process " + txn.process() + ", :type :" + type + ", :f :txn, :value "
+                + list(txn.steps(), step -> {
+                    String f = step.verb() == Verb.APPEND ? "append" : step.writes() ? "w" : "r";
+                    String value = !step.writes() && !type.equals("ok")
+                            ? "nil"
+                            : !step.writes() && workload.hasLists()
+                                    ? step.value().toString()
+                                    : step.value().isEmpty()
+                                            ? "nil"
+                                            : step.value().get(0).toString();
+                    return "[:" + f + " " + step.key() + " " + value + "]";
+                })
+                + "}\n";
     }
 
     private String jsonLines(String isolation) {
         boolean planned = history.txns().stream().anyMatch(txn -> txn.f().equals("final-read"));
-        note(0, "runner", "run", "{'historyVersion':1,'promises':{'reads':'" + history.reads() + "','isolation':'"
-                + isolation + "','durable':" + history.durable() + ",'settleMillis':" + history.settle() + "}"
-                + ",'notJudged':['revision','serializable-reads','durability']"
-                + (planned ? ",'nodes':['n1'],'workloadPrefixes':{'" + workload.prefix + "':'" + workload.kind + "'}"
-                        : "") + "}");
+        note(
+                0,
+                "runner",
+                "run",
+                "{'historyVersion':1,'promises':{'reads':'" + history.reads() + "','isolation':'"
+                        + isolation + "','durable':" + history.durable() + ",'settleMillis':" + history.settle() + "}"
+                        + ",'notJudged':['revision','serializable-reads','durability']"
+                        + (planned
+                                ? ",'nodes':['n1'],'workloadPrefixes':{'" + workload.prefix + "':'" + workload.kind
+                                        + "'}"
+                                : "")
+                        + "}");
         note(1, "runner", "phase", "{'name':'load'}");
         padding.forEach(this::operation);
         history.txns().forEach(this::operation);
         history.txns().stream().filter(txn -> txn.f().equals("final-read")).forEach(this::readOwnState);
         for (int client = 60; !planned && client < 62; client++) {
             int start = SmallHistory.FINAL_PHASE + 10 * client;
-            operation(new SmallTxn(client, workload.read(), SmallTxn.Ending.OK, start, start + 1,
+            operation(new SmallTxn(
+                    client,
+                    workload.read(),
+                    SmallTxn.Ending.OK,
+                    start,
+                    start + 1,
                     padding.get(padding.size() - 1).steps()));
         }
         for (int i = 0; i < history.faults().size(); i++) {
@@ -127,9 +163,11 @@ final class SmallHistoryText {
             note(2 * SmallHistory.FINAL_PHASE, "runner", "phase", "{'name':'done'}");
         }
         lines.sort(Comparator.comparingInt(Line::time));
-        return IntStream.range(0, lines.size()).mapToObj(i -> "{'index':" + i + ",'time':"
-                + lines.get(i).time() * 1_000_000L + "," + lines.get(i).text() + "}\n")
-                .collect(Collectors.joining()).replace('\'', '"');
+        return IntStream.range(0, lines.size())
+                .mapToObj(i -> "{'index':" + i + ",'time':" + lines.get(i).time() * 1_000_000L + ","
+                        + lines.get(i).text() + "}\n")
+                .collect(Collectors.joining())
+                .replace('\'', '"');
     }
 
     private void operation(SmallTxn txn) {
@@ -151,56 +189,94 @@ final class SmallHistoryText {
         String succeeded = ",'succeeded':" + txn.writes();
         return switch (txn.f()) {
             case "read" -> key + (answered ? ",'kv':" + kv(first) : "");
-            case "write", "add" -> key + ",'value':" + text(last)
-                    + (answered && !first.writes() ? ",'prev':" + kv(first) : "");
+            case "write", "add" ->
+                key + ",'value':" + text(last) + (answered && !first.writes() ? ",'prev':" + kv(first) : "");
             case "delete" -> key + (answered && !first.writes() ? ",'deleted':" + (txn.writes() ? 1 : 0) : "");
-            case "cas" -> txn.writes() || first.verb() == Verb.DIFFERS
-                    ? key + ",'expect':" + text(first) + ",'value':" + (txn.writes() ? text(last) : "'refused'")
-                            + (answered ? succeeded : "")
-                    : key + ",'expect':'other','value':'refused'" + (answered ? succeeded + ",'kv':" + kv(first) : "");
+            case "cas" ->
+                txn.writes() || first.verb() == Verb.DIFFERS
+                        ? key + ",'expect':" + text(first) + ",'value':" + (txn.writes() ? text(last) : "'refused'")
+                                + (answered ? succeeded : "")
+                        : key + ",'expect':'other','value':'refused'"
+                                + (answered ? succeeded + ",'kv':" + kv(first) : "");
             case "members" -> "'prefix':'" + group(first.key()) + "'" + (answered ? kvs(steps) : "");
-            case "final-read" -> "'prefix':'" + workload.prefix + "','serializable':false"
-                    + (answered ? kvs(Stream.concat(steps.stream(), finalPadding()).toList()) : "");
+            case "final-read" ->
+                "'prefix':'" + workload.prefix + "','serializable':false"
+                        + (answered
+                                ? kvs(Stream.concat(steps.stream(), finalPadding())
+                                        .toList())
+                                : "");
             case "txn" -> ops(steps, answered);
-            case "guarded-txn" -> ops(steps, answered) + (answered ? succeeded : "") + ",'if':"
-                    + list(steps.stream().filter(step -> !step.writes()).toList(),
-                            step -> "{'key':" + key(step.key()) + ",'value':" + text(step) + ",'mod':0}");
-            case "list-txn" -> "'ops':" + list(steps, step -> "{'key':" + key(step.key()) + ",'append':"
-                    + (step.writes() ? text(step) : "null") + "}") + (!answered ? "" : ",'lists':"
-                    + list(steps.stream().filter(step -> !step.writes()).toList(),
-                            step -> "{'elements':" + list(step.value(), element -> "'" + element + "'") + "}"));
+            case "guarded-txn" ->
+                ops(steps, answered) + (answered ? succeeded : "") + ",'if':"
+                        + list(
+                                steps.stream().filter(step -> !step.writes()).toList(),
+                                step -> "{'key':" + key(step.key()) + ",'value':" + text(step) + ",'mod':0}");
+            case "list-txn" ->
+                "'ops':"
+                        + list(
+                                steps,
+                                step -> "{'key':" + key(step.key()) + ",'append':"
+                                        + (step.writes() ? text(step) : "null") + "}")
+                        + (!answered
+                                ? ""
+                                : ",'lists':"
+                                        + list(
+                                                steps.stream()
+                                                        .filter(step -> !step.writes())
+                                                        .toList(),
+                                                step -> "{'elements':"
+                                                        + list(step.value(), element -> "'" + element + "'") + "}"));
             case "counter-add" -> key + ",'delta':" + first.value().get(0);
             case "counter-read" -> key + (answered ? ",'value':" + first.value().get(0) : "");
-            case "transfer" -> "'from':" + key(first.key()) + ",'to':"
-                    + key(txn.writes() ? last.key() : first.key() == 0 ? 1 : 0) + ",'amount':" + first.value().get(0)
-                    + (answered ? succeeded : "");
-            case "open-accounts" -> "'accounts':" + list(steps, step -> key(step.key())) + ",'balance':"
-                    + first.value().get(0);
-            case "balances" -> "'accounts':" + list(steps, step -> key(step.key())) + (!answered ? "" : ",'balances':"
-                    + list(found(steps),
-                            step -> "{'account':" + key(step.key()) + ",'balance':" + step.value().get(0) + "}"));
+            case "transfer" ->
+                "'from':" + key(first.key()) + ",'to':"
+                        + key(txn.writes() ? last.key() : first.key() == 0 ? 1 : 0) + ",'amount':"
+                        + first.value().get(0)
+                        + (answered ? succeeded : "");
+            case "open-accounts" ->
+                "'accounts':" + list(steps, step -> key(step.key())) + ",'balance':"
+                        + first.value().get(0);
+            case "balances" ->
+                "'accounts':" + list(steps, step -> key(step.key()))
+                        + (!answered
+                                ? ""
+                                : ",'balances':"
+                                        + list(
+                                                found(steps),
+                                                step -> "{'account':" + key(step.key()) + ",'balance':"
+                                                        + step.value().get(0) + "}"));
             default -> throw new AssertionError(txn.f());
         };
     }
 
     private String ops(List<Step> steps, boolean answered) {
-        return "'ops':" + list(steps, step -> "['" + (!step.writes() ? "r" : step.value().isEmpty() ? "d" : "w") + "',"
-                + key(step.key()) + "," + (step.writes() || answered ? text(step) : "null") + "]");
+        return "'ops':"
+                + list(
+                        steps,
+                        step -> "['" + (!step.writes() ? "r" : step.value().isEmpty() ? "d" : "w") + "',"
+                                + key(step.key()) + "," + (step.writes() || answered ? text(step) : "null") + "]");
     }
 
     /** Returns the last read of each key of the padding. */
     private Stream<Step> finalPadding() {
-        return padding.stream().flatMap(txn -> txn.steps().stream()).filter(step -> step.verb() == Verb.READ)
-                .collect(Collectors.toMap(Step::key, step -> step, (earlier, later) -> later)).values().stream();
+        return padding.stream()
+                .flatMap(txn -> txn.steps().stream())
+                .filter(step -> step.verb() == Verb.READ)
+                .collect(Collectors.toMap(Step::key, step -> step, (earlier, later) -> later))
+                .values()
+                .stream();
     }
 
     private String kvs(List<Step> reads) {
-        return ",'kvs':" + list(found(reads), this::kv) + ",'count':" + found(reads).size();
+        return ",'kvs':" + list(found(reads), this::kv) + ",'count':"
+                + found(reads).size();
     }
 
     private List<Step> found(List<Step> reads) {
-        return reads.stream().filter(read -> !read.value().equals(workload.initial()))
-                .sorted(Comparator.comparing(read -> key(read.key()))).toList();
+        return reads.stream()
+                .filter(read -> !read.value().equals(workload.initial()))
+                .sorted(Comparator.comparing(read -> key(read.key())))
+                .toList();
     }
 
     private String kv(Step read) {
@@ -216,7 +292,8 @@ final class SmallHistoryText {
     }
 
     private static String text(Step step) {
-        return step.value().isEmpty() ? "null"
+        return step.value().isEmpty()
+                ? "null"
                 : step.value().stream().map(String::valueOf).collect(Collectors.joining(" ", "'", "'"));
     }
 
@@ -229,8 +306,10 @@ final class SmallHistoryText {
     }
 
     private void event(int time, int process, String type, String f, String value) {
-        lines.add(new Line(time, "'process':'" + process + "','node':'n1','type':'" + type + "','f':'" + f
-                + "','value':{" + value + "}"));
+        lines.add(new Line(
+                time,
+                "'process':'" + process + "','node':'n1','type':'" + type + "','f':'" + f + "','value':{" + value
+                        + "}"));
     }
 
     private void note(int time, String process, String f, String value) {

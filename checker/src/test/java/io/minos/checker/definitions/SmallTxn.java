@@ -11,10 +11,16 @@ import java.util.stream.Collectors;
  * @param start in milliseconds, as is {@code end}
  */
 record SmallTxn(int process, String f, Ending ending, int start, int end, List<Step> steps) {
-    enum Ending { OK, FAIL, INFO }
+    enum Ending {
+        OK,
+        FAIL,
+        INFO
+    }
 
     enum Verb {
-        WRITE, APPEND, ADD,
+        WRITE,
+        APPEND,
+        ADD,
         /** The key has the value. */
         READ,
         /** The key has another value, as a refused compare-and-set shows. */
@@ -82,7 +88,13 @@ record SmallTxn(int process, String f, Ending ending, int start, int end, List<S
 
     @Override
     public String toString() {
-        return "%5d..%-5d p%-3d %-4s %s: %s".formatted(start, end, process, ending.name().toLowerCase(Locale.ROOT), f,
-                steps.stream().map(Step::toString).collect(Collectors.joining(", ")));
+        return "%5d..%-5d p%-3d %-4s %s: %s"
+                .formatted(
+                        start,
+                        end,
+                        process,
+                        ending.name().toLowerCase(Locale.ROOT),
+                        f,
+                        steps.stream().map(Step::toString).collect(Collectors.joining(", ")));
     }
 }

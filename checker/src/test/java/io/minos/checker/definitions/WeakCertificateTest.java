@@ -46,8 +46,8 @@ import org.junit.jupiter.api.io.TempDir;
 class WeakCertificateTest {
     private static final int DRAWS_PER_CELL = Integer.getInteger("minos.draws", 2);
     private static final int MUTATIONS = Integer.getInteger("minos.mutations", 60);
-    private static final Set<Rule> COVERED = EnumSet.of(Rule.COMMITTED, Rule.CURSOR, Rule.EVENTUAL, Rule.OWN_WRITES,
-            Rule.PREFIX, Rule.SNAPSHOT, Rule.SERIAL);
+    private static final Set<Rule> COVERED = EnumSet.of(
+            Rule.COMMITTED, Rule.CURSOR, Rule.EVENTUAL, Rule.OWN_WRITES, Rule.PREFIX, Rule.SNAPSHOT, Rule.SERIAL);
     private static final Set<SmallWorkload> WORKLOADS =
             EnumSet.of(SmallWorkload.REGISTER, SmallWorkload.SET, SmallWorkload.TXN, SmallWorkload.LIST_APPEND);
     private static final int ACCEPTED = Integer.MAX_VALUE;
@@ -56,18 +56,24 @@ class WeakCertificateTest {
     Path directory;
 
     private static boolean isCovered(GuaranteeCell cell) {
-        boolean mayLose = cell.workload() != SmallWorkload.LIST_APPEND && cell.level().respects() != Respects.REAL_TIME;
-        return WORKLOADS.contains(cell.workload()) && COVERED.contains(cell.level().rule())
-                && !cell.level().equals(LevelRow.STRICT) && cell.toString().matches(System.getProperty("minos.cells", ".*"))
+        boolean mayLose =
+                cell.workload() != SmallWorkload.LIST_APPEND && cell.level().respects() != Respects.REAL_TIME;
+        return WORKLOADS.contains(cell.workload())
+                && COVERED.contains(cell.level().rule())
+                && !cell.level().equals(LevelRow.STRICT)
+                && cell.toString().matches(System.getProperty("minos.cells", ".*"))
                 && (cell.loss() == LossKind.DURABLE || (mayLose && cell.loss() != LossKind.NO_FAULT));
     }
 
     @Test
     void a_legal_history_is_proved_and_no_mutated_certificate_proves_its_impossible_twin() throws IOException {
-        List<GuaranteeCell> cells = GuaranteeCell.all().stream().filter(WeakCertificateTest::isCovered).toList();
+        List<GuaranteeCell> cells = GuaranteeCell.all().stream()
+                .filter(WeakCertificateTest::isCovered)
+                .toList();
         int twins = 0;
         for (GuaranteeCell cell : cells) {
-            var random = new SplittableRandom(Long.getLong("minos.seed", 1) << 32 ^ cell.toString().hashCode());
+            var random = new SplittableRandom(
+                    Long.getLong("minos.seed", 1) << 32 ^ cell.toString().hashCode());
             for (int draw = 0; draw < DRAWS_PER_CELL; draw++) {
                 List<SmallHistory> pair = cell.draw(random);
                 if (!cell.isLegal(pair.get(0)) || !isProved(cell, pair.get(0)) || pair.size() == 1) continue;
@@ -84,14 +90,21 @@ class WeakCertificateTest {
     /** Stores the certificate, unless the check of the level has a doubt about the history. */
     private boolean isProved(GuaranteeCell cell, SmallHistory small) throws IOException {
         History history = HistoryReader.read(Path.of("history.jsonl"), text(cell, small));
-        List<CheckResult> results =
-                new Judge(Runnable::run, Duration.ofSeconds(60)).judgeRun(history, CheckContext.NONE).checks();
-        assertThat(results.stream().filter(CheckResult::crashed).map(CheckResult::reason)).as("%s%n%s", cell, small)
+        List<CheckResult> results = new Judge(Runnable::run, Duration.ofSeconds(60))
+                .judgeRun(history, CheckContext.NONE)
+                .checks();
+        assertThat(results.stream().filter(CheckResult::crashed).map(CheckResult::reason))
+                .as("%s%n%s", cell, small)
                 .isEmpty();
-        String name = cell.workload().followsReads() ? "read-your-writes|(sequential|eventual)-reads"
+        String name = cell.workload().followsReads()
+                ? "read-your-writes|(sequential|eventual)-reads"
                 : cell.workload().hasLists() ? "list-append" : "isolation";
-        CheckResult own = results.stream().filter(result -> result.check().matches(name)).findFirst().orElseThrow();
-        if (results.stream().anyMatch(result -> result.verdict() == Verdict.INVALID) || own.verdict() != Verdict.VALID) {
+        CheckResult own = results.stream()
+                .filter(result -> result.check().matches(name))
+                .findFirst()
+                .orElseThrow();
+        if (results.stream().anyMatch(result -> result.verdict() == Verdict.INVALID)
+                || own.verdict() != Verdict.VALID) {
             return false;
         }
         assertThat(own.basis()).as("%s%n%s", cell, small).contains(CheckResult.Basis.PROVED);
@@ -115,13 +128,16 @@ class WeakCertificateTest {
             var certificate = new RunCertificate(history.fingerprint(), RunCertificate.Claim.WHOLE, steps);
             return Proof.verify(history, certificate, List.of()).isWhole() ? ACCEPTED : 0;
         } catch (Rejection e) {
-            return e.getMessage().startsWith("step ") ? Integer.parseInt(e.getMessage().split("[ ,]", -1)[1]) : 0;
+            return e.getMessage().startsWith("step ")
+                    ? Integer.parseInt(e.getMessage().split("[ ,]", -1)[1])
+                    : 0;
         }
     }
 
     /** Keeps the mutations that bring the verifier further, so that they add up to whatever it would accept. */
-    private static void assertNoMutationProves(GuaranteeCell cell, SmallHistory impossible, List<CertificateStep> start,
-            SplittableRandom random) throws IOException {
+    private static void assertNoMutationProves(
+            GuaranteeCell cell, SmallHistory impossible, List<CertificateStep> start, SplittableRandom random)
+            throws IOException {
         ParsedHistory history = parse(cell, impossible);
         List<CertificateStep> best = start;
         int bestLeft = Integer.MAX_VALUE;
@@ -135,12 +151,14 @@ class WeakCertificateTest {
         }
     }
 
-    private static List<CertificateStep> mutated(List<CertificateStep> right, ParsedHistory history,
-            SplittableRandom random) {
+    private static List<CertificateStep> mutated(
+            List<CertificateStep> right, ParsedHistory history, SplittableRandom random) {
         List<CertificateStep> steps = new ArrayList<>(right);
         int at = random.nextInt(steps.size());
-        RecordedOperation any = history.operations().get(random.nextInt(history.operations().size()));
-        long id = steps.get(at) instanceof Perform perform ? perform.operation()
+        RecordedOperation any =
+                history.operations().get(random.nextInt(history.operations().size()));
+        long id = steps.get(at) instanceof Perform perform
+                ? perform.operation()
                 : steps.get(at) instanceof Commit commit ? commit.operation() : any.id();
         switch (random.nextInt(8)) {
             case 0 -> steps.remove(at);
@@ -148,22 +166,31 @@ class WeakCertificateTest {
             case 2 -> steps.set(at, new Perform(id));
             case 3 -> steps.set(at, new Commit(id, random.nextInt(at + 2), List.of()));
             case 4 -> steps.set(at, new Commit(id, at - partStart(steps), anyReads(history, id, at, random)));
-            case 5 -> history.disturbances().stream().skip(random.nextInt(2)).limit(1)
-                    .forEach(fault -> steps.add(at, new Deviate(Deviation.LOST_WRITE, any.id(), fault.line(), 0)));
+            case 5 ->
+                history.disturbances().stream()
+                        .skip(random.nextInt(2))
+                        .limit(1)
+                        .forEach(fault -> steps.add(at, new Deviate(Deviation.LOST_WRITE, any.id(), fault.line(), 0)));
             default -> steps.add(random.nextInt(steps.size()), steps.remove(at));
         }
         return steps;
     }
 
     private static int partStart(List<CertificateStep> steps) {
-        return (int) steps.stream().takeWhile(step -> !(step instanceof CertificateStep.BeginPart)).count();
+        return (int) steps.stream()
+                .takeWhile(step -> !(step instanceof CertificateStep.BeginPart))
+                .count();
     }
 
     private static List<Commit.Read> anyReads(ParsedHistory history, long id, int at, SplittableRandom random) {
         List<Commit.Read> reads = new ArrayList<>();
-        history.operations().stream().filter(one -> one.id() == id).forEach(one -> one.instruction().visit(part -> {
-            if (part.keys() != null && !part.writes()) reads.add(new Commit.Read(part.keys().first(), random.nextInt(at + 2)));
-        }));
+        history.operations().stream()
+                .filter(one -> one.id() == id)
+                .forEach(one -> one.instruction().visit(part -> {
+                    if (part.keys() != null && !part.writes()) {
+                        reads.add(new Commit.Read(part.keys().first(), random.nextInt(at + 2)));
+                    }
+                }));
         return reads;
     }
 }

@@ -41,7 +41,10 @@ class CertificateOracleTest {
     private static final long ATTEMPTS_MAX = 5_000_000;
 
     private static SearchResult search(ParsedHistory history, List<AcceptedBug> accepted) {
-        return CertificateSearch.search(new ReplayScope(history, Claim.WHOLE, new Allowances(history, accepted)), Budget.unlimited(), ATTEMPTS_MAX);
+        return CertificateSearch.search(
+                new ReplayScope(history, Claim.WHOLE, new Allowances(history, accepted)),
+                Budget.unlimited(),
+                ATTEMPTS_MAX);
     }
 
     private static boolean accepts(ParsedHistory history, List<CertificateStep> steps, List<AcceptedBug> accepted) {
@@ -67,9 +70,13 @@ class CertificateOracleTest {
             var run = new SmallRun(seed, revisions, 8, true);
             SearchResult result = search(run.parsed(), List.of());
 
-            assertThat(result instanceof SearchResult.Found).as("seed %d:%n%s", seed, run).isEqualTo(run.isLegal());
+            assertThat(result instanceof SearchResult.Found)
+                    .as("seed %d:%n%s", seed, run)
+                    .isEqualTo(run.isLegal());
             if (result instanceof SearchResult.Found found) {
-                assertThat(accepts(run.parsed(), found.steps(), List.of())).as("seed %d", seed).isTrue();
+                assertThat(accepts(run.parsed(), found.steps(), List.of()))
+                        .as("seed %d", seed)
+                        .isTrue();
                 legal++;
             }
         }
@@ -83,7 +90,9 @@ class CertificateOracleTest {
         for (int seed = 0; seed < HISTORIES; seed++) {
             var run = new SmallRun(seed, revisions, seed % 10 == 0 ? 60 : 12, false, isSparse);
 
-            assertThat(accepts(run.parsed(), certificate(run), List.of())).as("seed %d", seed).isTrue();
+            assertThat(accepts(run.parsed(), certificate(run), List.of()))
+                    .as("seed %d", seed)
+                    .isTrue();
         }
     }
 
@@ -94,7 +103,10 @@ class CertificateOracleTest {
             var random = new Random(seed);
             var store = new PlainStore(true);
             var script = new Script("'sparseRevisions':false").write("k/z", "first", 2);
-            store.perform("write", JsonNodeFactory.instance.objectNode().put("key", "k/z").put("value", "first"), 0);
+            store.perform(
+                    "write",
+                    JsonNodeFactory.instance.objectNode().put("key", "k/z").put("value", "first"),
+                    0);
             for (int i = 0; i < 80; i++) {
                 String f = random.nextInt(6) == 0 ? "delete" : "write";
                 ObjectNode request = JsonNodeFactory.instance.objectNode().put("key", "k/" + random.nextInt(8));
@@ -102,7 +114,11 @@ class CertificateOracleTest {
                 store.perform(f, request, 0);
                 script.timeOut(f, withoutBraces(request));
             }
-            script.ok("range", "'prefix':'k/'", withoutBraces(store.perform("range", JsonNodeFactory.instance.objectNode(), 0)), store.revision);
+            script.ok(
+                    "range",
+                    "'prefix':'k/'",
+                    withoutBraces(store.perform("range", JsonNodeFactory.instance.objectNode(), 0)),
+                    store.revision);
             ParsedHistory history = HistoryLines.parse(HistoryReader.read(script.writeTo(directory)));
 
             assertThat(search(history, List.of())).as("seed %d", seed).isInstanceOf(SearchResult.Found.class);
@@ -127,7 +143,9 @@ class CertificateOracleTest {
                 List<CertificateStep> steps = mutated(right, run, random);
                 if (run.isLegal(steps)) continue;
                 illegal++;
-                assertThat(accepts(history, steps, List.of())).as("seed %d, %s:%n%s", seed, steps, run).isFalse();
+                assertThat(accepts(history, steps, List.of()))
+                        .as("seed %d, %s:%n%s", seed, steps, run)
+                        .isFalse();
             }
         }
         assertThat(illegal).isGreaterThan(HISTORIES * 5);
@@ -140,10 +158,21 @@ class CertificateOracleTest {
             case 0 -> steps.remove(at + 1);
             case 1 -> Collections.swap(steps, at, at + 1);
             case 2 -> steps.add(random.nextInt(steps.size()), steps.remove(at));
-            case 3 -> steps.add(at, new CertificateStep.Perform(run.calls.get(random.nextInt(run.calls.size())).id()));
+            case 3 ->
+                steps.add(
+                        at,
+                        new CertificateStep.Perform(
+                                run.calls.get(random.nextInt(run.calls.size())).id()));
             case 4 -> steps.add(at, new CertificateStep.Expire(1 + random.nextInt(2), null));
             case 5 -> steps.add(at + 1, new CertificateStep.Advance(3 + random.nextInt(6)));
-            default -> steps.set(at, new Deviate(Deviation.values()[random.nextInt(Deviation.values().length)], run.calls.get(at % run.calls.size()).id(), 0, 1));
+            default ->
+                steps.set(
+                        at,
+                        new Deviate(
+                                Deviation.values()[random.nextInt(Deviation.values().length)],
+                                run.calls.get(at % run.calls.size()).id(),
+                                0,
+                                1));
         }
         return steps;
     }
@@ -156,14 +185,27 @@ class CertificateOracleTest {
             List<CertificateStep> steps = certificate(run);
             if (!run.corrupt(new Random(seed)) || run.isLegal(steps)) continue;
             changed++;
-            assertThat(accepts(run.parsed(), steps, List.of())).as("seed %d:%n%s", seed, run).isFalse();
+            assertThat(accepts(run.parsed(), steps, List.of()))
+                    .as("seed %d:%n%s", seed, run)
+                    .isFalse();
         }
         assertThat(changed).isGreaterThan(HISTORIES);
     }
 
     /** An exhausted search makes a run INVALID, so the search must not miss a certificate that the verifier would accept. */
     @ParameterizedTest
-    @ValueSource(strings = {"durable", "except", "stale-read", "lost-update", "wrong-refusal", "duplicate-write", "failed-write-applied", "lost-write", "dirty-read"})
+    @ValueSource(
+            strings = {
+                "durable",
+                "except",
+                "stale-read",
+                "lost-update",
+                "wrong-refusal",
+                "duplicate-write",
+                "failed-write-applied",
+                "lost-write",
+                "dirty-read"
+            })
     void a_search_with_deviations_is_exhausted_only_if_no_list_of_steps_is_accepted(String allowed) {
         ObjectNode promises = JsonNodeFactory.instance.objectNode().put("durable", !allowed.equals("durable"));
         if (allowed.equals("except")) promises.putArray("except").add("kill");
@@ -172,17 +214,23 @@ class CertificateOracleTest {
         for (int seed = 0; seed < HISTORIES; seed++) {
             var run = new SmallRun(seed, false, allowed.equals("except") ? 3 : 5, true).withFault(promises);
             ParsedHistory history = run.parsed();
-            List<AcceptedBug> accepted = Deviation.named(allowed).map(bug -> AcceptedBug.whenDisturbed(bug, history)).stream().toList();
+            List<AcceptedBug> accepted =
+                    Deviation.named(allowed).map(bug -> AcceptedBug.whenDisturbed(bug, history)).stream()
+                            .toList();
             SearchResult result = search(history, accepted);
             if (result instanceof SearchResult.Found found) {
-                assertThat(accepts(history, found.steps(), accepted)).as("seed %d", seed).isTrue();
+                assertThat(accepts(history, found.steps(), accepted))
+                        .as("seed %d", seed)
+                        .isTrue();
                 if (!run.isLegal()) needingDeviations++;
             } else if (((SearchResult.Failed) result).isExhausted()) {
                 exhausted++;
                 var allowances = new Allowances(history, accepted);
                 var scope = new ReplayScope(history, Claim.WHOLE, allowances);
                 List<CertificateStep> steps = new ArrayList<>();
-                assertThat(completes(new Replay(scope), scope, allowances, steps, 2)).as("seed %d, %s:%n%s", seed, steps, run).isFalse();
+                assertThat(completes(new Replay(scope), scope, allowances, steps, 2))
+                        .as("seed %d, %s:%n%s", seed, steps, run)
+                        .isFalse();
             }
         }
         assertThat(needingDeviations).isPositive();
@@ -190,17 +238,21 @@ class CertificateOracleTest {
     }
 
     /** Tries every list of steps with so many deviations at most. */
-    private static boolean completes(Replay replay, ReplayScope scope, Allowances allowances, List<CertificateStep> taken, int deviations) {
+    private static boolean completes(
+            Replay replay, ReplayScope scope, Allowances allowances, List<CertificateStep> taken, int deviations) {
         RecordedOperation missing = replay.missing().orElse(null);
         if (missing == null) return true;
-        if (missing.completed().index() < replay.clock().index() || missing.completed().nanos() < replay.clock().nanos()) return false;
+        if (missing.completed().index() < replay.clock().index()
+                || missing.completed().nanos() < replay.clock().nanos()) return false;
         for (CertificateStep step : everyStep(replay, scope, allowances, deviations > 0)) {
             if (taken.contains(step)) continue;
             int mark = replay.store().journal().mark();
             try {
                 replay.take(step);
                 taken.add(step);
-                if (completes(replay, scope, allowances, taken, deviations - (step instanceof Deviate ? 1 : 0))) return true;
+                if (completes(replay, scope, allowances, taken, deviations - (step instanceof Deviate ? 1 : 0))) {
+                    return true;
+                }
                 taken.remove(taken.size() - 1);
             } catch (Mismatch | Rejection e) {
                 // The next step may be possible.
@@ -210,14 +262,19 @@ class CertificateOracleTest {
         return false;
     }
 
-    private static List<CertificateStep> everyStep(Replay replay, ReplayScope scope, Allowances allowances, boolean mayDeviate) {
+    private static List<CertificateStep> everyStep(
+            Replay replay, ReplayScope scope, Allowances allowances, boolean mayDeviate) {
         List<CertificateStep> steps = new ArrayList<>();
         for (RecordedOperation operation : scope.operations()) {
             steps.add(new CertificateStep.Perform(operation.id()));
             for (Deviation deviation : mayDeviate ? Deviation.values() : new Deviation[0]) {
-                boolean namesStep = Set.of(Deviation.STALE_READ, Deviation.LOST_UPDATE, Deviation.LOST_WRITE, Deviation.DIRTY_READ).contains(deviation);
+                boolean namesStep = Set.of(
+                                Deviation.STALE_READ, Deviation.LOST_UPDATE, Deviation.LOST_WRITE, Deviation.DIRTY_READ)
+                        .contains(deviation);
                 for (int step = 1; step <= (namesStep ? replay.position() + 1 : 1); step++) {
-                    for (Allowances.Window window : allowances.windows(deviation)) steps.add(new Deviate(deviation, operation.id(), window.fault(), step));
+                    for (Allowances.Window window : allowances.windows(deviation)) {
+                        steps.add(new Deviate(deviation, operation.id(), window.fault(), step));
+                    }
                 }
             }
         }

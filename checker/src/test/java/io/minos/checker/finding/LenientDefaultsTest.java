@@ -25,11 +25,15 @@ class LenientDefaultsTest {
             VALID;   true;  partition;      "";                         ,'command':'an older minos'
             UNKNOWN; true;  client-latency; "";                         ,'command':'an older minos'
             """)
-    void only_a_crash_loses_writes_by_default(Verdict expected, boolean isLost, String fault, String lostUnder,
-            String header) {
+    void only_a_crash_loses_writes_by_default(
+            Verdict expected, boolean isLost, String fault, String lostUnder, String header) {
         Script script = new Script("'promises':{'reads':'linearizable','isolation':'strict-serializable',"
-                + "'durable':false,'settleMillis':1000" + lostUnder + "}" + header)
-                .write("r/x", "a").write("r/x", "b").read("r/x", "b").fault(fault).sleep(5);
+                        + "'durable':false,'settleMillis':1000" + lostUnder + "}" + header)
+                .write("r/x", "a")
+                .write("r/x", "b")
+                .read("r/x", "b")
+                .fault(fault)
+                .sleep(5);
 
         Judgement judgement = script.read("r/x", isLost ? "a" : "b").judge(directory);
 
@@ -41,10 +45,12 @@ class LenientDefaultsTest {
     @CsvSource({"UNKNOWN, aborted, true", "VALID, committed, true", "VALID, aborted, false", "INVALID, unsent, true"})
     void eventual_reads_allow_no_dirty_read_by_default(Verdict expected, String value, boolean isUnstated) {
         Script script = new Script("'promises':{'reads':'eventual','isolation':'read-uncommitted','durable':true,"
-                + "'settleMillis':1000,'isolationUnstated':" + isUnstated + "}")
+                        + "'settleMillis':1000,'isolationUnstated':" + isUnstated + "}")
                 .ok("txn", "'ops':[['w','t/x','committed']]", "")
                 .line("90", "invoke", "txn", "'ops':[['w','t/x','aborted']]", "");
-        read(script, value).line("90", "fail", "txn", "'ops':[['w','t/x','aborted']]", "").sleep(5);
+        read(script, value)
+                .line("90", "fail", "txn", "'ops':[['w','t/x','aborted']]", "")
+                .sleep(5);
 
         Judgement judgement = read(read(script, "committed"), "committed").judge(directory);
 

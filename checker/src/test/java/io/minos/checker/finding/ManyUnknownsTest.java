@@ -24,8 +24,16 @@ class ManyUnknownsTest {
 
     /** What shows whether a key was changed. */
     private enum Seen {
-        READ(true, false), DELETION_READ(true, true), PRESENCE(false, false), ABSENCE(true, true), PREVIOUS_VALUE(true, false),
-        DELETED(false, false), NOT_DELETED(true, true), COMPARED(true, false), REFUSED(true, false), VERSION(true, false),
+        READ(true, false),
+        DELETION_READ(true, true),
+        PRESENCE(false, false),
+        ABSENCE(true, true),
+        PREVIOUS_VALUE(true, false),
+        DELETED(false, false),
+        NOT_DELETED(true, true),
+        COMPARED(true, false),
+        REFUSED(true, false),
+        VERSION(true, false),
         CREATION(true, true);
 
         final boolean keysExist;
@@ -39,6 +47,7 @@ class ManyUnknownsTest {
 
     @TempDir
     Path directory;
+
     private final SplittableRandom random = new SplittableRandom(9);
     private final Script script = new Script("");
     private final boolean[] changed = new boolean[KEYS];
@@ -50,13 +59,17 @@ class ManyUnknownsTest {
     void what_is_seen_of_the_keys_says_which_took_effect(Seen seen) {
         change(seen);
         for (int key = 0; key < KEYS; key++) show(seen, key, changed[key]);
-        if (!listed.isEmpty()) script.ok("range", "'prefix':'k/'", "'count':" + listed.size() + ",'kvs':" + listed, revision);
+        if (!listed.isEmpty()) {
+            script.ok("range", "'prefix':'k/'", "'count':" + listed.size() + ",'kvs':" + listed, revision);
+        }
 
         assertThat(search().proof()).isPresent();
     }
 
     @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = {"PRESENCE", "ABSENCE"})
+    @EnumSource(
+            mode = EnumSource.Mode.EXCLUDE,
+            names = {"PRESENCE", "ABSENCE"})
     void one_change_more_than_there_are_revisions_for_has_no_certificate(Seen seen) {
         change(seen);
         int extra = 0;
@@ -80,7 +93,9 @@ class ManyUnknownsTest {
         for (int key = 0; key < KEYS; key++) {
             changed[key] = random.nextBoolean();
             if (changed[key]) revision++;
-            script.timeOut(seen.writesDelete ? "delete" : "write", "'key':'k/" + key + (seen.writesDelete ? "'" : "','value':'b'"));
+            script.timeOut(
+                    seen.writesDelete ? "delete" : "write",
+                    "'key':'k/" + key + (seen.writesDelete ? "'" : "','value':'b'"));
         }
     }
 
@@ -90,19 +105,33 @@ class ManyUnknownsTest {
         String value = happened ? "b" : "a";
         switch (seen) {
             case READ -> script.ok("read", named, "'kv':" + Script.kv(key, value), revision);
-            case DELETION_READ -> script.ok("read", named, "'kv':" + (happened ? "null" : Script.kv(key, "a")), revision);
-            case PREVIOUS_VALUE -> script.ok("write", named + ",'value':'c'", "'prev':" + Script.kv(key, value), ++revision);
+            case DELETION_READ ->
+                script.ok("read", named, "'kv':" + (happened ? "null" : Script.kv(key, "a")), revision);
+            case PREVIOUS_VALUE ->
+                script.ok("write", named + ",'value':'c'", "'prev':" + Script.kv(key, value), ++revision);
             case DELETED, NOT_DELETED -> {
                 int deleted = happened == (seen == Seen.DELETED) ? 1 : 0;
                 revision += deleted;
                 script.ok("delete", named, "'deleted':" + deleted, revision);
             }
-            case COMPARED -> script.ok("cas", named + ",'expect':'" + value + "','value':'c'", "'succeeded':true", ++revision);
-            case REFUSED -> script.ok("cas", named + ",'expect':'" + (happened ? "a" : "b") + "','value':'c'", "'succeeded':false", revision);
-            case VERSION -> script.write(key, "c", ++revision)
-                    .ok("read", named, "'kv':" + Script.kv(key, "c", 0, 0, happened ? 3 : 2, 0), revision);
-            case CREATION -> script.write(key, "c", ++revision)
-                    .ok("read", named, "'kv':" + Script.kv(key, "c", happened ? revision : 3 + number, 0, 0, 0), revision);
+            case COMPARED ->
+                script.ok("cas", named + ",'expect':'" + value + "','value':'c'", "'succeeded':true", ++revision);
+            case REFUSED ->
+                script.ok(
+                        "cas",
+                        named + ",'expect':'" + (happened ? "a" : "b") + "','value':'c'",
+                        "'succeeded':false",
+                        revision);
+            case VERSION ->
+                script.write(key, "c", ++revision)
+                        .ok("read", named, "'kv':" + Script.kv(key, "c", 0, 0, happened ? 3 : 2, 0), revision);
+            case CREATION ->
+                script.write(key, "c", ++revision)
+                        .ok(
+                                "read",
+                                named,
+                                "'kv':" + Script.kv(key, "c", happened ? revision : 3 + number, 0, 0, 0),
+                                revision);
             case PRESENCE, ABSENCE -> {
                 if (happened == (seen == Seen.PRESENCE)) listed.add(Script.kv(key, value));
             }

@@ -20,7 +20,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** A fault that may lose writes excuses what a step in its window explains, and nothing else. */
 class OnlyStepsExcuseTest {
-    private static final String STRONGEST = "'promises':{'reads':'linearizable','isolation':'strict-serializable','settleMillis':1000,";
+    private static final String STRONGEST =
+            "'promises':{'reads':'linearizable','isolation':'strict-serializable','settleMillis':1000,";
     private static final String NOT_DURABLE = STRONGEST + "'durable':false,'lostUnder':['kill','power-cut']}";
     private static final String EXCEPT = STRONGEST + "'durable':true,'except':['kill','partition']}";
     private static final List<String> FAULTS = List.of("kill", "power-cut", "partition", "pause");
@@ -56,7 +57,12 @@ class OnlyStepsExcuseTest {
             @Override
             void play(Store store, boolean wrong) {
                 long added = store.change("add", "'key':'s/1/a','value':'a'", "");
-                store.ask("members", "'prefix':'s/1/'", wrong ? "'count':0,'kvs':[]" : "'count':1,'kvs':[" + kv("s/1/a", "a", added, added, 1, 0) + "]");
+                store.ask(
+                        "members",
+                        "'prefix':'s/1/'",
+                        wrong
+                                ? "'count':0,'kvs':[]"
+                                : "'count':1,'kvs':[" + kv("s/1/a", "a", added, added, 1, 0) + "]");
             }
         },
         TRANSACTION {
@@ -64,14 +70,22 @@ class OnlyStepsExcuseTest {
             void play(Store store, boolean wrong) {
                 store.change("txn", "'ops':[['w','t/a','1'],['w','t/b','1']]", "");
                 store.change("txn", "'ops':[['w','t/a','2'],['w','t/b','2']]", "");
-                store.script.line("1", "invoke", "txn", "'ops':[['r','t/a',null],['r','t/b',null]]", "").line("1", "ok", "txn",
-                        "'ops':[['r','t/a','2'],['r','t/b','" + (wrong ? 1 : 2) + "']]", ",'facts':{'revision':" + store.revision + "}");
+                store.script
+                        .line("1", "invoke", "txn", "'ops':[['r','t/a',null],['r','t/b',null]]", "")
+                        .line(
+                                "1",
+                                "ok",
+                                "txn",
+                                "'ops':[['r','t/a','2'],['r','t/b','" + (wrong ? 1 : 2) + "']]",
+                                ",'facts':{'revision':" + store.revision + "}");
             }
         },
         COUNTER {
             @Override
             void play(Store store, boolean wrong) {
-                store.script.ok("counter-add", "'key':'n/1','delta':2", "").ok("counter-add", "'key':'n/1','delta':3", "")
+                store.script
+                        .ok("counter-add", "'key':'n/1','delta':2", "")
+                        .ok("counter-add", "'key':'n/1','delta':3", "")
                         .ok("counter-read", "'key':'n/1'", "'value':" + (wrong ? 2 : 5));
             }
         },
@@ -81,7 +95,10 @@ class OnlyStepsExcuseTest {
                 store.ask("lease-grant", "'lease':1,'ttl':60", "");
                 long put = store.change("lease-put", "'lease':1,'key':'l/1','value':'a'", "");
                 store.change("lease-revoke", "'lease':1", "");
-                store.ask("range", "'prefix':'l/'", wrong ? "'count':1,'kvs':[" + kv("l/1", "a", put, put, 1, 1) + "]" : "'count':0,'kvs':[]");
+                store.ask(
+                        "range",
+                        "'prefix':'l/'",
+                        wrong ? "'count':1,'kvs':[" + kv("l/1", "a", put, put, 1, 1) + "]" : "'count':0,'kvs':[]");
             }
         },
         LOCK {
@@ -91,9 +108,15 @@ class OnlyStepsExcuseTest {
                 store.ask("lease-grant", "'lease':2,'ttl':6000", "");
                 long first = store.revision + 1;
                 String holder = kv("k/0/1", "", first, first, 1, 1);
-                store.change("lock-try", "'lock':'k/0/','key':'k/0/1','lease':1", "'entered':true,'create':" + first + ",'owner':" + holder);
-                store.change("lock-try", "'lock':'k/0/','key':'k/0/2','lease':2",
-                        "'entered':true,'create':" + (first + 1) + ",'owner':" + (wrong ? kv("k/0/2", "", first + 1, first + 1, 1, 2) : holder));
+                store.change(
+                        "lock-try",
+                        "'lock':'k/0/','key':'k/0/1','lease':1",
+                        "'entered':true,'create':" + first + ",'owner':" + holder);
+                store.change(
+                        "lock-try",
+                        "'lock':'k/0/','key':'k/0/2','lease':2",
+                        "'entered':true,'create':" + (first + 1) + ",'owner':"
+                                + (wrong ? kv("k/0/2", "", first + 1, first + 1, 1, 2) : holder));
             }
         },
         ELECTION {
@@ -111,11 +134,15 @@ class OnlyStepsExcuseTest {
         WATCH {
             @Override
             void play(Store store, boolean wrong) {
-                store.script.watch("'prefix':'r/x','startRevision':0").deliver("'revision':" + store.revision + ",'created':true,'events':[]");
+                store.script
+                        .watch("'prefix':'r/x','startRevision':0")
+                        .deliver("'revision':" + store.revision + ",'created':true,'events':[]");
                 long first = store.write("r/x", "a");
                 long second = store.write("r/x", "b");
                 String skipped = wrong ? "" : "{'type':'put','kv':" + kv("r/x", "a", first, first, 1, 0) + "},";
-                store.script.deliver("'revision':" + second + ",'events':[" + skipped + "{'type':'put','kv':" + kv("r/x", "b", first, second, 2, 0) + "}]")
+                store.script
+                        .deliver("'revision':" + second + ",'events':[" + skipped + "{'type':'put','kv':"
+                                + kv("r/x", "b", first, second, 2, 0) + "}]")
                         .line("900", "ok", "watch", "'watch':'w','prevKv':false,'prefix':'r/x','startRevision':0", "");
             }
         },
@@ -170,7 +197,11 @@ class OnlyStepsExcuseTest {
             script.note("fault-inject", id + ",'kind':'" + kind + "','target':['n3']");
             revision -= undone;
             use("r/during" + faults);
-            script.note("fault-heal", id).note("fault-healed", id + ",'effective':true,'evidence':[{'what':'test','detail':'it took effect'}]").sleep(2);
+            script.note("fault-heal", id)
+                    .note(
+                            "fault-healed",
+                            id + ",'effective':true,'evidence':[{'what':'test','detail':'it took effect'}]")
+                    .sleep(2);
             use("r/after" + faults);
         }
     }
@@ -200,8 +231,12 @@ class OnlyStepsExcuseTest {
         for (long seed = 0; seed < 20; seed++) {
             Judgement twin = judgeAmongFaults(episode, false, seed * 7919);
             assertThat(twin.verdict()).as("seed %d: %s", seed, twin.reason()).isNotEqualTo(Verdict.INVALID);
-            assertThat(check(twin, Certification.NAME).verdict()).as("seed %d: %s", seed, twin.reason()).isEqualTo(Verdict.VALID);
-            assertThat(judgeAmongFaults(episode, true, seed * 7919).verdict()).as("seed %d", seed).isEqualTo(Verdict.INVALID);
+            assertThat(check(twin, Certification.NAME).verdict())
+                    .as("seed %d: %s", seed, twin.reason())
+                    .isEqualTo(Verdict.VALID);
+            assertThat(judgeAmongFaults(episode, true, seed * 7919).verdict())
+                    .as("seed %d", seed)
+                    .isEqualTo(Verdict.INVALID);
         }
     }
 
@@ -215,15 +250,16 @@ class OnlyStepsExcuseTest {
             return store.script.judge(directory);
         };
 
-        assertThat(check(under.apply(NOT_DURABLE), Certification.NAME).facts()).containsEntry("steps", Map.of("lost-write", 1L));
+        assertThat(check(under.apply(NOT_DURABLE), Certification.NAME).facts())
+                .containsEntry("steps", Map.of("lost-write", 1L));
         assertThat(under.apply(NOT_DURABLE).verdict()).isEqualTo(Verdict.VALID);
         assertThat(under.apply(STRONGEST + "'durable':true}").verdict()).isEqualTo(Verdict.INVALID);
     }
 
     @ParameterizedTest
     @CsvSource({"b, 2, 3, 2, false", "b, 3, 3, 2, true", "b, 2, 3, 1, true", "a, 2, 3, 2, false"})
-    void a_write_that_survives_a_loss_keeps_its_revisions(String value, long create, long mod, long version,
-            boolean isWrong) {
+    void a_write_that_survives_a_loss_keeps_its_revisions(
+            String value, long create, long mod, long version, boolean isWrong) {
         for (String header : List.of(NOT_DURABLE, EXCEPT)) {
             Judgement judgement = survivor(header, value, kv("r/kept", value, create, mod, version, 0));
 
@@ -235,7 +271,10 @@ class OnlyStepsExcuseTest {
     void only_a_repetition_gives_a_value_another_revision() {
         String repeated = kv("r/kept", "b", 2, 4, 3, 0);
 
-        assertThat(check(survivor(EXCEPT, "b", repeated), Certification.NAME).facts().get("steps")).asString()
+        assertThat(check(survivor(EXCEPT, "b", repeated), Certification.NAME)
+                        .facts()
+                        .get("steps"))
+                .asString()
                 .contains("duplicate-write=1");
         assertThat(survivor(NOT_DURABLE, "b", repeated).verdict()).isEqualTo(Verdict.INVALID);
     }
@@ -254,29 +293,51 @@ class OnlyStepsExcuseTest {
 
     @ParameterizedTest
     @CsvSource({"k/0/1, info, false", "k/0/2, info, true", "k/0/1, fail, true"})
-    void only_a_write_of_its_own_may_come_between_the_read_and_the_write_of_a_holder(String sender, String end, boolean isWrong) {
+    void only_a_write_of_its_own_may_come_between_the_read_and_the_write_of_a_holder(
+            String sender, String end, boolean isWrong) {
         String guard = "'key':'k/data','create':2,'fenced':true,'holder':";
         String between = guard + "'" + sender + "','value':'a'";
-        Script script = new Script("").ok("lease-grant", "'lease':1,'ttl':600", "", 1)
-                .ok("lock-try", "'lock':'k/0/','key':'k/0/1','lease':1", "'entered':true,'create':2,'owner':" + kv("k/0/1", "", 2, 2, 1, 1), 2)
-                .line("700", "invoke", "guarded-write", between, "").line("700", end, "guarded-write", between, ",'error':'timeout'")
+        Script script = new Script("")
+                .ok("lease-grant", "'lease':1,'ttl':600", "", 1)
+                .ok(
+                        "lock-try",
+                        "'lock':'k/0/','key':'k/0/1','lease':1",
+                        "'entered':true,'create':2,'owner':" + kv("k/0/1", "", 2, 2, 1, 1),
+                        2)
+                .line("700", "invoke", "guarded-write", between, "")
+                .line("700", end, "guarded-write", between, ",'error':'timeout'")
                 .ok("guarded-read", "'key':'k/data','holder':'k/0/1'", "'kv':null", 2)
-                .ok("guarded-write", guard + "'k/0/1','value':'b'", "'succeeded':true,'prev':" + kv("k/data", "a", 3, 3, 1, 0), 4);
+                .ok(
+                        "guarded-write",
+                        guard + "'k/0/1','value':'b'",
+                        "'succeeded':true,'prev':" + kv("k/data", "a", 3, 3, 1, 0),
+                        4);
 
-        assertThat(check(script.judge(directory), "lock").verdict() == Verdict.INVALID).isEqualTo(isWrong);
+        assertThat(check(script.judge(directory), "lock").verdict() == Verdict.INVALID)
+                .isEqualTo(isWrong);
     }
 
     @ParameterizedTest
-    @CsvSource({"election-campaign, 2, false", "election-campaign, 3, true", "service-lock, 2, false",
-        "service-lock, 3, true", "election-proclaim, 1, true"})
+    @CsvSource({
+        "election-campaign, 2, false",
+        "election-campaign, 3, true",
+        "service-lock, 2, false",
+        "service-lock, 3, true",
+        "election-proclaim, 1, true"
+    })
     void only_a_lease_that_has_ended_is_refused_in_a_queue(String f, long lease, boolean isWrong) {
         String leader = "'key':'v/e/1','rev':2";
-        Script script = new Script("").ok("lease-grant", "'lease':1,'ttl':600", "", 1)
-                .ok("lease-grant", "'lease':2,'ttl':600", "", 1).ok("lease-grant", "'lease':3,'ttl':600", "", 1)
+        Script script = new Script("")
+                .ok("lease-grant", "'lease':1,'ttl':600", "", 1)
+                .ok("lease-grant", "'lease':2,'ttl':600", "", 1)
+                .ok("lease-grant", "'lease':3,'ttl':600", "", 1)
                 .ok("election-campaign", "'name':'v/e','lease':1,'value':'a'", leader, 2)
                 .ok("lease-revoke", "'lease':2", "", 2)
-                .fail(f, "'name':'v/e','lease':" + lease + (f.equals("service-lock") ? "" : ",'value':'b'")
-                        + (lease == 1 ? "," + leader : ""), "lease-not-found");
+                .fail(
+                        f,
+                        "'name':'v/e','lease':" + lease + (f.equals("service-lock") ? "" : ",'value':'b'")
+                                + (lease == 1 ? "," + leader : ""),
+                        "lease-not-found");
 
         assertThat(script.judge(directory).verdict() == Verdict.INVALID).isEqualTo(isWrong);
     }
@@ -284,34 +345,59 @@ class OnlyStepsExcuseTest {
     @Test
     void a_comparison_of_a_revision_tells_two_orders_of_indeterminate_writes_apart() {
         String deletion = "'ops':[['r','t/a',null],['d','t/a',null]],'if':[{'key':'t/a','value':null,'mod':0}]";
-        Script script = new Script("").write("r/x", "a", 2).timeOut("txn", "'ops':[['w','t/c','1'],['w','t/a','2']]")
-                .timeOut("txn", "'ops':[['d','t/a',null]]").timeOut("txn", "'ops':[['w','t/c','3']]")
+        Script script = new Script("")
+                .write("r/x", "a", 2)
+                .timeOut("txn", "'ops':[['w','t/c','1'],['w','t/a','2']]")
+                .timeOut("txn", "'ops':[['d','t/a',null]]")
+                .timeOut("txn", "'ops':[['w','t/c','3']]")
                 .ok("guarded-txn", deletion, "'succeeded':true", 5)
-                .timeOut("guarded-txn", "'ops':[['w','t/c','4'],['w','t/a','5']],'if':[{'key':'t/c','value':'3','mod':5}]")
-                .ok("range", "'prefix':'t/'", "'count':2,'kvs':[" + kv("t/a", "5", 6, 6, 1, 0) + ","
-                        + kv("t/c", "4", 3, 6, 3, 0) + "]", 6);
+                .timeOut(
+                        "guarded-txn",
+                        "'ops':[['w','t/c','4'],['w','t/a','5']],'if':[{'key':'t/c','value':'3','mod':5}]")
+                .ok(
+                        "range",
+                        "'prefix':'t/'",
+                        "'count':2,'kvs':[" + kv("t/a", "5", 6, 6, 1, 0) + "," + kv("t/c", "4", 3, 6, 3, 0) + "]",
+                        6);
 
         assertThat(check(script.judge(directory), Certification.NAME).verdict()).isEqualTo(Verdict.VALID);
     }
 
     @Test
     void a_lease_is_lost_together_with_its_key() {
-        Function<Boolean, Judgement> run = comesBack -> new Script(NOT_DURABLE).ok("lease-grant", "'lease':1,'ttl':600", "")
-                .ok("lease-put", "'lease':1,'key':'l/1','value':'a'", "").fault("kill").sleep(5).ok("lease-keep-alive", "'lease':1", "'ttl':0")
-                .ok("range", "'prefix':'l/'", "'count':0,'kvs':[]").sleep(5)
-                .ok("lease-keep-alive", "'lease':1", "'ttl':" + (comesBack ? 600 : 0)).judge(directory);
+        Function<Boolean, Judgement> run = comesBack -> new Script(NOT_DURABLE)
+                .ok("lease-grant", "'lease':1,'ttl':600", "")
+                .ok("lease-put", "'lease':1,'key':'l/1','value':'a'", "")
+                .fault("kill")
+                .sleep(5)
+                .ok("lease-keep-alive", "'lease':1", "'ttl':0")
+                .ok("range", "'prefix':'l/'", "'count':0,'kvs':[]")
+                .sleep(5)
+                .ok("lease-keep-alive", "'lease':1", "'ttl':" + (comesBack ? 600 : 0))
+                .judge(directory);
 
-        assertThat(check(run.apply(false), Certification.NAME).facts()).containsEntry("steps", Map.of("lost-write", 2L));
+        assertThat(check(run.apply(false), Certification.NAME).facts())
+                .containsEntry("steps", Map.of("lost-write", 2L));
         assertThat(run.apply(true).verdict()).isEqualTo(Verdict.INVALID);
     }
 
     @Test
     void a_divergence_ends_with_the_next_acknowledged_write_of_its_key() {
         Function<Boolean, CheckResult> run = isRewritten -> {
-            Script script = new Script(EXCEPT).write("r/x", "a").write("r/x", "b").fault("kill").sleep(60).read("r/x", "b");
+            Script script = new Script(EXCEPT)
+                    .write("r/x", "a")
+                    .write("r/x", "b")
+                    .fault("kill")
+                    .sleep(60)
+                    .read("r/x", "b");
             if (isRewritten) script.write("r/x", "c");
-            return check(script.ok("final-read", "'prefix':'r/x','serializable':false", "'count':1,'kvs':[" + kv("r/x", "a") + "]")
-                    .judge(directory), "linearizable-register");
+            return check(
+                    script.ok(
+                                    "final-read",
+                                    "'prefix':'r/x','serializable':false",
+                                    "'count':1,'kvs':[" + kv("r/x", "a") + "]")
+                            .judge(directory),
+                    "linearizable-register");
         };
 
         assertThat(run.apply(false).verdict()).isNotEqualTo(Verdict.INVALID);
@@ -324,8 +410,16 @@ class OnlyStepsExcuseTest {
             Script script = new Script("").write("r/x", "a");
             if (isAcknowledged) script.write("r/x", "b");
             else script.timeOut("write", "'key':'r/x','value':'b'");
-            return check(script.read("r/x", "b").fault("kill").read("r/x", "a")
-                    .ok("final-read", "'prefix':'r/x','serializable':false", "'count':1,'kvs':[" + kv("r/x", "a") + "]").judge(directory), Certification.NAME);
+            return check(
+                    script.read("r/x", "b")
+                            .fault("kill")
+                            .read("r/x", "a")
+                            .ok(
+                                    "final-read",
+                                    "'prefix':'r/x','serializable':false",
+                                    "'count':1,'kvs':[" + kv("r/x", "a") + "]")
+                            .judge(directory),
+                    Certification.NAME);
         };
 
         assertThat(run.apply(false).facts()).containsEntry("steps", Map.of("dirty-read", 1L));
@@ -334,19 +428,38 @@ class OnlyStepsExcuseTest {
 
     @Test
     void a_stale_read_after_a_fault_explains_no_stale_transaction_long_before_it() {
-        Function<Boolean, Judgement> run = isStale -> new Script("").ok("txn", "'ops':[['w','t/a','1']]", "").ok("txn", "'ops':[['w','t/a','2']]", "")
-                .line("1", "invoke", "txn", "'ops':[['r','t/a',null]]", "").line("1", "ok", "txn", "'ops':[['r','t/a','" + (isStale ? 1 : 2) + "']]", "")
-                .sleep(600).write("r/x", "a").fault("kill").write("r/x", "b").read("r/x", "a").read("r/x", "b").judge(directory);
+        Function<Boolean, Judgement> run = isStale -> new Script("")
+                .ok("txn", "'ops':[['w','t/a','1']]", "")
+                .ok("txn", "'ops':[['w','t/a','2']]", "")
+                .line("1", "invoke", "txn", "'ops':[['r','t/a',null]]", "")
+                .line("1", "ok", "txn", "'ops':[['r','t/a','" + (isStale ? 1 : 2) + "']]", "")
+                .sleep(600)
+                .write("r/x", "a")
+                .fault("kill")
+                .write("r/x", "b")
+                .read("r/x", "a")
+                .read("r/x", "b")
+                .judge(directory);
 
-        assertThat(check(run.apply(false), Certification.NAME).facts()).containsEntry("steps", Map.of("stale-read", 1L));
-        assertThat(check(run.apply(true), "linearizable-txn").anomalies()).isNotEmpty()
-                .allSatisfy(anomaly -> assertThat(anomaly.prelude().origin().relaxations()).doesNotContain("stale-read"));
+        assertThat(check(run.apply(false), Certification.NAME).facts())
+                .containsEntry("steps", Map.of("stale-read", 1L));
+        assertThat(check(run.apply(true), "linearizable-txn").anomalies())
+                .isNotEmpty()
+                .allSatisfy(anomaly ->
+                        assertThat(anomaly.prelude().origin().relaxations()).doesNotContain("stale-read"));
     }
 
     @Test
     void one_response_without_a_revision_leaves_the_others_checked() {
-        Function<Integer, Verdict> run = last -> check(new Script("").write("r/x", "a", 2).read("r/x", "a").write("r/y", "a", 3).write("r/z", "a", last)
-                .judge(directory), "linearizable-register").verdict();
+        Function<Integer, Verdict> run = last -> check(
+                        new Script("")
+                                .write("r/x", "a", 2)
+                                .read("r/x", "a")
+                                .write("r/y", "a", 3)
+                                .write("r/z", "a", last)
+                                .judge(directory),
+                        "linearizable-register")
+                .verdict();
 
         assertThat(run.apply(4)).isEqualTo(Verdict.VALID);
         assertThat(run.apply(3)).isEqualTo(Verdict.INVALID);
@@ -354,9 +467,14 @@ class OnlyStepsExcuseTest {
 
     @Test
     void a_value_that_only_a_failed_request_has_sent_is_from_nowhere() {
-        Judgement judgement = new Script("").write("r/x", "a", 2).fail("write", "'key':'r/x','value':'b'", "refused")
-                .ok("read", "'key':'r/x'", "'kv':" + kv("r/x", "b", 2, 3, 2, 0), 3).judge(directory);
+        Judgement judgement = new Script("")
+                .write("r/x", "a", 2)
+                .fail("write", "'key':'r/x','value':'b'", "refused")
+                .ok("read", "'key':'r/x'", "'kv':" + kv("r/x", "b", 2, 3, 2, 0), 3)
+                .judge(directory);
 
-        assertThat(check(judgement, "linearizable-register").anomalies()).extracting(anomaly -> anomaly.shape()).containsExactly("from-nowhere");
+        assertThat(check(judgement, "linearizable-register").anomalies())
+                .extracting(anomaly -> anomaly.shape())
+                .containsExactly("from-nowhere");
     }
 }

@@ -15,6 +15,7 @@ final class PlainStore {
     final TreeMap<String, ObjectNode> keys = new TreeMap<>();
     /** The time before which each lease must not expire. */
     final TreeMap<Long, Long> leases = new TreeMap<>();
+
     long revision = 1;
     private boolean changed;
 
@@ -41,13 +42,16 @@ final class PlainStore {
             case "write", "lease-put" -> put(key, request.path("value").asText(), lease);
             case "delete" -> response.put("deleted", delete(key) ? 1 : 0);
             case "cas" -> {
-                boolean holds = keys.containsKey(key) ? keys.get(key).get("value").equals(request.get("expect")) : request.get("expect").isNull();
+                boolean holds = keys.containsKey(key)
+                        ? keys.get(key).get("value").equals(request.get("expect"))
+                        : request.get("expect").isNull();
                 if (holds) put(key, request.path("value").asText(), 0);
                 response.put("succeeded", holds);
             }
             case "txn" -> response.get("ops").forEach(step -> step((ArrayNode) step));
             case "range" -> response.put("count", keys.size()).putArray("kvs").addAll(keys.values());
-            case "lease-grant" -> leases.put(lease, sentNanos + (long) (request.path("ttl").asLong() * 0.99e9));
+            case "lease-grant" ->
+                leases.put(lease, sentNanos + (long) (request.path("ttl").asLong() * 0.99e9));
             case "lease-revoke" -> end(lease);
             default -> throw new IllegalArgumentException(f);
         }
@@ -74,7 +78,8 @@ final class PlainStore {
         ObjectNode old = keys.put(key, kv);
         changed = true;
         if (!revisions) return;
-        kv.put("create", old == null ? revision + 1 : old.get("create").asLong()).put("mod", revision + 1)
+        kv.put("create", old == null ? revision + 1 : old.get("create").asLong())
+                .put("mod", revision + 1)
                 .put("version", old == null ? 1 : old.get("version").asLong() + 1);
         if (lease != 0) kv.put("lease", lease);
     }

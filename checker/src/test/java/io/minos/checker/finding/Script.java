@@ -29,12 +29,14 @@ final class Script {
     }
 
     static String kv(String key, String value, long create, long mod, long version, long lease) {
-        return "{'key':'%s','value':'%s','create':%d,'mod':%d,'version':%d,'lease':%d}".formatted(key, value, create, mod, version, lease);
+        return "{'key':'%s','value':'%s','create':%d,'mod':%d,'version':%d,'lease':%d}"
+                .formatted(key, value, create, mod, version, lease);
     }
 
     Script line(String process, String type, String f, String value, String more) {
         lines.add("{'index':%d,'time':%d,'process':'%s','type':'%s','f':'%s','value':{%s}%s}"
-                .formatted(lines.size(), millis++ * 1_000_000, process, type, f, value, more).replace('\'', '"'));
+                .formatted(lines.size(), millis++ * 1_000_000, process, type, f, value, more)
+                .replace('\'', '"'));
         return this;
     }
 
@@ -44,7 +46,8 @@ final class Script {
 
     private Script call(String type, String f, String request, String response, String more) {
         String process = Integer.toString(lines.size());
-        return line(process, "invoke", f, request, "").line(process, type, f, request + (response.isEmpty() ? "" : "," + response), more);
+        return line(process, "invoke", f, request, "")
+                .line(process, type, f, request + (response.isEmpty() ? "" : "," + response), more);
     }
 
     Script ok(String f, String request, String response) {
@@ -91,8 +94,11 @@ final class Script {
     /** Adds a fault, with the requests during it and after it that a pass needs. */
     Script fault(String kind) {
         String id = "'id':'f" + ++faults + "'";
-        note("fault-inject", id + ",'kind':'" + kind + "','target':['n3']").write("r/during", "d" + faults).read("r/during", "d" + faults);
-        note("fault-heal", id).note("fault-healed", id + ",'effective':true,'evidence':[{'what':'test','detail':'it took effect'}]");
+        note("fault-inject", id + ",'kind':'" + kind + "','target':['n3']")
+                .write("r/during", "d" + faults)
+                .read("r/during", "d" + faults);
+        note("fault-heal", id)
+                .note("fault-healed", id + ",'effective':true,'evidence':[{'what':'test','detail':'it took effect'}]");
         return write("r/during", "a" + faults).read("r/during", "a" + faults);
     }
 
@@ -113,7 +119,9 @@ final class Script {
     }
 
     static CheckResult check(Judgement judgement, String name) {
-        return judgement.checks().stream().filter(check -> check.check().equals(name)).findFirst()
+        return judgement.checks().stream()
+                .filter(check -> check.check().equals(name))
+                .findFirst()
                 .orElseThrow(() -> new AssertionError(name + " is not among " + judgement.checks()));
     }
 }

@@ -63,18 +63,30 @@ final class SmallRun {
         this.isBuggy = isBuggy;
         random = new Random(seed * 0x9e3779b97f4a7c15L);
         store = new PlainStore(revisions);
-        line(0, "runner", "info", "run", JSON.objectNode().put("historyVersion", 1).put("sparseRevisions", isSparse));
+        line(
+                0,
+                "runner",
+                "info",
+                "run",
+                JSON.objectNode().put("historyVersion", 1).put("sparseRevisions", isSparse));
         call("write", JSON.objectNode().put("key", "k/z").put("value", "first"), 0, "ok");
-        for (long lease = 1; lease <= 2 && revisions; lease++) call("lease-grant", JSON.objectNode().put("lease", lease).put("ttl", 1), 0, "ok");
+        for (long lease = 1; lease <= 2 && revisions; lease++) {
+            call("lease-grant", JSON.objectNode().put("lease", lease).put("ttl", 1), 0, "ok");
+        }
         nowMillis += 600;
         int width = List.of(5, 80, 250).get(random.nextInt(3));
         for (int i = 0; i < size; i++) {
             nowMillis += 20 + random.nextInt(140);
             if (isSparse) store.revision += random.nextInt(3);
             for (long lease : List.copyOf(store.leases.keySet())) {
-                if (random.nextInt(4) == 0 && (isBuggy || store.leases.get(lease) < nowMillis * MILLI)) store.expire(lease);
+                if (random.nextInt(4) == 0 && (isBuggy || store.leases.get(lease) < nowMillis * MILLI)) {
+                    store.expire(lease);
+                }
             }
-            if (isBuggy && random.nextInt(size) == 0) store = past.get(Math.max(0, past.size() - 1 - random.nextInt(3))).copy();
+            if (isBuggy && random.nextInt(size) == 0) {
+                store = past.get(Math.max(0, past.size() - 1 - random.nextInt(3)))
+                        .copy();
+            }
             draw(width, random.nextInt(3) == 0 ? "info" : isBuggy && random.nextInt(12) == 0 ? "fail" : "ok");
         }
         nowMillis += 300;
@@ -85,9 +97,20 @@ final class SmallRun {
     /** Adds a fault, and guarantees that make room for it. */
     SmallRun withFault(ObjectNode promises) {
         long begin = 600 + random.nextInt((int) nowMillis - 800);
-        ((ObjectNode) lines.get(0).get("value")).set("promises", promises.deepCopy().put("settleMillis", 50));
-        line(begin * MILLI + 1, "nemesis", "info", "fault-inject", JSON.objectNode().put("id", "f1").put("kind", "kill"));
-        line((begin + random.nextInt(200)) * MILLI + 2, "nemesis", "info", "fault-healed", JSON.objectNode().put("id", "f1"));
+        ((ObjectNode) lines.get(0).get("value"))
+                .set("promises", promises.deepCopy().put("settleMillis", 50));
+        line(
+                begin * MILLI + 1,
+                "nemesis",
+                "info",
+                "fault-inject",
+                JSON.objectNode().put("id", "f1").put("kind", "kill"));
+        line(
+                (begin + random.nextInt(200)) * MILLI + 2,
+                "nemesis",
+                "info",
+                "fault-healed",
+                JSON.objectNode().put("id", "f1"));
         index();
         return this;
     }
@@ -109,8 +132,17 @@ final class SmallRun {
             case 0 -> call("read", request, width, "ok");
             case 1 -> call("write", request.put("value", value), width, outcome);
             case 2 -> call("delete", request, width, outcome);
-            case 3 -> call("cas", request.put("value", value).set("expect", store.keys.containsKey(key) && random.nextInt(4) > 0
-                    ? store.keys.get(key).get("value") : null), width, outcome);
+            case 3 ->
+                call(
+                        "cas",
+                        request.put("value", value)
+                                .set(
+                                        "expect",
+                                        store.keys.containsKey(key) && random.nextInt(4) > 0
+                                                ? store.keys.get(key).get("value")
+                                                : null),
+                        width,
+                        outcome);
             case 4 -> call("range", JSON.objectNode().put("prefix", "k/"), width, "ok");
             case 5, 6 -> {
                 ObjectNode txn = JSON.objectNode();
@@ -121,7 +153,8 @@ final class SmallRun {
                 }
                 call("txn", txn, width, outcome);
             }
-            case 7 -> call("lease-put", request.put("value", value).put("lease", 1 + random.nextInt(2)), width, outcome);
+            case 7 ->
+                call("lease-put", request.put("value", value).put("lease", 1 + random.nextInt(2)), width, outcome);
             default -> call("lease-revoke", JSON.objectNode().put("lease", 1 + random.nextInt(2)), width, outcome);
         }
     }
@@ -138,14 +171,24 @@ final class SmallRun {
         }
         past.add(store.copy());
         String type = outcome.equals("ok") && response == null ? "fail" : outcome;
-        ObjectNode completion = line((nowMillis + 1 + random.nextInt(width + 1)) * MILLI, process, type, f, type.equals("ok") ? response : request);
+        ObjectNode completion = line(
+                (nowMillis + 1 + random.nextInt(width + 1)) * MILLI,
+                process,
+                type,
+                f,
+                type.equals("ok") ? response : request);
         if (!type.equals("ok")) completion.put("error", outcome.equals("ok") ? PlainStore.NO_LEASE : "timeout");
         else if (revisions) completion.putObject("facts").put("revision", store.revision);
         calls.add(new Call(line(sent, process, "invoke", f, request), completion));
     }
 
     private ObjectNode line(long nanos, String process, String type, String f, JsonNode value) {
-        ObjectNode line = JSON.objectNode().put("index", 0).put("time", nanos).put("process", process).put("type", type).put("f", f);
+        ObjectNode line = JSON.objectNode()
+                .put("index", 0)
+                .put("time", nanos)
+                .put("process", process)
+                .put("type", type)
+                .put("f", f);
         lines.add(line.set("value", value));
         return line;
     }
@@ -155,13 +198,24 @@ final class SmallRun {
         Call call = calls.get(3 + choice.nextInt(calls.size() - 3));
         List<Runnable> changes = new ArrayList<>();
         for (String field : List.of("revision", "mod", "create", "version", "deleted")) {
-            call.completion.findParents(field).forEach(parent -> changes.add(() -> ((ObjectNode) parent).put(field,
-                    parent.get(field).asLong() + (parent.get(field).asLong() > 1 && choice.nextBoolean() ? -1 : 1))));
+            call.completion
+                    .findParents(field)
+                    .forEach(parent -> changes.add(() -> ((ObjectNode) parent)
+                            .put(
+                                    field,
+                                    parent.get(field).asLong()
+                                            + (parent.get(field).asLong() > 1 && choice.nextBoolean() ? -1 : 1))));
         }
-        if (call.completion.get("value") instanceof ObjectNode response && call.type().equals("ok")) {
-            if (response.has("succeeded")) changes.add(() -> response.put("succeeded", !response.get("succeeded").asBoolean()));
+        if (call.completion.get("value") instanceof ObjectNode response
+                && call.type().equals("ok")) {
+            if (response.has("succeeded")) {
+                changes.add(() ->
+                        response.put("succeeded", !response.get("succeeded").asBoolean()));
+            }
             if (response.hasNonNull("kv")) changes.add(() -> response.putNull("kv"));
-            response.path("kvs").forEach(kv -> changes.add(() -> ((ObjectNode) kv).put("value", "v" + choice.nextInt(calls.size()))));
+            response.path("kvs")
+                    .forEach(kv ->
+                            changes.add(() -> ((ObjectNode) kv).put("value", "v" + choice.nextInt(calls.size()))));
         }
         if (!changes.isEmpty()) changes.get(choice.nextInt(changes.size())).run();
         return !changes.isEmpty();
@@ -174,19 +228,33 @@ final class SmallRun {
     /** Returns the store after a step, or null if the definition forbids the step. */
     private PlainStore after(PlainStore before, Set<Call> left, CertificateStep step) {
         PlainStore next = before.copy();
-        Call urgent = left.stream().filter(Call::isDue).min(Comparator.comparingLong(call -> call.completion.get("index").asLong())).orElse(null);
+        Call urgent = left.stream()
+                .filter(Call::isDue)
+                .min(Comparator.comparingLong(
+                        call -> call.completion.get("index").asLong()))
+                .orElse(null);
         if (step instanceof CertificateStep.Expire expire) {
             Long until = next.leases.get(expire.lease());
-            if (until == null || (urgent != null && urgent.completion.get("time").asLong() < until)) return null;
+            if (until == null
+                    || (urgent != null && urgent.completion.get("time").asLong() < until)) return null;
             next.expire(expire.lease());
             return next;
         }
-        Call call = left.stream().filter(one -> step.equals(new CertificateStep.Perform(one.id()))).findFirst().orElse(null);
+        Call call = left.stream()
+                .filter(one -> step.equals(new CertificateStep.Perform(one.id())))
+                .findFirst()
+                .orElse(null);
         if (call == null || (urgent != null && urgent.completion.get("index").asLong() < call.id())) return null;
-        ObjectNode response = next.perform(call.invocation.get("f").asText(), call.invocation.get("value"), call.invocation.get("time").asLong());
+        ObjectNode response = next.perform(
+                call.invocation.get("f").asText(),
+                call.invocation.get("value"),
+                call.invocation.get("time").asLong());
         left.remove(call);
-        if (!call.type().equals("ok")) return call.type().equals("info") || (call.isDue() && response == null) ? next : null;
-        boolean agrees = response != null && response.toString().equals(call.completion.get("value").toString())
+        if (!call.type().equals("ok")) {
+            return call.type().equals("info") || (call.isDue() && response == null) ? next : null;
+        }
+        boolean agrees = response != null
+                && response.toString().equals(call.completion.get("value").toString())
                 && (!revisions || call.completion.path("facts").path("revision").asLong() == next.revision);
         return agrees ? next : null;
     }

@@ -53,8 +53,11 @@ class WeakLevelsTest {
             String client = Integer.toString(transaction.charAt(0));
             List<String> steps = new ArrayList<>();
             for (String step : transaction.substring(2).replace(" ...", "").split(" ", -1)) {
-                steps.add("['%s','t/%c',%s]".formatted(step.charAt(1) == '?' ? "r" : "w", step.charAt(0),
-                        step.endsWith("-") ? "null" : "'" + step.substring(2) + "'"));
+                steps.add("['%s','t/%c',%s]"
+                        .formatted(
+                                step.charAt(1) == '?' ? "r" : "w",
+                                step.charAt(0),
+                                step.endsWith("-") ? "null" : "'" + step.substring(2) + "'"));
             }
             script.line(client, "invoke", "txn", "'ops':" + steps, "");
             responses.add(() -> script.line(client, "ok", "txn", "'ops':" + steps, ""));
@@ -74,8 +77,13 @@ class WeakLevelsTest {
             String value = operation.substring(4);
             boolean writes = operation.charAt(3) == '=';
             String request = "'key':'r/x'" + (writes ? ",'value':'" + value + "'" : "");
-            script.line(client, "invoke", writes ? "write" : "read", request, "").line(client, "ok",
-                    writes ? "write" : "read", request + (writes ? "" : ",'kv':" + kv("r/x", value)), "");
+            script.line(client, "invoke", writes ? "write" : "read", request, "")
+                    .line(
+                            client,
+                            "ok",
+                            writes ? "write" : "read",
+                            request + (writes ? "" : ",'kv':" + kv("r/x", value)),
+                            "");
             last = writes ? value : last;
         }
         return script.sleep(2).read("r/x", last).read("r/x", last);
@@ -95,7 +103,8 @@ class WeakLevelsTest {
     }
 
     private void assertRejected(RunCertificate certificate, Script stronger, String reason) {
-        assertThatThrownBy(() -> Proof.verify(parse(stronger), certificate, List.of())).isInstanceOf(Rejection.class)
+        assertThatThrownBy(() -> Proof.verify(parse(stronger), certificate, List.of()))
+                .isInstanceOf(Rejection.class)
                 .hasMessageContaining(reason);
         assertThat(stronger.judge(directory).verdict()).isEqualTo(Verdict.INVALID);
     }
@@ -111,7 +120,8 @@ class WeakLevelsTest {
             """)
     void an_isolation_level_forbids_its_anomaly(String text, String weaker, String stronger, String reason)
             throws IOException {
-        assertRejected(certificate(transactions(weaker, text, ""), "isolation"), transactions(stronger, text, ""), reason);
+        assertRejected(
+                certificate(transactions(weaker, text, ""), "isolation"), transactions(stronger, text, ""), reason);
     }
 
     @ParameterizedTest
@@ -127,10 +137,13 @@ class WeakLevelsTest {
 
     @Test
     void a_certificate_without_the_part_of_a_weaker_level_proves_only_the_rest() throws IOException {
-        Script script = transactions("serializable", "A x=1 | B x?1", "").write("r/x", "a").read("r/x", "a");
+        Script script = transactions("serializable", "A x=1 | B x?1", "")
+                .write("r/x", "a")
+                .read("r/x", "a");
         RunCertificate whole = certificate(script, "isolation");
-        List<CertificateStep> first =
-                whole.steps().stream().takeWhile(step -> !(step instanceof CertificateStep.BeginPart)).toList();
+        List<CertificateStep> first = whole.steps().stream()
+                .takeWhile(step -> !(step instanceof CertificateStep.BeginPart))
+                .toList();
 
         Proof proof = Proof.verify(parse(script), new RunCertificate(whole.history(), whole.claim(), first), List.of());
 
@@ -142,8 +155,14 @@ class WeakLevelsTest {
     /** To the checks, the unanswered read makes t/x a key of transactions. The verifier takes it for a register. */
     @Test
     void a_key_whose_workload_is_unclear_costs_the_proof_and_is_no_failure() {
-        Judgement judgement = header("sequential", "serializable", "").timeOut("txn", "'ops':[['r','t/x',null]]")
-                .write("t/x", "1").write("t/x", "2").read("t/x", "1").write("r/x", "a").read("r/x", "a").judge(directory);
+        Judgement judgement = header("sequential", "serializable", "")
+                .timeOut("txn", "'ops':[['r','t/x',null]]")
+                .write("t/x", "1")
+                .write("t/x", "2")
+                .read("t/x", "1")
+                .write("r/x", "a")
+                .read("r/x", "a")
+                .judge(directory);
 
         assertThat(judgement.checks()).noneMatch(CheckResult::crashed);
         assertThat(check(judgement, "sequential-reads").basis()).contains(Basis.DEMONSTRATED);
@@ -151,11 +170,15 @@ class WeakLevelsTest {
 
     @Test
     void a_refusal_that_the_search_omits_has_a_step() throws IOException {
-        Script script = transactions("strong-session-serializable", "A x=1 | B x?1",
-                ",'workloadPrefixes':{'t/':'txn'},'workloads':{'txn':{'keys':'transactions'}}")
+        Script script = transactions(
+                        "strong-session-serializable",
+                        "A x=1 | B x?1",
+                        ",'workloadPrefixes':{'t/':'txn'},'workloads':{'txn':{'keys':'transactions'}}")
                 .ok("cas", "'key':'t/x','expect':'0','value':'2'", "'succeeded':false");
 
-        assertThat(Proof.verify(parse(script), certificate(script, "isolation"), List.of()).replayed()).isEqualTo(3);
+        assertThat(Proof.verify(parse(script), certificate(script, "isolation"), List.of())
+                        .replayed())
+                .isEqualTo(3);
     }
 
     @Test
@@ -168,7 +191,8 @@ class WeakLevelsTest {
     @ParameterizedTest
     @ValueSource(strings = {",'target':'nats'", ""})
     void a_search_that_gives_up_is_no_pass(String target) {
-        History history = HistoryReader.read(transactions("serializable", "A x=1 | B x?1", target).writeTo(directory));
+        History history = HistoryReader.read(
+                transactions("serializable", "A x=1 | B x?1", target).writeTo(directory));
         Check givesUp = new Check() {
             @Override
             public String name() {
@@ -183,7 +207,9 @@ class WeakLevelsTest {
             }
         };
 
-        assertThat(new Judge(Runnable::run, Duration.ofMinutes(1)).judge(history, List.of(givesUp)).verdict())
+        assertThat(new Judge(Runnable::run, Duration.ofMinutes(1))
+                        .judge(history, List.of(givesUp))
+                        .verdict())
                 .isEqualTo(Verdict.UNKNOWN);
         assertThat(check(Script.judge(history), "isolation").verdict()).isEqualTo(Verdict.VALID);
     }

@@ -30,7 +30,8 @@ class AttemptsTest {
         List<Operation> operations = HistoryReader.read(copy).operations();
 
         assertThat(operations).extracting(Operation::attempt).containsExactly(1, 2, 1);
-        assertThat(operations).extracting(Operation::arrivedNanos)
+        assertThat(operations)
+                .extracting(Operation::arrivedNanos)
                 .containsExactly(7L, 7L, operations.get(2).invokedNanos());
         assertThat(operations.get(1).invokedNanos()).isGreaterThan(7);
         assertThat(Files.readAllLines(copy).get(3)).doesNotContain("arrived", "attempt");
@@ -38,9 +39,12 @@ class AttemptsTest {
 
     @Test
     void an_arrival_after_the_invocation_and_an_attempt_below_one_are_refused() {
-        assertThatThrownBy(() -> readWith("\"arrived\":6")).isInstanceOf(HarnessFailure.class)
-                .hasMessageContaining("line 2").hasMessageContaining("\"arrived\" must lie between 0 and");
-        assertThatThrownBy(() -> readWith("\"attempt\":0")).isInstanceOf(HarnessFailure.class)
+        assertThatThrownBy(() -> readWith("\"arrived\":6"))
+                .isInstanceOf(HarnessFailure.class)
+                .hasMessageContaining("line 2")
+                .hasMessageContaining("\"arrived\" must lie between 0 and");
+        assertThatThrownBy(() -> readWith("\"attempt\":0"))
+                .isInstanceOf(HarnessFailure.class)
                 .hasMessageContaining("\"attempt\" must be a count from 1, not 0");
     }
 

@@ -69,17 +69,25 @@ class DamagedHistoryTest {
 
     @Test
     void a_bad_invocation_is_blamed_at_its_own_line() {
-        refused(RUN + event(1, "invoke", "compact", "{}") + event(2, "ok", "compact", "{'revision':2}"), 2,
+        refused(
+                RUN + event(1, "invoke", "compact", "{}") + event(2, "ok", "compact", "{'revision':2}"),
+                2,
                 "'revision' is missing");
     }
 
     @Test
     void watch_responses_and_the_events_of_the_nemesis_have_types_too() {
         String watch = RUN + event(1, "invoke", "watch", "{'watch':'w','prefix':'','startRevision':0,'prevKv':false}");
-        refused(watch + event(2, "info", "watch-response", "{'revision':2,'events':[{'type':'putt'}]}"), 3,
+        refused(
+                watch + event(2, "info", "watch-response", "{'revision':2,'events':[{'type':'putt'}]}"),
+                3,
                 "'type' must be put or delete");
         refused(watch + event(2, "info", "watch-response", "{'revision':2}"), 3, "'events' is missing");
-        refused(RUN + event(1, "info", "fault-healed", "{'id':'f1','effective':'yes'}").replace("'0'", "'nemesis'"), 2,
+        refused(
+                RUN
+                        + event(1, "info", "fault-healed", "{'id':'f1','effective':'yes'}")
+                                .replace("'0'", "'nemesis'"),
+                2,
                 "'effective' must be true or false");
     }
 
@@ -92,7 +100,8 @@ class DamagedHistoryTest {
             assertThat(history.events()).hasSize(2);
             assertThat(history.run().path(HistoryReader.CUT_OFF_LINE).asInt()).isEqualTo(3);
         }
-        assertThat(read(RUN + INVOKE + OK).run().has(HistoryReader.CUT_OFF_LINE)).isFalse();
+        assertThat(read(RUN + INVOKE + OK).run().has(HistoryReader.CUT_OFF_LINE))
+                .isFalse();
         assertThat(read(RUN + INVOKE + "{'index':2,'ti\0\0\0").events()).hasSize(2);
         refused(RUN + INVOKE + "{'index':2,'ti\n", 3, "it is not valid JSON");
         refused(RUN + INVOKE + "{'index':2,,'ti", 3, "it is not valid JSON");
@@ -100,17 +109,23 @@ class DamagedHistoryTest {
 
     @Test
     void what_can_be_converted_without_loss_is_read() throws IOException {
-        String lenient = (RUN + INVOKE + OK).replace("'3'", "3").replace("'mod':4", "'mod':'4'").replace(":9,", ":9.0,")
+        String lenient = (RUN + INVOKE + OK)
+                .replace("'3'", "3")
+                .replace("'mod':4", "'mod':'4'")
+                .replace(":9,", ":9.0,")
                 .replace("'historyVersion':1", "'historyVersion':'1'");
 
-        assertThat(read("A title\n" + lenient + "\n").operations()).isEqualTo(read(RUN + INVOKE + OK).operations());
+        assertThat(read("A title\n" + lenient + "\n").operations())
+                .isEqualTo(read(RUN + INVOKE + OK).operations());
     }
 
     @Test
     void a_completion_that_omits_an_argument_gets_it_from_the_invocation() throws IOException {
         History history = read(RUN + INVOKE.replace("'a'", "'a','serializable':true") + OK + "\n"
-                + event(3, "invoke", "cas", "{'key':'a','expect':'b','value':'c'}").replace(":3,'process", ":9,'process")
-                + event(4, "ok", "cas", "{'key':'a','value':'c','succeeded':true}").replace(":4,'process", ":9,'process"));
+                + event(3, "invoke", "cas", "{'key':'a','expect':'b','value':'c'}")
+                        .replace(":3,'process", ":9,'process")
+                + event(4, "ok", "cas", "{'key':'a','value':'c','succeeded':true}")
+                        .replace(":4,'process", ":9,'process"));
 
         assertThat(history.operations().get(0).action().serializable()).isTrue();
         assertThat(history.operations().get(1).action()).isEqualTo(new Action.Cas("a", "b", "c", true, null));
@@ -127,7 +142,9 @@ class DamagedHistoryTest {
     void a_converted_history_keeps_the_indices_of_its_source() throws IOException {
         String converted = RUN.replace(":1}", ":1,'recordedAs':'edn'}");
 
-        assertThat(read(converted + INVOKE + OK.replace("'index':2", "'index':8")).events()).hasSize(3);
+        assertThat(read(converted + INVOKE + OK.replace("'index':2", "'index':8"))
+                        .events())
+                .hasSize(3);
     }
 
     @Test
@@ -136,11 +153,13 @@ class DamagedHistoryTest {
         refused(RUN + "\n".repeat(20_000), 10_002, "without an event");
         var stream = new ByteArrayInputStream(bytes(RUN + INVOKE + OK));
         assertThatThrownBy(() -> HistoryReader.history(Path.of("h"), stream, 2_500))
-                .hasMessageContaining("too large for a heap").hasMessageContaining("MINOS_JAVA_OPTS=-Xmx");
+                .hasMessageContaining("too large for a heap")
+                .hasMessageContaining("MINOS_JAVA_OPTS=-Xmx");
     }
 
     private static String event(int index, String type, String f, String value) {
-        return "{'index':%d,'time':%d,'process':'0','type':'%s','f':'%s','value':%s}\n".formatted(index, index, type, f, value);
+        return "{'index':%d,'time':%d,'process':'0','type':'%s','f':'%s','value':%s}\n"
+                .formatted(index, index, type, f, value);
     }
 
     private static byte[] bytes(String text) {
@@ -152,7 +171,10 @@ class DamagedHistoryTest {
     }
 
     private static void refused(String text, int line, String why) {
-        assertThatThrownBy(() -> read(text)).isInstanceOf(HarnessFailure.class).message()
-                .matches("h line " + line + "\\b.*").contains(why.replace('\'', '"'));
+        assertThatThrownBy(() -> read(text))
+                .isInstanceOf(HarnessFailure.class)
+                .message()
+                .matches("h line " + line + "\\b.*")
+                .contains(why.replace('\'', '"'));
     }
 }

@@ -52,8 +52,9 @@ class EffectsTest {
 
     @Test
     void a_transaction_states_every_write_and_what_its_reads_showed() {
-        Effects effects = new Action.Txn(List.of(new Micro.Read("k", new Seen(OLD)), new Micro.Write("k", "new"),
-                new Micro.Delete("k"))).effects();
+        Effects effects = new Action.Txn(
+                        List.of(new Micro.Read("k", new Seen(OLD)), new Micro.Write("k", "new"), new Micro.Delete("k")))
+                .effects();
 
         assertThat(effects.writes()).containsExactly(new Effects.Write("k", "new"), new Effects.Write("k", null));
         assertThat(effects.shown()).containsExactly(OLD);

@@ -23,8 +23,13 @@ class EveryActionTest {
     }
 
     private static Stream<Class<?>> records(Class<?> type) {
-        return type.isRecord() ? Stream.of(type) : type == WorkloadAction.class ? Stream.empty()
-                : Arrays.stream(type.getPermittedSubclasses()).flatMap(EveryActionTest::records).distinct();
+        return type.isRecord()
+                ? Stream.of(type)
+                : type == WorkloadAction.class
+                        ? Stream.empty()
+                        : Arrays.stream(type.getPermittedSubclasses())
+                                .flatMap(EveryActionTest::records)
+                                .distinct();
     }
 
     @ParameterizedTest
@@ -32,13 +37,18 @@ class EveryActionTest {
     void each_part_of_an_action_comes_back_from_its_json(Class<?> type) throws Exception {
         Action action = (Action) sample(type);
 
-        assertThat(Form.of(type).names()).as("its @Name").isNotEmpty().allSatisfy(f -> assertThat(readBack(f, ValueJson.of(f, action))).isEqualTo(action));
+        assertThat(Form.of(type).names())
+                .as("its @Name")
+                .isNotEmpty()
+                .allSatisfy(
+                        f -> assertThat(readBack(f, ValueJson.of(f, action))).isEqualTo(action));
     }
 
     @ParameterizedTest
     @MethodSource("actions")
     void each_action_is_in_the_documentation(Class<?> type) throws IOException {
-        assertThat(Files.readString(Path.of("../docs/reference/history.md"))).contains(Form.of(type).names().stream().map(f -> "`" + f + "`").toList());
+        assertThat(Files.readString(Path.of("../docs/reference/history.md")))
+                .contains(Form.of(type).names().stream().map(f -> "`" + f + "`").toList());
     }
 
     @Test
@@ -49,7 +59,10 @@ class EveryActionTest {
 
     /** As it is read from a file. */
     private static Action readBack(String f, JsonNode json) {
-        return new Values().action(new Event(0, 0, "0", "n1", Event.Type.INVOKE, f, json, null, null), new Event(1, 1, "0", "n1", Event.Type.OK, f, json, null, null));
+        return new Values()
+                .action(
+                        new Event(0, 0, "0", "n1", Event.Type.INVOKE, f, json, null, null),
+                        new Event(1, 1, "0", "n1", Event.Type.OK, f, json, null, null));
     }
 
     /** Answered, and without anything that would be left out. */
@@ -57,14 +70,23 @@ class EveryActionTest {
         if (type == ObjectAction.RowOp.class) {
             return new ObjectAction.RowOp(null, new ObjectAction.Between(1, 2));
         } else if (type == Action.Txn.class) {
-            return new Action.Txn(List.of(new Action.Micro.Read("k", new Seen(new Kv("k", "v", 0, 3, 0, 0))), new Action.Micro.Write("k", "w"), new Action.Micro.Delete("l")),
-                    List.of(new Action.Guard("k", "v", 3), new Action.Guard("l", null, 0)), "a purpose", true);
+            return new Action.Txn(
+                    List.of(
+                            new Action.Micro.Read("k", new Seen(new Kv("k", "v", 0, 3, 0, 0))),
+                            new Action.Micro.Write("k", "w"),
+                            new Action.Micro.Delete("l")),
+                    List.of(new Action.Guard("k", "v", 3), new Action.Guard("l", null, 0)),
+                    "a purpose",
+                    true);
         }
-        Constructor<?> whole = type.getDeclaredConstructor(Arrays.stream(type.getRecordComponents()).map(component -> component.getType()).toArray(Class<?>[]::new));
+        Constructor<?> whole = type.getDeclaredConstructor(Arrays.stream(type.getRecordComponents())
+                .map(component -> component.getType())
+                .toArray(Class<?>[]::new));
         Object[] parts = new Object[whole.getParameterCount()];
         for (int i = 0; i < parts.length; i++) {
             parts[i] = whole.getGenericParameterTypes()[i] instanceof ParameterizedType list
-                    ? List.of(part(type, (Class<?>) list.getActualTypeArguments()[0], i)) : part(type, whole.getParameterTypes()[i], i);
+                    ? List.of(part(type, (Class<?>) list.getActualTypeArguments()[0], i))
+                    : part(type, whole.getParameterTypes()[i], i);
         }
         return whole.newInstance(parts);
     }
@@ -83,7 +105,8 @@ class EveryActionTest {
         } else if (type.isRecord()) {
             return sample(type);
         }
-        throw new AssertionError("No form is known for a " + type.getSimpleName() + ", a component of " + of.getSimpleName());
+        throw new AssertionError(
+                "No form is known for a " + type.getSimpleName() + ", a component of " + of.getSimpleName());
     }
 
     private static Kv kv() {

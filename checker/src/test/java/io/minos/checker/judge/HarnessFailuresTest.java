@@ -47,7 +47,8 @@ class HarnessFailuresTest {
 
     @Test
     void a_violation_stands_beside_a_failure() {
-        Judgement judgement = judge("0 w x 1 | fault f1 command n1 | unhealed f1 | 0 r x 2", new LinearizableRegister(), CRASHING);
+        Judgement judgement =
+                judge("0 w x 1 | fault f1 command n1 | unhealed f1 | 0 r x 2", new LinearizableRegister(), CRASHING);
 
         assertThat(judgement.exitCode()).isEqualTo(1);
         assertThat(judgement.harnessFailures()).hasSize(2);
@@ -57,7 +58,9 @@ class HarnessFailuresTest {
     void an_outage_under_a_fault_that_is_not_healed_exceeds_no_limit() {
         String line = "limits withoutSuccess=1000 | 0 w x 1 | fault f1 command n1 | +500 | %s | (0 w x 2 | +5000 | 0)";
 
-        assertThat(judge(line.formatted("healed f1 true"), new AvailabilityCheck()).verdict()).isEqualTo(Verdict.INVALID);
+        assertThat(judge(line.formatted("healed f1 true"), new AvailabilityCheck())
+                        .verdict())
+                .isEqualTo(Verdict.INVALID);
         Judgement unhealed = judge(line.formatted("unhealed f1"), new AvailabilityCheck());
         assertThat(unhealed.verdict()).isEqualTo(Verdict.UNKNOWN);
         assertThat(unhealed.exitCode()).isEqualTo(255);
@@ -68,8 +71,10 @@ class HarnessFailuresTest {
         String line = "nodes n1 n2 | 0 w x 1 @2 | fault f1 partition n2 | 0 w x 2 @3 | %s | phase final | +20000"
                 + " | 0 sfinal x x=2~3 @3 | 1:n2 sfinal x x=1~2 @2";
 
-        assertThat(judge(line.formatted("healed f1 true"), new Convergence()).verdict()).isEqualTo(Verdict.INVALID);
-        assertThat(judge(line.formatted("unhealed f1"), new Convergence()).verdict()).isEqualTo(Verdict.UNKNOWN);
+        assertThat(judge(line.formatted("healed f1 true"), new Convergence()).verdict())
+                .isEqualTo(Verdict.INVALID);
+        assertThat(judge(line.formatted("unhealed f1"), new Convergence()).verdict())
+                .isEqualTo(Verdict.UNKNOWN);
     }
 
     @Test
@@ -79,22 +84,29 @@ class HarnessFailuresTest {
 
         assertThat(judge(line + "x=2~3 @3", new Convergence()).exitCode()).isZero();
         assertThat(judge(line + "x=1~2 @2", new Convergence()).exitCode()).isEqualTo(255);
-        assertThat(judge(line + "x=2~3 @3 | 0 r x 7~4 @4", new LinearizableRegister()).exitCode()).isEqualTo(1);
+        assertThat(judge(line + "x=2~3 @3 | 0 r x 7~4 @4", new LinearizableRegister())
+                        .exitCode())
+                .isEqualTo(1);
     }
 
     @Test
     void a_node_that_was_started_and_does_not_come_up_is_no_failure_of_minos() {
         String line = "0 w x 1 | fault f1 %s n1 | node n1 started | unhealed f1";
 
-        assertThat(judge(line.formatted("kill"), new LinearizableRegister()).harnessFailures()).isEmpty();
-        assertThat(judge(line.formatted("command"), new LinearizableRegister()).harnessFailures()).hasSize(1);
+        assertThat(judge(line.formatted("kill"), new LinearizableRegister()).harnessFailures())
+                .isEmpty();
+        assertThat(judge(line.formatted("command"), new LinearizableRegister()).harnessFailures())
+                .hasSize(1);
     }
 
     @Test
     void a_run_whose_faults_were_all_skipped_is_no_pass() {
-        Judgement judgement = JUDGE.judgeRun(Notation.history("facts faultsLeftOut=kill | 0 w x 1 | 0 r x 1"), CheckContext.NONE);
+        Judgement judgement =
+                JUDGE.judgeRun(Notation.history("facts faultsLeftOut=kill | 0 w x 1 | 0 r x 1"), CheckContext.NONE);
 
-        assertThat(judgement.checks()).filteredOn(check -> check.check().equals("faults")).singleElement()
+        assertThat(judgement.checks())
+                .filteredOn(check -> check.check().equals("faults"))
+                .singleElement()
                 .satisfies(check -> assertThat(check.verdict()).isEqualTo(Verdict.UNKNOWN));
     }
 
@@ -102,7 +114,8 @@ class HarnessFailuresTest {
     void a_response_that_does_not_fit_its_request_is_a_violation() {
         String line = "0 w x 1 | 0 r x 1 | 1? w x 2 #";
 
-        assertThat(judge(line + "malformed-response", new Responses()).verdict()).isEqualTo(Verdict.INVALID);
+        assertThat(judge(line + "malformed-response", new Responses()).verdict())
+                .isEqualTo(Verdict.INVALID);
         assertThat(judge(line + "timeout", new Responses()).verdict()).isEqualTo(Verdict.VALID);
     }
 }

@@ -29,8 +29,8 @@ class ImportedExplanationsTest {
     private static final int HISTORIES = Oracles.histories(300, 5_000);
 
     @ParameterizedTest
-    @CsvSource({"cas-register, linearizable", "cas-register, sequential", "counter, linearizable",
-        "counter, sequential"})
+    @CsvSource({"cas-register, linearizable", "cas-register, sequential", "counter, linearizable", "counter, sequential"
+    })
     @Tag("oracle")
     void the_operations_shown_are_a_violation_and_no_response_among_them_can_go(String model, String level) {
         var random = new Random(Long.getLong("minos.seed", 1));
@@ -40,37 +40,69 @@ class ImportedExplanationsTest {
         for (int i = 0; i < HISTORIES; i++) {
             List<Recorded> all = draw(random, model.equals("counter"));
             CheckResult result = check(model, level, all);
-            String story = all.stream().map(one -> one.process() + ": " + one.words() + " from " + one.invoked()
-                    + (one.ok() ? " to " + one.returned() : "")).toList() + "\n" + result.reason();
+            String story = all.stream()
+                            .map(one -> one.process() + ": " + one.words() + " from " + one.invoked()
+                                    + (one.ok() ? " to " + one.returned() : ""))
+                            .toList()
+                    + "\n" + result.reason();
             assertThat(result.verdict() != Verdict.INVALID).as(story).isEqualTo(hasOrder(all, 0, realTime));
             if (result.verdict() != Verdict.INVALID) continue;
             violations++;
             List<Long> shown = result.anomalies().get(0).operations();
             // The other writes stay, since any read is wrong without the write that it saw.
-            assertThat(hasOrder(all.stream().filter(one -> shown.contains(one.index()) || Accesses.writes(one))
-                    .toList(), 0, realTime)).as(story).isFalse();
+            assertThat(hasOrder(
+                            all.stream()
+                                    .filter(one -> shown.contains(one.index()) || Accesses.writes(one))
+                                    .toList(),
+                            0,
+                            realTime))
+                    .as(story)
+                    .isFalse();
             if (!model.equals("counter")) {
-                assertThat(hasOrder(all.stream().filter(one -> shown.contains(one.index())).toList(), 0, realTime))
-                        .as(story).isFalse();
+                assertThat(hasOrder(
+                                all.stream()
+                                        .filter(one -> shown.contains(one.index()))
+                                        .toList(),
+                                0,
+                                realTime))
+                        .as(story)
+                        .isFalse();
             }
             // The write of a value that was read is shown to say where the value came from.
-            List<String> seen = all.stream().filter(one -> shown.contains(one.index()))
-                    .flatMap(one -> one.f().equals("cas") ? Stream.of(one.asked().items(2).get(0).toString())
-                            : Accesses.observed(one).stream()).toList();
+            List<String> seen = all.stream()
+                    .filter(one -> shown.contains(one.index()))
+                    .flatMap(one -> one.f().equals("cas")
+                            ? Stream.of(one.asked().items(2).get(0).toString())
+                            : Accesses.observed(one).stream())
+                    .toList();
             List<Long> answered = new ArrayList<>(shown);
-            Stream.ofNullable(result.anomalies().get(0).impasse()).flatMap(impasse -> impasse.parts().stream())
-                    .filter(Impasse.Part::unanswered).map(Impasse.Part::operation).forEach(answered::remove);
+            Stream.ofNullable(result.anomalies().get(0).impasse())
+                    .flatMap(impasse -> impasse.parts().stream())
+                    .filter(Impasse.Part::unanswered)
+                    .map(Impasse.Part::operation)
+                    .forEach(answered::remove);
             for (long spared : shown) {
-                if (all.stream().anyMatch(one -> one.index() == spared && (!one.ok() || one.f().equals("add")
-                        || Accesses.written(one).stream().anyMatch(seen::contains)))) {
+                if (all.stream()
+                        .anyMatch(one -> one.index() == spared
+                                && (!one.ok()
+                                        || one.f().equals("add")
+                                        || Accesses.written(one).stream().anyMatch(seen::contains)))) {
                     continue;
                 }
-                List<Recorded> fewer = all.stream().map(one -> one.f().equals("add")
-                        || (answered.contains(one.index()) && one.index() != spared) ? one : one.indeterminate())
+                List<Recorded> fewer = all.stream()
+                        .map(one -> one.f().equals("add") || (answered.contains(one.index()) && one.index() != spared)
+                                ? one
+                                : one.indeterminate())
                         .toList();
                 if (hasOrder(fewer, 0, realTime)) continue;
-                assertThat(hasOrder(fewer.stream().map(ImportedExplanationsTest::withoutComparison).toList(), 0,
-                        realTime)).as("without #" + spared + ": " + story).isTrue();
+                assertThat(hasOrder(
+                                fewer.stream()
+                                        .map(ImportedExplanationsTest::withoutComparison)
+                                        .toList(),
+                                0,
+                                realTime))
+                        .as("without #" + spared + ": " + story)
+                        .isTrue();
                 withSpareResponse.add(story);
             }
         }
@@ -83,15 +115,31 @@ class ImportedExplanationsTest {
     private static Recorded withoutComparison(Recorded one) {
         if (!one.f().equals("cas")) return one;
         Datum value = one.asked().items(2).get(1);
-        return new Recorded(one.index(), one.line(), one.process(), "write", null, value, value, one.outcome(),
-                Datum.NIL, one.invoked(), one.returned(), 0, 0);
+        return new Recorded(
+                one.index(),
+                one.line(),
+                one.process(),
+                "write",
+                null,
+                value,
+                value,
+                one.outcome(),
+                Datum.NIL,
+                one.invoked(),
+                one.returned(),
+                0,
+                0);
     }
 
     @Test
     void a_wrong_comparison_is_told_with_the_value_that_the_register_had() {
         Datum swap = Datum.of(Datum.of("2"), Datum.of("3"));
-        assertThat(check("cas-register", "linearizable", List.of(operation(0, 1, 0, "write", Datum.of("1")),
-                operation(2, 3, 0, "cas", swap))).reason()).contains("#2 found 2, but #0 had written 1");
+        assertThat(check(
+                                "cas-register",
+                                "linearizable",
+                                List.of(operation(0, 1, 0, "write", Datum.of("1")), operation(2, 3, 0, "cas", swap)))
+                        .reason())
+                .contains("#2 found 2, but #0 had written 1");
     }
 
     @ParameterizedTest
@@ -108,7 +156,9 @@ class ImportedExplanationsTest {
                 int key = random.nextInt(state.length);
                 boolean writes = i % 2 == 0 && m > 0;
                 if (writes) state[key] = Datum.of("" + random.nextInt(5));
-                micros[m] = Datum.of(Datum.of(writes ? "w" : "r"), Datum.of("" + key),
+                micros[m] = Datum.of(
+                        Datum.of(writes ? "w" : "r"),
+                        Datum.of("" + key),
                         (i % 2 == 0 ? state : states.get(Math.max(0, i - 6)))[key]);
             }
             all.add(operation(2 * i, 2 * i + 5, i % 4, "txn", Datum.of(micros)));
@@ -118,19 +168,25 @@ class ImportedExplanationsTest {
 
     private static CheckResult check(String model, String level, List<Recorded> operations) {
         var recording = new Recording("history", Format.EDN, operations);
-        return new ModelSpec(model, null, ConsistencyModel.allNamed(level), NamedCheck.Terms.NONE, Recording.Keys.NONE,
-                null).check(recording).check(recording.history(), Budget.ofSteps(20_000_000, 1 << 24));
+        return new ModelSpec(
+                        model, null, ConsistencyModel.allNamed(level), NamedCheck.Terms.NONE, Recording.Keys.NONE, null)
+                .check(recording)
+                .check(recording.history(), Budget.ofSteps(20_000_000, 1 << 24));
     }
 
     private static List<Recorded> draw(Random random, boolean counter) {
         List<Recorded> all = new ArrayList<>();
         int[] processes = {0, 1};
         for (int i = 0; i < 6; i++) {
-            String f = i > 0 && random.nextBoolean() ? "read" : counter ? "add"
-                    : random.nextInt(4) == 0 ? "cas" : "write";
+            String f =
+                    i > 0 && random.nextBoolean() ? "read" : counter ? "add" : random.nextInt(4) == 0 ? "cas" : "write";
             int number = f.equals("read") ? random.nextInt(counter ? 4 : 3) : 1 + random.nextInt(2);
             Datum value = number == 0 ? Datum.NIL : Datum.of("" + number);
-            Recorded one = operation(4 * i, 4 * i + (random.nextInt(3) == 0 ? 6 : 1), processes[i % 2], f,
+            Recorded one = operation(
+                    4 * i,
+                    4 * i + (random.nextInt(3) == 0 ? 6 : 1),
+                    processes[i % 2],
+                    f,
                     f.equals("cas") ? Datum.of(Datum.of("" + (3 - number)), value) : value);
             all.add(random.nextInt(6) == 0 ? one.indeterminate() : one);
             if (!all.get(i).ok()) processes[i % 2] += 2;
@@ -139,8 +195,20 @@ class ImportedExplanationsTest {
     }
 
     private static Recorded operation(int start, int end, int process, String f, Datum value) {
-        return new Recorded(start, start + 1, "" + process, f, null, f.equals("read") ? Datum.NIL : value, value,
-                Event.Type.OK, Datum.NIL, start, end, 0, 0);
+        return new Recorded(
+                start,
+                start + 1,
+                "" + process,
+                f,
+                null,
+                f.equals("read") ? Datum.NIL : value,
+                value,
+                Event.Type.OK,
+                Datum.NIL,
+                start,
+                end,
+                0,
+                0);
     }
 
     private static boolean hasOrder(List<Recorded> left, long state, boolean realTime) {
@@ -151,18 +219,27 @@ class ImportedExplanationsTest {
     private static boolean hasOrder(List<Recorded> left, long state, long since, boolean realTime) {
         if (left.stream().noneMatch(Recorded::ok)) return true;
         for (Recorded next : left) {
-            boolean waits = left.stream().anyMatch(one -> one.returned() < next.invoked()
-                    && (realTime || one.process().equals(next.process())));
+            boolean waits = left.stream()
+                    .anyMatch(one -> one.returned() < next.invoked()
+                            && (realTime || one.process().equals(next.process())));
             Datum value = next.answer();
-            List<Recorded> rest = left.stream().filter(one -> one.index() != next.index()).toList();
-            boolean works = !waits && switch (next.f()) {
-                case "add" -> hasOrder(rest, state + value.number(0), Math.max(since, next.invoked()), realTime);
-                case "write" -> hasOrder(rest, value.number(0), next.invoked(), realTime);
-                case "cas" -> state == value.items(2).get(0).number(0) && since < next.returned()
-                        && hasOrder(rest, value.items(2).get(1).number(0), next.invoked(), realTime);
-                default -> next.ok() && state == value.number(0) && since < next.returned()
-                        && hasOrder(rest, state, since, realTime);
-            };
+            List<Recorded> rest =
+                    left.stream().filter(one -> one.index() != next.index()).toList();
+            boolean works = !waits
+                    && switch (next.f()) {
+                        case "add" ->
+                            hasOrder(rest, state + value.number(0), Math.max(since, next.invoked()), realTime);
+                        case "write" -> hasOrder(rest, value.number(0), next.invoked(), realTime);
+                        case "cas" ->
+                            state == value.items(2).get(0).number(0)
+                                    && since < next.returned()
+                                    && hasOrder(rest, value.items(2).get(1).number(0), next.invoked(), realTime);
+                        default ->
+                            next.ok()
+                                    && state == value.number(0)
+                                    && since < next.returned()
+                                    && hasOrder(rest, state, since, realTime);
+                    };
             if (works) return true;
         }
         return false;

@@ -25,9 +25,20 @@ class MissedFaultTest {
         List<Event> events = new ArrayList<>(Notation.events(
                 "nodes n1 n2 | 0 w x 1 | fault f1 io-point b1 | phase load | healed f1 false | 0 r x -"));
         ((ObjectNode) events.get(0).value()).put(RunHeader.BACKENDS, "b1");
-        ObjectNode exit = ExitFacts.of(true, 137).writeTo(JsonNodeFactory.instance.objectNode().put("node", "b1"));
-        events.replaceAll(event -> killsOnTheWay && event.f().equals(F.PHASE) ? new Event(event.index(),
-                event.timeNanos(), Event.RUNNER, null, Event.Type.INFO, F.NODE_STATE, exit, null, null) : event);
+        ObjectNode exit = ExitFacts.of(true, 137)
+                .writeTo(JsonNodeFactory.instance.objectNode().put("node", "b1"));
+        events.replaceAll(event -> killsOnTheWay && event.f().equals(F.PHASE)
+                ? new Event(
+                        event.index(),
+                        event.timeNanos(),
+                        Event.RUNNER,
+                        null,
+                        Event.Type.INFO,
+                        F.NODE_STATE,
+                        exit,
+                        null,
+                        null)
+                : event);
         return new Judge(Runnable::run, Duration.ofSeconds(10))
                 .judge(History.of(events), CheckRegistry.named(List.of("linearizable-register"), Map.of()));
     }

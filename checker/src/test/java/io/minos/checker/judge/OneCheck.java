@@ -11,6 +11,8 @@ public final class OneCheck {
     private OneCheck() {}
 
     public static CheckResult judge(Check check, History history) {
-        return new ExcusedResults(history, Budget::unlimited).of(List.of(check), List.of(check.check(history, Budget.unlimited()))).getFirst();
+        return new ExcusedResults(history, Budget::unlimited)
+                .of(List.of(check), List.of(check.check(history, Budget.unlimited())))
+                .getFirst();
     }
 }

@@ -18,9 +18,8 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 class RequiredProofsTest {
-    private static final History ONE_WRITE =
-            History.of(List.of(new Event(0, 0, "0", null, Event.Type.INVOKE, F.WRITE,
-                    new Action.Write("x", "1"), null, null)));
+    private static final History ONE_WRITE = History.of(
+            List.of(new Event(0, 0, "0", null, Event.Type.INVOKE, F.WRITE, new Action.Write("x", "1"), null, null)));
     private static final List<Check> CHECKS =
             List.of(new StatingCheck("proving", Ruling::proved), new StatingCheck("silent", ruling -> {}));
 
@@ -34,13 +33,15 @@ class RequiredProofsTest {
     }
 
     private static Judgement judge(String... proofs) {
-        return new Judge(Runnable::run, Duration.ofMinutes(1)).requiringProofs(List.of(proofs))
+        return new Judge(Runnable::run, Duration.ofMinutes(1))
+                .requiringProofs(List.of(proofs))
                 .judge(ONE_WRITE, CHECKS);
     }
 
     @Test
     void a_check_that_states_nothing_has_found_no_anomaly() {
-        assertThat(judge().checks()).extracting(check -> check.facts().get(Ruling.PASSED))
+        assertThat(judge().checks())
+                .extracting(check -> check.facts().get(Ruling.PASSED))
                 .containsExactly(Ruling.PROVED, Ruling.NO_ANOMALY_FOUND);
     }
 

@@ -47,8 +47,12 @@ class RunCrossCheckTest {
     }
 
     private static Judgement judge(History history, Supplier<Engine> knossos) {
-        return new Judge(Runnable::run, Duration.ofMinutes(1)).crossCheckedBy(knossos).growing()
-                .requiringProofs(List.of()).withWorkloads(List.of()).judgeRun(history, CheckContext.NONE);
+        return new Judge(Runnable::run, Duration.ofMinutes(1))
+                .crossCheckedBy(knossos)
+                .growing()
+                .requiringProofs(List.of())
+                .withWorkloads(List.of())
+                .judgeRun(history, CheckContext.NONE);
     }
 
     private static Judgement judge(String line, Supplier<Engine> knossos) {
@@ -56,12 +60,17 @@ class RunCrossCheckTest {
     }
 
     private static ObjectNode promises(History history) {
-        return ((ObjectNode) history.run()).putObject("promises").put("reads", "linearizable")
-                .put("isolation", "strict-serializable").put("settleMillis", 1000);
+        return ((ObjectNode) history.run())
+                .putObject("promises")
+                .put("reads", "linearizable")
+                .put("isolation", "strict-serializable")
+                .put("settleMillis", 1000);
     }
 
     private static CheckResult registers(Judgement judgement) {
-        return judgement.checks().stream().filter(check -> check.check().equals("linearizable-register")).findFirst()
+        return judgement.checks().stream()
+                .filter(check -> check.check().equals("linearizable-register"))
+                .findFirst()
                 .orElseThrow();
     }
 
@@ -86,7 +95,8 @@ class RunCrossCheckTest {
 
         assertThat(judgement.verdict()).isEqualTo(Verdict.UNKNOWN);
         assertThat(judgement.exitCode()).isEqualTo(255);
-        assertThat(registers(judgement)).extracting(CheckResult::verdict, CheckResult::reason)
+        assertThat(registers(judgement))
+                .extracting(CheckResult::verdict, CheckResult::reason)
                 .containsExactly(Verdict.UNKNOWN, "Knossos and Minos contradict each other on x");
         assertThat(registers(judgement).facts()).doesNotContainKeys(Ruling.PASSED, "basis");
         assertThat(sentence(judgement)).isEqualTo("Knossos judged 2 of 2 histories and contradicted Minos on 1.");
@@ -113,14 +123,15 @@ class RunCrossCheckTest {
     @Test
     @Timeout(60)
     void all_histories_share_one_time_limit() {
-        History many = Notation.history(IntStream.range(0, 500).mapToObj(key -> "0 w k" + key + " 1")
-                .collect(Collectors.joining(" | ")));
+        History many = Notation.history(
+                IntStream.range(0, 500).mapToObj(key -> "0 w k" + key + " 1").collect(Collectors.joining(" | ")));
         Supplier<Engine> endless = engine((spans, budget) -> {
             while (budget.lasts()) Thread.onSpinWait();
             return UNDECIDED;
         });
 
-        Judgement judgement = new Judge(Runnable::run, Duration.ofMillis(500)).crossCheckedBy(endless)
+        Judgement judgement = new Judge(Runnable::run, Duration.ofMillis(500))
+                .crossCheckedBy(endless)
                 .judgeRun(many, CheckContext.NONE);
 
         assertThat(sentence(judgement)).isEqualTo("Knossos judged 0 of 500 histories; 500 were not decided in time.");

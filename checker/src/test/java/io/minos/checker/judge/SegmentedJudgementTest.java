@@ -59,8 +59,12 @@ class SegmentedJudgementTest {
             events.add(new Event(events.size(), now[0], process, node, type, f, value, error, facts));
             return events.get(events.size() - 1);
         };
-        ObjectNode run = new ObjectMapper().createObjectNode().put(SegmentEnd.SEGMENT, number).put(SegmentEnd.SEGMENTS, of)
-                .put("durationMillis", 1_000).put("started", Instant.ofEpochSecond(60L * number).toString());
+        ObjectNode run = new ObjectMapper()
+                .createObjectNode()
+                .put(SegmentEnd.SEGMENT, number)
+                .put(SegmentEnd.SEGMENTS, of)
+                .put("durationMillis", 1_000)
+                .put("started", Instant.ofEpochSecond(60L * number).toString());
         run.putArray("nodes").add("n1");
         recorder.record(Event.RUNNER, null, Event.Type.INFO, F.RUN, run, null, null);
         recorder.record("0", "n1", Event.Type.INVOKE, F.WRITE, new Action.Write("x", "1"), null, null);
@@ -68,10 +72,17 @@ class SegmentedJudgementTest {
         recorder.record("0", "n1", Event.Type.OK, F.WRITE, new Action.Write("x", "1"), null, written);
         recorder.record("0", "n1", Event.Type.INVOKE, F.READ, new Action.Read("x"), null, null);
         now[0] += number * 1_000_000L;
-        recorder.record("0", "n1", Event.Type.OK, F.READ, new Action.Read("x", false, new Seen(new Kv("x", read))), null, null);
+        recorder.record(
+                "0", "n1", Event.Type.OK, F.READ, new Action.Read("x", false, new Seen(new Kv("x", read))), null, null);
         end.recordIn(recorder);
-        recorder.record(Event.RUNNER, null, Event.Type.INFO, F.BUILD,
-                new ObjectMapper().createObjectNode().put("targetBuild", "files until " + number), null, null);
+        recorder.record(
+                Event.RUNNER,
+                null,
+                Event.Type.INFO,
+                F.BUILD,
+                new ObjectMapper().createObjectNode().put("targetBuild", "files until " + number),
+                null,
+                null);
         return History.of(events);
     }
 
@@ -82,7 +93,8 @@ class SegmentedJudgementTest {
     private static Judgement judged(Stream<History> segments) {
         List<History> all = segments.toList();
         var whole = new SegmentedJudgement(all.get(0).run());
-        all.forEach(history -> whole.add(history, JUDGE.judge(history, List.of(new LinearizableRegister(), new LongLivedKeys()))));
+        all.forEach(history ->
+                whole.add(history, JUDGE.judge(history, List.of(new LinearizableRegister(), new LongLivedKeys()))));
         return whole.judgement();
     }
 
@@ -108,8 +120,11 @@ class SegmentedJudgementTest {
         assertThat(whole.verdict()).isEqualTo(Verdict.VALID);
         assertThat(whole.counts().operations()).isEqualTo(6);
         assertThat(whole.run()).containsEntry("durationMillis", 3_000L);
-        assertThat(whole.performance()).filteredOn(kind -> kind.f().equals(F.READ)).singleElement()
-                .extracting(kind -> kind.p50Nanos() / 10_000, kind -> kind.p99Nanos() / 10_000).containsExactly(200L, 300L);
+        assertThat(whole.performance())
+                .filteredOn(kind -> kind.f().equals(F.READ))
+                .singleElement()
+                .extracting(kind -> kind.p50Nanos() / 10_000, kind -> kind.p99Nanos() / 10_000)
+                .containsExactly(200L, 300L);
         assertThat(unfinished.verdict()).isEqualTo(Verdict.UNKNOWN);
         assertThat(unfinished.reason()).contains("2 of 3 segments");
     }
@@ -130,45 +145,73 @@ class SegmentedJudgementTest {
         Map<String, Object> facts = new HashMap<>(plain.run());
         var none = new PlanAccount.Tally(0, 0);
         new PlanAccount(none, Map.of(), 0, List.of(), none, none, unshown).addTo(facts);
-        whole.add(history, new Judgement(plain.formatVersion(), plain.verdict(), plain.reason(), facts, plain.checks(),
-                faults, plain.availability(), plain.counts(), plain.performance(), plain.experiment(), plain.skipped(),
-                plain.coverage()));
+        whole.add(
+                history,
+                new Judgement(
+                        plain.formatVersion(),
+                        plain.verdict(),
+                        plain.reason(),
+                        facts,
+                        plain.checks(),
+                        faults,
+                        plain.availability(),
+                        plain.counts(),
+                        plain.performance(),
+                        plain.experiment(),
+                        plain.skipped(),
+                        plain.coverage()));
         return PlanAccount.in(whole.judgement().run()).orElseThrow().unshownNodes();
     }
 
     @Test
     void a_violation_stands_whatever_follows_and_names_its_first_segment() {
-        Judgement judgement = judged(Stream.of(segment(1, 9, "1"), segment(2, 9, "7"), segment(3, 9, "8"), segment(4, 9, "1")));
+        Judgement judgement =
+                judged(Stream.of(segment(1, 9, "1"), segment(2, 9, "7"), segment(3, 9, "8"), segment(4, 9, "1")));
 
         assertThat(judgement.verdict()).isEqualTo(Verdict.INVALID);
         assertThat(judgement.reason()).startsWith("linearizable-register: In segment 2 and 1 more: ");
-        assertThat(judgement.checks().get(0).violations()).singleElement().extracting(Violations::count).isEqualTo(2L);
+        assertThat(judgement.checks().get(0).violations())
+                .singleElement()
+                .extracting(Violations::count)
+                .isEqualTo(2L);
     }
 
     @Test
     void a_violation_does_not_hide_that_the_same_check_is_unknown_in_another_segment() {
-        Judgement judgement = judged(Stream.of(segment(1, 3, "1"), segment(2, 3, "1", end(Map.of("n1", List.of()), MIB)),
+        Judgement judgement = judged(Stream.of(
+                segment(1, 3, "1"),
+                segment(2, 3, "1", end(Map.of("n1", List.of()), MIB)),
                 segment(3, 3, "1", end(Map.of(), MIB))));
 
         assertThat(judgement.checks().get(1).verdict()).isEqualTo(Verdict.INVALID);
-        assertThat(judgement.checks().get(1).facts().get(Ruling.ALSO_UNKNOWN)).asString().startsWith("In segment 3: ");
+        assertThat(judgement.checks().get(1).facts().get(Ruling.ALSO_UNKNOWN))
+                .asString()
+                .startsWith("In segment 3: ");
     }
 
     @Test
     void a_segment_that_is_missing_or_of_another_run_is_refused() {
-        assertThatThrownBy(() -> judged(Stream.of(segment(1, 3, "1"), segment(2, 2, "1")))).hasMessageContaining("its field segments differs");
+        assertThatThrownBy(() -> judged(Stream.of(segment(1, 3, "1"), segment(2, 2, "1"))))
+                .hasMessageContaining("its field segments differs");
         assertThatThrownBy(() -> judged(Stream.of(segment(1, 3, "1"), segment(3, 3, "1"))))
-                .isInstanceOf(HarnessFailure.class).hasMessageContaining("its history is that of segment 3");
+                .isInstanceOf(HarnessFailure.class)
+                .hasMessageContaining("its history is that of segment 3");
     }
 
     @Test
     void a_long_lived_key_must_be_unchanged_on_every_node() {
         Function<Map<String, List<Kv>>, CheckResult> checked =
-                seen -> judged(Stream.of(segment(1, 2, "1"), segment(2, 2, "1", end(seen, MIB)))).checks().get(1);
+                seen -> judged(Stream.of(segment(1, 2, "1"), segment(2, 2, "1", end(seen, MIB))))
+                        .checks()
+                        .get(1);
 
         assertThat(checked.apply(Map.of("n1", List.of())).reason()).contains("n1 no longer has it");
-        assertThat(checked.apply(Map.of("n1", List.of(new Kv("kept/0001", "segment-1", 5, 5, 2, 0)))).verdict()).isEqualTo(Verdict.INVALID);
-        assertThat(checked.apply(Map.of("n1", List.of(KEPT, new Kv("kept/0002", "x")))).verdict()).isEqualTo(Verdict.INVALID);
+        assertThat(checked.apply(Map.of("n1", List.of(new Kv("kept/0001", "segment-1", 5, 5, 2, 0))))
+                        .verdict())
+                .isEqualTo(Verdict.INVALID);
+        assertThat(checked.apply(Map.of("n1", List.of(KEPT, new Kv("kept/0002", "x"))))
+                        .verdict())
+                .isEqualTo(Verdict.INVALID);
         assertThat(checked.apply(Map.of()).verdict()).isEqualTo(Verdict.UNKNOWN);
     }
 
@@ -179,17 +222,23 @@ class SegmentedJudgementTest {
 
         assertThat(checked.apply(KEPT.mod() + 1).verdict()).isEqualTo(Verdict.VALID);
         assertThat(checked.apply(KEPT.mod()).reason())
-                .isEqualTo("An earlier segment wrote kept/0001 at revision 5, and a later request was given revision 5.");
+                .isEqualTo(
+                        "An earlier segment wrote kept/0001 at revision 5, and a later request was given revision 5.");
     }
 
     @Test
     void steady_growth_is_pointed_out_and_a_sawtooth_or_a_warm_up_is_not() {
         Function<IntFunction<Long>, String> growth = mebibytes -> String.valueOf(judged(IntStream.rangeClosed(1, 30)
-                .mapToObj(number -> segment(number, 30, "1", end(Map.of("n1", List.of(KEPT)), mebibytes.apply(number) * MIB))))
-                .run().get(SegmentedJudgement.GROWTH));
+                        .mapToObj(number -> segment(
+                                number, 30, "1", end(Map.of("n1", List.of(KEPT)), mebibytes.apply(number) * MIB))))
+                .run()
+                .get(SegmentedJudgement.GROWTH));
 
-        assertThat(growth.apply(number -> 100L + 3 * number + number % 3 * 4)).contains("The memory of n1 grows steadily");
-        assertThat(growth.apply(number -> 100L + number % 5 * 40)).doesNotContain("memory").contains("median latency of n1");
+        assertThat(growth.apply(number -> 100L + 3 * number + number % 3 * 4))
+                .contains("The memory of n1 grows steadily");
+        assertThat(growth.apply(number -> 100L + number % 5 * 40))
+                .doesNotContain("memory")
+                .contains("median latency of n1");
         assertThat(growth.apply(number -> 40L * Math.min(number, 6))).doesNotContain("memory");
     }
 }

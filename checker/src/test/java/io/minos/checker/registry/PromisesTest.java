@@ -45,8 +45,13 @@ class PromisesTest {
     }
 
     private static Guarantees linearizable(boolean durable, String... except) {
-        return new Guarantees(Reads.LINEARIZABLE, ConsistencyModel.STRICT_SERIALIZABLE, durable,
-                new Coverage(List.of(except), true), Duration.ofSeconds(1), true);
+        return new Guarantees(
+                Reads.LINEARIZABLE,
+                ConsistencyModel.STRICT_SERIALIZABLE,
+                durable,
+                new Coverage(List.of(except), true),
+                Duration.ofSeconds(1),
+                true);
     }
 
     private static List<Event> events(Guarantees promises, String line) {
@@ -63,20 +68,28 @@ class PromisesTest {
     }
 
     private static CheckResult result(Judgement judgement, String check) {
-        return judgement.checks().stream().filter(result -> result.check().equals(check)).findFirst().orElseThrow();
+        return judgement.checks().stream()
+                .filter(result -> result.check().equals(check))
+                .findFirst()
+                .orElseThrow();
     }
 
     /** Returns the verdict, or for INVALID the kind of the first anomaly. */
     private static String outcome(Guarantees promises, String check, String line) {
         CheckResult result = result(judged(promises, line), check);
-        return result.verdict() == Verdict.INVALID ? result.anomalies().get(0).kind() : result.verdict().name();
+        return result.verdict() == Verdict.INVALID
+                ? result.anomalies().get(0).kind()
+                : result.verdict().name();
     }
 
     @ParameterizedTest
     @CsvSource({"+9000 | w1 > x=2~0 | +20000, VALID", "+20000, live", "+20000 | 1 r x 2 | +1000 | w1 > x=2~0, live"})
     void a_sequential_watch_must_catch_up_although_the_history_has_no_phases(String then, String expected) {
-        assertThat(outcome(reads("sequential"), "watch",
-                "w1 watch x from 0 | w1 created @0 | 0 w x 1 | w1 > x=1~0 | 0 w x 2 | " + then + " | w1.")).isEqualTo(expected);
+        assertThat(outcome(
+                        reads("sequential"),
+                        "watch",
+                        "w1 watch x from 0 | w1 created @0 | 0 w x 1 | w1 > x=1~0 | 0 w x 2 | " + then + " | w1."))
+                .isEqualTo(expected);
     }
 
     @ParameterizedTest
@@ -87,23 +100,34 @@ class PromisesTest {
         Guarantees named = linearizable(false, "wipe").losingUnder(List.of("kill", "power-cut"));
 
         assertThat(violations(named, race).isEmpty()).isEqualTo(expected == Verdict.VALID);
-        assertThat(violations(linearizable(false), race)).as("every fault may lose writes").isEmpty();
-        assertThat(violations(named, "0 w x 1 @2 | 0 w x 2 @3" + fault + "0 w y 1 @3").contains("revision"))
+        assertThat(violations(linearizable(false), race))
+                .as("every fault may lose writes")
+                .isEmpty();
+        assertThat(violations(named, "0 w x 1 @2 | 0 w x 2 @3" + fault + "0 w y 1 @3")
+                        .contains("revision"))
                 .isEqualTo(expected == Verdict.INVALID);
     }
 
     private static List<String> violations(Guarantees promises, String line) {
-        return judged(promises, line).checks().stream().filter(check -> check.verdict() == Verdict.INVALID)
-                .map(CheckResult::check).toList();
+        return judged(promises, line).checks().stream()
+                .filter(check -> check.verdict() == Verdict.INVALID)
+                .map(CheckResult::check)
+                .toList();
     }
 
     @Test
     void a_level_without_sessions_hides_no_loss_that_lacks_a_fault() {
-        var guarantees = new Guarantees(Reads.LINEARIZABLE, ConsistencyModel.SNAPSHOT_ISOLATION, false, Coverage.ALL,
-                Duration.ofSeconds(1), true);
+        var guarantees = new Guarantees(
+                Reads.LINEARIZABLE,
+                ConsistencyModel.SNAPSHOT_ISOLATION,
+                false,
+                Coverage.ALL,
+                Duration.ofSeconds(1),
+                true);
         String writes = "0 txn w,x,1 | 0 txn w,x,2 | 0 txn r,x,2";
         assertThat(outcome(guarantees, "isolation", writes + SETTLED + "x x=1")).isEqualTo("lost");
-        assertThat(outcome(guarantees, "isolation", writes + " | fault f1 kill n1 | healed f1 true" + SETTLED + "x x=1"))
+        assertThat(outcome(
+                        guarantees, "isolation", writes + " | fault f1 kill n1 | healed f1 true" + SETTLED + "x x=1"))
                 .isEqualTo("VALID");
     }
 
@@ -125,13 +149,15 @@ class PromisesTest {
             VALID;           VALID;          VALID;     1? del x | 0 w x 1 | 0 r x - | 0 w x 2
             VALID;           VALID;          VALID;     1? w x 1 | 0 w x 3 | 0 r x 1 | 0 w x 2
             """)
-    void each_level_of_reads_accepts_more_than_the_next_stronger(String linearizable, String sequential,
-            String readYourWrites, String load) {
+    void each_level_of_reads_accepts_more_than_the_next_stronger(
+            String linearizable, String sequential, String readYourWrites, String load) {
         String history = load + SETTLED + "* x=2 | 9:n2 final * x=2";
 
-        assertThat(outcome(reads("linearizable"), "linearizable-register", history)).isEqualTo(linearizable);
+        assertThat(outcome(reads("linearizable"), "linearizable-register", history))
+                .isEqualTo(linearizable);
         assertThat(outcome(reads("sequential"), "sequential-reads", history)).isEqualTo(sequential);
-        assertThat(outcome(reads("read-your-writes"), "read-your-writes", history)).isEqualTo(readYourWrites);
+        assertThat(outcome(reads("read-your-writes"), "read-your-writes", history))
+                .isEqualTo(readYourWrites);
         assertThat(outcome(reads("eventual"), "eventual-reads", history)).isEqualTo("VALID");
     }
 
@@ -195,7 +221,12 @@ class PromisesTest {
         assertThat(result(stale, "durable-writes").verdict()).isEqualTo(Verdict.VALID);
         assertThat(result(lost, "fresh-reads").verdict()).isEqualTo(Verdict.VALID);
         assertThat(result(lost, "durable-writes").reason()).startsWith("A lost write: write x=2 was acknowledged");
-        assertThat(result(lost, "durable-writes").anomalies().get(0).impossible().possible()).contains("write x=2");
+        assertThat(result(lost, "durable-writes")
+                        .anomalies()
+                        .get(0)
+                        .impossible()
+                        .possible())
+                .contains("write x=2");
     }
 
     @ParameterizedTest
@@ -208,8 +239,8 @@ class PromisesTest {
             read-committed;     G1a;     0! txn w,x,1 | 1 txn r,x,1
             """)
     void transactions_are_judged_by_the_promised_isolation_level(String level, String expected, String history) {
-        var promises = new Guarantees(Reads.LINEARIZABLE, ConsistencyModel.named(level), true, Coverage.ALL,
-                Duration.ofSeconds(10), true);
+        var promises = new Guarantees(
+                Reads.LINEARIZABLE, ConsistencyModel.named(level), true, Coverage.ALL, Duration.ofSeconds(10), true);
 
         assertThat(outcome(promises, "isolation", history)).isEqualTo(expected);
         assertThat(outcome(Guarantees.UNSTATED, "linearizable-txn", history)).isEqualTo("nonlinearizable");
@@ -241,10 +272,11 @@ class PromisesTest {
             VALID;           CUT | 0 w x 1 | 0 r x -
             """)
     void an_uncovered_fault_excuses_only_what_it_can_have_caused(String expected, String history) {
-        String cut = history.replace("CUT", "fault f1 power-cut n1 | healed f1 true")
-                .replaceFirst("f1(.*?)f1", "f0$1f0");
+        String cut =
+                history.replace("CUT", "fault f1 power-cut n1 | healed f1 true").replaceFirst("f1(.*?)f1", "f0$1f0");
 
-        assertThat(outcome(linearizable(true, "power-cut"), "linearizable-register", cut)).isEqualTo(expected);
+        assertThat(outcome(linearizable(true, "power-cut"), "linearizable-register", cut))
+                .isEqualTo(expected);
     }
 
     @ParameterizedTest
@@ -256,13 +288,16 @@ class PromisesTest {
             excused;   0 w x 1 @2 | 0 w x 2 @3 | CUT | w1 > x=2~3
             """)
     void a_fault_does_not_excuse_what_a_watch_received_before_it(String expected, String history) {
-        Judgement judgement = judged(linearizable(true, "power-cut"),
+        Judgement judgement = judged(
+                linearizable(true, "power-cut"),
                 "w1 watch x from 1 | " + history.replace("CUT", "fault f1 power-cut n1 | healed f1 true") + " | w1.");
 
         if (expected.equals("excused")) {
             assertThat(judgement.run().get(Judge.EXCUSED_VIOLATIONS).toString()).contains("watch: 1 violation excused");
         } else {
-            assertThat(result(judgement, "watch").anomalies()).extracting(Anomaly::kind).containsExactly(expected);
+            assertThat(result(judgement, "watch").anomalies())
+                    .extracting(Anomaly::kind)
+                    .containsExactly(expected);
         }
     }
 
@@ -275,7 +310,8 @@ class PromisesTest {
         assertThat(judgement.run().get(Judge.EXCUSED_VIOLATIONS).toString())
                 .contains("linearizable-register: 1 lost write excused, under faults that the guarantees do not cover");
         assertThat(result(judgement, "certificate").facts().get("steps")).isEqualTo(Map.of("lost-write", 1L));
-        assertThat(outcome(linearizable(true, "power-cut"), "responses", cut + "0 r x 7")).isEqualTo("unwritten");
+        assertThat(outcome(linearizable(true, "power-cut"), "responses", cut + "0 r x 7"))
+                .isEqualTo("unwritten");
     }
 
     @Test
@@ -284,19 +320,27 @@ class PromisesTest {
         String cut = "0 w x 1 | fault f1 power-cut n1 | healed f1 true | +2000 | 0 w y 1 | ";
         String diverged = cut + "8:n1 sfinal * x=1 y=1 | 9:n2 sfinal *";
 
-        assertThat(result(judged(promises, cut + "0 r x - | 0 r x 1 | 0 r y -"), "linearizable-register").facts()).containsKey(Ruling.ALSO_UNKNOWN);
-        assertThat(result(judged(promises, cut + "0 r y -"), "linearizable-register").facts()).doesNotContainKey(Ruling.ALSO_UNKNOWN);
+        assertThat(result(judged(promises, cut + "0 r x - | 0 r x 1 | 0 r y -"), "linearizable-register")
+                        .facts())
+                .containsKey(Ruling.ALSO_UNKNOWN);
+        assertThat(result(judged(promises, cut + "0 r y -"), "linearizable-register")
+                        .facts())
+                .doesNotContainKey(Ruling.ALSO_UNKNOWN);
         assertThat(result(judged(promises, diverged), "convergence").facts()).containsKey(Ruling.ALSO_UNKNOWN);
-        assertThat(result(judged(promises, diverged + " x=1"), "convergence").facts()).doesNotContainKey(Ruling.ALSO_UNKNOWN);
+        assertThat(result(judged(promises, diverged + " x=1"), "convergence").facts())
+                .doesNotContainKey(Ruling.ALSO_UNKNOWN);
     }
 
     @Test
     void divergence_is_excused_only_on_keys_that_the_fault_can_have_touched() {
         String cut = "0 w x 1 | fault f1 power-cut n1 | healed f1 true | +2000 | 0 w y 1 | 8:n1 sfinal * x=1 y=1 | ";
 
-        assertThat(judged(linearizable(true, "power-cut"), cut + "9:n2 sfinal * y=1").skipped())
-                .extracting(SkippedCheck::check).contains("convergence");
-        assertThat(outcome(linearizable(true, "power-cut"), "convergence", cut + "9:n2 sfinal *")).isEqualTo("diverged");
+        assertThat(judged(linearizable(true, "power-cut"), cut + "9:n2 sfinal * y=1")
+                        .skipped())
+                .extracting(SkippedCheck::check)
+                .contains("convergence");
+        assertThat(outcome(linearizable(true, "power-cut"), "convergence", cut + "9:n2 sfinal *"))
+                .isEqualTo("diverged");
     }
 
     @Test
@@ -306,22 +350,30 @@ class PromisesTest {
         for (String key : List.of("c/old", "c/new")) {
             long nanos = key.equals("c/old") ? 500_000_000L : 5_000_000_000L;
             for (Event.Type type : List.of(Event.Type.INVOKE, Event.Type.OK)) {
-                events.add(new Event(events.size(), nanos, "0", "n1", type, F.COUNTER_READ,
-                        new ObjectAction.CounterRead(key, type == Event.Type.OK ? 7L : null), null, null));
+                events.add(new Event(
+                        events.size(),
+                        nanos,
+                        "0",
+                        "n1",
+                        type,
+                        F.COUNTER_READ,
+                        new ObjectAction.CounterRead(key, type == Event.Type.OK ? 7L : null),
+                        null,
+                        null));
             }
         }
 
-        assertThat(excusing(History.of(events), 3).facts())
-                .containsKey(Excuse.WHOLLY_EXCUSED);
-        assertThat(excusing(History.of(events), 5).verdict())
-                .isEqualTo(Verdict.INVALID);
+        assertThat(excusing(History.of(events), 3).facts()).containsKey(Excuse.WHOLLY_EXCUSED);
+        assertThat(excusing(History.of(events), 5).verdict()).isEqualTo(Verdict.INVALID);
     }
 
     @Test
     void a_range_that_lacks_the_old_keys_is_not_blamed_on_the_new_ones() {
         var promises = linearizable(true, "power-cut");
-        History history = History.of(events(promises,
-                "0 w b/old 1 | fault f1 power-cut n1 | healed f1 true | +5000 | 0 w b/new 1 | 0 w c/new 1 | 0 range b/ b/new=1 | 0 range c/ c/new=1"));
+        History history = History.of(
+                events(
+                        promises,
+                        "0 w b/old 1 | fault f1 power-cut n1 | healed f1 true | +5000 | 0 w b/new 1 | 0 w c/new 1 | 0 range b/ b/new=1 | 0 range c/ c/new=1"));
 
         assertThat(excusing(history, history.operations().get(3).index()).facts())
                 .containsKey(Excuse.WHOLLY_EXCUSED);
@@ -333,14 +385,16 @@ class PromisesTest {
     @ValueSource(booleans = {true, false})
     void a_violation_that_no_fault_excuses_stands_behind_more_excused_ones_than_a_result_lists(boolean durable) {
         var promises = durable ? linearizable(true, "power-cut") : linearizable(false);
-        History history = History.of(events(promises, "fault f1 power-cut n1 | healed f1 true | 0 w old 7 | +5000 | 0 r new 7"));
+        History history =
+                History.of(events(promises, "fault f1 power-cut n1 | healed f1 true | 0 w old 7 | +5000 | 0 r new 7"));
         long[] blamed = new long[50];
         Arrays.fill(blamed, history.operations().get(0).index());
 
         assertThat(excusing(history, blamed).verdict()).isEqualTo(Verdict.VALID);
         blamed[40] = history.operations().get(1).index();
         assertThat(excusing(history, blamed).anomalies())
-                .map(Anomaly::operations).containsExactly(List.of(blamed[40]));
+                .map(Anomaly::operations)
+                .containsExactly(List.of(blamed[40]));
     }
 
     @ParameterizedTest
@@ -359,7 +413,9 @@ class PromisesTest {
 
         Judgement judgement = judged(promises, line.replace("KILL", "fault f1 kill n1 | healed f1 true | +2000"));
 
-        assertThat(judgement.verdict() == Verdict.INVALID).as(judgement.reason()).isEqualTo(expected == Verdict.INVALID);
+        assertThat(judgement.verdict() == Verdict.INVALID)
+                .as(judgement.reason())
+                .isEqualTo(expected == Verdict.INVALID);
     }
 
     @ParameterizedTest
@@ -377,10 +433,10 @@ class PromisesTest {
             serializable;       false; unwritten; 0! w x 1 | 0 cas x 1 2
             serializable;       false; VALID;     1? w x 1 | 0 cas x 1 2 | 0 cas x 77 !3
             """)
-    void a_response_is_malformed_only_if_its_level_forbids_it(String level, boolean durable, String expected,
-            String history) {
-        var promises = new Guarantees(Reads.LINEARIZABLE, ConsistencyModel.named(level), durable, Coverage.ALL,
-                Duration.ZERO, true);
+    void a_response_is_malformed_only_if_its_level_forbids_it(
+            String level, boolean durable, String expected, String history) {
+        var promises = new Guarantees(
+                Reads.LINEARIZABLE, ConsistencyModel.named(level), durable, Coverage.ALL, Duration.ZERO, true);
 
         assertThat(outcome(promises, "responses", history)).isEqualTo(expected);
     }
@@ -388,7 +444,9 @@ class PromisesTest {
     /** Blames each of these operations, and returns what is left of that beyond the reach of the faults. */
     private static CheckResult excusing(History history, long... operations) {
         Ruling ruling = new Ruling("counter", "", history);
-        for (long operation : operations) ruling.anomaly("out-of-bounds", "It read 7.", null, List.of(operation), List.of());
+        for (long operation : operations) {
+            ruling.anomaly("out-of-bounds", "It read 7.", null, List.of(operation), List.of());
+        }
         return ViolationExcuses.of(history).applyTo(ruling.result(""), true, () -> ViolationExcuses.Steps.NOT_NEEDED);
     }
 
@@ -397,9 +455,12 @@ class PromisesTest {
         String fault = "0 add s/1 | 0 members s/ s/1 | 0 w x 1 | fault f1 kill n1 | healed f1 true | ";
 
         assertThat(outcome(linearizable(false), "set", fault + "0 members s/")).isEqualTo("VALID");
-        assertThat(outcome(linearizable(false), "set", fault + "0 members s/ | 0 members s/ s/1")).isEqualTo("stale");
-        assertThat(outcome(linearizable(false), "fresh-reads", fault + "0 r x - | 0 r x 1")).isEqualTo("stale");
-        assertThat(outcome(linearizable(false), "set", "0 add s/1 | 0 members s/")).isEqualTo("lost");
+        assertThat(outcome(linearizable(false), "set", fault + "0 members s/ | 0 members s/ s/1"))
+                .isEqualTo("stale");
+        assertThat(outcome(linearizable(false), "fresh-reads", fault + "0 r x - | 0 r x 1"))
+                .isEqualTo("stale");
+        assertThat(outcome(linearizable(false), "set", "0 add s/1 | 0 members s/"))
+                .isEqualTo("lost");
     }
 
     @ParameterizedTest
@@ -424,18 +485,28 @@ class PromisesTest {
             eventual;         lost;            0 w x 1 | 0 r x 1 | KILL | +11000 | 0 w x 2 | +11000 | 8 final x x=1
             eventual;         diverged;        0 w x 1 | 0 r x 1 | KILL | +11000 | 8:n1 final x x=1 | 9:n2 final x
             """)
-    void a_fault_may_undo_only_the_writes_that_precede_the_end_of_its_window(String level, String expected,
-            String line) {
+    void a_fault_may_undo_only_the_writes_that_precede_the_end_of_its_window(
+            String level, String expected, String line) {
         Reads reads = Reads.named(level);
         var promises =
                 new Guarantees(reads, reads.defaultIsolation(), false, Coverage.ALL, Duration.ofSeconds(10), true);
-        String check = reads == Reads.READ_YOUR_WRITES ? level : reads != Reads.LINEARIZABLE ? level + "-reads"
-                : line.contains("add") ? "set" : line.contains("txn") ? "linearizable-txn" : "linearizable-register";
+        String check = reads == Reads.READ_YOUR_WRITES
+                ? level
+                : reads != Reads.LINEARIZABLE
+                        ? level + "-reads"
+                        : line.contains("add")
+                                ? "set"
+                                : line.contains("txn") ? "linearizable-txn" : "linearizable-register";
 
         CheckResult result = result(judged(promises, line.replace("KILL", "fault f1 kill n1 | healed f1 true")), check);
 
-        assertThat(result.verdict() == Verdict.VALID ? result.facts().getOrDefault(Ruling.LOST_WRITE_COUNT, 0) + " lost"
-                : result.anomalies().stream().map(Anomaly::kind).findFirst().orElse(result.reason()))
+        assertThat(
+                        result.verdict() == Verdict.VALID
+                                ? result.facts().getOrDefault(Ruling.LOST_WRITE_COUNT, 0) + " lost"
+                                : result.anomalies().stream()
+                                        .map(Anomaly::kind)
+                                        .findFirst()
+                                        .orElse(result.reason()))
                 .isEqualTo(expected);
         assertThat(result.facts().get(Ruling.PASSED)).isEqualTo(expected.endsWith(" lost") ? Ruling.PROVED : null);
     }
@@ -444,8 +515,10 @@ class PromisesTest {
     void an_indeterminate_write_does_not_hide_that_settled_reads_differ() {
         String history = "0 w x 1 | 1? w x 3 | 0 w x 2 | 0 r x 2 | +11000 | 8 r x 2 | 9 r x ";
 
-        assertThat(outcome(reads("read-your-writes"), "read-your-writes", history + "1")).isEqualTo("diverged");
-        assertThat(outcome(reads("read-your-writes"), "read-your-writes", history + "3")).isEqualTo("VALID");
+        assertThat(outcome(reads("read-your-writes"), "read-your-writes", history + "1"))
+                .isEqualTo("diverged");
+        assertThat(outcome(reads("read-your-writes"), "read-your-writes", history + "3"))
+                .isEqualTo("VALID");
     }
 
     @Test
@@ -453,26 +526,38 @@ class PromisesTest {
         String stale = "0 w x 1 | 1 r x -";
 
         assertThat(online(linearizable(true, "power-cut"), stale)).contains("linearizable-register");
-        assertThat(online(linearizable(true, "power-cut"), "fault f1 power-cut n1 | " + stale)).isEmpty();
+        assertThat(online(linearizable(true, "power-cut"), "fault f1 power-cut n1 | " + stale))
+                .isEmpty();
         assertThat(online(reads("sequential"), stale)).isEmpty();
         assertThat(online(reads("sequential"), stale + " | 0 r x -")).contains("sequential-reads");
     }
 
     private static Optional<String> online(Guarantees promises, String line) {
-        return new Judge(Runnable::run, Duration.ofMinutes(1)).firstViolation(History.of(events(promises, line))).map(CheckResult::check);
+        return new Judge(Runnable::run, Duration.ofMinutes(1))
+                .firstViolation(History.of(events(promises, line)))
+                .map(CheckResult::check);
     }
 
     @Test
     void a_plan_learns_which_checks_will_be_skipped() {
-        var run = new CheckSelection.Prospect(List.of(), List.of(F.READ, F.WRITE, F.WATCH), f -> !f.equals(F.WATCH),
-                reads("sequential"), List.of("revision"), false, 1);
+        var run = new CheckSelection.Prospect(
+                List.of(),
+                List.of(F.READ, F.WRITE, F.WATCH),
+                f -> !f.equals(F.WATCH),
+                reads("sequential"),
+                List.of("revision"),
+                false,
+                1);
 
-        assertThat(CheckSelection.skippedIn(run)).map(check -> check.check() + ": " + check.reason()).contains(
-                "linearizable-register: the store does not guarantee linearizable reads",
-                "watch: the store does not support watch",
-                "convergence: there is one member, and no other to compare it with",
-                "revision: this store or cluster does not provide what the check needs",
-                "node-logs: the nodes' logs cannot be read").noneMatch(line -> line.startsWith("lease"));
+        assertThat(CheckSelection.skippedIn(run))
+                .map(check -> check.check() + ": " + check.reason())
+                .contains(
+                        "linearizable-register: the store does not guarantee linearizable reads",
+                        "watch: the store does not support watch",
+                        "convergence: there is one member, and no other to compare it with",
+                        "revision: this store or cluster does not provide what the check needs",
+                        "node-logs: the nodes' logs cannot be read")
+                .noneMatch(line -> line.startsWith("lease"));
     }
 
     @Test
@@ -482,7 +567,8 @@ class PromisesTest {
         assertThat(Guarantees.of(run)).isEqualTo(linearizable(false, "kill"));
 
         run.withObjectProperty(Guarantees.FIELD).put("reads", "causal");
-        assertThatThrownBy(() -> Guarantees.of(run)).isInstanceOf(HarnessFailure.class)
+        assertThatThrownBy(() -> Guarantees.of(run))
+                .isInstanceOf(HarnessFailure.class)
                 .hasMessage("The guarantees in the history's first line are damaged: there are no causal reads.");
     }
 
@@ -490,11 +576,14 @@ class PromisesTest {
     void convergence_compares_only_nodes_that_answered_themselves() {
         String reads = "0 w x 1 | 7:n1 sfinal x x=1 | 8:n2 sfinal x x=1 | 9:n3 sfinal x";
 
-        assertThat(redirected(reads, "n2", "n3").skipped()).contains(new SkippedCheck("convergence",
-                "one node answered all final reads, so there was nothing to compare it with"));
-        assertThat(redirected(reads + " | 7:n1 sfinal k | 8:n2 sfinal k | 9:n3 sfinal k", "n2", "n3").skipped())
+        assertThat(redirected(reads, "n2", "n3").skipped())
+                .contains(new SkippedCheck(
+                        "convergence", "one node answered all final reads, so there was nothing to compare it with"));
+        assertThat(redirected(reads + " | 7:n1 sfinal k | 8:n2 sfinal k | 9:n3 sfinal k", "n2", "n3")
+                        .skipped())
                 .as("nodes that only answered for a prefix without keys")
-                .extracting(SkippedCheck::check).contains("convergence");
+                .extracting(SkippedCheck::check)
+                .contains("convergence");
         assertThat(result(redirected(reads + " x=1", "n3"), "convergence").reason())
                 .isEqualTo("2 members agree on 1 key; not compared, since other nodes answered for them: n3");
         assertThat(result(redirected(reads, "n2"), "convergence").reason()).contains("n1 and n3 differ on x");
@@ -505,16 +594,27 @@ class PromisesTest {
         Judgement judgement = redirected("0:n2 w x 1 | 1:n2 w x 2 | 2:n3 r x 1", "n2");
 
         assertThat(result(judgement, "linearizable-register").anomalies().get(0).calls())
-                .extracting(call -> call.node()).containsOnly("n1", "n3");
+                .extracting(call -> call.node())
+                .containsOnly("n1", "n3");
     }
 
     /** Judges a history in which n1 answered for these nodes, except for the prefix k. */
     private static Judgement redirected(String line, String... followers) {
         List<Event> events = events(Guarantees.UNSTATED, line);
-        events.replaceAll(event -> event.type() != Event.Type.OK || !List.of(followers).contains(event.node())
-                || event.value().path("prefix").asText().equals("k") ? event
-                : new Event(event.index(), event.timeNanos(), event.process(), "n1", event.type(), event.f(),
-                        event.said(), null, null));
+        events.replaceAll(event -> event.type() != Event.Type.OK
+                        || !List.of(followers).contains(event.node())
+                        || event.value().path("prefix").asText().equals("k")
+                ? event
+                : new Event(
+                        event.index(),
+                        event.timeNanos(),
+                        event.process(),
+                        "n1",
+                        event.type(),
+                        event.f(),
+                        event.said(),
+                        null,
+                        null));
         return new Judge(Runnable::run, Duration.ofMinutes(5)).judgeRun(History.of(events), CheckContext.NONE);
     }
 }

@@ -36,14 +36,26 @@ final class UnexcusedViolationsTest {
     private void afterPowerCut(ConsistencyModel isolation, String line) {
         events.addAll(Notation.events("nodes n1 n2 | fault f1 power-cut n1 | healed f1 true" + line));
         ObjectNode run = events.get(0).value().deepCopy();
-        new Guarantees(Reads.LINEARIZABLE, isolation, true, new Coverage(List.of("power-cut"), true), Duration.ofSeconds(1), true)
+        new Guarantees(
+                        Reads.LINEARIZABLE,
+                        isolation,
+                        true,
+                        new Coverage(List.of("power-cut"), true),
+                        Duration.ofSeconds(1),
+                        true)
                 .writeTo(run);
         events.set(0, new Event(0, 0, Event.RUNNER, null, Event.Type.INFO, F.RUN, run, null, null));
         nanos = events.get(events.size() - 1).timeNanos();
     }
 
     private void withoutDurability() {
-        new Guarantees(Reads.LINEARIZABLE, ConsistencyModel.STRICT_SERIALIZABLE, false, Coverage.ALL, Duration.ofSeconds(1), true)
+        new Guarantees(
+                        Reads.LINEARIZABLE,
+                        ConsistencyModel.STRICT_SERIALIZABLE,
+                        false,
+                        Coverage.ALL,
+                        Duration.ofSeconds(1),
+                        true)
                 .writeTo((ObjectNode) events.get(0).value());
     }
 
@@ -77,20 +89,28 @@ final class UnexcusedViolationsTest {
 
     /** Returns nothing if the check was skipped, as it is when all its violations are excused. */
     private Optional<CheckResult> result(String check) {
-        return new Judge(Runnable::run, Duration.ofMinutes(5)).judgeRun(History.of(events), CheckContext.NONE).checks().stream()
-                .filter(result -> result.check().equals(check)).findFirst();
+        return new Judge(Runnable::run, Duration.ofMinutes(5))
+                .judgeRun(History.of(events), CheckContext.NONE).checks().stream()
+                        .filter(result -> result.check().equals(check))
+                        .findFirst();
     }
 
     private List<String> kinds(String check) {
-        return result(check).orElseThrow().anomalies().stream().map(Anomaly::kind).toList();
+        return result(check).orElseThrow().anomalies().stream()
+                .map(Anomaly::kind)
+                .toList();
     }
 
     private void insertAndMiss(String group) {
         var insert = List.of(new ObjectAction.RowOp(new ObjectAction.Row(group + "a", 1), null));
         var select = List.of(new ObjectAction.RowOp(null, new ObjectAction.Between(0, 9)));
-        perform(F.PREDICATE_TXN, new ObjectAction.PredicateTxn(group, insert),
+        perform(
+                F.PREDICATE_TXN,
+                new ObjectAction.PredicateTxn(group, insert),
                 new ObjectAction.PredicateTxn(group, insert, List.of()));
-        perform(F.PREDICATE_TXN, new ObjectAction.PredicateTxn(group, select),
+        perform(
+                F.PREDICATE_TXN,
+                new ObjectAction.PredicateTxn(group, select),
                 new ObjectAction.PredicateTxn(group, select, List.of(new ObjectAction.Rows(List.of()))));
     }
 
@@ -100,23 +120,27 @@ final class UnexcusedViolationsTest {
         afterPowerCut(ConsistencyModel.STRICT_SERIALIZABLE, "");
         if (!durable) withoutDurability();
         insertAndMiss("early/");
-        assertThat(result("predicate").map(CheckResult::anomalies).orElse(List.of())).isEmpty();
+        assertThat(result("predicate").map(CheckResult::anomalies).orElse(List.of()))
+                .isEmpty();
 
         nanos += 60 * SECOND;
         insertAndMiss("late/");
-        assertThat(result("predicate").orElseThrow().anomalies()).isNotEmpty()
+        assertThat(result("predicate").orElseThrow().anomalies())
+                .isNotEmpty()
                 .allMatch(anomaly -> anomaly.summary().contains("late/a"));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {
-        "0 w x 1 @2 | 0 r x 7~2.2.1 @2",
-        "0 w x 1 @2 | 0 txn r,x,7~2 @2",
-        "0 r x 7 | +3700 | 0 w x 7",
-        "0 txn r,x,7 | +3700 | 0 txn w,x,7",
-        "0 add s/1 @2 | 0 members s/ s/1~2 s/7~2 @2",
-        "w1 watch x from 2 | w1 created @1 | 0 w x 1 @2 | w1 > x=7~2.2.1",
-        "w1 watch x from 0 | w1 created @0 | 0 w x 1 | w1 > x=7"})
+    @ValueSource(
+            strings = {
+                "0 w x 1 @2 | 0 r x 7~2.2.1 @2",
+                "0 w x 1 @2 | 0 txn r,x,7~2 @2",
+                "0 r x 7 | +3700 | 0 w x 7",
+                "0 txn r,x,7 | +3700 | 0 txn w,x,7",
+                "0 add s/1 @2 | 0 members s/ s/1~2 s/7~2 @2",
+                "w1 watch x from 2 | w1 created @1 | 0 w x 1 @2 | w1 > x=7~2.2.1",
+                "w1 watch x from 0 | w1 created @0 | 0 w x 1 | w1 > x=7"
+            })
     void a_value_that_was_never_written_is_not_excused(String line) {
         afterPowerCut(ConsistencyModel.STRICT_SERIALIZABLE, " | " + line);
 
@@ -154,11 +178,20 @@ final class UnexcusedViolationsTest {
         afterPowerCut(ConsistencyModel.STRICT_SERIALIZABLE, "");
         List<String> accounts = List.of("a", "b");
         nanos += 5 * SECOND;
-        perform(F.OPEN_ACCOUNTS, new ObjectAction.OpenAccounts(accounts, 5), new ObjectAction.OpenAccounts(accounts, 5));
-        perform(F.BALANCES, new ObjectAction.Balances(accounts, null), new ObjectAction.Balances(accounts,
-                List.of(new ObjectAction.Balance("a", 5), new ObjectAction.Balance("b", 5))));
+        perform(
+                F.OPEN_ACCOUNTS,
+                new ObjectAction.OpenAccounts(accounts, 5),
+                new ObjectAction.OpenAccounts(accounts, 5));
+        perform(
+                F.BALANCES,
+                new ObjectAction.Balances(accounts, null),
+                new ObjectAction.Balances(
+                        accounts, List.of(new ObjectAction.Balance("a", 5), new ObjectAction.Balance("b", 5))));
         for (int read = 0; read < 3; read++) {
-            perform(F.BALANCES, new ObjectAction.Balances(accounts, null), new ObjectAction.Balances(accounts, List.of()));
+            perform(
+                    F.BALANCES,
+                    new ObjectAction.Balances(accounts, null),
+                    new ObjectAction.Balances(accounts, List.of()));
         }
 
         assertThat(kinds("bank")).contains("missing-account").doesNotContain("unexpected-account");
@@ -191,7 +224,11 @@ final class UnexcusedViolationsTest {
             }
         }
 
-        assertThat(result("list-append").orElseThrow().anomalies()).singleElement().extracting(Anomaly::summary).asString().contains("l30");
+        assertThat(result("list-append").orElseThrow().anomalies())
+                .singleElement()
+                .extracting(Anomaly::summary)
+                .asString()
+                .contains("l30");
     }
 
     @Test
@@ -232,8 +269,11 @@ final class UnexcusedViolationsTest {
     void a_row_that_is_read_before_its_insert_was_sent_is_not_excused() {
         afterPowerCut(ConsistencyModel.SERIALIZABLE, "");
         var select = List.of(new ObjectAction.RowOp(null, new ObjectAction.Between(0, 9)));
-        perform(F.PREDICATE_TXN, new ObjectAction.PredicateTxn("g/", select), new ObjectAction.PredicateTxn("g/",
-                select, List.of(new ObjectAction.Rows(List.of(new ObjectAction.Row("g/a", 1))))));
+        perform(
+                F.PREDICATE_TXN,
+                new ObjectAction.PredicateTxn("g/", select),
+                new ObjectAction.PredicateTxn(
+                        "g/", select, List.of(new ObjectAction.Rows(List.of(new ObjectAction.Row("g/a", 1))))));
         insertAndMiss("g/");
 
         assertThat(kinds("responses")).containsExactly("future-read");
@@ -254,8 +294,8 @@ final class UnexcusedViolationsTest {
             -3;      -6;      true
             -3;      3;       false
             """)
-    void a_fault_excuses_only_a_counter_that_lost_or_repeated_additions_give(String additions, long value,
-            boolean excused) {
+    void a_fault_excuses_only_a_counter_that_lost_or_repeated_additions_give(
+            String additions, long value, boolean excused) {
         afterPowerCut(ConsistencyModel.STRICT_SERIALIZABLE, "");
         for (String delta : additions.split(" ", -1)) {
             var add = new ObjectAction.CounterAdd("c", Long.parseLong(delta));
@@ -267,16 +307,26 @@ final class UnexcusedViolationsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"10, 10, true", "5, 10, true", "0, 20, true", "0, 0, true", "7, 10, false", "10, 10000, false",
-        "10, -5, false"})
+    @CsvSource({
+        "10, 10, true",
+        "5, 10, true",
+        "0, 20, true",
+        "0, 0, true",
+        "7, 10, false",
+        "10, 10000, false",
+        "10, -5, false"
+    })
     void a_fault_excuses_only_balances_that_lost_or_repeated_transfers_give(long from, long to, boolean excused) {
         afterPowerCut(ConsistencyModel.STRICT_SERIALIZABLE, "");
         List<String> accounts = List.of("a", "b");
         var open = new ObjectAction.OpenAccounts(accounts, 10);
         perform(F.OPEN_ACCOUNTS, open, open);
         perform(F.TRANSFER, new ObjectAction.Transfer("a", "b", 5), new ObjectAction.Transfer("a", "b", 5, true));
-        perform(F.BALANCES, new ObjectAction.Balances(accounts), new ObjectAction.Balances(accounts,
-                List.of(new ObjectAction.Balance("a", from), new ObjectAction.Balance("b", to))));
+        perform(
+                F.BALANCES,
+                new ObjectAction.Balances(accounts),
+                new ObjectAction.Balances(
+                        accounts, List.of(new ObjectAction.Balance("a", from), new ObjectAction.Balance("b", to))));
 
         assertThat(kinds("responses")).isEqualTo(excused ? List.of() : List.of("unwritten"));
     }
@@ -294,8 +344,10 @@ final class UnexcusedViolationsTest {
     void a_fault_excuses_only_the_revisions_and_leases_that_the_writes_give(String line, boolean excused) {
         afterPowerCut(ConsistencyModel.STRICT_SERIALIZABLE, " | " + line);
 
-        assertThat(Stream.of("revision", "responses").flatMap(check -> result(check).stream())
-                .noneMatch(result -> result.verdict() == Verdict.INVALID)).isEqualTo(excused);
+        assertThat(Stream.of("revision", "responses")
+                        .flatMap(check -> result(check).stream())
+                        .noneMatch(result -> result.verdict() == Verdict.INVALID))
+                .isEqualTo(excused);
     }
 
     @Test

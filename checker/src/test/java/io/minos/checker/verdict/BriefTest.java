@@ -9,9 +9,14 @@ class BriefTest {
     @Test
     void a_sentence_with_a_value_of_megabytes_is_still_a_sentence() {
         String value = "😀".repeat(2_500_000);
-        Anomaly anomaly = new Anomaly("lost", "a read returned " + value + " and not 5", null, List.of(), List.of("Given: " + value));
-        assertThat(anomaly.summary()).hasSizeLessThan(200).startsWith("a read returned 😀😀").contains("…(5000000 characters)…")
-                .endsWith("😀 and not 5").doesNotContainPattern("[\\ud800-\\udbff](?![\\udc00-\\udfff])");
+        Anomaly anomaly = new Anomaly(
+                "lost", "a read returned " + value + " and not 5", null, List.of(), List.of("Given: " + value));
+        assertThat(anomaly.summary())
+                .hasSizeLessThan(200)
+                .startsWith("a read returned 😀😀")
+                .contains("…(5000000 characters)…")
+                .endsWith("😀 and not 5")
+                .doesNotContainPattern("[\\ud800-\\udbff](?![\\udc00-\\udfff])");
         assertThat(anomaly.steps().get(0)).hasSizeLessThan(200);
         assertThat(Brief.of(anomaly.summary())).isEqualTo(anomaly.summary());
     }
@@ -28,7 +33,10 @@ class BriefTest {
     @Test
     void many_short_values_are_cut_as_a_whole() {
         String list = "1 ".repeat(10_000);
-        assertThat(Brief.of(list)).hasSizeLessThanOrEqualTo(2_000).contains("…(20000 characters)…").endsWith("1 ");
+        assertThat(Brief.of(list))
+                .hasSizeLessThanOrEqualTo(2_000)
+                .contains("…(20000 characters)…")
+                .endsWith("1 ");
         assertThat(Brief.of(Brief.of(list))).isEqualTo(Brief.of(list));
     }
 }

@@ -93,8 +93,10 @@ class GeneratorsTest {
     void until_ends_with_a_response_to_its_own_request() {
         generator = phases(limit(1, put("a")), until(Completion::ok, put("b")), put("c"));
 
-        assertThat(values(complete(1, Event.Type.OK)) + values(complete(2, Event.Type.FAIL))
-                + values(complete(2, Event.Type.OK))).isEqualTo("abbbc");
+        assertThat(values(complete(1, Event.Type.OK))
+                        + values(complete(2, Event.Type.FAIL))
+                        + values(complete(2, Event.Type.OK)))
+                .isEqualTo("abbbc");
     }
 
     @Test
@@ -107,11 +109,15 @@ class GeneratorsTest {
 
     @Test
     void each_key_has_its_own_state_and_is_replaced_when_it_is_exhausted() {
-        generator = independent(2,
-                limit(3, stateful(0, (count, context) -> new Put("" + count), (count, ended) -> count + 1)));
+        generator = independent(
+                2, limit(3, stateful(0, (count, context) -> new Put("" + count), (count, ended) -> count + 1)));
 
-        assertThat(complete(30, Event.Type.OK).stream().collect(Collectors.groupingBy(CustomAction::key)).values())
-                .map(GeneratorsTest::values).allMatch("012"::startsWith).filteredOn("012"::equals)
+        assertThat(complete(30, Event.Type.OK).stream()
+                        .collect(Collectors.groupingBy(CustomAction::key))
+                        .values())
+                .map(GeneratorsTest::values)
+                .allMatch("012"::startsWith)
+                .filteredOn("012"::equals)
                 .hasSizeBetween(9, 10);
     }
 

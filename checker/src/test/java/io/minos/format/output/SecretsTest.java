@@ -52,12 +52,24 @@ class SecretsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"not enough evidence for a pass: no reads", "invalid token: expired", "token=17 of r/key=1",
-        "--password-file=/run/p --token-ttl=30 --key client.pem", "--initial-cluster-token=etcd --auth-token=simple",
-        "--password=$PASSWORD --token={token} --secret=$(cat s)", "redis:7@sha256:0123abcd", "http://n1:2379/a@b",
-        "{\"text\": \"--password=\", \"next\": \"x\"}", "docker run -u 1000:1000", "--pull-secret my-registry",
-        "password authentication failed for user", "{\"token\" : 17}", "{\"password\" : [], \"secret\" : -1}",
-        "root has no password: write one"})
+    @ValueSource(
+            strings = {
+                "not enough evidence for a pass: no reads",
+                "invalid token: expired",
+                "token=17 of r/key=1",
+                "--password-file=/run/p --token-ttl=30 --key client.pem",
+                "--initial-cluster-token=etcd --auth-token=simple",
+                "--password=$PASSWORD --token={token} --secret=$(cat s)",
+                "redis:7@sha256:0123abcd",
+                "http://n1:2379/a@b",
+                "{\"text\": \"--password=\", \"next\": \"x\"}",
+                "docker run -u 1000:1000",
+                "--pull-secret my-registry",
+                "password authentication failed for user",
+                "{\"token\" : 17}",
+                "{\"password\" : [], \"secret\" : -1}",
+                "root has no password: write one"
+            })
     void what_only_sounds_like_a_secret_stays(String text) {
         assertThat(Secrets.masked(text)).isEqualTo(text);
     }
@@ -66,8 +78,13 @@ class SecretsTest {
     void a_secret_that_was_learned_is_masked_by_its_name_in_every_spelling() {
         Secrets.learn(List.of("serve", "--first-password", "a\"b <ü>&_1x"));
 
-        assertThat(Stream.of("a\"b <ü>&_1x", "a\\\"b <\\u00fc>&_1x", "a&quot;b &lt;ü&gt;&amp;_1x",
-                "a\"b \\<ü\\>&\\_1x", "a%22b%20%3C%C3%BC%3E%26_1x").map(spelling -> Secrets.masked("got " + spelling + ".")))
+        assertThat(Stream.of(
+                                "a\"b <ü>&_1x",
+                                "a\\\"b <\\u00fc>&_1x",
+                                "a&quot;b &lt;ü&gt;&amp;_1x",
+                                "a\"b \\<ü\\>&\\_1x",
+                                "a%22b%20%3C%C3%BC%3E%26_1x")
+                        .map(spelling -> Secrets.masked("got " + spelling + ".")))
                 .containsOnly("got MINOS_SECRET_FIRST_PASSWORD.");
     }
 
@@ -93,7 +110,8 @@ class SecretsTest {
         Secrets.learn(command);
         String masked = Secrets.masked(command);
 
-        assertThat(masked).isEqualTo("a --twin-secret=MINOS_SECRET_TWIN_SECRET b --twin-secret=MINOS_SECRET_TWIN_SECRET_2");
+        assertThat(masked)
+                .isEqualTo("a --twin-secret=MINOS_SECRET_TWIN_SECRET b --twin-secret=MINOS_SECRET_TWIN_SECRET_2");
         assertThat(Secrets.masked(masked)).isEqualTo(masked);
         assertThat(Secrets.restored(masked, IllegalStateException::new)).isEqualTo(command);
         assertThatThrownBy(() -> Secrets.restored("--x=MINOS_SECRET_NEVER_SEEN", IllegalStateException::new))
@@ -111,7 +129,9 @@ class SecretsTest {
             writer.recordError("0", null, Event.Type.FAIL, F.READ, write, "denied", "x".repeat(295) + "9q-history");
         }
 
-        assertThat(file).content().contains("password=its own key", "x --history-token=MINOS_SECRET_HISTORY_TOKEN")
+        assertThat(file)
+                .content()
+                .contains("password=its own key", "x --history-token=MINOS_SECRET_HISTORY_TOKEN")
                 .doesNotContain("9q-");
     }
 

@@ -71,7 +71,8 @@ final class CertificateVerifier {
         Path history = Files.exists(plain) ? plain : directory.resolve(HISTORY + ".gz");
         Path certificate = directory.resolve(CertificateFile.NAME);
         if (!Files.exists(history) || !Files.exists(certificate)) {
-            String lack = !Files.exists(history) ? HISTORY + "; name a run directory"
+            String lack = !Files.exists(history)
+                    ? HISTORY + "; name a run directory"
                     : CertificateFile.NAME + ", which 'minos recheck' writes if the history has a certificate";
             out.println("NOT PROVED " + directory + ": it has no " + lack + ".");
             return NOT_PROVED;

@@ -34,6 +34,7 @@ class CertificateVerifierTest {
             {"index":8,"time":2000000000,"process":"0","type":"invoke","f":"read","value":{"key":"l"}}
             {"index":9,"time":2000000001,"process":"0","type":"ok","f":"read","value":{"key":"l","kv":null},"facts":{"revision":8}}
             """;
+
     private static final String RIGHT = "{'advance':5} 1 3 5 6 {'expire':7} 8";
 
     /** A write, a kill, and 20 s after the heal a read that misses the write, then a second write that is missed too. */
@@ -48,6 +49,7 @@ class CertificateVerifierTest {
             {"index":7,"time":20000000002,"process":"0","type":"invoke","f":"write","value":{"key":"x","value":"b"}}
             {"index":8,"time":20000000003,"process":"0","type":"ok","f":"write","value":{"key":"x","value":"b"}}
             """;
+
     private static final String LOSS = "1 {'deviation':'lost-write','operation':1,'fault':3,'step':1} 5 7";
 
     @TempDir
@@ -58,15 +60,21 @@ class CertificateVerifierTest {
     }
 
     private void store(String history, String header, String steps) throws IOException {
-        try (JsonLines lines = JsonLines.open(Files.writeString(run.resolve("history.jsonl"), history), "the history")) {
-            Files.writeString(certificate(), ("{'certificateVersion':2,'history':'" + HistoryParser.parse(lines).fingerprint() + "','steps':"
-                    + steps.split(" ", -1).length + header + "}\n" + steps.replace(' ', '\n') + "\n").replace('\'', '"'));
+        try (JsonLines lines =
+                JsonLines.open(Files.writeString(run.resolve("history.jsonl"), history), "the history")) {
+            Files.writeString(
+                    certificate(),
+                    ("{'certificateVersion':2,'history':'"
+                                    + HistoryParser.parse(lines).fingerprint() + "','steps':"
+                                    + steps.split(" ", -1).length + header + "}\n" + steps.replace(' ', '\n') + "\n")
+                            .replace('\'', '"'));
         }
     }
 
     private void assertSays(int exitCode, String words, String... options) {
         var out = new ByteArrayOutputStream();
-        int code = CertificateVerifier.run(Stream.concat(Stream.of(run.toString()), Stream.of(options)).toList(),
+        int code = CertificateVerifier.run(
+                Stream.concat(Stream.of(run.toString()), Stream.of(options)).toList(),
                 new PrintStream(out, true, StandardCharsets.UTF_8));
 
         assertThat(out.toString(StandardCharsets.UTF_8)).contains(words).hasLineCount(1);
@@ -136,7 +144,10 @@ class CertificateVerifierTest {
     void a_certificate_that_leaves_operations_out_proves_only_a_part() throws IOException {
         store(LEASED, ",'withoutFamilies':['leases']", "{'advance':6} 5 6");
 
-        assertSays(2, "PROVED IN PART " + run + ": 1 of 4 responses replayed; not covered: 1 lease-grant, 1 lease-put, 1 read.");
+        assertSays(
+                2,
+                "PROVED IN PART " + run
+                        + ": 1 of 4 responses replayed; not covered: 1 lease-grant, 1 lease-put, 1 read.");
     }
 
     @Test
@@ -185,6 +196,7 @@ class CertificateVerifierTest {
         Files.writeString(run.resolve("history.jsonl"), LEASED);
         assertSays(2, "it has no certificate.jsonl");
         assertSays(254, "Usage: ", "--accept=anything");
-        assertThat(CertificateVerifier.run(List.of(), new PrintStream(OutputStream.nullOutputStream()))).isEqualTo(254);
+        assertThat(CertificateVerifier.run(List.of(), new PrintStream(OutputStream.nullOutputStream())))
+                .isEqualTo(254);
     }
 }

@@ -26,20 +26,38 @@ import org.junit.jupiter.api.Test;
 
 class LostAdditionTest {
     private static RecordedOperation operation(long index, Instruction instruction) {
-        return new RecordedOperation(index, "f", OperationFamily.REGISTERS, RecordedOperation.Outcome.ANSWERED,
-                new Moment(index, index), new Moment(index + 1, index + 1), 0, false, null, instruction);
+        return new RecordedOperation(
+                index,
+                "f",
+                OperationFamily.REGISTERS,
+                RecordedOperation.Outcome.ANSWERED,
+                new Moment(index, index),
+                new Moment(index + 1, index + 1),
+                0,
+                false,
+                null,
+                instruction);
     }
 
     /** Adds 5 and 20, loses the given steps as those of the first addition, and reads the sum. */
     private static Proof verify(long sum, int... lostSteps) {
-        var history = new ParsedHistory(new HistoryHeader(JsonNodeFactory.instance.objectNode()), "", 6, List.of(
-                operation(1, new Add("n", 5)), operation(3, new Add("n", 20)), operation(5, new Sum("n", sum))),
-                List.of(), Map.of());
+        var history = new ParsedHistory(
+                new HistoryHeader(JsonNodeFactory.instance.objectNode()),
+                "",
+                6,
+                List.of(operation(1, new Add("n", 5)), operation(3, new Add("n", 20)), operation(5, new Sum("n", sum))),
+                List.of(),
+                Map.of());
         Stream.Builder<CertificateStep> steps = Stream.builder();
         steps.add(new Perform(1)).add(new Perform(3));
         for (int step : lostSteps) steps.add(new Deviate(Deviation.LOST_WRITE, 1, 0, step));
-        return Proof.verify(history, new RunCertificate("", RunCertificate.Claim.WHOLE,
-                steps.add(new Perform(5)).build().toList()), List.of(AcceptedBug.always(Deviation.LOST_WRITE)));
+        return Proof.verify(
+                history,
+                new RunCertificate(
+                        "",
+                        RunCertificate.Claim.WHOLE,
+                        steps.add(new Perform(5)).build().toList()),
+                List.of(AcceptedBug.always(Deviation.LOST_WRITE)));
     }
 
     @Test

@@ -31,8 +31,8 @@ import org.jspecify.annotations.Nullable;
  * {@code Txn.request_put.lease}, in whichever branch and at whichever depth they are. Immutable once built.
  */
 final class ApiSchema {
-    static final ApiSchema ETCD = new ApiSchema(
-            List.of(RpcProto.getDescriptor(), LockProto.getDescriptor(), ElectionProto.getDescriptor()));
+    static final ApiSchema ETCD =
+            new ApiSchema(List.of(RpcProto.getDescriptor(), LockProto.getDescriptor(), ElectionProto.getDescriptor()));
 
     /** An RPC with the fields of its request. */
     private record Method(int row, MessageRows request) {}
@@ -41,6 +41,7 @@ final class ApiSchema {
     private final Set<String> firstValues = new HashSet<>();
     /** By the type of the request. Leader and Observe share theirs, and only the second is a stream. */
     private final Map<Descriptor, Method> calls = new HashMap<>();
+
     private final Map<Descriptor, Method> streams = new HashMap<>();
 
     private ApiSchema(List<FileDescriptor> files) {
@@ -76,8 +77,10 @@ final class ApiSchema {
                 message.add(field(path + "." + field.getName(), field, known), field.isRepeated());
             }
         }
-        branches.forEach((field, row) -> message.add(new MessageRows.Field(field.getNumber(), row, Map.of(),
-                fields(path, field.getMessageType(), known), true), true));
+        branches.forEach((field, row) -> message.add(
+                new MessageRows.Field(
+                        field.getNumber(), row, Map.of(), fields(path, field.getMessageType(), known), true),
+                true));
         return message;
     }
 
@@ -93,8 +96,8 @@ final class ApiSchema {
             }
         }
         boolean isMessage = field.getJavaType() == FieldDescriptor.JavaType.MESSAGE;
-        return new MessageRows.Field(field.getNumber(), row, values,
-                isMessage ? fields(name, field.getMessageType(), known) : null, false);
+        return new MessageRows.Field(
+                field.getNumber(), row, values, isMessage ? fields(name, field.getMessageType(), known) : null, false);
     }
 
     private static boolean isBranch(FieldDescriptor field) {
@@ -124,7 +127,8 @@ final class ApiSchema {
 
     private BitSet rowsOf(@Nullable Method method, Message request, @Nullable TxnResponse executed) {
         if (method == null) {
-            throw new IllegalArgumentException("no RPC takes a " + request.getDescriptorForType().getName());
+            throw new IllegalArgumentException(
+                    "no RPC takes a " + request.getDescriptorForType().getName());
         }
         BitSet rows = new BitSet(names.size());
         rows.set(method.row);

@@ -25,8 +25,9 @@ import java.util.function.Supplier;
  * default ones too, so that the transport's own are called.
  */
 record CountedEndpoint(Endpoint transport, RequestCounter counter) implements Endpoint {
-    private static final WatchRequest PROGRESS_REQUEST =
-            WatchRequest.newBuilder().setProgressRequest(WatchProgressRequest.getDefaultInstance()).build();
+    private static final WatchRequest PROGRESS_REQUEST = WatchRequest.newBuilder()
+            .setProgressRequest(WatchProgressRequest.getDefaultInstance())
+            .build();
 
     @Override
     public <Q extends Message, R extends Message> CompletableFuture<Outcome<R>> call(Rpc<Q, R> rpc, Q request) {

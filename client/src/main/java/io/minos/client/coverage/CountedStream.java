@@ -19,9 +19,11 @@ final class CountedStream {
     private final RequestCounter counter;
     /** What etcd answers in order: the creations of watches, and all requests of other streams. */
     private final Deque<RequestCounter.Request> inOrder = new ArrayDeque<>();
+
     private final Map<Long, RequestCounter.Request> cancellations = new HashMap<>();
     /** Only the last one waits: etcd drops a progress request while a watch of the stream is catching up. */
     private RequestCounter.@Nullable Request progress;
+
     private boolean ended;
 
     CountedStream(RequestCounter counter) {

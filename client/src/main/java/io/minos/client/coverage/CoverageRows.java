@@ -51,7 +51,9 @@ public final class CoverageRows {
         Map<String, String> reasons = new LinkedHashMap<>();
         try (InputStream in = Objects.requireNonNull(CoverageRows.class.getResourceAsStream(resource), resource)) {
             String reason = "";
-            for (String line : new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().toList()) {
+            for (String line : new String(in.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .toList()) {
                 if (line.startsWith(" ")) {
                     for (String name : line.strip().split(" +", -1)) {
                         reasons.put(name, reason);

@@ -21,7 +21,12 @@ final class MessageRows {
      * @param message its own fields, if it is a message
      * @param isBranch whether it is the success or the failure branch of a transaction
      */
-    record Field(int number, int row, Map<Integer, Integer> values, @Nullable MessageRows message, boolean isBranch) {}
+    record Field(
+            int number,
+            int row,
+            Map<Integer, Integer> values,
+            @Nullable MessageRows message,
+            boolean isBranch) {}
 
     private final List<@Nullable Field> byNumber = new ArrayList<>();
     /** The enums that are not repeated. One that is left out means its first value. */
@@ -56,7 +61,8 @@ final class MessageRows {
             rows.set(field.row);
             if (field.message != null) {
                 int outer = in.pushLimit(in.readRawVarint32());
-                TxnResponse inner = isPaired ? executed.getResponses(operations++).getResponseTxn() : executed;
+                TxnResponse inner =
+                        isPaired ? executed.getResponses(operations++).getResponseTxn() : executed;
                 field.message.collect(in, inner, rows);
                 in.popLimit(outer);
             } else if (field.values.isEmpty()) {

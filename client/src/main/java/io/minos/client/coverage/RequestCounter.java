@@ -56,7 +56,8 @@ public final class RequestCounter {
             Fault fault = inForce.remove(id);
             fault.healed = true;
             if (value.path("effective").asBoolean()) {
-                fault.counts = byKind.computeIfAbsent(fault.kind, kind -> new Counts()).add(fault.counts);
+                fault.counts =
+                        byKind.computeIfAbsent(fault.kind, kind -> new Counts()).add(fault.counts);
             }
         }
         Set<String> kinds = new HashSet<>();
@@ -81,14 +82,23 @@ public final class RequestCounter {
         Map<String, ApiCoverage.Row> counted = new HashMap<>();
         for (int row = 0; row < ROWS.size(); row++) {
             if (total.sent[row] > 0) {
-                counted.put(ROWS.get(row), new ApiCoverage.Row(total.sent[row], total.answered[row],
-                        underFaults(row, counts -> counts.sent), underFaults(row, counts -> counts.answered), ""));
+                counted.put(
+                        ROWS.get(row),
+                        new ApiCoverage.Row(
+                                total.sent[row],
+                                total.answered[row],
+                                underFaults(row, counts -> counts.sent),
+                                underFaults(row, counts -> counts.answered),
+                                ""));
             }
         }
         Map<String, ApiCoverage.Row> rows = new LinkedHashMap<>();
         for (String name : CoverageRows.names()) {
-            rows.put(name, counted.containsKey(name) ? counted.get(name)
-                    : new ApiCoverage.Row(0, 0, Map.of(), Map.of(), CoverageRows.reason(name)));
+            rows.put(
+                    name,
+                    counted.containsKey(name)
+                            ? counted.get(name)
+                            : new ApiCoverage.Row(0, 0, Map.of(), Map.of(), CoverageRows.reason(name)));
         }
         return new ApiCoverage(rows);
     }
@@ -102,7 +112,8 @@ public final class RequestCounter {
 
     /** Writes the table into the history. */
     public void recordIn(Recorder recorder) {
-        recorder.record(Event.RUNNER, null, Event.Type.INFO, F.COVERAGE, coverage().toEventValue(), null, null);
+        recorder.record(
+                Event.RUNNER, null, Event.Type.INFO, F.COVERAGE, coverage().toEventValue(), null, null);
     }
 
     /** A request that has been counted as sent. */
@@ -159,6 +170,7 @@ public final class RequestCounter {
         private final String kind;
         /** Its own until it is healed; then, if it took effect, those of its kind. */
         private Counts counts = new Counts();
+
         private boolean healed;
 
         Fault(String kind) {

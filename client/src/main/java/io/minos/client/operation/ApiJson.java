@@ -44,7 +44,8 @@ public final class ApiJson {
             return JSON.textNode(ByteText.of(bytes.toByteArray()));
         } else if (value instanceof Number number) {
             return number.longValue() == number.intValue()
-                    ? JSON.numberNode(number.intValue()) : JSON.numberNode(number.longValue());
+                    ? JSON.numberNode(number.intValue())
+                    : JSON.numberNode(number.longValue());
         } else if (value instanceof Boolean truth) {
             return JSON.booleanNode(truth);
         } else if (value instanceof Message message) {
@@ -62,7 +63,8 @@ public final class ApiJson {
         for (Map.Entry<String, JsonNode> entry : json.properties()) {
             FieldDescriptor field = builder.getDescriptorForType().findFieldByName(entry.getKey());
             if (field == null) {
-                throw new IllegalArgumentException(builder.getDescriptorForType().getName() + " has no field " + entry.getKey());
+                throw new IllegalArgumentException(
+                        builder.getDescriptorForType().getName() + " has no field " + entry.getKey());
             } else if (field.isRepeated()) {
                 entry.getValue().forEach(element -> builder.addRepeatedField(field, value(element, field, builder)));
             } else {

@@ -33,19 +33,39 @@ public final class AuthCalls {
     /** Returns the calls that turn authentication on in a new cluster, in their order. */
     public static List<AuthCall> enabling() {
         return List.of(
-                of(AuthUserAddRequest.newBuilder().setName(AuthCall.ROOT).setPassword(ROOT_PASSWORD).build(), null),
+                of(
+                        AuthUserAddRequest.newBuilder()
+                                .setName(AuthCall.ROOT)
+                                .setPassword(ROOT_PASSWORD)
+                                .build(),
+                        null),
                 of(AuthRoleAddRequest.newBuilder().setName(AuthCall.ROOT).build(), null),
-                of(AuthUserGrantRoleRequest.newBuilder().setUser(AuthCall.ROOT).setRole(AuthCall.ROOT).build(), null),
+                of(
+                        AuthUserGrantRoleRequest.newBuilder()
+                                .setUser(AuthCall.ROOT)
+                                .setRole(AuthCall.ROOT)
+                                .build(),
+                        null),
                 of(AuthEnableRequest.getDefaultInstance(), null));
     }
 
     static CompletableFuture<Outcome<Answer>> perform(AuthCall call, Endpoint endpoint, boolean repeatsRefusedWatch) {
         CompletableFuture<? extends Outcome<? extends Message>> outcome = switch (call.rpc()) {
-            case "Watch" -> WatchCreation.attempt(endpoint,
-                    ApiJson.merge(call.request(), WatchCreateRequest.newBuilder()).build(), repeatsRefusedWatch);
-            case "Range" -> endpoint.call(Rpc.RANGE, ApiJson.merge(call.request(), RangeRequest.newBuilder()).build());
-            case "LeaseTimeToLive" -> endpoint.call(Rpc.LEASE_TIME_TO_LIVE,
-                    ApiJson.merge(call.request(), LeaseTimeToLiveRequest.newBuilder()).build());
+            case "Watch" ->
+                WatchCreation.attempt(
+                        endpoint,
+                        ApiJson.merge(call.request(), WatchCreateRequest.newBuilder())
+                                .build(),
+                        repeatsRefusedWatch);
+            case "Range" ->
+                endpoint.call(
+                        Rpc.RANGE,
+                        ApiJson.merge(call.request(), RangeRequest.newBuilder()).build());
+            case "LeaseTimeToLive" ->
+                endpoint.call(
+                        Rpc.LEASE_TIME_TO_LIVE,
+                        ApiJson.merge(call.request(), LeaseTimeToLiveRequest.newBuilder())
+                                .build());
             default -> send(AuthRpcs.named(call.rpc()).orElseThrow(() -> EtcdStore.unknown(call)), call, endpoint);
         };
         return outcome.thenApply(ended -> ended.map(response -> answer(call, response)));
@@ -54,7 +74,8 @@ public final class AuthCalls {
     @SuppressWarnings("unchecked") // The builder of a message builds that type of message.
     private static <Q extends Message, R extends Message> CompletableFuture<Outcome<R>> send(
             AuthRpcs.Method<Q, R> method, AuthCall call, Endpoint endpoint) {
-        return endpoint.call(method.rpc(), (Q) ApiJson.merge(call.request(), method.request().toBuilder()).build());
+        return endpoint.call(method.rpc(), (Q)
+                ApiJson.merge(call.request(), method.request().toBuilder()).build());
     }
 
     /** Of a probe's response only the keys of a lease are recorded, since nothing judges the rest. */

@@ -18,19 +18,24 @@ public record EncodedStore(Store store, ValueEncoding encoding) implements Forwa
     public static Operation with(Operation operation, Action request) {
         if (request.equals(operation.asked())) return operation;
         return operation instanceof Operation.Add && request instanceof Action.Write add
-                ? new Operation.Add(add.key(), add.value()) : Operation.request(request);
+                ? new Operation.Add(add.key(), add.value())
+                : Operation.request(request);
     }
 
     /** Returns the outcome with its response changed, if it has one. */
     public static Outcome<Answer> with(Outcome<Answer> outcome, UnaryOperator<Action> change) {
         return outcome instanceof Outcome.Ok<Answer> ok
-                ? Outcome.ok(new Answer(change.apply(ok.value().told()), ok.value().facts(), ok.value().answeredBy()))
+                ? Outcome.ok(new Answer(
+                        change.apply(ok.value().told()),
+                        ok.value().facts(),
+                        ok.value().answeredBy()))
                 : outcome;
     }
 
     @Override
     public CompletableFuture<Outcome<Answer>> perform(Operation operation) {
-        return store.perform(with(operation, ArgumentMap.ofValues(encoding::encode).apply(operation.asked())))
+        return store.perform(
+                        with(operation, ArgumentMap.ofValues(encoding::encode).apply(operation.asked())))
                 .thenApply(outcome -> with(outcome, ArgumentMap.ofValues(encoding::decode)::apply));
     }
 

@@ -31,7 +31,11 @@ public final class KubernetesRequests {
      * @param revision 0 for the newest
      */
     public static RangeRequest list(String prefix, String from, long limit, long revision) {
-        return prefixed(prefix).setKey(EtcdStore.bytes(from)).setLimit(limit).setRevision(revision).build();
+        return prefixed(prefix)
+                .setKey(EtcdStore.bytes(from))
+                .setLimit(limit)
+                .setRevision(revision)
+                .build();
     }
 
     /** Counts the objects of a resource. */
@@ -51,22 +55,30 @@ public final class KubernetesRequests {
 
     /** Updates an object if it still has this mod revision, and otherwise reads it. */
     public static TxnRequest update(String key, long modRevision, String value, long lease) {
-        return ifUnchanged(key, modRevision).addSuccess(put(key, value, lease)).addFailure(read(key)).build();
+        return ifUnchanged(key, modRevision)
+                .addSuccess(put(key, value, lease))
+                .addFailure(read(key))
+                .build();
     }
 
     /** Deletes an object if it still has this mod revision, and otherwise reads it. */
     public static TxnRequest delete(String key, long modRevision) {
         DeleteRangeRequest.Builder delete = DeleteRangeRequest.newBuilder().setKey(EtcdStore.bytes(key));
-        return ifUnchanged(key, modRevision).addSuccess(RequestOp.newBuilder().setRequestDeleteRange(delete))
-                .addFailure(read(key)).build();
+        return ifUnchanged(key, modRevision)
+                .addSuccess(RequestOp.newBuilder().setRequestDeleteRange(delete))
+                .addFailure(read(key))
+                .build();
     }
 
     /** Claims the next compaction, at this revision, if nobody has claimed one since the key had this version. */
     public static TxnRequest claimCompaction(long version, long revision) {
         return TxnRequest.newBuilder()
-                .addCompare(equal(COMPACT_REV_KEY).setTarget(Compare.CompareTarget.VERSION).setVersion(version))
+                .addCompare(equal(COMPACT_REV_KEY)
+                        .setTarget(Compare.CompareTarget.VERSION)
+                        .setVersion(version))
                 .addSuccess(put(COMPACT_REV_KEY, Long.toString(revision), 0))
-                .addFailure(read(COMPACT_REV_KEY)).build();
+                .addFailure(read(COMPACT_REV_KEY))
+                .build();
     }
 
     private static TxnRequest.Builder ifUnchanged(String key, long modRevision) {
@@ -79,8 +91,11 @@ public final class KubernetesRequests {
     }
 
     private static RequestOp.Builder put(String key, String value, long lease) {
-        return RequestOp.newBuilder().setRequestPut(
-                PutRequest.newBuilder().setKey(EtcdStore.bytes(key)).setValue(EtcdStore.bytes(value)).setLease(lease));
+        return RequestOp.newBuilder()
+                .setRequestPut(PutRequest.newBuilder()
+                        .setKey(EtcdStore.bytes(key))
+                        .setValue(EtcdStore.bytes(value))
+                        .setLease(lease));
     }
 
     private static RequestOp.Builder read(String key) {

@@ -40,20 +40,23 @@ final class LeaderObserver implements Streams.Listener<LeaderResponse> {
         stream.send(LeaderRequest.newBuilder().setName(EtcdStore.bytes(name)).build());
         stream.halfClose();
         stream.request(RESPONSES_MAX);
-        CompletableFuture.delayedExecutor(OPEN_MILLIS, TimeUnit.MILLISECONDS, Runnable::run).execute(stream::close);
+        CompletableFuture.delayedExecutor(OPEN_MILLIS, TimeUnit.MILLISECONDS, Runnable::run)
+                .execute(stream::close);
         return observer.outcome;
     }
 
     @Override
     public void onResponse(LeaderResponse response) {
-        responses.add(new ElectionAction.Observed(response.getHeader().getRevision(),
-                wording.seen(response.hasKv() ? response.getKv() : null)));
+        responses.add(new ElectionAction.Observed(
+                response.getHeader().getRevision(), wording.seen(response.hasKv() ? response.getKv() : null)));
     }
 
     @Override
     public void onEnd(WatchEnd end) {
-        outcome.complete(end instanceof WatchEnd.Broken broken && responses.isEmpty()
-                ? Outcome.of(new CallError(broken.error().name(), true, broken.error().detail()))
-                : Outcome.ok(new Answer(new ElectionAction.Observe(name, responses))));
+        outcome.complete(
+                end instanceof WatchEnd.Broken broken && responses.isEmpty()
+                        ? Outcome.of(new CallError(
+                                broken.error().name(), true, broken.error().detail()))
+                        : Outcome.ok(new Answer(new ElectionAction.Observe(name, responses))));
     }
 }

@@ -56,7 +56,8 @@ public final class Namespace {
         return new Endpoint() {
             @Override
             public <Q extends Message, R extends Message> CompletableFuture<Outcome<R>> call(Rpc<Q, R> rpc, Q request) {
-                return cluster.call(rpc, changed(request, Namespace.this::sent)).thenApply(outcome -> outcome.map(answer -> changed(answer, Namespace.this::told)));
+                return cluster.call(rpc, changed(request, Namespace.this::sent))
+                        .thenApply(outcome -> outcome.map(answer -> changed(answer, Namespace.this::told)));
             }
 
             @Override
@@ -71,7 +72,12 @@ public final class Namespace {
 
             @Override
             public OpenWatch watch(WatchCreateRequest request, boolean asksProgress, WatchListener listener) {
-                return cluster.watch(request.toBuilder().setKey(outside(request.getKey())).setRangeEnd(end(request.getRangeEnd())).build(), asksProgress,
+                return cluster.watch(
+                        request.toBuilder()
+                                .setKey(outside(request.getKey()))
+                                .setRangeEnd(end(request.getRangeEnd()))
+                                .build(),
+                        asksProgress,
                         WatchListener.of(response -> listener.onResponse(events(response)), listener::onEnd));
             }
         };
@@ -84,11 +90,20 @@ public final class Namespace {
 
     private Message sent(Message request) {
         if (request instanceof RangeRequest range) {
-            return range.toBuilder().setKey(outside(range.getKey())).setRangeEnd(end(range.getRangeEnd())).build();
+            return range.toBuilder()
+                    .setKey(outside(range.getKey()))
+                    .setRangeEnd(end(range.getRangeEnd()))
+                    .build();
         } else if (request instanceof PutRequest put) {
-            return put.toBuilder().setKey(outside(put.getKey())).setLease(lease + put.getLease()).build();
+            return put.toBuilder()
+                    .setKey(outside(put.getKey()))
+                    .setLease(lease + put.getLease())
+                    .build();
         } else if (request instanceof DeleteRangeRequest delete) {
-            return delete.toBuilder().setKey(outside(delete.getKey())).setRangeEnd(end(delete.getRangeEnd())).build();
+            return delete.toBuilder()
+                    .setKey(outside(delete.getKey()))
+                    .setRangeEnd(end(delete.getRangeEnd()))
+                    .build();
         } else if (request instanceof TxnRequest txn) {
             return parts(txn);
         } else if (request instanceof LeaseGrantRequest grant) {
@@ -100,7 +115,8 @@ public final class Namespace {
         } else if (request instanceof StatusRequest) {
             return request;
         }
-        throw new IllegalArgumentException("a guest does not send a " + request.getDescriptorForType().getName());
+        throw new IllegalArgumentException(
+                "a guest does not send a " + request.getDescriptorForType().getName());
     }
 
     private TxnRequest parts(TxnRequest txn) {
@@ -119,7 +135,8 @@ public final class Namespace {
             case REQUEST_PUT -> op.setRequestPut(changed(op.getRequestPut(), this::sent));
             case REQUEST_DELETE_RANGE -> op.setRequestDeleteRange(changed(op.getRequestDeleteRange(), this::sent));
             case REQUEST_TXN -> op.setRequestTxn(parts(op.getRequestTxn()));
-            case REQUEST_NOT_SET -> throw new IllegalArgumentException("a transaction has a part that asks for nothing");
+            case REQUEST_NOT_SET ->
+                throw new IllegalArgumentException("a transaction has a part that asks for nothing");
         }
     }
 
@@ -154,7 +171,7 @@ public final class Namespace {
             case RESPONSE_PUT -> op.setResponsePut(changed(op.getResponsePut(), this::told));
             case RESPONSE_DELETE_RANGE -> op.setResponseDeleteRange(changed(op.getResponseDeleteRange(), this::told));
             case RESPONSE_TXN -> op.setResponseTxn(changed(op.getResponseTxn(), this::told));
-            case RESPONSE_NOT_SET -> { } // for the caller to see
+            case RESPONSE_NOT_SET -> {} // for the caller to see
         }
     }
 

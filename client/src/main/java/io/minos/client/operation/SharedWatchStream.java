@@ -36,12 +36,14 @@ public final class SharedWatchStream implements WatchedStream {
     private final Queue<Watch> requested = new ArrayDeque<>();
     /** Canceled watches stay, so that whatever follows their cancellation is recorded. */
     private final Map<Long, Watch> byId = new HashMap<>();
+
     private final List<Watch> open = new ArrayList<>();
     private @Nullable Watch first;
     private @Nullable WatchEnd end;
     private long progressRequests;
     /** So many progress requests, the oldest, have been answered or will never be. */
     private long progressRequestsSettled;
+
     private boolean paused;
     private int readsDue;
     private UnaryOperator<WatchSink> filter = sink -> sink;
@@ -50,7 +52,9 @@ public final class SharedWatchStream implements WatchedStream {
         this.name = name;
         this.readPause = readPause;
         this.wording = wording;
-        sender = streams.open(Rpc.WATCH, new Streams.Options(false, readPause.isZero() ? 0 : SLOW_WINDOW_BYTES),
+        sender = streams.open(
+                Rpc.WATCH,
+                new Streams.Options(false, readPause.isZero() ? 0 : SLOW_WINDOW_BYTES),
                 Streams.Listener.of(this::received, this::ended));
         sender.request(READ_AHEAD);
     }
@@ -77,12 +81,14 @@ public final class SharedWatchStream implements WatchedStream {
         Watch watch = new Watch(watchName, spec, filter.apply(sink), progressRequests);
         if (end != null) {
             sink.end(end instanceof WatchEnd.Closed ? new WatchEnd.Finished() : end);
-            return () -> { };
+            return () -> {};
         }
         first = first == null ? watch : first;
         requested.add(watch);
         open.add(watch);
-        sender.send(WatchRequest.newBuilder().setCreateRequest(WatchRequests.create(spec)).build());
+        sender.send(WatchRequest.newBuilder()
+                .setCreateRequest(WatchRequests.create(spec))
+                .build());
         return () -> cancel(watch);
     }
 
@@ -91,13 +97,17 @@ public final class SharedWatchStream implements WatchedStream {
      */
     public synchronized void requestProgress() {
         progressRequests++;
-        sender.send(WatchRequest.newBuilder().setProgressRequest(WatchProgressRequest.getDefaultInstance()).build());
+        sender.send(WatchRequest.newBuilder()
+                .setProgressRequest(WatchProgressRequest.getDefaultInstance())
+                .build());
     }
 
     /** Returns the ids other than 0 that the server must refuse for a watch that is requested now. */
     public synchronized List<Long> takenIds() {
-        return open.stream().filter(watch -> watch.isCreated() && !watch.canceledByServer && watch.id != 0)
-                .map(watch -> watch.id).toList();
+        return open.stream()
+                .filter(watch -> watch.isCreated() && !watch.canceledByServer && watch.id != 0)
+                .map(watch -> watch.id)
+                .toList();
     }
 
     /** Stops reading, after 16 more responses at most, or reads on. */
@@ -126,7 +136,8 @@ public final class SharedWatchStream implements WatchedStream {
     }
 
     private void sendCancel(Watch watch) {
-        sender.send(WatchRequest.newBuilder().setCancelRequest(WatchCancelRequest.newBuilder().setWatchId(watch.id))
+        sender.send(WatchRequest.newBuilder()
+                .setCancelRequest(WatchCancelRequest.newBuilder().setWatchId(watch.id))
                 .build());
     }
 
@@ -173,7 +184,8 @@ public final class SharedWatchStream implements WatchedStream {
      */
     private void progressed(WatchResponse response) {
         for (Watch watch : List.copyOf(open)) {
-            if (watch.isCreated() && !watch.canceledByServer
+            if (watch.isCreated()
+                    && !watch.canceledByServer
                     && watch.earlierProgressRequests <= progressRequestsSettled) {
                 watch.pass(response);
             }
@@ -208,8 +220,8 @@ public final class SharedWatchStream implements WatchedStream {
         }
 
         void pass(WatchResponse response) {
-            sink.response(wording.message(name, response, spec.options().binary()),
-                    Wording.facts(response.getHeader()));
+            sink.response(
+                    wording.message(name, response, spec.options().binary()), Wording.facts(response.getHeader()));
         }
     }
 }

@@ -15,16 +15,21 @@ final class StreamedRanges {
 
     /** Each chunk is read by itself, so it has no other order and no filters (v3rpc/key.go). */
     static boolean canSend(RangeRequest range) {
-        return !range.getRangeEnd().isEmpty() && range.getRevision() >= 0
+        return !range.getRangeEnd().isEmpty()
+                && range.getRevision() >= 0
                 && range.getSortTarget() == RangeRequest.SortTarget.KEY
                 && range.getSortOrder() != RangeRequest.SortOrder.DESCEND
-                && range.getMinModRevision() == 0 && range.getMaxModRevision() == 0
-                && range.getMinCreateRevision() == 0 && range.getMaxCreateRevision() == 0;
+                && range.getMinModRevision() == 0
+                && range.getMaxModRevision() == 0
+                && range.getMinCreateRevision() == 0
+                && range.getMaxCreateRevision() == 0;
     }
 
     static CompletableFuture<Outcome<RangeResponse>> send(Endpoint endpoint, RangeRequest range) {
-        return endpoint.call(Rpc.RANGE_STREAM, range).thenCompose(outcome ->
-                outcome.problem().filter(error -> refusesOnlyStreams(error, range)).isPresent()
+        return endpoint.call(Rpc.RANGE_STREAM, range)
+                .thenCompose(outcome -> outcome.problem()
+                                .filter(error -> refusesOnlyStreams(error, range))
+                                .isPresent()
                         ? endpoint.call(Rpc.RANGE, range)
                         : CompletableFuture.completedFuture(outcome.map(RangeStreamResponse::getRangeResponse)));
     }

@@ -9,8 +9,15 @@ package io.minos.client.operation;
  * @param binary whether keys and values may be any bytes, so that events are recorded as {@code ByteText}
  * @param id the watch id; 0: the server chooses it
  */
-public record WatchOptions(String key, String rangeEnd, boolean binary, boolean noPut, boolean noDelete,
-        boolean fragment, boolean progressNotify, long id) {
+public record WatchOptions(
+        String key,
+        String rangeEnd,
+        boolean binary,
+        boolean noPut,
+        boolean noDelete,
+        boolean fragment,
+        boolean progressNotify,
+        long id) {
     /** The name under which a store is asked whether it has them, as it is asked for an operation. */
     public static final String NAME = "watch-options";
     /** A whole prefix of text keys. */

@@ -39,8 +39,21 @@ final class WatchRequests {
     /** @param stream empty if the watch has a stream of its own */
     static Action.Watch action(String watch, WatchSpec spec, String stream, Duration readPause) {
         WatchOptions options = spec.options();
-        return new Action.Watch(watch, spec.prefix(), spec.startRevision(), spec.prevKv(), options.key(),
-                options.rangeEnd(), options.binary(), options.noPut(), options.noDelete(), options.fragment(),
-                !options.progressNotify(), options.id(), spec.asksProgress(), stream, readPause.toMillis());
+        return new Action.Watch(
+                watch,
+                spec.prefix(),
+                spec.startRevision(),
+                spec.prevKv(),
+                options.key(),
+                options.rangeEnd(),
+                options.binary(),
+                options.noPut(),
+                options.noDelete(),
+                options.fragment(),
+                !options.progressNotify(),
+                options.id(),
+                spec.asksProgress(),
+                stream,
+                readPause.toMillis());
     }
 }

@@ -40,30 +40,58 @@ class RequestCounterTest {
 
     @Test
     void a_request_counts_for_the_fields_that_it_sets_and_the_enum_values_that_it_means() {
-        endpoint.call(Rpc.RANGE, RangeRequest.newBuilder().setKey(KEY).setLimit(2)
-                .setSortOrder(RangeRequest.SortOrder.DESCEND).build());
+        endpoint.call(
+                Rpc.RANGE,
+                RangeRequest.newBuilder()
+                        .setKey(KEY)
+                        .setLimit(2)
+                        .setSortOrder(RangeRequest.SortOrder.DESCEND)
+                        .build());
         assertThat(answered()).isEmpty();
         transport.answer(0, RangeResponse.getDefaultInstance());
 
-        assertThat(sent()).isEqualTo(answered()).containsExactly("Range", "Range.key", "Range.limit",
-                "Range.sort_order", "Range.sort_order=DESCEND", "Range.sort_target=KEY");
+        assertThat(sent())
+                .isEqualTo(answered())
+                .containsExactly(
+                        "Range",
+                        "Range.key",
+                        "Range.limit",
+                        "Range.sort_order",
+                        "Range.sort_order=DESCEND",
+                        "Range.sort_target=KEY");
     }
 
     @Test
     void only_the_branches_that_were_executed_count_as_answered_at_every_depth() {
         TxnRequest inner = TxnRequest.newBuilder()
-                .addSuccess(RequestOp.newBuilder().setRequestRange(RangeRequest.newBuilder().setRevision(3)))
-                .addFailure(RequestOp.newBuilder().setRequestDeleteRange(DeleteRangeRequest.newBuilder().setKey(KEY)))
+                .addSuccess(RequestOp.newBuilder()
+                        .setRequestRange(RangeRequest.newBuilder().setRevision(3)))
+                .addFailure(RequestOp.newBuilder()
+                        .setRequestDeleteRange(DeleteRangeRequest.newBuilder().setKey(KEY)))
                 .build();
-        endpoint.call(Rpc.TXN, TxnRequest.newBuilder().addCompare(Compare.newBuilder().setVersion(0))
-                .addSuccess(RequestOp.newBuilder().setRequestPut(PUT))
-                .addFailure(RequestOp.newBuilder().setRequestTxn(inner)).build());
-        transport.answer(0, TxnResponse.newBuilder().addResponses(ResponseOp.newBuilder().setResponseTxn(
-                TxnResponse.newBuilder().setSucceeded(true).addResponses(ResponseOp.getDefaultInstance()))).build());
+        endpoint.call(
+                Rpc.TXN,
+                TxnRequest.newBuilder()
+                        .addCompare(Compare.newBuilder().setVersion(0))
+                        .addSuccess(RequestOp.newBuilder().setRequestPut(PUT))
+                        .addFailure(RequestOp.newBuilder().setRequestTxn(inner))
+                        .build());
+        transport.answer(
+                0,
+                TxnResponse.newBuilder()
+                        .addResponses(ResponseOp.newBuilder()
+                                .setResponseTxn(TxnResponse.newBuilder()
+                                        .setSucceeded(true)
+                                        .addResponses(ResponseOp.getDefaultInstance())))
+                        .build());
 
         assertThat(answered()).contains("Txn.compare.version", "Txn.request_txn", "Txn.request_range.revision");
-        assertThat(rows(row -> row.sent() == 1 && row.answered() == 0)).containsExactly("Txn.request_put",
-                "Txn.request_put.key", "Txn.request_delete_range", "Txn.request_delete_range.key");
+        assertThat(rows(row -> row.sent() == 1 && row.answered() == 0))
+                .containsExactly(
+                        "Txn.request_put",
+                        "Txn.request_put.key",
+                        "Txn.request_delete_range",
+                        "Txn.request_delete_range.key");
         assertThat(sent()).allMatch(name -> name.startsWith("Txn"));
     }
 
@@ -108,15 +136,28 @@ class RequestCounterTest {
     @Test
     void the_requests_of_a_watch_stream_are_paired_with_their_responses() {
         Streams.Sender<WatchRequest> stream = open(Rpc.WATCH);
-        stream.send(WatchRequest.newBuilder().setCreateRequest(WatchCreateRequest.newBuilder().setWatchId(7)).build());
-        stream.send(WatchRequest.newBuilder().setCreateRequest(WatchCreateRequest.newBuilder()
-                .addFilters(WatchCreateRequest.FilterType.NOPUT)).build());
-        stream.send(WatchRequest.newBuilder().setProgressRequest(WatchProgressRequest.getDefaultInstance()).build());
-        stream.send(WatchRequest.newBuilder().setCancelRequest(WatchCancelRequest.newBuilder().setWatchId(1)).build());
-        transport.deliver(WatchResponse.newBuilder().setCreated(true).setCanceled(true).setWatchId(-1).build());
-        transport.deliver(WatchResponse.newBuilder().setCreated(true).setWatchId(1).build());
+        stream.send(WatchRequest.newBuilder()
+                .setCreateRequest(WatchCreateRequest.newBuilder().setWatchId(7))
+                .build());
+        stream.send(WatchRequest.newBuilder()
+                .setCreateRequest(WatchCreateRequest.newBuilder().addFilters(WatchCreateRequest.FilterType.NOPUT))
+                .build());
+        stream.send(WatchRequest.newBuilder()
+                .setProgressRequest(WatchProgressRequest.getDefaultInstance())
+                .build());
+        stream.send(WatchRequest.newBuilder()
+                .setCancelRequest(WatchCancelRequest.newBuilder().setWatchId(1))
+                .build());
+        transport.deliver(WatchResponse.newBuilder()
+                .setCreated(true)
+                .setCanceled(true)
+                .setWatchId(-1)
+                .build());
+        transport.deliver(
+                WatchResponse.newBuilder().setCreated(true).setWatchId(1).build());
         transport.deliver(WatchResponse.newBuilder().setWatchId(1).build());
-        transport.deliver(WatchResponse.newBuilder().setCanceled(true).setWatchId(1).build());
+        transport.deliver(
+                WatchResponse.newBuilder().setCanceled(true).setWatchId(1).build());
 
         assertThat(rows(row -> row.sent() > 0 && row.answered() == 0))
                 .containsExactly("Watch.create_request.watch_id", "Watch.progress_request");
@@ -146,7 +187,8 @@ class RequestCounterTest {
 
     @Test
     void the_table_has_each_row_once_and_says_which_only_newer_versions_of_etcd_have() {
-        assertThat(CoverageRows.names()).doesNotHaveDuplicates()
+        assertThat(CoverageRows.names())
+                .doesNotHaveDuplicates()
                 .containsSequence("MemberList", "MemberList.linearizable")
                 .contains("Campaign.lease", "RoleGrantPermission.perm.permType=READWRITE", "Alarm.alarm=CORRUPT");
         assertThat(row("RangeStream").reason()).contains("etcd 3.4");
@@ -164,9 +206,13 @@ class RequestCounterTest {
 
     @Test
     void no_method_of_an_endpoint_gets_past_the_counter() {
-        List<Method> methods = Arrays.stream(CountedEndpoint.class.getMethods()).filter(Method::isDefault).toList();
+        List<Method> methods = Arrays.stream(CountedEndpoint.class.getMethods())
+                .filter(Method::isDefault)
+                .toList();
 
-        assertThat(methods).as("default methods that CountedEndpoint must pass on to the transport").isEmpty();
+        assertThat(methods)
+                .as("default methods that CountedEndpoint must pass on to the transport")
+                .isEmpty();
     }
 
     private <Q extends Message, R extends Message> Streams.Sender<Q> open(Rpc<Q, R> rpc) {
@@ -204,8 +250,10 @@ class RequestCounterTest {
     }
 
     private List<String> rows(Predicate<ApiCoverage.Row> wanted) {
-        return counter.coverage().rows().entrySet().stream().filter(entry -> wanted.test(entry.getValue()))
-                .map(Map.Entry::getKey).toList();
+        return counter.coverage().rows().entrySet().stream()
+                .filter(entry -> wanted.test(entry.getValue()))
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     /** Answers when the test says so. */

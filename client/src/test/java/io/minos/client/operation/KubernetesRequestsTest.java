@@ -41,7 +41,7 @@ class KubernetesRequestsTest {
     void a_compaction_is_claimed_by_the_version_of_compact_rev_key() {
         assertThat(json(KubernetesRequests.claimCompaction(2, 40)))
                 .isEqualTo("{compare:[{key:compact_rev_key,version:2}],"
-                + "success:[{request_put:{key:compact_rev_key,value:40}}],"
-                + "failure:[{request_range:{key:compact_rev_key}}]}");
+                        + "success:[{request_put:{key:compact_rev_key,value:40}}],"
+                        + "failure:[{request_range:{key:compact_rev_key}}]}");
     }
 }

@@ -56,12 +56,15 @@ class NamespaceTest {
             sent.add(text(request));
             listener.onResponse((WatchResponse) answer);
             listener.onEnd(new WatchEnd.Closed());
-            return () -> { };
+            return () -> {};
         }
     }
 
     private static String text(Message message) {
-        return TextFormat.printer().emittingSingleLine(true).printToString(message).strip();
+        return TextFormat.printer()
+                .emittingSingleLine(true)
+                .printToString(message)
+                .strip();
     }
 
     private static <M extends Message.Builder> M read(M builder, String text) {
@@ -79,18 +82,32 @@ class NamespaceTest {
 
     @Test
     void on_the_wire_every_key_has_the_prefix_and_every_put_a_lease() {
-        guest.call(Rpc.PUT, PutRequest.newBuilder().setKey(bytes("a")).setValue(bytes("1")).build());
-        guest.call(Rpc.PUT, PutRequest.newBuilder().setKey(bytes("a")).setLease(3).build());
+        guest.call(
+                Rpc.PUT,
+                PutRequest.newBuilder().setKey(bytes("a")).setValue(bytes("1")).build());
+        guest.call(
+                Rpc.PUT, PutRequest.newBuilder().setKey(bytes("a")).setLease(3).build());
         guest.call(Rpc.RANGE, RangeRequest.newBuilder().setKey(bytes("a")).build());
-        guest.call(Rpc.RANGE, RangeRequest.newBuilder().setKey(bytes("a/")).setRangeEnd(bytes("a0")).setLimit(1).build());
-        guest.call(Rpc.DELETE, DeleteRangeRequest.newBuilder().setRangeEnd(ByteString.copyFrom(new byte[1])).build());
+        guest.call(
+                Rpc.RANGE,
+                RangeRequest.newBuilder()
+                        .setKey(bytes("a/"))
+                        .setRangeEnd(bytes("a0"))
+                        .setLimit(1)
+                        .build());
+        guest.call(
+                Rpc.DELETE,
+                DeleteRangeRequest.newBuilder()
+                        .setRangeEnd(ByteString.copyFrom(new byte[1]))
+                        .build());
 
-        assertThat(wire.sent).containsExactly(
-                "key: \"g/a\" value: \"1\" lease: 1000",
-                "key: \"g/a\" lease: 1003",
-                "key: \"g/a\"",
-                "key: \"g/a/\" range_end: \"g/a0\" limit: 1",
-                "key: \"g/\" range_end: \"g0\"");
+        assertThat(wire.sent)
+                .containsExactly(
+                        "key: \"g/a\" value: \"1\" lease: 1000",
+                        "key: \"g/a\" lease: 1003",
+                        "key: \"g/a\"",
+                        "key: \"g/a/\" range_end: \"g/a0\" limit: 1",
+                        "key: \"g/\" range_end: \"g0\"");
     }
 
     @Test
@@ -104,37 +121,61 @@ class NamespaceTest {
                 success { request_range { key: 'a' } } success { request_put { key: 'b' } }
                 failure { request_delete_range { key: 'c' } }""").build());
 
-        assertThat(wire.sent).containsExactly("compare { key: \"g/a\" } success { request_range { key: \"g/a\" } } success { request_put { key: \"g/b\" lease: 1000 } }"
-                + " failure { request_delete_range { key: \"g/c\" } }");
-        assertThat(text(answer.join().orElseThrow())).isEqualTo("responses { response_range { kvs { key: \"a\" value: \"1\" } } } responses { response_put { prev_kv { key: \"b\" lease: 2 } } }");
+        assertThat(wire.sent)
+                .containsExactly(
+                        "compare { key: \"g/a\" } success { request_range { key: \"g/a\" } } success { request_put { key: \"g/b\" lease: 1000 } }"
+                                + " failure { request_delete_range { key: \"g/c\" } }");
+        assertThat(text(answer.join().orElseThrow()))
+                .isEqualTo(
+                        "responses { response_range { kvs { key: \"a\" value: \"1\" } } } responses { response_put { prev_kv { key: \"b\" lease: 2 } } }");
     }
 
     @Test
     void a_watch_is_on_the_guests_keys_and_tells_of_them_by_their_names() {
-        wire.answer = read(WatchResponse.newBuilder(), "events { kv { key: 'g/a' mod_revision: 7 lease: 1000 } prev_kv { key: 'g/a' lease: 1000 } } events { type: DELETE kv { key: 'g/b' } }").build();
+        wire.answer = read(
+                        WatchResponse.newBuilder(),
+                        "events { kv { key: 'g/a' mod_revision: 7 lease: 1000 } prev_kv { key: 'g/a' lease: 1000 } } events { type: DELETE kv { key: 'g/b' } }")
+                .build();
         List<String> told = new ArrayList<>();
 
-        guest.watch(WatchCreateRequest.newBuilder().setKey(bytes("a/")).setRangeEnd(bytes("a0")).build(), new WatchListener() {
-            @Override
-            public void onResponse(WatchResponse response) {
-                told.add(text(response));
-            }
+        guest.watch(
+                WatchCreateRequest.newBuilder()
+                        .setKey(bytes("a/"))
+                        .setRangeEnd(bytes("a0"))
+                        .build(),
+                new WatchListener() {
+                    @Override
+                    public void onResponse(WatchResponse response) {
+                        told.add(text(response));
+                    }
 
-            @Override
-            public void onEnd(WatchEnd end) {
-                told.add(end.toString());
-            }
-        });
+                    @Override
+                    public void onEnd(WatchEnd end) {
+                        told.add(end.toString());
+                    }
+                });
 
         assertThat(wire.sent).containsExactly("key: \"g/a/\" range_end: \"g/a0\"");
-        assertThat(told).containsExactly("events { kv { key: \"a\" mod_revision: 7 } prev_kv { key: \"a\" } } events { type: DELETE kv { key: \"b\" } }", "Closed[]");
+        assertThat(told)
+                .containsExactly(
+                        "events { kv { key: \"a\" mod_revision: 7 } prev_kv { key: \"a\" } } events { type: DELETE kv { key: \"b\" } }",
+                        "Closed[]");
     }
 
     @Test
     void leases_have_ids_of_the_guests_own() {
         wire.answer = LeaseGrantResponse.newBuilder().setID(1007).build();
 
-        assertThat(guest.call(Rpc.LEASE_GRANT, LeaseGrantRequest.newBuilder().setID(7).setTTL(2).build()).join().orElseThrow().getID()).isEqualTo(7);
+        assertThat(guest.call(
+                                Rpc.LEASE_GRANT,
+                                LeaseGrantRequest.newBuilder()
+                                        .setID(7)
+                                        .setTTL(2)
+                                        .build())
+                        .join()
+                        .orElseThrow()
+                        .getID())
+                .isEqualTo(7);
         assertThat(wire.sent).containsExactly("TTL: 2 ID: 1007");
     }
 
@@ -142,16 +183,24 @@ class NamespaceTest {
     void a_key_of_others_that_a_store_shows_all_the_same_is_seen() {
         wire.answer = read(RangeResponse.newBuilder(), "kvs { key: 'theirs' }").build();
 
-        assertThat(text(guest.call(Rpc.RANGE, RangeRequest.getDefaultInstance()).join().orElseThrow())).isEqualTo("kvs { key: \"theirs\" }");
+        assertThat(text(guest.call(Rpc.RANGE, RangeRequest.getDefaultInstance())
+                        .join()
+                        .orElseThrow()))
+                .isEqualTo("kvs { key: \"theirs\" }");
     }
 
     @Test
     void what_is_about_more_than_keys_and_leases_is_never_sent() {
-        assertThatThrownBy(() -> guest.call(Rpc.COMPACT, CompactionRequest.getDefaultInstance())).hasMessage("a guest does not send a CompactionRequest");
-        assertThatThrownBy(() -> guest.call(Rpc.DEFRAGMENT, DefragmentRequest.getDefaultInstance())).isInstanceOf(IllegalArgumentException.class);
-        assertThatThrownBy(() -> guest.call(Rpc.ALARM, AlarmRequest.getDefaultInstance())).isInstanceOf(IllegalArgumentException.class);
-        assertThatThrownBy(() -> guest.call(Rpc.MEMBER_REMOVE, MemberRemoveRequest.getDefaultInstance())).isInstanceOf(IllegalArgumentException.class);
-        assertThatThrownBy(() -> guest.call(Rpc.LEASES, LeaseLeasesRequest.getDefaultInstance())).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> guest.call(Rpc.COMPACT, CompactionRequest.getDefaultInstance()))
+                .hasMessage("a guest does not send a CompactionRequest");
+        assertThatThrownBy(() -> guest.call(Rpc.DEFRAGMENT, DefragmentRequest.getDefaultInstance()))
+                .isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> guest.call(Rpc.ALARM, AlarmRequest.getDefaultInstance()))
+                .isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> guest.call(Rpc.MEMBER_REMOVE, MemberRemoveRequest.getDefaultInstance()))
+                .isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> guest.call(Rpc.LEASES, LeaseLeasesRequest.getDefaultInstance()))
+                .isInstanceOf(IllegalArgumentException.class);
         assertThat(wire.sent).isEmpty();
     }
 }

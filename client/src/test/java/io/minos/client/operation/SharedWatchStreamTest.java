@@ -23,6 +23,7 @@ class SharedWatchStreamTest {
 
     /** What was sent and what the sinks got, in order. */
     private final List<String> log = new ArrayList<>();
+
     private final Server server = new Server();
     private final SharedWatchStream stream = new SharedWatchStream(server, "s", Duration.ofSeconds(1), new Wording());
 
@@ -30,8 +31,13 @@ class SharedWatchStreamTest {
         return stream.watch(name, spec, new WatchSink() {
             @Override
             public void response(WatchStream.Message response, io.minos.checker.history.Event.Facts facts) {
-                String what = response.created() ? "created" : response.canceled() ? "canceled"
-                        : response.progress() ? "progress" : response.events().get(0).kv().key();
+                String what = response.created()
+                        ? "created"
+                        : response.canceled()
+                                ? "canceled"
+                                : response.progress()
+                                        ? "progress"
+                                        : response.events().get(0).kv().key();
                 log.add(name + " " + what + " " + response.watchId());
             }
 
@@ -50,13 +56,18 @@ class SharedWatchStreamTest {
     }
 
     private void respond(long id, WatchResponse.Builder response) {
-        assertThat(server.allowed--).as("responses that the client is ready to read").isPositive();
+        assertThat(server.allowed--)
+                .as("responses that the client is ready to read")
+                .isPositive();
         server.listener.onResponse(response.setWatchId(id).build());
     }
 
     private void event(long id, byte... key) {
-        respond(id, WatchResponse.newBuilder()
-                .addEvents(Event.newBuilder().setKv(KeyValue.newBuilder().setKey(ByteString.copyFrom(key)))));
+        respond(
+                id,
+                WatchResponse.newBuilder()
+                        .addEvents(
+                                Event.newBuilder().setKv(KeyValue.newBuilder().setKey(ByteString.copyFrom(key)))));
     }
 
     private void progress() {
@@ -81,17 +92,24 @@ class SharedWatchStreamTest {
 
     @Test
     void every_option_reaches_the_request_and_binary_keys_keep_their_bytes() {
-        watch("a", new WatchSpec("p/", -1, true, false,
-                new WatchOptions("p/\u00ff", "\0", true, true, true, true, false, 7)));
+        watch(
+                "a",
+                new WatchSpec(
+                        "p/", -1, true, false, new WatchOptions("p/\u00ff", "\0", true, true, true, true, false, 7)));
         respond(7, WatchResponse.newBuilder().setCreated(true));
         event(7, (byte) 0xff);
 
-        assertThat(server.last.getCreateRequest()).isEqualTo(WatchCreateRequest.newBuilder()
-                .setKey(ByteString.copyFrom(new byte[] {'p', '/', (byte) 0xff}))
-                .setRangeEnd(ByteString.copyFrom(new byte[1]))
-                .setStartRevision(-1).setPrevKv(true).setFragment(true).setWatchId(7)
-                .addFilters(WatchCreateRequest.FilterType.NOPUT).addFilters(WatchCreateRequest.FilterType.NODELETE)
-                .build());
+        assertThat(server.last.getCreateRequest())
+                .isEqualTo(WatchCreateRequest.newBuilder()
+                        .setKey(ByteString.copyFrom(new byte[] {'p', '/', (byte) 0xff}))
+                        .setRangeEnd(ByteString.copyFrom(new byte[1]))
+                        .setStartRevision(-1)
+                        .setPrevKv(true)
+                        .setFragment(true)
+                        .setWatchId(7)
+                        .addFilters(WatchCreateRequest.FilterType.NOPUT)
+                        .addFilters(WatchCreateRequest.FilterType.NODELETE)
+                        .build());
         assertThat(log).endsWith("a \u00ff 7");
     }
 
@@ -168,8 +186,8 @@ class SharedWatchStreamTest {
 
         @Override
         @SuppressWarnings("unchecked") // only Rpc.WATCH is opened
-        public <Q extends Message, R extends Message> Sender<Q> open(Rpc<Q, R> rpc, Options options,
-                Listener<R> responses) {
+        public <Q extends Message, R extends Message> Sender<Q> open(
+                Rpc<Q, R> rpc, Options options, Listener<R> responses) {
             listener = (Listener<WatchResponse>) responses;
             return (Sender<Q>) this;
         }

@@ -43,17 +43,24 @@ class WorkloadActionTest {
             events.add(process + " " + type + " " + f);
             return new Event(events.size(), 0, process, node, type, f, value, error, facts);
         };
-        Store store = request -> CompletableFuture.completedFuture(request.asked().firstKey().equals("k")
-                ? Outcome.ok(new Answer(request.asked()))
-                : Outcome.of(new CallError("error", request.asked().equals(REFUSED), "")));
+        Store store = request -> CompletableFuture.completedFuture(
+                request.asked().firstKey().equals("k")
+                        ? Outcome.ok(new Answer(request.asked()))
+                        : Outcome.of(new CallError("error", request.asked().equals(REFUSED), "")));
         return new RecordedStore(recorder, store, "n1").perform("0", Operation.request(new All(requests)));
     }
 
     @Test
     void the_history_has_the_operation_around_its_requests() {
         assertThat(perform(List.of(READ, WRITE)).join()).isInstanceOf(Outcome.Ok.class);
-        assertThat(events).containsExactly("0 INVOKE all", "0-requests INVOKE read", "0-requests OK read",
-                "0-requests INVOKE write", "0-requests OK write", "0 OK all");
+        assertThat(events)
+                .containsExactly(
+                        "0 INVOKE all",
+                        "0-requests INVOKE read",
+                        "0-requests OK read",
+                        "0-requests INVOKE write",
+                        "0-requests OK write",
+                        "0 OK all");
     }
 
     @Test

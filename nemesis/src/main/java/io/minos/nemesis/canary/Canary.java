@@ -70,8 +70,10 @@ public enum Canary {
 
     private final String subject;
     private final Mechanism mechanism;
+
     @SuppressWarnings("ImmutableEnumChecker") // It has no state.
     private final HostNeed prerequisites;
+
     @SuppressWarnings("ImmutableEnumChecker") // It has no state.
     private final Trial trial;
 
@@ -84,7 +86,9 @@ public enum Canary {
 
     /** Returns the canaries of the mechanisms that the fault uses. */
     public static List<Canary> of(FaultDefinition fault) {
-        return Stream.of(values()).filter(canary -> fault.uses(canary.mechanism)).toList();
+        return Stream.of(values())
+                .filter(canary -> fault.uses(canary.mechanism))
+                .toList();
     }
 
     /** Returns why the fault does not have its whole effect on this machine. */
@@ -116,8 +120,9 @@ public enum Canary {
         if (known != null) {
             return known;
         }
-        Optional<Failure> found =
-                HostNeed.missingHere(prerequisites).map(lack -> new Failure(lack, true)).or(this::attempt);
+        Optional<Failure> found = HostNeed.missingHere(prerequisites)
+                .map(lack -> new Failure(lack, true))
+                .or(this::attempt);
         if (!Thread.currentThread().isInterrupted()) { // An interrupt says nothing about the machine.
             RESULTS.put(this, found);
         }
@@ -131,8 +136,8 @@ public enum Canary {
         } catch (Unavailable e) {
             return Optional.of(new Failure(String.valueOf(e.getMessage()), true));
         } catch (IOException | UncheckedIOException e) {
-            return Optional.of(new Failure(FAILS
-                    + String.valueOf(e.getMessage()).strip().replaceAll("\\s+", " "), false));
+            return Optional.of(
+                    new Failure(FAILS + String.valueOf(e.getMessage()).strip().replaceAll("\\s+", " "), false));
         }
     }
 

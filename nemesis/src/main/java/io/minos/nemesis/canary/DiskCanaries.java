@@ -32,6 +32,7 @@ final class DiskCanaries {
     private static final long DISK_BYTES = 8 << 20;
     /** A whole number of pages, whatever their size. */
     private static final int PART_BYTES = 64 << 10;
+
     private static final String SYNCED_PART = "s".repeat(PART_BYTES);
     private static final String EIO = "-5";
     private static final String ENOSPC = "-28";
@@ -161,7 +162,12 @@ final class DiskCanaries {
     }
 
     private void cutPower(RecordedDisk disk, CanaryProcess process) throws IOException {
-        succeed(process, "write mapped o " + PART_BYTES, "fsync mapped", "fsync .", "msync mapped log " + PART_BYTES,
+        succeed(
+                process,
+                "write mapped o " + PART_BYTES,
+                "fsync mapped",
+                "fsync .",
+                "msync mapped log " + PART_BYTES,
                 "rename log renamed");
         process.kill();
         disk.cutPower(CrashState.NOTHING, true, List.of(), new SplittableRandom(0));
@@ -170,7 +176,8 @@ final class DiskCanaries {
         require(content("log").startsWith(SYNCED_PART), "a power cut loses synced bytes");
         require(content("log").equals(SYNCED_PART), "unsynced bytes survive a power cut");
         int pageBytes = ProcFs.pageBytes();
-        require(content("mapped").equals("s".repeat(pageBytes) + "o".repeat(PART_BYTES - pageBytes)),
+        require(
+                content("mapped").equals("s".repeat(pageBytes) + "o".repeat(PART_BYTES - pageBytes)),
                 "an msync does not save exactly its page");
     }
 
@@ -188,7 +195,8 @@ final class DiskCanaries {
     private void failAndDelayCalls() throws IOException {
         try (CanaryProcess process = start()) {
             try (IoTracer tracer = trace(process, firstCall("write", Duration.ZERO, Effect.ENOSPC))) {
-                require(process.call("write log u 1").equals(ENOSPC),
+                require(
+                        process.call("write log u 1").equals(ENOSPC),
                         failure(tracer, "a write does not fail with ENOSPC"));
                 require(content("log").isEmpty(), "a write that fails changes its file");
             }
@@ -206,9 +214,11 @@ final class DiskCanaries {
         try (CanaryProcess process = start();
                 IoTracer tracer = trace(process, firstCall("write", Duration.ZERO, effect))) {
             process.send("write log u " + PART_BYTES);
-            Deadline.await(CanaryProcess.WITHIN,
+            Deadline.await(
+                    CanaryProcess.WITHIN,
                     () -> tracer.trace().hit().isPresent() || !tracer.isAlive() || process.hasResponse());
-            require(tracer.trace().hit().isPresent() && !process.hasResponse(),
+            require(
+                    tracer.trace().hit().isPresent() && !process.hasResponse(),
                     failure(tracer, "a process does not stop at its crash point"));
             process.kill();
         }
@@ -227,7 +237,11 @@ final class DiskCanaries {
     }
 
     private static String failure(IoTracer tracer, String symptom) {
-        return symptom + tracer.trace().errors().stream().findFirst().map(error -> " (" + error + ")").orElse("");
+        return symptom
+                + tracer.trace().errors().stream()
+                        .findFirst()
+                        .map(error -> " (" + error + ")")
+                        .orElse("");
     }
 
     private CanaryProcess start() throws IOException {
@@ -242,7 +256,8 @@ final class DiskCanaries {
     }
 
     private List<String> fileCalls() {
-        return List.of("perl", "-e", FILE_CALLS, ARCHITECTURE, disks.dataDir(NODE).toString());
+        return List.of(
+                "perl", "-e", FILE_CALLS, ARCHITECTURE, disks.dataDir(NODE).toString());
     }
 
     private static void succeed(CanaryProcess process, String... calls) throws IOException {

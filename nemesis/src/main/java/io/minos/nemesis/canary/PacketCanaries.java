@@ -19,7 +19,8 @@ final class PacketCanaries {
     private PacketCanaries() {}
 
     static void loss() throws IOException {
-        long arrived = send("CONFIG_NFT_NUMGEN", "numgen random mod 2 0 drop", "").get(0);
+        long arrived =
+                send("CONFIG_NFT_NUMGEN", "numgen random mod 2 0 drop", "").get(0);
         require(arrived > 0 && arrived < PACKETS, arrived + " of " + PACKETS + " packets pass a rule that drops half");
     }
 
@@ -41,12 +42,15 @@ final class PacketCanaries {
     /** Returns the numbers that {@code send-packets.sh} prints. */
     private static List<Long> send(String kernelOption, String rule, String preparation) throws IOException {
         requireAbsent(NamespacePrivileges.missing().or(() -> NamespacePrivileges.missingTool("bash:bash")));
-        List<String> prefix = NamespacePrivileges.areHeld() ? List.of("unshare", "--net")
-                : NamespacePrivileges.granting(List.of());
-        String said = new Host(prefix, false)
-                .run(CanaryProcess.WITHIN, SEND, Integer.toString(PACKETS), rule, preparation);
-        requireAbsent(said.lines().findFirst().filter(line -> line.startsWith("refused ")).map(line ->
-                "needs a kernel with " + kernelOption + " (" + line.substring("refused ".length()).strip() + ")"));
+        List<String> prefix =
+                NamespacePrivileges.areHeld() ? List.of("unshare", "--net") : NamespacePrivileges.granting(List.of());
+        String said =
+                new Host(prefix, false).run(CanaryProcess.WITHIN, SEND, Integer.toString(PACKETS), rule, preparation);
+        requireAbsent(said.lines()
+                .findFirst()
+                .filter(line -> line.startsWith("refused "))
+                .map(line -> "needs a kernel with " + kernelOption + " ("
+                        + line.substring("refused ".length()).strip() + ")"));
         require(said.matches("\\d{1,9}(\n\\d{1,9})*"), "the packets cannot be counted: " + said);
         return said.lines().map(Long::valueOf).toList();
     }

@@ -29,12 +29,17 @@ final class ProcessCanaries {
     /** It computes after its first line of input, for as long as this JVM lives. */
     private static final List<String> BUSY = List.of("sh", "-c", "read -r _; while kill -0 $PPID; do :; done");
     /** After its second line of input, it doubles a text up to 16 MiB. */
-    private static final List<String> HUNGRY = List.of("sh", "-c", "read -r _; echo; read -r _; text=x;"
-            + " while [ ${#text} -lt 16000000 ]; do text=$text$text; done; echo; read -r _");
+    private static final List<String> HUNGRY = List.of(
+            "sh",
+            "-c",
+            "read -r _; echo; read -r _; text=x;"
+                    + " while [ ${#text} -lt 16000000 ]; do text=$text$text; done; echo; read -r _");
+
     private static final long LEAVE_BYTES = 1 << 20;
     private static final Duration KILLED_WITHIN = Duration.ofSeconds(3);
     /** Attaching stops a process too, but only briefly. */
     private static final long STALL_MILLIS = 50;
+
     private static final int PERCENT = 10;
     private static final Duration THROTTLED_MIN = Duration.ofMillis(150);
     private static final Duration CPU_MIN = Duration.ofMillis(20);
@@ -49,7 +54,8 @@ final class ProcessCanaries {
         try (var process = new CanaryProcess(ECHO)) {
             process.call("");
             // A stall ends when the node has no other thread, for which those of this JVM stand in.
-            var node = new NodeThreads(Host.HERE, List.of(process.pid(), ProcessHandle.current().pid()));
+            var node = new NodeThreads(
+                    Host.HERE, List.of(process.pid(), ProcessHandle.current().pid()));
             Held tracer = ThreadStall.hold(node, process.pid());
             try {
                 require(Deadline.await(CanaryProcess.WITHIN, () -> isTraceStopped(process)), "a thread does not stop");
@@ -75,7 +81,8 @@ final class ProcessCanaries {
                 process.send("");
                 while (!isSlow(limit) || limit.measure("canary").weight() != Evidence.Weight.FOR) {
                     require(limit.used().compareTo(CPU_MAX) < 0, "a throttled process is not slowed down");
-                    require(limit.age().compareTo(CanaryProcess.WITHIN) < 0 && Deadline.pause(CPU_MIN.toMillis()),
+                    require(
+                            limit.age().compareTo(CanaryProcess.WITHIN) < 0 && Deadline.pause(CPU_MIN.toMillis()),
                             "a throttled process is not seen to run and to wait");
                 }
             } finally {
@@ -105,17 +112,22 @@ final class ProcessCanaries {
     private static boolean isSlow(CpuLimit limit) throws IOException {
         Duration used = limit.used();
         Duration age = limit.age();
-        return used.compareTo(CPU_MIN) >= 0 && age.compareTo(THROTTLED_MIN) >= 0
+        return used.compareTo(CPU_MIN) >= 0
+                && age.compareTo(THROTTLED_MIN) >= 0
                 && used.multipliedBy(2).compareTo(age) < 0;
     }
 
     static void clock() throws IOException {
-        try (Scratch scratch = Scratch.create(); var process = new CanaryProcess(clockReader(scratch.directory()))) {
+        try (Scratch scratch = Scratch.create();
+                var process = new CanaryProcess(clockReader(scratch.directory()))) {
             process.call("");
             var clocks = new ProcessClocks(Host.HERE, process.pid());
             // It has jumped back by a day, and has run twice as fast for the last hour.
-            var lie = new Lie(Duration.ofDays(-1), 1_000_000,
-                    System.currentTimeMillis() * NANOS_PER_MILLI - Duration.ofHours(1).toNanos());
+            var lie = new Lie(
+                    Duration.ofDays(-1),
+                    1_000_000,
+                    System.currentTimeMillis() * NANOS_PER_MILLI
+                            - Duration.ofHours(1).toNanos());
             clocks.tell(lie);
             require(shows(process, lie), "a skewed clock does not show the intended time");
             clocks.restore();
@@ -127,7 +139,8 @@ final class ProcessCanaries {
         long earliest = lie.told((System.currentTimeMillis() - CLOCK_ERROR_MILLIS) * NANOS_PER_MILLI);
         String millis = process.call("");
         long latest = lie.told((System.currentTimeMillis() + CLOCK_ERROR_MILLIS) * NANOS_PER_MILLI);
-        return millis.matches("\\d{1,18}") && Long.parseLong(millis) >= earliest / NANOS_PER_MILLI
+        return millis.matches("\\d{1,18}")
+                && Long.parseLong(millis) >= earliest / NANOS_PER_MILLI
                 && Long.parseLong(millis) <= latest / NANOS_PER_MILLI;
     }
 
@@ -139,8 +152,13 @@ final class ProcessCanaries {
         try (InputStream bytes = Objects.requireNonNull(ClockReader.class.getResourceAsStream("/" + name))) {
             Files.copy(bytes, copy);
         }
-        return JavaCommand.of("-Xint", "-Xmx16m",
-                "-Xlog:disable", "-XX:+UseSerialGC", "-cp", directory.toString(),
+        return JavaCommand.of(
+                "-Xint",
+                "-Xmx16m",
+                "-Xlog:disable",
+                "-XX:+UseSerialGC",
+                "-cp",
+                directory.toString(),
                 ClockReader.class.getName());
     }
 }

@@ -15,7 +15,9 @@ public record Lie(Duration by, long gainedPpm, long sinceNanos) {
 
     /** What it tells at this time, both since 1970. */
     public long told(long nanos) {
-        BigInteger gained = BigInteger.valueOf(nanos - sinceNanos).multiply(BigInteger.valueOf(gainedPpm)).divide(BigInteger.valueOf(MILLION));
+        BigInteger gained = BigInteger.valueOf(nanos - sinceNanos)
+                .multiply(BigInteger.valueOf(gainedPpm))
+                .divide(BigInteger.valueOf(MILLION));
         return nanos + by.toNanos() + gained.longValueExact();
     }
 }

@@ -129,6 +129,7 @@ final class LyingCode {
     private static final int X86_JMP_BYTES = 5;
     /** A processor with branch target identification lets a call through a pointer land only on such an instruction. */
     private static final int ARM_BTI_C = 0xd503245f;
+
     private static final int ARM_B = 0x14000000;
     private static final int ARM_B_OFFSET_BITS = 0x03ffffff;
 
@@ -152,7 +153,8 @@ final class LyingCode {
             if (line.endsWith(":")) {
                 labels.put(prefix + line.substring(0, line.length() - 1), bytes.size());
             } else {
-                bytes.writeBytes(HexFormat.ofDelimiter(" ").parseHex(line.substring(2, HEX_WIDTH).strip()));
+                bytes.writeBytes(HexFormat.ofDelimiter(" ")
+                        .parseHex(line.substring(2, HEX_WIDTH).strip()));
             }
         }
         instructions = bytes.toByteArray();
@@ -182,8 +184,13 @@ final class LyingCode {
     }
 
     byte[] telling(Lie lie) {
-        return ByteBuffer.allocate(bytes()).order(ByteOrder.LITTLE_ENDIAN).put(instructions)
-                .putLong(lie.sinceNanos()).putLong(lie.gainedPpm()).putLong(lie.by().toNanos()).array();
+        return ByteBuffer.allocate(bytes())
+                .order(ByteOrder.LITTLE_ENDIAN)
+                .put(instructions)
+                .putLong(lie.sinceNanos())
+                .putLong(lie.gainedPpm())
+                .putLong(lie.by().toNanos())
+                .array();
     }
 
     int jumpBytes() {
@@ -197,6 +204,8 @@ final class LyingCode {
             return jump.put(X86_JMP).putInt(to - from - X86_JMP_BYTES).array();
         }
         int instructionsAhead = (to - from) / Integer.BYTES - 1;
-        return jump.putInt(ARM_BTI_C).putInt(ARM_B | (instructionsAhead & ARM_B_OFFSET_BITS)).array();
+        return jump.putInt(ARM_BTI_C)
+                .putInt(ARM_B | (instructionsAhead & ARM_B_OFFSET_BITS))
+                .array();
     }
 }

@@ -31,6 +31,7 @@ public final class ProcessClocks {
     private final long pid;
     /** Each process that was seen, with the address of its vDSO. */
     private final Set<String> processes = new LinkedHashSet<>();
+
     private final Vdso vdso;
     /** Where each begins. */
     private final Map<String, Integer> functions = new LinkedHashMap<>();
@@ -49,9 +50,14 @@ public final class ProcessClocks {
         this.pid = pid;
         List<String> lines = machine.run(READ, Long.toString(pid)).lines().toList();
         processes.addAll(lines.stream().filter(line -> line.contains(":")).toList());
-        String image = String.join("", lines.stream().filter(line -> !line.contains(":")).toList()).replace(" ", "");
+        String image = String.join(
+                        "", lines.stream().filter(line -> !line.contains(":")).toList())
+                .replace(" ", "");
         if (image.isEmpty()) {
-            throw new IOException(processes.isEmpty() ? "there is no process " + pid + " with a vDSO" : "the memory of process " + pid + " cannot be read");
+            throw new IOException(
+                    processes.isEmpty()
+                            ? "there is no process " + pid + " with a vDSO"
+                            : "the memory of process " + pid + " cannot be read");
         }
         vdso = new Vdso(HexFormat.of().parseHex(image));
         for (String function : vdso.code().functions()) {
@@ -71,8 +77,9 @@ public final class ProcessClocks {
             return OptionalLong.empty();
         }
         var server = new ProcessClocks(machine, Long.parseLong(listener));
-        boolean tells = changes(lie).entrySet().stream().allMatch(change ->
-                Arrays.equals(server.vdso.bytes(change.getKey(), change.getValue().length), change.getValue()));
+        boolean tells = changes(lie).entrySet().stream()
+                .allMatch(change ->
+                        Arrays.equals(server.vdso.bytes(change.getKey(), change.getValue().length), change.getValue()));
         return tells ? OptionalLong.of(server.pid) : OptionalLong.empty();
     }
 
@@ -87,19 +94,28 @@ public final class ProcessClocks {
     /** They see what they saw when this was made. What {@link #tell} added stays, as a thread may still be there. */
     public void restore() throws IOException {
         Map<Integer, byte[]> changes = new LinkedHashMap<>();
-        functions.values().forEach(start -> changes.put(start, vdso.bytes(start, vdso.code().jumpBytes())));
+        functions
+                .values()
+                .forEach(start ->
+                        changes.put(start, vdso.bytes(start, vdso.code().jumpBytes())));
         write(changes);
     }
 
     /** A process that was forked before its parent was changed has a copy of the earlier vDSO. */
     private void write(Map<Integer, byte[]> changes) throws IOException {
         write(changes, List.copyOf(processes));
-        write(changes, machine.run(READ, Long.toString(pid)).lines()
-                .filter(line -> line.contains(":") && processes.add(line)).toList());
+        write(
+                changes,
+                machine.run(READ, Long.toString(pid))
+                        .lines()
+                        .filter(line -> line.contains(":") && processes.add(line))
+                        .toList());
     }
 
     private void write(Map<Integer, byte[]> changes, List<String> to) throws IOException {
-        List<String> arguments = new ArrayList<>(List.of(String.join(" ", to), functions.values().stream().map(String::valueOf).collect(Collectors.joining(" "))));
+        List<String> arguments = new ArrayList<>(List.of(
+                String.join(" ", to),
+                functions.values().stream().map(String::valueOf).collect(Collectors.joining(" "))));
         changes.forEach((place, bytes) -> arguments.addAll(List.of(Integer.toString(place), octal(bytes))));
         machine.run(Duration.ofSeconds(10L + to.size()), WRITE, arguments.toArray(String[]::new));
     }

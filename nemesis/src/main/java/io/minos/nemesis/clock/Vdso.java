@@ -28,7 +28,8 @@ final class Vdso {
     /** @throws IOException it is of another kind of machine; the message is for people */
     Vdso(byte[] image) throws IOException {
         this.image = ByteBuffer.wrap(image.clone()).order(ByteOrder.LITTLE_ENDIAN);
-        if (image.length <= SECTION_COUNT || this.image.slice(0, ELF_64_LITTLE.length).compareTo(ByteBuffer.wrap(ELF_64_LITTLE)) != 0
+        if (image.length <= SECTION_COUNT
+                || this.image.slice(0, ELF_64_LITTLE.length).compareTo(ByteBuffer.wrap(ELF_64_LITTLE)) != 0
                 || !List.of(X86_64, AARCH64).contains(this.image.getShort(MACHINE))) {
             throw new IOException("its clock can be skewed only on x86-64 and ARM64");
         }
@@ -53,7 +54,10 @@ final class Vdso {
     }
 
     private int symbols() throws IOException {
-        return IntStream.range(0, image.getShort(SECTION_COUNT)).map(this::header).filter(header -> image.getInt(header + 4) == DYNAMIC_SYMBOLS).findFirst()
+        return IntStream.range(0, image.getShort(SECTION_COUNT))
+                .map(this::header)
+                .filter(header -> image.getInt(header + 4) == DYNAMIC_SYMBOLS)
+                .findFirst()
                 .orElseThrow(() -> new IOException("this kernel's vDSO does not list its functions"));
     }
 

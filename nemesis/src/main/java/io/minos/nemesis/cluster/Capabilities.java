@@ -45,8 +45,9 @@ public final class Capabilities {
      * @throws IllegalStateException if the cluster lacks it, which the plan rules out before a run starts
      */
     public <T> T get(Class<T> type) {
-        return find(type).orElseThrow(() ->
-                new IllegalStateException("this cluster lacks the capability " + type.getSimpleName()));
+        return find(type)
+                .orElseThrow(
+                        () -> new IllegalStateException("this cluster lacks the capability " + type.getSimpleName()));
     }
 
     public Nodes nodes() {

@@ -53,6 +53,8 @@ public interface Nodes {
 
     /** Returns the directory for the output of the commands that faults run. It is created when one runs. */
     default Path commandOutputs() {
-        return Path.of(System.getProperty("java.io.tmpdir"), "minos-commands-" + ProcessHandle.current().pid());
+        return Path.of(
+                System.getProperty("java.io.tmpdir"),
+                "minos-commands-" + ProcessHandle.current().pid());
     }
 }

@@ -34,26 +34,44 @@ import org.slf4j.LoggerFactory;
  * when this JVM ends in any way, and a host runs it by itself when the heartbeat stops.
  */
 public final class ByCommand implements Fault {
-    private static final Parameter<String> INJECT = required("inject", "the command that breaks a node", "kill -STOP {pid}")
+    private static final Parameter<String> INJECT = required(
+                    "inject", "the command that breaks a node", "kill -STOP {pid}")
             .means("`sh` runs this command once for each target to begin the fault.");
-    private static final Parameter<String> HEAL = required("heal", "the command that undoes the fault", "kill -CONT {pid}")
+    private static final Parameter<String> HEAL = required(
+                    "heal", "the command that undoes the fault", "kill -CONT {pid}")
             .means("`sh` runs this command once for each target to end the fault, even if `inject` has failed.");
-    private static final Parameter<String> EVIDENCE = new Parameter<>("evidence", "", "be a command that succeeds when the fault can be seen", given -> line("evidence", given))
+    private static final Parameter<String> EVIDENCE = new Parameter<>(
+                    "evidence",
+                    "",
+                    "be a command that succeeds when the fault can be seen",
+                    given -> line("evidence", given))
             .means("This command must fail before `inject`, and succeed while the fault is in force.");
     private static final Parameter<Duration> TIMEOUT = Parameters.duration("timeout", "30s")
             .means("Minos kills a command that runs for longer. `inject` may run on once the evidence shows.");
     /** The container or pod of each node, from n1 on. */
-    public static final Parameter<List<String>> CONTAINERS = new Parameter<>("containers", "", "be names with blanks between",
-            given -> Stream.of(given.getOrDefault("containers", "").split("[\\s,]+")).filter(name -> !name.isEmpty()).toList())
+    public static final Parameter<List<String>> CONTAINERS = new Parameter<>(
+                    "containers",
+                    "",
+                    "be names with blanks between",
+                    given -> Stream.of(given.getOrDefault("containers", "").split("[\\s,]+"))
+                            .filter(name -> !name.isEmpty())
+                            .toList())
             .means("These are the containers or pods of the nodes, in order. The target's replaces `{container}`.");
 
-    public static final FaultDefinition DEFINITION =
-            FaultDefinition.breaking(Part.COMMANDS, ByCommand::new,
-                    INJECT, HEAL, EVIDENCE, TIMEOUT, Parameters.WHERE, Parameters.REHEARSAL, CONTAINERS)
-            .needs(Capability.COMMANDS).traits(FaultTrait.RUNS_COMMAND)
+    public static final FaultDefinition DEFINITION = FaultDefinition.breaking(
+                    Part.COMMANDS,
+                    ByCommand::new,
+                    INJECT,
+                    HEAL,
+                    EVIDENCE,
+                    TIMEOUT,
+                    Parameters.WHERE,
+                    Parameters.REHEARSAL,
+                    CONTAINERS)
+            .needs(Capability.COMMANDS)
+            .traits(FaultTrait.RUNS_COMMAND)
             .notDrawn("needs commands of yours, in a scenario file")
-            .says("Your own commands inject a fault and heal it.",
-                    """
+            .says("Your own commands inject a fault and heal it.", """
                     sh runs each command on this machine, once per target, and the output goes to the run's \
                     commands/. After the timeout, Minos kills the command, but not its background processes.
                     inject may block until its fault ends, and has no timeout once the evidence shows. heal then runs \
@@ -85,6 +103,7 @@ public final class ByCommand implements Fault {
     private final List<CommandTarget> hit = new CopyOnWriteArrayList<>();
     /** Its lock is held while an inject command is started and during a heal, so that no heal misses an inject. */
     private final List<CommandTarget> unhealed = new ArrayList<>();
+
     private volatile boolean ending;
     private final Thread atShutdown = new Thread(this::healAtShutdown, "heal-at-shutdown");
 
@@ -106,15 +125,19 @@ public final class ByCommand implements Fault {
 
     private static String line(String name, Map<String, String> given) {
         String line = given.getOrDefault(name, "").strip();
-        Placeholders.unknown(line, List.of("node", "host", "port", "container", PID, DATA)).ifPresent(unknown -> {
-            throw new IllegalArgumentException(name + " cannot have {" + unknown + "}; there are {node}, {host}, {port}, {container}, {pid}, {data}, and ${" + unknown + "} is the shell's");
-        });
+        Placeholders.unknown(line, List.of("node", "host", "port", "container", PID, DATA))
+                .ifPresent(unknown -> {
+                    throw new IllegalArgumentException(name + " cannot have {" + unknown
+                            + "}; there are {node}, {host}, {port}, {container}, {pid}, {data}, and ${" + unknown
+                            + "} is the shell's");
+                });
         return line;
     }
 
     @Override
     public void inject(Consumer<Evidence> seen) throws IOException {
-        Runtime.getRuntime().addShutdownHook(atShutdown); // refused when the JVM goes down already: then nothing more is broken
+        Runtime.getRuntime()
+                .addShutdownHook(atShutdown); // refused when the JVM goes down already: then nothing more is broken
         Attempts attempts = new Attempts();
         for (String node : injection.targets()) {
             attempts.attempt(() -> start(node).awaitEffect(seen));
@@ -124,8 +147,13 @@ public final class ByCommand implements Fault {
     }
 
     private CommandTarget start(String node) throws IOException {
-        Host host = Parameters.WHERE.in(parameters).equals("host") ? cluster.nodes().machine(node) : Host.HERE;
-        var lines = new CommandTarget.Lines(host, filled(INJECT, node), filled(HEAL, node), filled(EVIDENCE, node),
+        Host host =
+                Parameters.WHERE.in(parameters).equals("host") ? cluster.nodes().machine(node) : Host.HERE;
+        var lines = new CommandTarget.Lines(
+                host,
+                filled(INJECT, node),
+                filled(HEAL, node),
+                filled(EVIDENCE, node),
                 TIMEOUT.in(parameters),
                 Placeholders.has(HEAL.in(parameters), PID) ? cluster.pid(node) : OptionalLong.empty());
         CommandTarget.Before before = CommandTarget.before(injection, node, lines);
@@ -150,22 +178,32 @@ public final class ByCommand implements Fault {
         Map<String, List<String>> values = new HashMap<>(
                 Map.of("node", List.of(node), "host", List.of(cluster.nodes().host(node))));
         if (Placeholders.has(line, "port")) {
-            values.put("port", List.of(Integer.toString(cluster.nodes().port(node).orElseThrow(() ->
-                    new IOException(node + " has no port to put in place of {port}")))));
+            values.put(
+                    "port",
+                    List.of(Integer.toString(cluster.nodes()
+                            .port(node)
+                            .orElseThrow(() -> new IOException(node + " has no port to put in place of {port}")))));
         }
         if (Placeholders.has(line, "container")) {
             List<String> named = CONTAINERS.in(parameters);
-            values.put("container", List.of(IntStream.range(0, named.size()).filter(i -> node.equals("n" + (i + 1)))
-                    .mapToObj(named::get).findFirst()
-                    .orElseThrow(() -> new IOException("the parameter containers has no name for " + node))));
+            values.put(
+                    "container",
+                    List.of(IntStream.range(0, named.size())
+                            .filter(i -> node.equals("n" + (i + 1)))
+                            .mapToObj(named::get)
+                            .findFirst()
+                            .orElseThrow(() -> new IOException("the parameter containers has no name for " + node))));
         }
         if (Placeholders.has(line, PID)) {
-            long pid = cluster.pid(node).orElseThrow(() -> new IOException("Minos knows no process of " + node + " to put in place of {pid}"));
+            long pid = cluster.pid(node)
+                    .orElseThrow(
+                            () -> new IOException("Minos knows no process of " + node + " to put in place of {pid}"));
             values.put(PID, List.of(Long.toString(pid)));
         }
         if (Placeholders.has(line, DATA)) {
-            DataFiles files = cluster.find(DataFiles.class).orElseThrow(() ->
-                    new IOException("Minos knows no data directory of " + node + " to put in place of {data}"));
+            DataFiles files = cluster.find(DataFiles.class)
+                    .orElseThrow(() ->
+                            new IOException("Minos knows no data directory of " + node + " to put in place of {data}"));
             values.put(DATA, List.of(files.data(node).toAbsolutePath().toString()));
         }
         return Placeholders.filledScript(line, values);
@@ -183,10 +221,11 @@ public final class ByCommand implements Fault {
         Attempts attempts = new Attempts();
         synchronized (unhealed) {
             unhealed.forEach(target -> target.beginHeal(seen));
-            List<CommandTarget> injecting = unhealed.stream().filter(CommandTarget::isInjecting).toList();
+            List<CommandTarget> injecting =
+                    unhealed.stream().filter(CommandTarget::isInjecting).toList();
             for (CommandTarget target : List.copyOf(unhealed)) {
-                attempts.attempt(injecting.contains(target) ? () -> target.healDuringInject(seen)
-                        : () -> heal(target, seen));
+                attempts.attempt(
+                        injecting.contains(target) ? () -> target.healDuringInject(seen) : () -> heal(target, seen));
             }
             attempts.attempt(() -> Attempts.together(injecting, target -> target.endInject(() -> ending)));
             injecting.forEach(target -> attempts.attempt(() -> heal(target, seen)));
@@ -208,8 +247,12 @@ public final class ByCommand implements Fault {
     @Override
     public List<Evidence> doubtsAboutHeal(boolean waits) {
         long endNanos = System.nanoTime()
-                + (waits ? Math.min(GONE_WITHIN.toNanos(), TIMEOUT.in(parameters).toNanos()) : 0);
-        return hit.stream().flatMap(target -> target.doubtAboutHeal(endNanos).stream()).toList();
+                + (waits
+                        ? Math.min(GONE_WITHIN.toNanos(), TIMEOUT.in(parameters).toNanos())
+                        : 0);
+        return hit.stream()
+                .flatMap(target -> target.doubtAboutHeal(endNanos).stream())
+                .toList();
     }
 
     @Override
@@ -237,7 +280,7 @@ public final class ByCommand implements Fault {
 
     private void healAtShutdown() {
         try {
-            healAtExit(seen -> { });
+            healAtExit(seen -> {});
         } catch (IOException e) {
             log.error("{} is not healed: {}", injection.id(), e.getMessage());
         }

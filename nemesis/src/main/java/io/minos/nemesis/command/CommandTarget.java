@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class CommandTarget {
     /** What was done to another machine may take a while to be seen from here. */
     private static final Duration SEEN_WITHIN = Duration.ofSeconds(10);
+
     private static final Duration LOOK_AGAIN = Duration.ofMillis(200);
     /** An evidence command that waits for the fault must not keep it from being injected. */
     private static final Duration LOOK_WITHIN = Duration.ofSeconds(3);
@@ -33,6 +34,7 @@ final class CommandTarget {
     private static final int TIMES_AS_LONG = 4;
     /** A heal command that fails quickly is tried again, since a connection may have dropped. */
     private static final int HEAL_ATTEMPTS = 3;
+
     private static final Duration HEAL_AGAIN_WITHIN = Duration.ofSeconds(5);
     /** How long an inject command that still runs has to notice the heal. */
     private static final Duration RETURNS_WITHIN = Duration.ofSeconds(1);
@@ -58,9 +60,11 @@ final class CommandTarget {
     private final RunningInject inject;
     /** The node's symptom, from when it is seen until it is reported. */
     private volatile NodeSymptoms.@Nullable Symptom symptom;
+
     private volatile boolean awaitsSymptom;
     /** How long the evidence command took to prove the fault. It is null unless that command must fail after the heal. */
     private volatile @Nullable Duration proofTook;
+
     private volatile boolean injectIsReported;
     private volatile boolean healing;
     private volatile boolean mayLinger = true;
@@ -85,9 +89,11 @@ final class CommandTarget {
     /** Looks at the node before it is hit. Without an evidence command that fails now, the node must show the fault. */
     static Before before(Injection injection, String node, Lines lines) throws IOException {
         boolean succeeded = !lines.evidence().isEmpty()
-                && Shell.run(lines.host(), lines.evidence(), evidenceOutput(injection, node), LOOK_WITHIN).succeeded();
+                && Shell.run(lines.host(), lines.evidence(), evidenceOutput(injection, node), LOOK_WITHIN)
+                        .succeeded();
         Optional<NodeSymptoms> symptoms = lines.evidence().isEmpty() || succeeded
-                ? Optional.of(new NodeSymptoms(injection.cluster(), node)) : Optional.empty();
+                ? Optional.of(new NodeSymptoms(injection.cluster(), node))
+                : Optional.empty();
         return new Before(succeeded, symptoms, new ProcessEnd(injection.cluster(), node));
     }
 
@@ -111,7 +117,8 @@ final class CommandTarget {
         while (!shows && !inject.await(LOOK_AGAIN)) {
             requireGoingOn();
             if (inject.age().compareTo(lines.timeout()) >= 0) {
-                inject.end(new Shell.Ended(false, "did not end within " + lines.timeout().toMillis() + " ms"));
+                inject.end(new Shell.Ended(
+                        false, "did not end within " + lines.timeout().toMillis() + " ms"));
             } else if (awaitsSymptom) {
                 shows = lookForSymptom();
             } else {
@@ -124,8 +131,10 @@ final class CommandTarget {
         if (before.symptoms().isEmpty()) {
             reportEvidenceCommand(looked.isPresent() ? looked.get() : awaitEvidenceCommand(), seen);
         } else if (before.evidenceSucceeded()) {
-            seen.accept(Evidence.note("evidence", node + ": it succeeded before inject, so it proves nothing; now: "
-                    + runEvidence(lines.timeout()).words()));
+            seen.accept(Evidence.note(
+                    "evidence",
+                    node + ": it succeeded before inject, so it proves nothing; now: "
+                            + runEvidence(lines.timeout()).words()));
         } else if (inject.outcome().filter(ended -> !ended.succeeded()).isPresent()) {
             awaitsSymptom = false;
             reportInject(seen);
@@ -163,8 +172,15 @@ final class CommandTarget {
     private void reportEvidenceCommand(Shell.Ended looked, Consumer<Evidence> seen) {
         String detail = node + ": " + looked.words();
         // The verdict quotes only this evidence, and the cause of a miss is mostly in the output of inject.
-        seen.accept(looked.succeeded() ? Evidence.proof("evidence", detail) : Evidence.against("evidence",
-                detail + "; inject: " + inject.outcome().map(Shell.Ended::words).orElse("still runs")));
+        seen.accept(
+                looked.succeeded()
+                        ? Evidence.proof("evidence", detail)
+                        : Evidence.against(
+                                "evidence",
+                                detail + "; inject: "
+                                        + inject.outcome()
+                                                .map(Shell.Ended::words)
+                                                .orElse("still runs")));
         reportInject(seen);
     }
 
@@ -188,7 +204,9 @@ final class CommandTarget {
     void observe(Consumer<Evidence> seen) {
         if (awaitsSymptom && lookForSymptom()) {
             awaitsSymptom = false;
-            seen.accept(Evidence.proof("node", node + " " + Optional.ofNullable(symptom).orElseThrow().words()));
+            seen.accept(Evidence.proof(
+                    "node",
+                    node + " " + Optional.ofNullable(symptom).orElseThrow().words()));
         }
         watch.take().ifPresent(seen);
         if (!awaitsSymptom) reportInject(seen);
@@ -200,7 +218,9 @@ final class CommandTarget {
         if (ended.isPresent() && !injectIsReported) {
             injectIsReported = true;
             boolean against = !ended.get().succeeded() && lines.evidence().isEmpty() && !healing;
-            seen.accept(new Evidence("inject", node + ": " + ended.get().words(),
+            seen.accept(new Evidence(
+                    "inject",
+                    node + ": " + ended.get().words(),
                     against ? Evidence.Weight.AGAINST : Evidence.Weight.NOTE));
         }
     }
@@ -212,8 +232,9 @@ final class CommandTarget {
             String why = injection.overlapped().getAsBoolean()
                     ? " showed no symptom that another fault in force could not have caused;"
                     : " did not end, stop answering or lose its leadership;";
-            seen.accept(Evidence.against("node", node + why
-                    + " give the fault an evidence command that fails before inject and succeeds after it"));
+            seen.accept(Evidence.against(
+                    "node",
+                    node + why + " give the fault an evidence command that fails before inject and succeeds after it"));
             reportInject(seen);
         }
     }
@@ -244,14 +265,18 @@ final class CommandTarget {
         boolean isOnTime = watch.hasLasted();
         boolean waits = true;
         while (waits && !inject.await(RETURNS_WITHIN)) {
-            waits = isOnTime && !hurries.getAsBoolean() && !Thread.currentThread().isInterrupted()
-                    && inject.age().compareTo(lines.timeout()) < 0 && stillShows();
+            waits = isOnTime
+                    && !hurries.getAsBoolean()
+                    && !Thread.currentThread().isInterrupted()
+                    && inject.age().compareTo(lines.timeout()) < 0
+                    && stillShows();
         }
         inject.end(new Shell.Ended(true, "it was still running after heal, so Minos ended it"));
     }
 
     private boolean stillShows() {
-        return before.symptoms().map(symptoms -> !symptoms.answers())
+        return before.symptoms()
+                .map(symptoms -> !symptoms.answers())
                 .orElseGet(() -> doubtAboutHeal(System.nanoTime()).isPresent());
     }
 
@@ -265,16 +290,22 @@ final class CommandTarget {
             seen.accept(Evidence.note("heal", node + ": " + healWithRetries()));
             will.revoke();
         } finally {
-            will.lapse().ifPresent(why ->
-                    seen.accept(Evidence.malfunction("heartbeat", "the fault on " + node + " " + why)));
+            will.lapse()
+                    .ifPresent(
+                            why -> seen.accept(Evidence.malfunction("heartbeat", "the fault on " + node + " " + why)));
         }
     }
 
     private String healWithRetries() throws IOException {
         Deadline deadline = Deadline.after(HEAL_AGAIN_WITHIN);
         Shell.Ended healed = runHeal();
-        for (int attempt = 2; attempt <= HEAL_ATTEMPTS && !healed.succeeded() && !healedOnce
-                && !deadline.hasPassed() && Deadline.pause(LOOK_AGAIN.toMillis()); attempt++) {
+        for (int attempt = 2;
+                attempt <= HEAL_ATTEMPTS
+                        && !healed.succeeded()
+                        && !healedOnce
+                        && !deadline.hasPassed()
+                        && Deadline.pause(LOOK_AGAIN.toMillis());
+                attempt++) {
             healed = runHeal();
         }
         if (healed.succeeded() || healedOnce) {
@@ -292,7 +323,8 @@ final class CommandTarget {
     /** Another fault or the end of Minos may have killed the process that the heal command was to resume. */
     private boolean namedProcessHasEnded() throws IOException {
         return lines.healPid().isPresent()
-                && HostProcess.of(cluster.nodes().machine(node), lines.healPid().getAsLong()).hasEnded();
+                && HostProcess.of(cluster.nodes().machine(node), lines.healPid().getAsLong())
+                        .hasEnded();
     }
 
     /** Returns the evidence that the fault is still in force at this time, although its heal command has succeeded. */
@@ -300,8 +332,8 @@ final class CommandTarget {
         Duration took = proofTook;
         Optional<String> doubt = took == null ? Optional.empty() : doubt(LOOK_WITHIN.plus(took), endNanos);
         if (doubt.isEmpty() && !inject.isRunning()) proofTook = null;
-        return doubt.map(why -> Evidence.note("heal-unconfirmed",
-                node + ": the heal command succeeded, but the evidence command " + why)
+        return doubt.map(why -> Evidence.note(
+                        "heal-unconfirmed", node + ": the heal command succeeded, but the evidence command " + why)
                 .stating(EvidenceFacts.of(EvidenceKind.HEAL_UNCONFIRMED)));
     }
 
@@ -319,7 +351,8 @@ final class CommandTarget {
 
     /** Returns whether a node without an evidence command has not responded since the heal. */
     boolean lingers() {
-        mayLinger = mayLinger && before.symptoms().filter(NodeSymptoms::isSilent).isPresent();
+        mayLinger =
+                mayLinger && before.symptoms().filter(NodeSymptoms::isSilent).isPresent();
         return mayLinger;
     }
 

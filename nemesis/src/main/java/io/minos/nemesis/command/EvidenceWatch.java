@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class EvidenceWatch {
     /** The evidence is checked so many times during a fault, and may miss one such part of the fault's length. */
     private static final int PARTS = 10;
+
     private static final Duration PERIOD_MIN = Duration.ofMillis(200);
     private static final Duration PERIOD_MAX = Duration.ofSeconds(2);
     private static final long CONFIRM_AFTER_MILLIS = 100;
@@ -35,6 +36,7 @@ final class EvidenceWatch {
     private final ProcessEnd process;
     /** The earliest time at which the fault can have begun. */
     private volatile long onsetNanos = System.nanoTime();
+
     private volatile boolean stopped;
     private @Nullable Thread toInterrupt;
     private @Nullable Evidence finding;
@@ -68,7 +70,8 @@ final class EvidenceWatch {
 
     /** Returns whether the fault has been in force for as long as it should. */
     boolean hasLasted() {
-        return !planned.isZero() && System.nanoTime() - onsetNanos >= planned.minus(period()).toNanos();
+        return !planned.isZero()
+                && System.nanoTime() - onsetNanos >= planned.minus(period()).toNanos();
     }
 
     private Duration period() {
@@ -84,7 +87,10 @@ final class EvidenceWatch {
             boolean early = !hasLasted();
             boolean crashed = process.look();
             // A single failure may be the check's own, such as a dropped connection.
-            if (early && !looked.succeeded() && Deadline.pause(CONFIRM_AFTER_MILLIS) && !stopped
+            if (early
+                    && !looked.succeeded()
+                    && Deadline.pause(CONFIRM_AFTER_MILLIS)
+                    && !stopped
                     && !attempt(check).succeeded()) {
                 report(judged(lastedNanos, looked, crashed, isSilence));
                 return;
@@ -107,10 +113,13 @@ final class EvidenceWatch {
         } else if (isSilence && process.mayBeHidden()) {
             return Evidence.note("evidence", stop + ", which is right if the command has restarted the node");
         }
-        String remedy = planned.isZero() ? "until the load ends; make it last until heal, or give it a for"
+        String remedy = planned.isZero()
+                ? "until the load ends; make it last until heal, or give it a for"
                 : seconds(planned.toNanos()) + "; make it last until heal, or shorten its for";
-        return Evidence.against("evidence", stop + ", and the fault should last " + remedy
-                + (isSilence ? ", or give it an evidence command" : ""))
+        return Evidence.against(
+                        "evidence",
+                        stop + ", and the fault should last " + remedy
+                                + (isSilence ? ", or give it an evidence command" : ""))
                 .stating(EvidenceFacts.of(EvidenceKind.ENDED_EARLY));
     }
 

@@ -10,6 +10,7 @@ final class NodeSymptoms {
     private static final Duration ANSWERS_BEFORE_WITHIN = Duration.ofSeconds(2);
     /** So many times as long as its answer took before, and at least this: a late answer is not a missing one. */
     private static final int TIMES_AS_LONG = 4;
+
     private static final Duration ANSWERS_WITHIN_MIN = Duration.ofMillis(500);
 
     /**
@@ -41,7 +42,8 @@ final class NodeSymptoms {
 
     /** Returns whether the node responded before and does not now, although Minos has not seen its process end. */
     boolean isSilent() {
-        boolean ended = pid.isPresent() && (cluster.processes().hasCrashed(node) || !cluster.pid(node).equals(pid));
+        boolean ended = pid.isPresent()
+                && (cluster.processes().hasCrashed(node) || !cluster.pid(node).equals(pid));
         return answered && !ended && !answers();
     }
 
@@ -59,7 +61,8 @@ final class NodeSymptoms {
             return Optional.of(
                     new Symptom("answered before, and does not within " + answersWithin.toMillis() + " ms now", true));
         }
-        return cluster.leader().filter(leader -> led && sameProcess && !leader.equals(node))
+        return cluster.leader()
+                .filter(leader -> led && sameProcess && !leader.equals(node))
                 .map(leader -> new Symptom("led before, and " + leader + " does now", false));
     }
 }

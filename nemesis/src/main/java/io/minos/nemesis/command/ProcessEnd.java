@@ -16,7 +16,11 @@ import java.util.OptionalLong;
 final class ProcessEnd {
     private static final int CONNECT_MILLIS = 500;
 
-    private enum Port { ACCEPTS, REFUSES, UNREACHABLE }
+    private enum Port {
+        ACCEPTS,
+        REFUSES,
+        UNREACHABLE
+    }
 
     private final Capabilities cluster;
     private final String node;
@@ -35,7 +39,8 @@ final class ProcessEnd {
 
     /** Returns whether the process has been seen to end, now or at an earlier call. */
     boolean look() {
-        if (pid.isPresent() && (cluster.processes().hasCrashed(node) || !cluster.pid(node).equals(pid))) {
+        if (pid.isPresent()
+                && (cluster.processes().hasCrashed(node) || !cluster.pid(node).equals(pid))) {
             ended = true;
         } else if (accepted && !ended) {
             Port port = port();
@@ -52,8 +57,12 @@ final class ProcessEnd {
 
     private Port port() {
         OptionalInt port = cluster.nodes().port(node);
-        return port.isEmpty() ? Port.UNREACHABLE : cluster.find(DirectAccess.class).orElse(DirectAccess.UNWATCHED)
-                .during(() -> connect(new InetSocketAddress(cluster.nodes().host(node), port.getAsInt())));
+        return port.isEmpty()
+                ? Port.UNREACHABLE
+                : cluster.find(DirectAccess.class)
+                        .orElse(DirectAccess.UNWATCHED)
+                        .during(() ->
+                                connect(new InetSocketAddress(cluster.nodes().host(node), port.getAsInt())));
     }
 
     private static Port connect(InetSocketAddress address) {

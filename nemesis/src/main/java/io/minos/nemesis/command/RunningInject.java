@@ -18,6 +18,7 @@ final class RunningInject {
     private static final Duration UNTIL_ENDED = Duration.ofDays(10_000);
     /** How long a tool has to undo its fault after SIGTERM. */
     private static final Duration CLEANS_UP_WITHIN = Duration.ofSeconds(5);
+
     private static final Duration KILLED_WITHIN = Duration.ofSeconds(5);
 
     private final long startNanos = System.nanoTime();
@@ -39,7 +40,8 @@ final class RunningInject {
 
     private Shell.Ended run(Host host, String line, Path output) {
         try {
-            return host.prefix().isEmpty() ? Shell.run(line, output, UNTIL_ENDED, shell::complete)
+            return host.prefix().isEmpty()
+                    ? Shell.run(line, output, UNTIL_ENDED, shell::complete)
                     : Shell.run(host, line, output, UNTIL_ENDED);
         } catch (IOException | RuntimeException e) {
             return new Shell.Ended(false, String.valueOf(e.getMessage()));
@@ -74,7 +76,8 @@ final class RunningInject {
             return;
         }
         List<ProcessHandle> processes = Stream.ofNullable(shell.getNow(null))
-                .flatMap(root -> Stream.concat(Stream.of(root), root.descendants())).toList();
+                .flatMap(root -> Stream.concat(Stream.of(root), root.descendants()))
+                .toList();
         processes.forEach(ProcessHandle::destroy);
         Deadline.await(CLEANS_UP_WITHIN, () -> processes.stream().noneMatch(RunningInject::isAlive));
         thread.interrupt();

@@ -19,10 +19,12 @@ public final class Devices {
      */
     public static final String SYNCED = "power-cut-synced";
 
-    static final String MAKE = ShellScripts.read(Devices.class, "make-device.sh").replace("SYNCED_FILE", SYNCED);
+    static final String MAKE =
+            ShellScripts.read(Devices.class, "make-device.sh").replace("SYNCED_FILE", SYNCED);
     private static final String MISSING = ShellScripts.read(Devices.class, "devices-missing.sh");
     /** The ioctl EXT4_IOC_SHUTDOWN: from now on nothing reaches the device, not even the journal. */
     private static final String CUT_POWER = "for disk; do xfs_io -x -c shutdown \"$disk\" || exit 1; done";
+
     private static final String FAIL = ShellScripts.read(Devices.class, "fail-device.sh");
     private static final String MOUNT_AGAIN = ShellScripts.read(Devices.class, "mount-again.sh");
 

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 final class FullDisk {
     /** Every write to it fails as one to a full disk does. */
     private static final Path ALWAYS_FULL = Path.of("/dev/full");
+
     private static final String ENGLISH = "No space left on device";
     private static final String QUOTA = "Disk quota exceeded";
     private static final String HERE = words();

@@ -49,12 +49,15 @@ final class FullDiskTrial {
      */
     static void write(FileChannel file) throws IOException {
         MappedByteBuffer map = file.map(FileChannel.MapMode.READ_WRITE, 0, PAGES * PAGE_BYTES);
-        Thread writer = new Thread(() -> {
-            for (int page = 0; page < PAGES; page++) {
-                map.put(page * PAGE_BYTES, WRITTEN);
-            }
-        }, "full-disk-trial");
-        writer.setUncaughtExceptionHandler((thread, error) -> log.debug("a write to a full disk failed: {}", error.toString()));
+        Thread writer = new Thread(
+                () -> {
+                    for (int page = 0; page < PAGES; page++) {
+                        map.put(page * PAGE_BYTES, WRITTEN);
+                    }
+                },
+                "full-disk-trial");
+        writer.setUncaughtExceptionHandler(
+                (thread, error) -> log.debug("a write to a full disk failed: {}", error.toString()));
         writer.start();
         Waits.run(() -> writer.join());
         for (int page = 0; page < PAGES; page++) {

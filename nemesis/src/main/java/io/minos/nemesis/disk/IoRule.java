@@ -19,12 +19,31 @@ import java.util.stream.Collectors;
  * @param delay how long the calling thread is held before the effect
  * @param share how much of a torn call reaches the disk, at least 0 and less than 1
  */
-public record IoRule(List<String> calls, List<Path> directories, String file, int count, boolean after,
-        Duration delay, Effect effect, double share) {
+public record IoRule(
+        List<String> calls,
+        List<Path> directories,
+        String file,
+        int count,
+        boolean after,
+        Duration delay,
+        Effect effect,
+        double share) {
 
     /** The calls that change files. Each name includes its variants, as {@code rename} does {@code renameat2}. */
-    public static final List<String> CALLS = List.of("create", "write", "pwrite", "fsync", "fdatasync", "msync",
-            "syncfs", "ftruncate", "fallocate", "rename", "unlink", "mkdir");
+    public static final List<String> CALLS = List.of(
+            "create",
+            "write",
+            "pwrite",
+            "fsync",
+            "fdatasync",
+            "msync",
+            "syncfs",
+            "ftruncate",
+            "fallocate",
+            "rename",
+            "unlink",
+            "mkdir");
+
     public static final List<String> SYNCS = List.of("fsync", "fdatasync", "msync", "syncfs");
     /** The calls that {@link Effect#TEAR} applies to. */
     public static final List<String> TEARABLE = List.of("write", "pwrite", "msync");
@@ -57,10 +76,14 @@ public record IoRule(List<String> calls, List<Path> directories, String file, in
     }
 
     List<String> arguments() {
-        return List.of("calls=" + String.join(",", calls),
+        return List.of(
+                "calls=" + String.join(",", calls),
                 "directories=" + directories.stream().map(Path::toString).collect(Collectors.joining("\n")),
-                "file=" + file, "count=" + count, "position=" + (after ? "after" : "before"),
-                String.format(Locale.ROOT, "delay=%.6f", delay.toNanos() / 1e9), "effect=" + effect.argument,
+                "file=" + file,
+                "count=" + count,
+                "position=" + (after ? "after" : "before"),
+                String.format(Locale.ROOT, "delay=%.6f", delay.toNanos() / 1e9),
+                "effect=" + effect.argument,
                 "share=" + share);
     }
 }

@@ -40,8 +40,9 @@ public record IoTrace(boolean attached, List<Call> calls, Optional<Hit> hit, Lis
             String[] fields = line.split("\t", -1);
             switch (fields[0]) {
                 case "attached" -> attached = true;
-                case "call" -> calls.add(
-                        new Call(fields[1], fields[2], Duration.of(Long.parseLong(fields[3]), ChronoUnit.MICROS)));
+                case "call" ->
+                    calls.add(
+                            new Call(fields[1], fields[2], Duration.of(Long.parseLong(fields[3]), ChronoUnit.MICROS)));
                 case "hit" -> hit = Optional.of(new Hit(fields[1], fields[2], fields[3]));
                 default -> errors.add(fields[fields.length - 1]);
             }

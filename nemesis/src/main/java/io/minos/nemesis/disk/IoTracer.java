@@ -103,8 +103,10 @@ public final class IoTracer implements AutoCloseable {
             await(IoTrace::attached);
             IoTrace trace = trace();
             if (!trace.attached()) {
-                throw new IOException(trace.errors().isEmpty() ? "the tracer does not attach to pid " + pids.get(0)
-                        : String.join("; ", trace.errors()));
+                throw new IOException(
+                        trace.errors().isEmpty()
+                                ? "the tracer does not attach to pid " + pids.get(0)
+                                : String.join("; ", trace.errors()));
             }
         } catch (IOException e) {
             close();
@@ -148,8 +150,11 @@ public final class IoTracer implements AutoCloseable {
 
     /** Returns when the call was hit, by {@link System#nanoTime}. That is Linux's monotonic clock, which the tracer reads. */
     public OptionalLong hitNanos() throws IOException {
-        return new String(Files.readAllBytes(output), StandardCharsets.UTF_8).lines().filter(line -> line.startsWith("hit\t"))
-                .mapToLong(line -> 1000 * Long.parseLong(line.substring(line.lastIndexOf('\t') + 1))).findFirst();
+        return new String(Files.readAllBytes(output), StandardCharsets.UTF_8)
+                .lines()
+                .filter(line -> line.startsWith("hit\t"))
+                .mapToLong(line -> 1000 * Long.parseLong(line.substring(line.lastIndexOf('\t') + 1)))
+                .findFirst();
     }
 
     /** Hits no further call, so that the trace's hit is final. A frozen process stays frozen until {@link #close}. */

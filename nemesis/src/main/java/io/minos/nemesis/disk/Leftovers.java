@@ -58,7 +58,8 @@ final class Leftovers {
 
     /** The kernel writes blanks and the like in octal, see fstab(5). */
     private static String unescaped(String path) {
-        return Pattern.compile("\\\\([0-7]{3})").matcher(path)
+        return Pattern.compile("\\\\([0-7]{3})")
+                .matcher(path)
                 .replaceAll(octal -> Matcher.quoteReplacement(Character.toString(Integer.parseInt(octal.group(1), 8))));
     }
 }

@@ -24,14 +24,14 @@ public record StoppedFiles(Host machine, Path directory, String log, int choice)
     private static final String DELETE = ShellScripts.read(StoppedFiles.class, "delete-matching.sh");
     private static final String CHOSEN_FILE = ShellScripts.read(StoppedFiles.class, "choose-file.sh");
     private static final String FLIP = ShellScripts.read(StoppedFiles.class, "flip.sh");
-    private static final String FLIP_BIT =
-            CHOSEN_FILE + ShellScripts.read(StoppedFiles.class, "choose-byte.sh") + FLIP;
+    private static final String FLIP_BIT = CHOSEN_FILE + ShellScripts.read(StoppedFiles.class, "choose-byte.sh") + FLIP;
     private static final String FLIP_BIT_OF_KEY =
             CHOSEN_FILE + ShellScripts.read(StoppedFiles.class, "choose-byte-of-key.sh") + FLIP;
     private static final Pattern PLAIN_KEY = Pattern.compile("[\\w/.-]{1,100}");
     private static final String CUT_END = CHOSEN_FILE + ShellScripts.read(StoppedFiles.class, "cut-end.sh");
     /** Writes the copy that {@code roll-back.sh} reads. */
     private static final String SAVE = "cd \"$1\" && tar -cf - . | gzip -1 > \"$1.earlier.tar.gz\"";
+
     private static final String ROLL_BACK = ShellScripts.read(StoppedFiles.class, "roll-back.sh");
 
     public StoppedFiles(Host machine, Path directory, String log) {
@@ -95,6 +95,8 @@ public record StoppedFiles(Host machine, Path directory, String log, int choice)
     private Optional<String> run(String script, String... more) throws IOException {
         String argument = more.length == 0 ? "" : more[0];
         String keys = more.length < 2 ? "" : more[1];
-        return Optional.of(machine.run(WITHIN, script, directory.toString(), log, argument, Integer.toString(choice), keys)).filter(said -> !said.isEmpty());
+        return Optional.of(machine.run(
+                        WITHIN, script, directory.toString(), log, argument, Integer.toString(choice), keys))
+                .filter(said -> !said.isEmpty());
     }
 }

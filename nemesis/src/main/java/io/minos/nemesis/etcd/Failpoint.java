@@ -31,18 +31,28 @@ import java.util.regex.Pattern;
 
 /** The targets do at one place in their program what a term of gofail says: they sleep there, fail or panic. A node that ends of it is started again to heal. */
 public final class Failpoint implements Fault {
-    private static final Parameter<String> NAME = required("name", "\\*|[A-Za-z_]\\w*", "a failpoint of the store's", "raftBeforeSave")
+    private static final Parameter<String> NAME = required(
+                    "name", "\\*|[A-Za-z_]\\w*", "a failpoint of the store's", "raftBeforeSave")
             .means("The fault activates this gofail failpoint, or a random one for `*`.");
     private static final Parameter<String> TERM = required("term", ".+", "what happens there", "sleep(\"300ms\")")
             .means("The failpoint does this, such as `panic` or `sleep(\"300ms\")`.");
-    public static final FaultDefinition DEFINITION = FaultDefinition.straining(Part.PROCESS,
-            it -> new Failpoint(it.cluster(), it.targets(), NAME.in(it.parameters()), TERM.in(it.parameters()), it.random()), NAME, TERM)
+    public static final FaultDefinition DEFINITION = FaultDefinition.straining(
+                    Part.PROCESS,
+                    it -> new Failpoint(
+                            it.cluster(),
+                            it.targets(),
+                            NAME.in(it.parameters()),
+                            TERM.in(it.parameters()),
+                            it.random()),
+                    NAME,
+                    TERM)
             .needs(Capability.FAILPOINTS)
             .traits(FaultTrait.SETS_FAILPOINT, FaultTrait.STALLS)
-            .drawn(Role.OUTAGE.of(8, LEADER, FOLLOWER).with(dice ->
-                    Map.of("name", "*", "term", dice.oneOf("panic", "panic", "sleep(\"100ms\")", "sleep(\"1s\")"))))
-            .says("A failpoint that was compiled into the store sleeps, fails or panics.",
-                    """
+            .drawn(Role.OUTAGE
+                    .of(8, LEADER, FOLLOWER)
+                    .with(dice -> Map.of(
+                            "name", "*", "term", dice.oneOf("panic", "panic", "sleep(\"100ms\")", "sleep(\"1s\")"))))
+            .says("A failpoint that was compiled into the store sleeps, fails or panics.", """
                     The name is that of a gofail failpoint, such as raftBeforeSave, or "*" for a random one. The term \
                     says what it does, such as panic or sleep("300ms"). A node that exits is restarted.
                     etcd's releases have no failpoints, so it must be built with gofail enabled.
@@ -53,7 +63,9 @@ public final class Failpoint implements Fault {
     private static final Duration PASSED_WITHIN = Duration.ofSeconds(5);
 
     /** gofail also counts {@code off}, {@code print}, and a {@code sleep} whose time it cannot read. */
-    private static final Pattern HARMS = Pattern.compile("panic|return|break|sleep\\(([1-9]\\d*|\"(?=[^\"]*[1-9])([\\d.]+([nuµm]?s|m|h))+\")\\)");
+    private static final Pattern HARMS =
+            Pattern.compile("panic|return|break|sleep\\(([1-9]\\d*|\"(?=[^\"]*[1-9])([\\d.]+([nuµm]?s|m|h))+\")\\)");
+
     private static final Pattern PANIC = Pattern.compile("failpoint panic");
 
     private final Capabilities cluster;
@@ -64,6 +76,7 @@ public final class Failpoint implements Fault {
     private final Map<String, LogWatch> panics = new LinkedHashMap<>();
     /** By node, why it is not proved yet. */
     private final Map<String, String> doubts = new LinkedHashMap<>();
+
     private final Set<String> proved = new LinkedHashSet<>();
     /** It is {@code *} until one has been drawn. */
     private String name;
@@ -80,7 +93,8 @@ public final class Failpoint implements Fault {
         return new Parameter<>(parameter, "", "be " + what, example, given -> {
             String text = given.getOrDefault(parameter, "").strip();
             if (!text.matches(form)) {
-                throw new IllegalArgumentException("failpoint needs " + parameter + ", " + what + ", such as " + example + (text.isEmpty() ? "" : ", not: " + text));
+                throw new IllegalArgumentException("failpoint needs " + parameter + ", " + what + ", such as " + example
+                        + (text.isEmpty() ? "" : ", not: " + text));
             }
             return text;
         });
@@ -89,7 +103,10 @@ public final class Failpoint implements Fault {
     @Override
     public void inject(Consumer<Evidence> seen) throws IOException {
         if (!HARMS.matcher(term).find()) {
-            seen.accept(Evidence.against("failpoint", "the term " + term + " does nothing to the store; use panic, return, or a sleep such as sleep(\"300ms\")"));
+            seen.accept(Evidence.against(
+                    "failpoint",
+                    "the term " + term
+                            + " does nothing to the store; use panic, return, or a sleep such as sleep(\"300ms\")"));
             return;
         }
         Attempts attempts = new Attempts();
@@ -117,7 +134,10 @@ public final class Failpoint implements Fault {
         try {
             failpoints.enable(name, term);
         } catch (IOException e) {
-            throw new IOException(node + ": " + e.getMessage() + "; a store has failpoints at " + failpoints.uri() + " if it was built with gofail", e);
+            throw new IOException(
+                    node + ": " + e.getMessage() + "; a store has failpoints at " + failpoints.uri()
+                            + " if it was built with gofail",
+                    e);
         }
         enabled.put(node, failpoints);
     }
@@ -146,8 +166,12 @@ public final class Failpoint implements Fault {
         }
         try {
             OptionalInt count = failpoints.count(name);
-            doubts.put(node, count.isPresent() ? "never came by " + name
-                    : "answers without a count of " + name + ", so nothing shows that it was reached; build it with a gofail that counts, such as 0.2");
+            doubts.put(
+                    node,
+                    count.isPresent()
+                            ? "never came by " + name
+                            : "answers without a count of " + name
+                                    + ", so nothing shows that it was reached; build it with a gofail that counts, such as 0.2");
             return count.orElse(0) > 0 ? "came by " + name + ", count " + count.getAsInt() : "";
         } catch (IOException e) {
             return ""; // it may be about to end

@@ -63,18 +63,24 @@ public record IoPoints(List<Point> points) {
         Map<Point, Integer> most = new TreeMap<>(ORDER);
         for (IoActivity activity : IoActivity.values()) {
             try (Stream<Path> files = Files.list(directory)) {
-                for (Path file : files.filter(one -> one.toString().endsWith(traceSuffix(activity))).toList()) {
+                for (Path file : files.filter(one -> one.toString().endsWith(traceSuffix(activity)))
+                        .toList()) {
                     Map<Point, Integer> counts = new TreeMap<>(ORDER);
                     List<IoTrace.Call> calls = IoTrace.read(file).calls();
                     UnaryOperator<String> patterns = patterns(calls);
-                    calls.forEach(call ->
-                            counts.merge(new Point(activity, call.name(), patterns.apply(call.file()), 0), 1, Integer::sum));
+                    calls.forEach(call -> counts.merge(
+                            new Point(activity, call.name(), patterns.apply(call.file()), 0), 1, Integer::sum));
                     counts.forEach((point, count) -> most.merge(point, count, Math::max));
                 }
             }
         }
-        return new IoPoints(most.entrySet().stream().map(entry ->
-                new Point(entry.getKey().activity(), entry.getKey().call(), entry.getKey().file(), entry.getValue())).toList());
+        return new IoPoints(most.entrySet().stream()
+                .map(entry -> new Point(
+                        entry.getKey().activity(),
+                        entry.getKey().call(),
+                        entry.getKey().file(),
+                        entry.getValue()))
+                .toList());
     }
 
     /**
@@ -84,7 +90,9 @@ public record IoPoints(List<Point> points) {
     private static UnaryOperator<String> patterns(List<IoTrace.Call> calls) {
         Set<String> files = calls.stream().map(IoTrace.Call::file).collect(Collectors.toSet());
         Map<String, String> temporary = new HashMap<>();
-        calls.stream().filter(call -> call.name().equals("rename")).map(call -> TEMPORARY.matcher(call.file()))
+        calls.stream()
+                .filter(call -> call.name().equals("rename"))
+                .map(call -> TEMPORARY.matcher(call.file()))
                 .filter(name -> name.matches() && files.contains(name.group(1)))
                 .forEach(name -> temporary.put(name.group(), name.group(1) + name.group(2) + "*"));
         return file -> pattern(temporary.getOrDefault(file, file));
@@ -92,8 +100,10 @@ public record IoPoints(List<Point> points) {
 
     /** Replaces the numbers and random words in a path, which differ from run to run, by {@code *}. */
     static String pattern(String file) {
-        return WORD.matcher(file).replaceAll(word ->
-                HEXADECIMAL.matcher(word.group()).matches() || RANDOM.matcher(word.group()).matches() ? "*"
+        return WORD.matcher(file)
+                .replaceAll(word -> HEXADECIMAL.matcher(word.group()).matches()
+                                || RANDOM.matcher(word.group()).matches()
+                        ? "*"
                         : word.group().replaceAll("\\d{2,}", "*"));
     }
 
@@ -101,8 +111,11 @@ public record IoPoints(List<Point> points) {
     public void write(Path file) throws IOException {
         ObjectNode root = JSON.createObjectNode();
         ArrayNode array = root.putArray("points");
-        points.forEach(point -> array.addObject().put("during", point.activity().text()).put("call", point.call())
-                .put("file", point.file()).put("count", point.count()));
+        points.forEach(point -> array.addObject()
+                .put("during", point.activity().text())
+                .put("call", point.call())
+                .put("file", point.file())
+                .put("count", point.count()));
         // A temporary file would be readable only by its owner, unlike the other files of a hunt.
         Path partial = file.resolveSibling(file.getFileName() + "." + UUID.randomUUID() + ".partial");
         Files.writeString(partial, root.toPrettyString() + "\n");
@@ -130,8 +143,12 @@ public record IoPoints(List<Point> points) {
     }
 
     private static Optional<Point> point(JsonNode entry) {
-        return Stream.of(IoActivity.values()).filter(activity -> activity.text().equals(entry.path("during").asText()))
-                .map(activity -> new Point(activity, entry.path("call").asText(), entry.path("file").asText(),
+        return Stream.of(IoActivity.values())
+                .filter(activity -> activity.text().equals(entry.path("during").asText()))
+                .map(activity -> new Point(
+                        activity,
+                        entry.path("call").asText(),
+                        entry.path("file").asText(),
                         entry.path("count").asInt()))
                 .filter(point -> IoPointSpec.ALL_CALLS.contains(point.call()))
                 .filter(point -> !point.file().isBlank() && point.count() > 0)

@@ -19,9 +19,12 @@ public final class MessageFault implements Fault {
     private static final Duration FIRST_WITHIN = Duration.ofSeconds(3);
     /** How long {@code reorder} holds a message back. */
     private static final Duration HELD_BACK = Duration.ofMillis(100);
+
     private static final Kind CUT = new Kind("dropped", spec -> copies(1, 0));
-    private static final Kind DELAY = new Kind("delayed", spec -> new Messages.Effect(1, 1,
-            spec.value("latency", Duration.class), spec.value("jitter", Duration.class)));
+    private static final Kind DELAY = new Kind(
+            "delayed",
+            spec -> new Messages.Effect(
+                    1, 1, spec.value("latency", Duration.class), spec.value("jitter", Duration.class)));
     private static final Map<FaultKind, Kind> KINDS = Map.of(
             FaultKind.PARTITION, CUT,
             FaultKind.PARTITION_ONE_WAY, CUT,
@@ -29,8 +32,8 @@ public final class MessageFault implements Fault {
             FaultKind.FLAPPING, CUT,
             FaultKind.LOSS, new Kind("dropped", spec -> copies(rate(spec), 0)),
             FaultKind.DUPLICATE, new Kind("duplicated", spec -> copies(rate(spec), 2)),
-            FaultKind.REORDER, new Kind("held back",
-                    spec -> new Messages.Effect(rate(spec), 1, HELD_BACK, Duration.ZERO)),
+            FaultKind.REORDER,
+                    new Kind("held back", spec -> new Messages.Effect(rate(spec), 1, HELD_BACK, Duration.ZERO)),
             FaultKind.LATENCY, DELAY,
             FaultKind.CLIENT_LATENCY, DELAY,
             FaultKind.RESPONSE_LOSS, CUT);
@@ -42,6 +45,7 @@ public final class MessageFault implements Fault {
     private final Kind kind;
     /** The last one is in force; flapping has one for each time that the links were down. */
     private final List<Messages.Rule> rules = new CopyOnWriteArrayList<>();
+
     private Optional<Turns> flapping = Optional.empty();
 
     MessageFault(FaultSpec spec, Injection injection) {
@@ -66,16 +70,15 @@ public final class MessageFault implements Fault {
     @Override
     public void inject(Consumer<Evidence> seen) {
         if (spec.kind() == FaultKind.FLAPPING) {
-            flapping = Optional.of(Turns.begin(spec.value("up", Duration.class), spec.value("down", Duration.class),
-                    this::apply, this::lift));
+            flapping = Optional.of(Turns.begin(
+                    spec.value("up", Duration.class), spec.value("down", Duration.class), this::apply, this::lift));
         } else {
             apply();
         }
     }
 
     private void apply() {
-        rules.add(injection.cluster().get(Messages.class).apply(kind.effect().apply(spec),
-                injection.ways()));
+        rules.add(injection.cluster().get(Messages.class).apply(kind.effect().apply(spec), injection.ways()));
     }
 
     private void lift() {
@@ -89,11 +92,13 @@ public final class MessageFault implements Fault {
     @Override
     public void heal(Consumer<Evidence> seen) {
         Deadline.await(FIRST_WITHIN, () -> hits() > 0);
-        flapping.ifPresent(turns -> turns.end(note -> { }));
+        flapping.ifPresent(turns -> turns.end(note -> {}));
         lift();
         long hits = hits();
-        seen.accept(hits > 0
-                ? Evidence.proof("messages", hits + (hits == 1 ? " message " : " messages ") + kind.fate())
-                : Evidence.against("messages", "no message was " + kind.fate() + "; aim the fault at links in use"));
+        seen.accept(
+                hits > 0
+                        ? Evidence.proof("messages", hits + (hits == 1 ? " message " : " messages ") + kind.fate())
+                        : Evidence.against(
+                                "messages", "no message was " + kind.fate() + "; aim the fault at links in use"));
     }
 }

@@ -47,9 +47,12 @@ public sealed interface Moment {
 
         @Override
         public Optional<Seen> in(ClusterState now) {
-            return now.reign().filter(reign -> reign.age().compareTo(within) < 0)
-                    .map(reign -> new Seen(Optional.empty(), reign.leader() + " was elected"
-                            + (reign.term() == 0 ? "" : " in term " + reign.term()) + ", at most " + reign.age().toMillis() + " ms ago"));
+            return now.reign()
+                    .filter(reign -> reign.age().compareTo(within) < 0)
+                    .map(reign -> new Seen(
+                            Optional.empty(),
+                            reign.leader() + " was elected" + (reign.term() == 0 ? "" : " in term " + reign.term())
+                                    + ", at most " + reign.age().toMillis() + " ms ago"));
         }
     }
 
@@ -68,8 +71,11 @@ public sealed interface Moment {
 
         @Override
         public Optional<Seen> in(ClusterState now) {
-            return now.lags().entrySet().stream().filter(lag -> lag.getValue() >= entries).max(Map.Entry.comparingByValue())
-                    .map(lag -> new Seen(Optional.of(lag.getKey()), lag.getKey() + " is " + lag.getValue() + " entries behind"));
+            return now.lags().entrySet().stream()
+                    .filter(lag -> lag.getValue() >= entries)
+                    .max(Map.Entry.comparingByValue())
+                    .map(lag -> new Seen(
+                            Optional.of(lag.getKey()), lag.getKey() + " is " + lag.getValue() + " entries behind"));
         }
     }
 
@@ -82,7 +88,9 @@ public sealed interface Moment {
 
         @Override
         public Optional<Seen> in(ClusterState now) {
-            return now.snapshotReceivers().stream().findFirst().map(follower -> new Seen(Optional.of(follower), "a snapshot is on its way to " + follower));
+            return now.snapshotReceivers().stream()
+                    .findFirst()
+                    .map(follower -> new Seen(Optional.of(follower), "a snapshot is on its way to " + follower));
         }
     }
 
@@ -99,7 +107,9 @@ public sealed interface Moment {
 
         @Override
         public Optional<Seen> in(ClusterState now) {
-            return now.leaseEnds().filter(left -> left.compareTo(within) < 0).map(left -> new Seen(Optional.empty(), "a lease expires in " + left.toMillis() + " ms"));
+            return now.leaseEnds()
+                    .filter(left -> left.compareTo(within) < 0)
+                    .map(left -> new Seen(Optional.empty(), "a lease expires in " + left.toMillis() + " ms"));
         }
     }
 
@@ -112,13 +122,19 @@ public sealed interface Moment {
 
         @Override
         public Optional<Seen> in(ClusterState now) {
-            return now.hasRecovered() ? Optional.of(new Seen(Optional.empty(), "every node serves writes and reads")) : Optional.empty();
+            return now.hasRecovered()
+                    ? Optional.of(new Seen(Optional.empty(), "every node serves writes and reads"))
+                    : Optional.empty();
         }
     }
 
     /** What Minos's own requests make a node do. */
     enum Work {
-        COMPACTION, DEFRAGMENTATION, SNAPSHOT, MEMBERSHIP_CHANGE, LEADERSHIP_TRANSFER;
+        COMPACTION,
+        DEFRAGMENTATION,
+        SNAPSHOT,
+        MEMBERSHIP_CHANGE,
+        LEADERSHIP_TRANSFER;
 
         /** Returns its name in scenario files. */
         public String text() {

@@ -37,7 +37,11 @@ enum NodeGroup implements Target {
      * @param allowed whether the blast radius allows these nodes together
      * @return an empty list if there is no such group now
      */
-    List<String> draw(int members, List<String> free, List<String> leaders, Predicate<Collection<String>> allowed,
+    List<String> draw(
+            int members,
+            List<String> free,
+            List<String> leaders,
+            Predicate<Collection<String>> allowed,
             RandomGenerator random) {
         List<String> chosen = new ArrayList<>();
         if (this == LEADER_AND_FOLLOWER) {
@@ -46,11 +50,17 @@ enum NodeGroup implements Target {
         } else {
             add(chosen, size(members), free, allowed, random);
         }
-        return chosen.size() == size(members) ? free.stream().filter(chosen::contains).toList() : List.of();
+        return chosen.size() == size(members)
+                ? free.stream().filter(chosen::contains).toList()
+                : List.of();
     }
 
-    private static void add(List<String> chosen, int count, List<String> candidates,
-            Predicate<Collection<String>> allowed, RandomGenerator random) {
+    private static void add(
+            List<String> chosen,
+            int count,
+            List<String> candidates,
+            Predicate<Collection<String>> allowed,
+            RandomGenerator random) {
         int wanted = chosen.size() + count;
         List<String> left = new ArrayList<>(candidates);
         while (chosen.size() < wanted && !left.isEmpty()) {

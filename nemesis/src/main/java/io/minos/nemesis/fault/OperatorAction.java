@@ -28,7 +28,7 @@ public enum OperatorAction {
     public Moment.Work work() {
         return switch (this) {
             case ADD_MEMBER, ADD_LEARNER, REMOVE_MEMBER, PROMOTE, DROP_REPLICA, ADD_REPLICA ->
-                    Moment.Work.MEMBERSHIP_CHANGE;
+                Moment.Work.MEMBERSHIP_CHANGE;
             case TRANSFER_LEADER -> Moment.Work.LEADERSHIP_TRANSFER;
             case SNAPSHOT -> Moment.Work.SNAPSHOT;
             case COMPACT, EXPIRE -> Moment.Work.COMPACTION;

@@ -13,11 +13,16 @@ import java.util.function.Function;
  * @param reading of all that is given, since parameters may exclude or bound each other
  * @param meaning one plain sentence for the reference and the schema, in Markdown
  */
-public record Parameter<T>(String name, String otherwise, String form, String example,
-        Function<Map<String, String>, T> reading, String meaning) {
+public record Parameter<T>(
+        String name,
+        String otherwise,
+        String form,
+        String example,
+        Function<Map<String, String>, T> reading,
+        String meaning) {
     /** Creates a parameter that gets its sentence from {@link #means}. */
-    public Parameter(String name, String otherwise, String form, String example,
-            Function<Map<String, String>, T> reading) {
+    public Parameter(
+            String name, String otherwise, String form, String example, Function<Map<String, String>, T> reading) {
         this(name, otherwise, form, example, reading, "");
     }
 

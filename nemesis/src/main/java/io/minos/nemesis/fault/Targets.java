@@ -21,7 +21,9 @@ import java.util.random.RandomGenerator;
 record Targets(Capabilities cluster, BiPredicate<FaultKind, String> inForce, Predicate<Collection<String>> allowed) {
     /** Whether there is somebody; not asked of what names its links, nor of names that no node has, about which there is a complaint when it is injected. */
     boolean any(FaultSpec spec, List<String> leaders) {
-        return spec.namesItsNodes() ? allowed.test(spec.namedNodes()) : any(spec.kind(), spec.target(), free(spec.kind()), leaders);
+        return spec.namesItsNodes()
+                ? allowed.test(spec.namedNodes())
+                : any(spec.kind(), spec.target(), free(spec.kind()), leaders);
     }
 
     private boolean any(FaultKind kind, Target target, List<String> free, List<String> leaders) {
@@ -30,7 +32,8 @@ record Targets(Capabilities cluster, BiPredicate<FaultKind, String> inForce, Pre
         } else if (target instanceof NodeGroup group) {
             return !draw(group, kind, free, leaders, new SplittableRandom(0)).isEmpty();
         } else if (target instanceof Target.Named named) {
-            return free.containsAll(named.nodes()) && allowed.test(named.nodes()) || !cluster.names().containsAll(named.nodes());
+            return free.containsAll(named.nodes()) && allowed.test(named.nodes())
+                    || !cluster.names().containsAll(named.nodes());
         } else if (target instanceof Target.Leader) {
             return leaders.stream().anyMatch(free::contains);
         } else if (target instanceof Target.Follower) {
@@ -49,36 +52,47 @@ record Targets(Capabilities cluster, BiPredicate<FaultKind, String> inForce, Pre
         if (target instanceof NodeGroup group) {
             return group.require(draw(group, spec.kind(), free, leaders, random));
         }
-        boolean allAreMeant = target instanceof Target.Named || target instanceof Target.All && spec.kind().definition().part() != Part.PROCESS;
-        List<String> among = target instanceof Target.Named ? cluster.names()
+        boolean allAreMeant = target instanceof Target.Named
+                || target instanceof Target.All && spec.kind().definition().part() != Part.PROCESS;
+        List<String> among = target instanceof Target.Named
+                ? cluster.names()
                 : allAreMeant || free.isEmpty() ? eligible(spec.kind()) : free;
         List<String> chosen = target.chooseAmong(target.needsLeader() ? ledBy(leaders, among) : among, leaders, random);
         if (!allowed.test(chosen)) {
-            throw new IllegalStateException("with " + String.join(", ", chosen) + " more nodes would be under faults than the blast radius allows");
+            throw new IllegalStateException("with " + String.join(", ", chosen)
+                    + " more nodes would be under faults than the blast radius allows");
         }
         return chosen;
     }
 
     /** A group is of backends if the fault needs their data or their leader, and otherwise of the other nodes. */
-    private List<String> draw(NodeGroup group, FaultKind kind, List<String> free, List<String> leaders,
-            RandomGenerator random) {
+    private List<String> draw(
+            NodeGroup group, FaultKind kind, List<String> free, List<String> leaders, RandomGenerator random) {
         List<String> backends = cluster.nodes().backends();
-        boolean ofBackends = group.needsLeader() ? !leaders.isEmpty() && backends.containsAll(leaders)
+        boolean ofBackends = group.needsLeader()
+                ? !leaders.isEmpty() && backends.containsAll(leaders)
                 : kind.needsData() && backends.containsAll(cluster.nodes().withData());
-        List<String> tier = cluster.names().stream().filter(node -> backends.contains(node) == ofBackends).toList();
+        List<String> tier = cluster.names().stream()
+                .filter(node -> backends.contains(node) == ofBackends)
+                .toList();
         return group.draw(tier.size(), free.stream().filter(tier::contains).toList(), leaders, allowed, random);
     }
 
     /** A backend is no follower of a node that has clients. */
     private List<String> ledBy(List<String> leaders, List<String> nodes) {
         List<String> backends = cluster.nodes().backends();
-        return nodes.stream().filter(node -> !backends.contains(node) || backends.containsAll(leaders)).toList();
+        return nodes.stream()
+                .filter(node -> !backends.contains(node) || backends.containsAll(leaders))
+                .toList();
     }
 
     /** Backends have no clients, and the other nodes may have no data. */
     private List<String> eligible(FaultKind kind) {
-        return (kind.needsData() ? cluster.nodes().withData() : cluster.names()).stream()
-                .filter(node -> !kind.needsClients() || !cluster.nodes().backends().contains(node)).toList();
+        return (kind.needsData() ? cluster.nodes().withData() : cluster.names())
+                .stream()
+                        .filter(node -> !kind.needsClients()
+                                || !cluster.nodes().backends().contains(node))
+                        .toList();
     }
 
     /** A process can have only one tracer. */
@@ -88,7 +102,9 @@ record Targets(Capabilities cluster, BiPredicate<FaultKind, String> inForce, Pre
 
     private List<String> free(FaultKind kind) {
         Part part = kind.definition().part();
-        List<FaultKind> inTheWay = Arrays.stream(FaultKind.values()).filter(other -> other.definition().breaks(part) || shareTracer(kind, other)).toList();
+        List<FaultKind> inTheWay = Arrays.stream(FaultKind.values())
+                .filter(other -> other.definition().breaks(part) || shareTracer(kind, other))
+                .toList();
         return eligible(kind).stream()
                 .filter(node -> inTheWay.stream().noneMatch(other -> inForce.test(other, node)))
                 .filter(node -> allowed.test(List.of(node)))

@@ -15,13 +15,14 @@ import java.util.function.Consumer;
 /** An operator begins a downgrade, and cancels it to heal. No node changes its program. */
 public record BegunDowngrade(Operators operators, String node) implements Fault {
     /** It is exclusive because a cluster that is going down may refuse a new member of the newer version. */
-    public static final FaultDefinition DEFINITION = FaultDefinition.straining(Part.MEMBERSHIP,
-                    it -> new BegunDowngrade(it.cluster().get(Operators.class), it.targets().get(0)))
+    public static final FaultDefinition DEFINITION = FaultDefinition.straining(
+                    Part.MEMBERSHIP,
+                    it -> new BegunDowngrade(
+                            it.cluster().get(Operators.class), it.targets().get(0)))
             .forOneNode()
             .needs(Capability.OPERATORS, Capability.DOWNGRADES)
             .drawn(Role.EXCLUSIVE.of(2, Aim.RANDOM))
-            .says("An operator begins a downgrade, and later cancels it.",
-                    EtcdHelp.DOWNGRADE);
+            .says("An operator begins a downgrade, and later cancels it.", EtcdHelp.DOWNGRADE);
 
     @Override
     public void inject(Consumer<Evidence> seen) throws IOException {

@@ -134,8 +134,9 @@ public final class DeclaredOperators implements Operators, Membership {
     @Override
     public Set<String> list() throws IOException {
         Set<String> listed = new TreeSet<>();
-        reach(Optional.empty(), "", members -> true).forEach((node, votes) -> listed.add(
-                node + (removals.containsKey(node) ? "#" + (removals.get(node) + 1) : "")
+        reach(Optional.empty(), "", members -> true)
+                .forEach((node, votes) -> listed.add(node
+                        + (removals.containsKey(node) ? "#" + (removals.get(node) + 1) : "")
                         + (votes ? "" : " (learner)")));
         return listed;
     }
@@ -170,7 +171,8 @@ public final class DeclaredOperators implements Operators, Membership {
      */
     private void awaitForgotten(String node) throws IOException {
         if (cluster.pid(node).isPresent()) return; // An earlier try has started the new member.
-        Set<String> unaware = new TreeSet<>(reach(Optional.empty(), node, members -> true).keySet());
+        Set<String> unaware =
+                new TreeSet<>(reach(Optional.empty(), node, members -> true).keySet());
         if (unaware.contains(node)) return; // An earlier try has added it.
         Deadline deadline = Deadline.after(CHANGE_WITHIN);
         do {
@@ -183,15 +185,18 @@ public final class DeclaredOperators implements Operators, Membership {
 
     private boolean hasForgotten(String other, String node) {
         try {
-            return cluster.pid(other).isPresent() && !store.actions().members(other).containsKey(node);
+            return cluster.pid(other).isPresent()
+                    && !store.actions().members(other).containsKey(node);
         } catch (IOException notListed) { // Some stores list their members only at the leader.
-            return cluster.find(Restarts.class).map(restarts -> restarts.serves(other)).orElse(true);
+            return cluster.find(Restarts.class)
+                    .map(restarts -> restarts.serves(other))
+                    .orElse(true);
         }
     }
 
     /** Repeats the action until it succeeds, and returns the members once another node lists them as wanted. */
-    private Map<String, Boolean> reach(Optional<OperatorAction> action, String node,
-            Predicate<Map<String, Boolean>> wanted) throws IOException {
+    private Map<String, Boolean> reach(
+            Optional<OperatorAction> action, String node, Predicate<Map<String, Boolean>> wanted) throws IOException {
         long endNanos = System.nanoTime() + CHANGE_WITHIN.toNanos();
         boolean succeeded = false;
         int attempts = 0;
@@ -215,19 +220,24 @@ public final class DeclaredOperators implements Operators, Membership {
             }
         } while (System.nanoTime() - endNanos < 0 && Deadline.pause(POLL_MILLIS));
         throw new IOException(action.map(one -> one.text() + " for " + node).orElse("waiting for the members")
-                + (succeeded ? " succeeded, but " : " failed for " + CHANGE_WITHIN.toSeconds() + " s: ") + problem);
+                + (succeeded ? " succeeded, but " : " failed for " + CHANGE_WITHIN.toSeconds() + " s: ")
+                + problem);
     }
 
     private List<String> runningLeaderFirst() {
-        return Stream.concat(cluster.leader().stream(), cluster.names().stream()).distinct()
-                .filter(node -> cluster.pid(node).isPresent()).toList();
+        return Stream.concat(cluster.leader().stream(), cluster.names().stream())
+                .distinct()
+                .filter(node -> cluster.pid(node).isPresent())
+                .toList();
     }
 
     /** The node that joins or leaves is asked only if it leads, and last, since it may know least of the change. */
     private Map<String, Boolean> members(List<String> running, String subject) throws IOException {
         IOException failure = new IOException("no node answers");
-        for (String node : Stream.concat(running.stream().filter(one -> !one.equals(subject)),
-                cluster.leader().filter(subject::equals).stream()).toList()) {
+        for (String node : Stream.concat(
+                        running.stream().filter(one -> !one.equals(subject)),
+                        cluster.leader().filter(subject::equals).stream())
+                .toList()) {
             try {
                 if (cluster.nodes().answers(node, ANSWERS_WITHIN)) {
                     Map<String, Boolean> members = store.actions().members(node);
@@ -262,9 +272,16 @@ public final class DeclaredOperators implements Operators, Membership {
     }
 
     /** Sends a request that the history does not show, and reports it to the triggers unless this class will. */
-    static String announced(Capabilities cluster, Moment.Work work, String name, String node, String subject,
-            MomentSources.Unrecorded request) throws IOException {
-        return cluster.find(DeclaredOperators.class).isPresent() ? request.send()
+    static String announced(
+            Capabilities cluster,
+            Moment.Work work,
+            String name,
+            String node,
+            String subject,
+            MomentSources.Unrecorded request)
+            throws IOException {
+        return cluster.find(DeclaredOperators.class).isPresent()
+                ? request.send()
                 : MomentSources.send(cluster, work, name, node, subject, request);
     }
 }

@@ -20,11 +20,11 @@ import java.util.function.Consumer;
 /** An operator scales the data down, so that running nodes lose their replicas, and scales it up again to heal. */
 public final class DroppedReplica implements Fault {
     public static final FaultDefinition DEFINITION = FaultDefinition.straining(Part.MEMBERSHIP, DroppedReplica::new)
-            .needs(Capability.OPERATORS, Capability.DECLARED_ACTIONS).performs(OperatorAction.DROP_REPLICA)
+            .needs(Capability.OPERATORS, Capability.DECLARED_ACTIONS)
+            .performs(OperatorAction.DROP_REPLICA)
             .traits(FaultTrait.CHANGES_MEMBERS)
             .drawn(Role.EXCLUSIVE.of(3, Aim.LEADER, Aim.FOLLOWER).ifNodeCanBeLost())
-            .says("The targets lose their replicas, and later get new ones.",
-                    SharedHelp.OPERATOR_COMMANDS);
+            .says("The targets lose their replicas, and later get new ones.", SharedHelp.OPERATOR_COMMANDS);
 
     private final Injection injection;
     /** A request that failed may have taken effect too. */

@@ -25,12 +25,15 @@ import java.util.function.Consumer;
 public final class ExtraMember implements Fault {
     private static final Parameter<Boolean> PROMOTE = Parameters.flag("promote", "true")
             .means("With `true`, the learner is promoted to a voter before it is removed.");
-    public static final FaultDefinition DEFINITION = FaultDefinition.straining(Part.MEMBERSHIP, ExtraMember::new, PROMOTE)
+    public static final FaultDefinition DEFINITION = FaultDefinition.straining(
+                    Part.MEMBERSHIP, ExtraMember::new, PROMOTE)
             .forOneNode()
-            .needs(Capability.MEMBERS, Capability.SPARE_NODE).performs(OperatorAction.ADD_LEARNER)
+            .needs(Capability.MEMBERS, Capability.SPARE_NODE)
+            .performs(OperatorAction.ADD_LEARNER)
             .traits(FaultTrait.CHANGES_MEMBERS, FaultTrait.ADDS_NODE)
             .drawn(Role.PROCEDURE.of(1.5, RANDOM).with("promote", "true", "false"))
-            .says("An operator adds a learner, which may become a voter, and removes it again.",
+            .says(
+                    "An operator adds a learner, which may become a voter, and removes it again.",
                     """
                     Clients and other faults ignore the extra node, and no member can be replaced meanwhile.
                     """,
@@ -50,7 +53,10 @@ public final class ExtraMember implements Fault {
     @Override
     public void inject(Consumer<Evidence> seen) throws IOException {
         Membership members = cluster.get(Membership.class);
-        String node = cluster.nodes().spare().filter(spare -> cluster.pid(spare).isEmpty()).orElseThrow(() -> new IOException("there is no free place for one more node"));
+        String node = cluster.nodes()
+                .spare()
+                .filter(spare -> cluster.pid(spare).isEmpty())
+                .orElseThrow(() -> new IOException("there is no free place for one more node"));
         Set<String> before = members.list();
         added = Optional.of(node);
         members.add(node, true);

@@ -32,7 +32,8 @@ public final class Failover implements Fault {
             .needs(Capability.PROCESSES, Capability.FILES, Capability.LEADER, Capability.STANDBYS)
             .traits(FaultTrait.ENDS_PROCESS, FaultTrait.CHANGES_MEMBERS)
             .drawn(Role.EXCLUSIVE.of(6, Aim.LEADER))
-            .says("The primary is killed and a standby is promoted; the old primary later joins as a new standby.",
+            .says(
+                    "The primary is killed and a standby is promoted; the old primary later joins as a new standby.",
                     """
                     The target must be the leader, and the store must declare the operator action promote. Healing \
                     erases the old leader's data. If no standby was promoted, healing only restarts the old leader.
@@ -47,6 +48,7 @@ public final class Failover implements Fault {
     private final String primary;
     /** The standbys that could be promoted, with the processes that they had then. */
     private final Map<String, OptionalLong> candidates = new HashMap<>();
+
     private boolean killed;
     private boolean replaced;
 
@@ -59,10 +61,11 @@ public final class Failover implements Fault {
     @Override
     public void inject(Consumer<Evidence> seen) throws IOException {
         List<String> standbys = cluster.names().stream()
-                .filter(node -> !node.equals(primary) && cluster.nodes().answers(node, ANSWERS_WITHIN)).toList();
+                .filter(node -> !node.equals(primary) && cluster.nodes().answers(node, ANSWERS_WITHIN))
+                .toList();
         if (standbys.isEmpty() || cluster.leader().filter(primary::equals).isEmpty()) {
-            seen.accept(Evidence.against("leader-change",
-                    standbys.isEmpty() ? "no standby answers" : primary + " is not the leader"));
+            seen.accept(Evidence.against(
+                    "leader-change", standbys.isEmpty() ? "no standby answers" : primary + " is not the leader"));
             return;
         }
         String standby = standbys.get(injection.random().nextInt(standbys.size()));
@@ -71,9 +74,12 @@ public final class Failover implements Fault {
         cluster.processes().kill(primary);
         injection.network().refuseClients(primary);
         cluster.get(DeclaredOperators.class).promoteStandby(standby);
-        seen.accept(Deadline.await(LEADS_WITHIN, () -> successor().isPresent())
-                ? Evidence.proof("leader-change", primary + " → " + successor().orElse(standby))
-                : Evidence.against("leader-change", "promote succeeded for " + standby + ", but no standby leads"));
+        seen.accept(
+                Deadline.await(LEADS_WITHIN, () -> successor().isPresent())
+                        ? Evidence.proof(
+                                "leader-change", primary + " → " + successor().orElse(standby))
+                        : Evidence.against(
+                                "leader-change", "promote succeeded for " + standby + ", but no standby leads"));
     }
 
     /** The action may choose another standby, such as the one with the longest log. */
@@ -85,12 +91,19 @@ public final class Failover implements Fault {
 
     /** Another fault may have hit a standby as it was promoted. The old primary would then be a second one. */
     private boolean wasPromotedUnseen() throws IOException {
-        if (!Deadline.await(RETURNS_WITHIN, () -> successor().isPresent() || candidates.keySet().stream()
-                .allMatch(node -> cluster.pid(node).isPresent() && cluster.nodes().answers(node, ANSWERS_WITHIN)))) {
+        if (!Deadline.await(
+                RETURNS_WITHIN,
+                () -> successor().isPresent()
+                        || candidates.keySet().stream()
+                                .allMatch(node -> cluster.pid(node).isPresent()
+                                        && cluster.nodes().answers(node, ANSWERS_WITHIN)))) {
             throw new IOException(primary + " stays down, because a standby that does not answer may be promoted");
         }
-        boolean restarted = candidates.keySet().stream().anyMatch(one -> !cluster.pid(one).equals(candidates.get(one)));
-        return Deadline.await(restarted ? LEADS_WITHIN : ANSWERS_WITHIN, () -> replaced || successor().isPresent());
+        boolean restarted =
+                candidates.keySet().stream().anyMatch(one -> !cluster.pid(one).equals(candidates.get(one)));
+        return Deadline.await(
+                restarted ? LEADS_WITHIN : ANSWERS_WITHIN,
+                () -> replaced || successor().isPresent());
     }
 
     @Override

@@ -29,18 +29,27 @@ public final class MemberChange implements Fault {
     /** Whether the new member learns first, and votes when it has caught up. */
     public static final Parameter<Boolean> LEARNER = Parameters.flag("learner", "false")
             .means("With `true`, the member that replaces the node joins as a learner first.");
-    public static final FaultDefinition REPLACE = FaultDefinition.breaking(Part.PROCESS, it -> new MemberChange(it, true, LEARNER.in(it.parameters())), LEARNER)
-            .needs(Capability.FILES, Capability.MEMBERS).performs(OperatorAction.REMOVE_MEMBER)
+
+    public static final FaultDefinition REPLACE = FaultDefinition.breaking(
+                    Part.PROCESS, it -> new MemberChange(it, true, LEARNER.in(it.parameters())), LEARNER)
+            .needs(Capability.FILES, Capability.MEMBERS)
+            .performs(OperatorAction.REMOVE_MEMBER)
             .traits(FaultTrait.ENDS_PROCESS, FaultTrait.CHANGES_MEMBERS)
-            .drawn(Role.PROCEDURE.of(3, LEADER, FOLLOWER).with("learner", "true", "false").ifNodeCanBeLost())
-            .says("An operator removes the targets and adds new members in their place.",
-                    SharedHelp.REPLACEMENT, SharedHelp.MEMBER_EVIDENCE);
-    public static final FaultDefinition REMOVE = FaultDefinition.breaking(Part.PROCESS, it -> new MemberChange(it, false, false))
-            .needs(Capability.FILES, Capability.MEMBERS).performs(OperatorAction.REMOVE_MEMBER)
+            .drawn(Role.PROCEDURE
+                    .of(3, LEADER, FOLLOWER)
+                    .with("learner", "true", "false")
+                    .ifNodeCanBeLost())
+            .says(
+                    "An operator removes the targets and adds new members in their place.",
+                    SharedHelp.REPLACEMENT,
+                    SharedHelp.MEMBER_EVIDENCE);
+    public static final FaultDefinition REMOVE = FaultDefinition.breaking(
+                    Part.PROCESS, it -> new MemberChange(it, false, false))
+            .needs(Capability.FILES, Capability.MEMBERS)
+            .performs(OperatorAction.REMOVE_MEMBER)
             .traits(FaultTrait.ENDS_PROCESS, FaultTrait.CHANGES_MEMBERS)
             .drawn(Role.PROCEDURE.of(1.5, LEADER, FOLLOWER).ifNodeCanBeLost())
-            .says("An operator removes the targets, and later adds new members.",
-                    SharedHelp.MEMBER_EVIDENCE);
+            .says("An operator removes the targets, and later adds new members.", SharedHelp.MEMBER_EVIDENCE);
 
     private final Capabilities cluster;
     private final Succession succession;

@@ -25,10 +25,12 @@ import java.util.function.Consumer;
  * putting a backup in its place loses the later writes by design. There is nothing to heal.
  */
 public record Restore(Capabilities cluster, List<String> targets) implements Fault {
-    public static final FaultDefinition DEFINITION = FaultDefinition.straining(Part.MEMBERSHIP, it -> new Restore(it.cluster(), it.targets()))
+    public static final FaultDefinition DEFINITION = FaultDefinition.straining(
+                    Part.MEMBERSHIP, it -> new Restore(it.cluster(), it.targets()))
             .needs(Capability.BACKUPS)
             .drawn(Role.EXCLUSIVE.of(0.7, RANDOM))
-            .says("A snapshot of the targets is restored into a new node, which must hold what they held.",
+            .says(
+                    "A snapshot of the targets is restored into a new node, which must hold what they held.",
                     EtcdHelp.RESTORE);
 
     @Override
@@ -36,11 +38,22 @@ public record Restore(Capabilities cluster, List<String> targets) implements Fau
         for (String node : targets) {
             Contents.Restored both = cluster.get(BackupRestorer.class).restoreBeside(node);
             Contents original = both.original();
-            String detail = node + ": a new node serves from its snapshot; " + original.keys().size() + " keys of revision " + original.revision() + " were compared";
-            Evidence restored = Evidence.proof("restored", detail).stating(EvidenceFacts.of(EvidenceKind.BACKUP_RESTORED))
+            String detail = node + ": a new node serves from its snapshot; "
+                    + original.keys().size() + " keys of revision " + original.revision() + " were compared";
+            Evidence restored = Evidence.proof("restored", detail)
+                    .stating(EvidenceFacts.of(EvidenceKind.BACKUP_RESTORED))
                     .with(F.BACKUP_CONTENTS, Backups.contents(node, false, original.revision(), original.keys()))
-                    .with(F.BACKUP_CONTENTS, Backups.contents(node, true, both.copy().revision(), both.copy().keys()));
-            seen.accept(original.keys().isEmpty() ? Evidence.against("keys", node + " has no keys that a backup could lose") : restored);
+                    .with(
+                            F.BACKUP_CONTENTS,
+                            Backups.contents(
+                                    node,
+                                    true,
+                                    both.copy().revision(),
+                                    both.copy().keys()));
+            seen.accept(
+                    original.keys().isEmpty()
+                            ? Evidence.against("keys", node + " has no keys that a backup could lose")
+                            : restored);
         }
     }
 

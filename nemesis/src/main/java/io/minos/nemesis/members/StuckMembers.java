@@ -23,6 +23,7 @@ public final class StuckMembers {
     private final Set<String> stuck = ConcurrentHashMap.newKeySet();
     /** When each of the open waits began. */
     private final Queue<Long> waitsNanos = new ConcurrentLinkedQueue<>();
+
     private volatile Diagnosis diagnosis = (node, waited) -> false;
 
     public void diagnoseBy(Diagnosis other) {

@@ -44,11 +44,13 @@ final class DirectTraffic implements DirectAccess {
     private final Queue<NodeSockets.Ends> ofProxies = new ConcurrentLinkedQueue<>();
     /** The connections of the last two scans: a table that changes while it is read may skip a row. */
     private Set<NodeSockets.Ends> lastScan = Set.of();
+
     private Set<NodeSockets.Ends> scanBefore = Set.of();
     private boolean accessIsAnnounced;
     private int accesses;
     /** The ports at which every new connection is a proxy's or a node's: none if Minos has dialed since the last scan. */
     private Set<Integer> attributablePorts = Set.of();
+
     private long restUntilNanos = System.nanoTime();
 
     DirectTraffic(NodePids pids) throws IOException {
@@ -144,7 +146,8 @@ final class DirectTraffic implements DirectAccess {
         }
         List<NodeSockets.Port> dialed = fresh.stream()
                 .filter(ends -> !lastScan.contains(ends) && !scanBefore.contains(ends))
-                .flatMap(ends -> sockets.dialedByClosed(ends).stream()).toList();
+                .flatMap(ends -> sockets.dialedByClosed(ends).stream())
+                .toList();
         scanBefore = lastScan;
         lastScan = all;
         attributablePorts = accessIsAnnounced && accesses == 0 ? sockets.listeningPorts() : Set.of();
@@ -159,6 +162,7 @@ final class DirectTraffic implements DirectAccess {
         private final long datagramsBefore;
         /** By open connection, the bytes that it had received when the watch began. */
         private final Map<NodeSockets.Connection, Long> bytesBefore = new HashMap<>();
+
         private final Set<Object> reported = new HashSet<>();
         private final List<String> found = new ArrayList<>();
         private boolean begun;
@@ -169,7 +173,9 @@ final class DirectTraffic implements DirectAccess {
         }
 
         void see(NodeSockets sockets, List<NodeSockets.Port> dialed) throws IOException {
-            seeOpen(sockets.betweenNodes().stream().filter(open -> ways.contains(open.way())).toList());
+            seeOpen(sockets.betweenNodes().stream()
+                    .filter(open -> ways.contains(open.way()))
+                    .toList());
             if (begun) {
                 dialed.stream().distinct().forEach(port -> seeClosed(port, Collections.frequency(dialed, port)));
                 seeUdp(sockets.udpReceivers(ways));
@@ -195,24 +201,33 @@ final class DirectTraffic implements DirectAccess {
 
         private void report(NodeSockets.Connection connection, String sent) {
             Way way = connection.way();
-            report(way, way.from() + " " + sent + " to " + way.to() + " past the proxies, on the direct connection "
-                    + InetSocket.text(connection.receiver().remote()) + " → "
-                    + InetSocket.text(connection.receiver().local()));
+            report(
+                    way,
+                    way.from() + " " + sent + " to " + way.to() + " past the proxies, on the direct connection "
+                            + InetSocket.text(connection.receiver().remote()) + " → "
+                            + InetSocket.text(connection.receiver().local()));
         }
 
         private void seeClosed(NodeSockets.Port port, int connections) {
-            if (ways.stream().anyMatch(way -> way.to().equals(port.node()) || way.from().equals(port.node()))) {
-                report(port, port.node() + " was dialed at " + InetSocket.text(port.socket().local())
-                        + " past the proxies, on " + connections + " short-lived direct connection"
-                        + (connections == 1 ? "" : "s") + " that Minos did not open");
+            if (ways.stream()
+                    .anyMatch(way -> way.to().equals(port.node()) || way.from().equals(port.node()))) {
+                report(
+                        port,
+                        port.node() + " was dialed at "
+                                + InetSocket.text(port.socket().local())
+                                + " past the proxies, on " + connections + " short-lived direct connection"
+                                + (connections == 1 ? "" : "s") + " that Minos did not open");
             }
         }
 
         private void seeUdp(List<NodeSockets.Port> receivers) throws IOException {
             if (!receivers.isEmpty() && KernelCounters.datagramsReceived() > datagramsBefore) {
-                receivers.forEach(port -> report(port, port.node() + " receives UDP at "
-                        + InetSocket.text(port.socket().local()) + ", which no proxy carries, so other nodes may have"
-                        + " reached it directly"));
+                receivers.forEach(port -> report(
+                        port,
+                        port.node() + " receives UDP at "
+                                + InetSocket.text(port.socket().local())
+                                + ", which no proxy carries, so other nodes may have"
+                                + " reached it directly"));
             }
         }
 

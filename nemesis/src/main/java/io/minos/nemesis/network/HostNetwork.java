@@ -49,6 +49,7 @@ public final class HostNetwork implements Network, AutoCloseable {
     private final Map<Held, Table> tables = new ConcurrentHashMap<>();
     /** Filters come and go side by side, but not while a node moves. */
     private final ReadWriteLock moving = new ReentrantReadWriteLock();
+
     private final String run;
     private final Map<String, Held> metered = new HashMap<>();
     private final Set<Held> onHosts = ConcurrentHashMap.newKeySet();
@@ -96,13 +97,19 @@ public final class HostNetwork implements Network, AutoCloseable {
 
     /** For the report. */
     public String describe() {
-        return "between hosts, with nftables on each" + clients.map(fabric -> "; clients through " + fabric.describe()).orElse("");
+        return "between hosts, with nftables on each"
+                + clients.map(fabric -> "; clients through " + fabric.describe())
+                        .orElse("");
     }
 
     @Override
     public PacketFilter interference(String label, Collection<Way> ways) {
         Map<Boolean, List<Way>> ofClients = ways.stream().collect(Collectors.partitioningBy(HostNetwork::isOfClients));
-        return new PacketFilter(this, label, ofClients.get(false), clients.map(fabric -> fabric.interference(label, ofClients.get(true))));
+        return new PacketFilter(
+                this,
+                label,
+                ofClients.get(false),
+                clients.map(fabric -> fabric.interference(label, ofClients.get(true))));
     }
 
     private static boolean isOfClients(Way way) {
@@ -123,11 +130,12 @@ public final class HostNetwork implements Network, AutoCloseable {
         String table = table(label, node);
         Host host = nodes.get(node).host();
         boolean expires = !label.equals(METER) && !host.heartbeatTimeout().isZero();
-        String expiry = expires ? PacketRules.expiry(table, host.heartbeatTimeout().multipliedBy(2)) : "";
+        String expiry =
+                expires ? PacketRules.expiry(table, host.heartbeatTimeout().multipliedBy(2)) : "";
         moving.readLock().lock();
         try {
-            Held held = kept(Held.renewed(host, FILTER, expires ? PacketRules.RENEW : "true", UNFILTER,
-                    table, rules.apply(table) + expiry));
+            Held held = kept(Held.renewed(
+                    host, FILTER, expires ? PacketRules.RENEW : "true", UNFILTER, table, rules.apply(table) + expiry));
             tables.put(held, new Table(host, table, rules));
             return held;
         } catch (IOException e) {
@@ -143,8 +151,12 @@ public final class HostNetwork implements Network, AutoCloseable {
         try {
             addresses.forEach((node, address) -> nodes.put(node, nodes.get(node).at(address)));
             for (Table table : tables.values()) {
-                table.host().run(FILTER, table.name(),
-                        "flush table ip " + table.name() + "\n" + table.rules().apply(table.name()));
+                table.host()
+                        .run(
+                                FILTER,
+                                table.name(),
+                                "flush table ip " + table.name() + "\n"
+                                        + table.rules().apply(table.name()));
             }
         } finally {
             moving.writeLock().unlock();
@@ -182,16 +194,21 @@ public final class HostNetwork implements Network, AutoCloseable {
     /** Each on a thread of its own, since a host may take a while to answer. */
     <K, V> Map<K, V> atOnce(Collection<K> keys, Question<K, V> question) throws IOException {
         Map<K, CompletableFuture<V>> asked = new LinkedHashMap<>();
-        keys.forEach(key -> asked.put(key, CompletableFuture.supplyAsync(() -> {
-            try {
-                return question.answer(key);
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }, threads)));
+        keys.forEach(key -> asked.put(
+                key,
+                CompletableFuture.supplyAsync(
+                        () -> {
+                            try {
+                                return question.answer(key);
+                            } catch (IOException e) {
+                                throw new UncheckedIOException(e);
+                            }
+                        },
+                        threads)));
         Map<K, V> answers = new LinkedHashMap<>();
         try {
-            CompletableFuture.allOf(asked.values().toArray(CompletableFuture[]::new)).join(); // also if one fails: what the others make has to be taken away
+            CompletableFuture.allOf(asked.values().toArray(CompletableFuture[]::new))
+                    .join(); // also if one fails: what the others make has to be taken away
             asked.forEach((key, answer) -> answers.put(key, answer.join()));
         } catch (CompletionException e) {
             throw e.getCause() instanceof UncheckedIOException io ? io.getCause() : new IOException(e.getCause());
@@ -207,24 +224,36 @@ public final class HostNetwork implements Network, AutoCloseable {
     @Override
     public List<Passage> probe(Collection<Way> ways, Duration deadline) throws IOException {
         Map<Boolean, List<Way>> ofClients = ways.stream().collect(Collectors.partitioningBy(HostNetwork::isOfClients));
-        List<Passage> passages = new ArrayList<>(ofClients.get(true).isEmpty() ? List.of() : proxies().probe(ofClients.get(true), deadline));
-        Map<String, List<Way>> byDialer = ofClients.get(false).stream().collect(Collectors.groupingBy(Way::from, LinkedHashMap::new, Collectors.toList()));
-        atOnce(byDialer.keySet(), dialer -> probe(dialer, byDialer.get(dialer), deadline)).values().forEach(passages::addAll);
+        List<Passage> passages = new ArrayList<>(
+                ofClients.get(true).isEmpty() ? List.of() : proxies().probe(ofClients.get(true), deadline));
+        Map<String, List<Way>> byDialer = ofClients.get(false).stream()
+                .collect(Collectors.groupingBy(Way::from, LinkedHashMap::new, Collectors.toList()));
+        atOnce(byDialer.keySet(), dialer -> probe(dialer, byDialer.get(dialer), deadline))
+                .values()
+                .forEach(passages::addAll);
         return passages;
     }
 
     private List<Passage> probe(String dialer, List<Way> ways, Duration deadline) throws IOException {
-        List<String> arguments = new ArrayList<>(List.of(Long.toString(deadline.plusMillis(999).toSeconds())));
+        List<String> arguments =
+                new ArrayList<>(List.of(Long.toString(deadline.plusMillis(999).toSeconds())));
         ways.forEach(way -> arguments.add(target(way)));
-        Matcher reached = REACHED.matcher(nodes.get(dialer).host().run(deadline.plus(TO_REACH_HOST), PROBE, arguments.toArray(String[]::new)));
+        Matcher reached = REACHED.matcher(
+                nodes.get(dialer).host().run(deadline.plus(TO_REACH_HOST), PROBE, arguments.toArray(String[]::new)));
         Map<String, Long> halfNanos = new HashMap<>();
         while (reached.find()) {
-            halfNanos.put(reached.group(1), Duration.ofMillis(Long.parseLong(reached.group(2) + reached.group(3))).toNanos() / 2);
+            halfNanos.put(
+                    reached.group(1),
+                    Duration.ofMillis(Long.parseLong(reached.group(2) + reached.group(3)))
+                                    .toNanos()
+                            / 2);
         }
-        return ways.stream().map(way -> {
-            long nanos = halfNanos.getOrDefault(target(way), -1L);
-            return new Passage(dialer, way.to(), nanos, nanos);
-        }).toList();
+        return ways.stream()
+                .map(way -> {
+                    long nanos = halfNanos.getOrDefault(target(way), -1L);
+                    return new Passage(dialer, way.to(), nanos, nanos);
+                })
+                .toList();
     }
 
     private String target(Way way) {
@@ -234,7 +263,9 @@ public final class HostNetwork implements Network, AutoCloseable {
 
     @Override
     public long dials(Collection<Way> ways) {
-        return clients.map(fabric -> fabric.dials(ways.stream().filter(HostNetwork::isOfClients).toList())).orElse(0L);
+        return clients.map(fabric -> fabric.dials(
+                        ways.stream().filter(HostNetwork::isOfClients).toList()))
+                .orElse(0L);
     }
 
     @Override
@@ -249,10 +280,15 @@ public final class HostNetwork implements Network, AutoCloseable {
 
     @Override
     public Map<Way, Traffic> traffic(Collection<Way> ways) throws IOException {
-        Set<String> receivers = ways.stream().filter(way -> !isOfClients(way)).map(Way::to).collect(Collectors.toCollection(LinkedHashSet::new));
+        Set<String> receivers = ways.stream()
+                .filter(way -> !isOfClients(way))
+                .map(Way::to)
+                .collect(Collectors.toCollection(LinkedHashSet::new));
         Map<String, String> listed = atOnce(receivers, this::counters);
         Map<Way, Traffic> traffic = new LinkedHashMap<>();
-        ways.forEach(way -> traffic.put(way, isOfClients(way) ? proxies().traffic(way) : PacketRules.traffic(listed.get(way.to()), way.from())));
+        ways.forEach(way -> traffic.put(
+                way,
+                isOfClients(way) ? proxies().traffic(way) : PacketRules.traffic(listed.get(way.to()), way.from())));
         return traffic;
     }
 
@@ -262,7 +298,15 @@ public final class HostNetwork implements Network, AutoCloseable {
                 if (metered.containsKey(node)) {
                     unfilter(METER, node);
                 }
-                Held meter = filter(METER, node, table -> PacketRules.meter(table, nodes.get(node), nodes.values().stream().filter(other -> !other.name().equals(node)).toList()));
+                Held meter = filter(
+                        METER,
+                        node,
+                        table -> PacketRules.meter(
+                                table,
+                                nodes.get(node),
+                                nodes.values().stream()
+                                        .filter(other -> !other.name().equals(node))
+                                        .toList()));
                 metered.put(node, meter);
             }
         }

@@ -20,8 +20,10 @@ public record HostedNode(NodeAddress address, Host host, boolean dedicated) {
     /** Returns the same node with its ports at this address. */
     HostedNode at(String ip) {
         UnaryOperator<InetSocketAddress> moved = port -> new InetSocketAddress(ip, port.getPort());
-        return new HostedNode(new NodeAddress(name(), address.peers().stream().map(moved).toList(),
-                moved.apply(address.client())), host, dedicated);
+        return new HostedNode(
+                new NodeAddress(name(), address.peers().stream().map(moved).toList(), moved.apply(address.client())),
+                host,
+                dedicated);
     }
 
     String name() {
@@ -34,6 +36,10 @@ public record HostedNode(NodeAddress address, Host host, boolean dedicated) {
 
     /** Where it listens, to nodes and to clients. */
     List<Integer> ports() {
-        return Stream.concat(address.peers().stream(), Stream.of(address.client())).map(InetSocketAddress::getPort).distinct().sorted().toList();
+        return Stream.concat(address.peers().stream(), Stream.of(address.client()))
+                .map(InetSocketAddress::getPort)
+                .distinct()
+                .sorted()
+                .toList();
     }
 }

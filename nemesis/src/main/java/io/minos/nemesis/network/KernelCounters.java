@@ -15,7 +15,9 @@ import java.util.regex.Pattern;
 /** What the kernel of this machine has counted of its sockets. */
 final class KernelCounters {
     /** One socket of {@code ss -tinH}: state, two queues and two addresses, and its counters in the next line. */
-    private static final Pattern SOCKET = Pattern.compile("(?m)^\\S+ +\\d+ +\\d+ +(\\S+):(\\d+) +(\\S+):(\\d+).*\\n\\s(.*)");
+    private static final Pattern SOCKET =
+            Pattern.compile("(?m)^\\S+ +\\d+ +\\d+ +(\\S+):(\\d+) +(\\S+):(\\d+).*\\n\\s(.*)");
+
     private static final Pattern RECEIVED = Pattern.compile("\\bbytes_received:(\\d+)");
     private static final Pattern DATAGRAMS = Pattern.compile("(?m)^(?:Udp:|Udp6InDatagrams)\\s+(\\d+)");
 

@@ -32,7 +32,9 @@ public final class NameServer {
 
     /** What nodes are told of an address: its {@link #name} if it was made with one, or else its number. */
     public static String told(InetSocketAddress address) {
-        return address.getHostString().endsWith("." + DOMAIN) ? address.getHostString() : address.getAddress().getHostAddress();
+        return address.getHostString().endsWith("." + DOMAIN)
+                ? address.getHostString()
+                : address.getAddress().getHostAddress();
     }
 
     /** @param nodes the address of each node */
@@ -41,8 +43,13 @@ public final class NameServer {
         if (missing.isPresent()) {
             throw new IOException("a name server for the nodes " + missing.get());
         }
-        return Held.on(host, START, "kill \"$server\"; rm -f \"$records\"", records(nodes),
-                "--listen-address=" + address, "--local=/#/");
+        return Held.on(
+                host,
+                START,
+                "kill \"$server\"; rm -f \"$records\"",
+                records(nodes),
+                "--listen-address=" + address,
+                "--local=/#/");
     }
 
     /** Replaces the records of a running server, which answers all the while. No answer may be cached. */
@@ -52,7 +59,8 @@ public final class NameServer {
     }
 
     private static String records(Map<String, String> nodes) {
-        return nodes.entrySet().stream().map(node -> node.getValue() + " " + name(node.getKey()) + "\n")
+        return nodes.entrySet().stream()
+                .map(node -> node.getValue() + " " + name(node.getKey()) + "\n")
                 .collect(Collectors.joining());
     }
 

@@ -23,6 +23,7 @@ import java.util.random.RandomGenerator;
 public final class NamespaceNetwork implements Network, AutoCloseable {
     /** The name under which the packet filters know the switch. */
     static final String SWITCH = "minos-switch";
+
     private static final String METER = "datagrams";
 
     private final Namespaces namespaces;
@@ -40,14 +41,15 @@ public final class NamespaceNetwork implements Network, AutoCloseable {
      * @param toxiproxy an API to use in place of the built-in one
      * @throws IOException if the kernel or nft refuses the rules, or the Toxiproxy does not answer
      */
-    public NamespaceNetwork(Namespaces namespaces, List<NodeAddress> nodes, Optional<URI> toxiproxy,
-            RandomGenerator random) throws IOException {
+    public NamespaceNetwork(
+            Namespaces namespaces, List<NodeAddress> nodes, Optional<URI> toxiproxy, RandomGenerator random)
+            throws IOException {
         this.namespaces = namespaces;
         names = nodes.stream().map(NodeAddress::name).toList();
         redirection = new Redirection(namespaces, nodes);
         List<HostedNode> hosts = new ArrayList<>();
-        nodes.forEach(node -> hosts.add(new HostedNode(node, namespaces.host(hosts.size()), true)
-                .at(namespaces.address(hosts.size()))));
+        nodes.forEach(node -> hosts.add(
+                new HostedNode(node, namespaces.host(hosts.size()), true).at(namespaces.address(hosts.size()))));
         var atSwitch = new InetSocketAddress(namespaces.switchAddress(), 0);
         hosts.add(new HostedNode(new NodeAddress(SWITCH, atSwitch, atSwitch), namespaces.atSwitch(), true));
         fabric = Fabric.routed(toxiproxy, nodes, random, redirection::onwards);
@@ -70,8 +72,8 @@ public final class NamespaceNetwork implements Network, AutoCloseable {
     /** @param before commands that run in the same transaction */
     private void redirect(String before) throws IOException {
         load(namespaces.atSwitch(), before + redirection.ofSwitch(gates));
-        filters.atOnce(names, node ->
-                load(filters.node(node).host(), before + redirection.ofNode(portsOfOthers(node))));
+        filters.atOnce(
+                names, node -> load(filters.node(node).host(), before + redirection.ofNode(portsOfOthers(node))));
     }
 
     /**
@@ -91,8 +93,11 @@ public final class NamespaceNetwork implements Network, AutoCloseable {
 
     private List<Integer> portsOfOthers(String node) {
         List<Integer> own = filters.node(node).ports();
-        return names.stream().flatMap(other -> filters.node(other).ports().stream())
-                .filter(port -> !own.contains(port)).distinct().toList();
+        return names.stream()
+                .flatMap(other -> filters.node(other).ports().stream())
+                .filter(port -> !own.contains(port))
+                .distinct()
+                .toList();
     }
 
     /** Returns whether the node has dialed its own loopback interface at a port that only other nodes have. */
@@ -121,7 +126,9 @@ public final class NamespaceNetwork implements Network, AutoCloseable {
     }
 
     private static List<Way> betweenNodes(Collection<Way> ways) {
-        return ways.stream().filter(way -> !way.from().equals(Way.CLIENTS) && !way.to().equals(Way.CLIENTS)).toList();
+        return ways.stream()
+                .filter(way -> !way.from().equals(Way.CLIENTS) && !way.to().equals(Way.CLIENTS))
+                .toList();
     }
 
     /** Blocks TCP in the proxies and datagrams in the switch. */
@@ -152,8 +159,8 @@ public final class NamespaceNetwork implements Network, AutoCloseable {
 
         private void dropDatagrams() throws IOException {
             if (!ways.isEmpty() && rules.isEmpty()) {
-                rules.add(filters.filter(label, SWITCH,
-                        table -> PacketRules.dropDatagrams(table, ways, filters::node)));
+                rules.add(
+                        filters.filter(label, SWITCH, table -> PacketRules.dropDatagrams(table, ways, filters::node)));
             }
         }
 

@@ -14,9 +14,11 @@ import java.util.Optional;
 public final class NamespacePrivileges {
     /** The bits CAP_NET_ADMIN and CAP_SYS_ADMIN; see capabilities(7). */
     private static final long NEEDED = 1L << 12 | 1L << 21;
+
     private static final String EFFECTIVE = "CapEff:";
     /** An ordinary user's PATH lacks the directories of nft, tc and dnsmasq. */
     private static final String WITH_SBIN = "export PATH=\"$PATH:/usr/sbin:/sbin\"; ";
+
     private static final String FIRST_MISSING =
             WITH_SBIN + ShellScripts.read(NamespacePrivileges.class, "first-missing-tool.sh");
 
@@ -25,8 +27,10 @@ public final class NamespacePrivileges {
     /** Returns whether this process has them. */
     public static boolean areHeld() {
         try {
-            return Files.readAllLines(Path.of("/proc/self/status")).stream().filter(line -> line.startsWith(EFFECTIVE))
-                    .mapToLong(line -> Long.parseUnsignedLong(line.substring(EFFECTIVE.length()).strip(), 16))
+            return Files.readAllLines(Path.of("/proc/self/status")).stream()
+                    .filter(line -> line.startsWith(EFFECTIVE))
+                    .mapToLong(line -> Long.parseUnsignedLong(
+                            line.substring(EFFECTIVE.length()).strip(), 16))
                     .anyMatch(held -> (held & NEEDED) == NEEDED);
         } catch (IOException notLinux) {
             return false;
@@ -38,8 +42,16 @@ public final class NamespacePrivileges {
      * files; it reaches no network but its own loopback and the namespaces that it makes.
      */
     public static List<String> granting(List<String> command) {
-        List<String> words = new ArrayList<>(List.of("unshare", "--user", "--map-current-user", "--keep-caps", "--net",
-                "sh", "-c", WITH_SBIN + "ip link set dev lo up && exec \"$@\"", "minos"));
+        List<String> words = new ArrayList<>(List.of(
+                "unshare",
+                "--user",
+                "--map-current-user",
+                "--keep-caps",
+                "--net",
+                "sh",
+                "-c",
+                WITH_SBIN + "ip link set dev lo up && exec \"$@\"",
+                "minos"));
         words.addAll(command);
         return words;
     }
@@ -49,17 +61,19 @@ public final class NamespacePrivileges {
         if (!Files.exists(Path.of("/proc/self/ns/net"))) {
             return Optional.of("needs Linux");
         }
-        return missingTool("unshare:util-linux", "nsenter:util-linux", "ip:iproute2", "nft:nftables").or(() -> {
-            try {
-                if (!areHeld()) {
-                    Exec.of(granting(List.of("true"))).output();
-                }
-                return Optional.empty();
-            } catch (IOException e) {
-                String said = String.valueOf(e.getMessage()).replaceFirst("(?s)^.* failed with status \\d+: ", "");
-                return Optional.of("needs root, since this machine allows no user namespace (" + said + ")");
-            }
-        });
+        return missingTool("unshare:util-linux", "nsenter:util-linux", "ip:iproute2", "nft:nftables")
+                .or(() -> {
+                    try {
+                        if (!areHeld()) {
+                            Exec.of(granting(List.of("true"))).output();
+                        }
+                        return Optional.empty();
+                    } catch (IOException e) {
+                        String said =
+                                String.valueOf(e.getMessage()).replaceFirst("(?s)^.* failed with status \\d+: ", "");
+                        return Optional.of("needs root, since this machine allows no user namespace (" + said + ")");
+                    }
+                });
     }
 
     /**

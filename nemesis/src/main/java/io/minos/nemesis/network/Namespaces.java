@@ -33,6 +33,7 @@ public final class Namespaces implements AutoCloseable {
     private static final String RELAYED = "253.";
     /** The time to live with which packets to those addresses leave this process. */
     static final int RELAY_TTL = 200;
+
     private static final int SUBNETS = 256;
     private static final String NAME_TAKEN = "File exists";
     private static final String MAKE =
@@ -51,8 +52,12 @@ public final class Namespaces implements AutoCloseable {
         this.number = number;
         this.nodes = nodes;
         this.ownMounts = ownMounts;
-        addresses = new CopyOnWriteArrayList<>(!ownAddresses.isEmpty() ? ownAddresses
-                : IntStream.rangeClosed(1, nodes).mapToObj(this::inSubnet).toList());
+        addresses = new CopyOnWriteArrayList<>(
+                !ownAddresses.isEmpty()
+                        ? ownAddresses
+                        : IntStream.rangeClosed(1, nodes)
+                                .mapToObj(this::inSubnet)
+                                .toList());
     }
 
     /**
@@ -79,7 +84,8 @@ public final class Namespaces implements AutoCloseable {
     public static Namespaces withNames(int nodes) throws IOException {
         Namespaces made = open(nodes, true, Map.of());
         try {
-            made.serveNames(IntStream.rangeClosed(1, nodes).mapToObj(node -> "n" + node).toList(),
+            made.serveNames(
+                    IntStream.rangeClosed(1, nodes).mapToObj(node -> "n" + node).toList(),
                     IntStream.range(0, nodes).mapToObj(made::host).toList());
             return made;
         } catch (IOException e) {
@@ -115,9 +121,12 @@ public final class Namespaces implements AutoCloseable {
         to.keySet().forEach(node -> atSwitch.add("addr flush dev n" + (node + 1) + " scope global"));
         for (Map.Entry<Integer, String> move : to.entrySet()) {
             int node = move.getKey();
-            configure(host(node), List.of("addr flush dev eth0 scope global",
-                    "addr add " + move.getValue() + "/32 dev eth0",
-                    "route replace default via " + switchAddress() + " dev eth0 onlink"));
+            configure(
+                    host(node),
+                    List.of(
+                            "addr flush dev eth0 scope global",
+                            "addr add " + move.getValue() + "/32 dev eth0",
+                            "route replace default via " + switchAddress() + " dev eth0 onlink"));
             atSwitch.add("addr add " + switchAddress() + " peer " + move.getValue() + " dev n" + (node + 1));
         }
         configure(atSwitch(), atSwitch);
@@ -136,13 +145,18 @@ public final class Namespaces implements AutoCloseable {
 
     /** The name of the uplink claims a subnet: of two runs that try the same at once, one is refused and takes the next. */
     private static Namespaces open(int nodes, boolean ownMounts, Map<Long, String> existing) throws IOException {
-        int first = PortLedger.nextWanted().filter(wanted -> wanted >= 0 && wanted < SUBNETS)
+        int first = PortLedger.nextWanted()
+                .filter(wanted -> wanted >= 0 && wanted < SUBNETS)
                 .orElse((int) (ProcessHandle.current().pid() % SUBNETS));
         for (int i = 0; i < SUBNETS; i++) {
             int number = (first + i) % SUBNETS;
             try {
-                List<String> arguments = new ArrayList<>(List.of(SUBNET + number, Integer.toString(number),
-                        RELAYED + number, Integer.toString(nodes), ownMounts ? "--mount" : ""));
+                List<String> arguments = new ArrayList<>(List.of(
+                        SUBNET + number,
+                        Integer.toString(number),
+                        RELAYED + number,
+                        Integer.toString(nodes),
+                        ownMounts ? "--mount" : ""));
                 existing.forEach((pid, address) -> arguments.add(pid + "=" + address));
                 Held held = Held.on(Host.HERE, MAKE, "", arguments.toArray(String[]::new));
                 PortLedger.note(number);
@@ -153,13 +167,18 @@ public final class Namespaces implements AutoCloseable {
                 }
             }
         }
-        throw new IOException("all " + SUBNETS + " networks for namespaces are in use: wait until another run has ended");
+        throw new IOException(
+                "all " + SUBNETS + " networks for namespaces are in use: wait until another run has ended");
     }
 
     /** @param node counted from 0 */
     public Host host(int node) {
         String target = "--target=" + held.said().get(node);
-        return new Host(ownMounts ? List.of("nsenter", target, "--net", "--mount", "--wd", "--") : List.of("nsenter", target, "--net", "--"), false);
+        return new Host(
+                ownMounts
+                        ? List.of("nsenter", target, "--net", "--mount", "--wd", "--")
+                        : List.of("nsenter", target, "--net", "--"),
+                false);
     }
 
     public String address(int node) {
@@ -173,7 +192,8 @@ public final class Namespaces implements AutoCloseable {
 
     /** Returns the TCP sockets that listen in a node's namespace. */
     public List<InetSocket> listeners(int node) throws IOException {
-        return InetSocket.parse(host(node).run("cat /proc/net/tcp /proc/net/tcp6 2>/dev/null || true"),
+        return InetSocket.parse(
+                host(node).run("cat /proc/net/tcp /proc/net/tcp6 2>/dev/null || true"),
                 (local, remote, inode) -> remote == 0);
     }
 

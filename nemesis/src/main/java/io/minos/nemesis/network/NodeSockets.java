@@ -38,18 +38,23 @@ final class NodeSockets {
     NodeSockets(Map<String, Long> pids) throws IOException {
         String tcp = InetSocket.tables("tcp");
         ProcessTable processes = ProcessTable.now();
-        pids.forEach((node, root) -> processes.tree(root).stream().flatMap(pid -> InetSocket.heldBy(pid).stream())
+        pids.forEach((node, root) -> processes.tree(root).stream()
+                .flatMap(pid -> InetSocket.heldBy(pid).stream())
                 .forEach(inode -> owners.put(inode, node)));
         listeners = ports(InetSocket.parse(tcp, (local, remote, inode) -> remote == 0 && owners.containsKey(inode)));
         Set<Integer> ports = listeningPorts();
-        InetSocket.parse(tcp, (local, remote, inode) ->
-                        remote != 0 && (owners.containsKey(inode) || ports.contains(local) || ports.contains(remote)))
+        InetSocket.parse(
+                        tcp,
+                        (local, remote, inode) -> remote != 0
+                                && (owners.containsKey(inode) || ports.contains(local) || ports.contains(remote)))
                 .forEach(socket -> inodes.put(new Ends(socket.local(), socket.remote()), socket.inode()));
         udp = ports(InetSocket.parse(InetSocket.tables("udp"), (local, remote, inode) -> owners.containsKey(inode)));
     }
 
     private List<Port> ports(List<InetSocket> ofNodes) {
-        return ofNodes.stream().map(socket -> new Port(owners.get(socket.inode()), socket)).toList();
+        return ofNodes.stream()
+                .map(socket -> new Port(owners.get(socket.inode()), socket))
+                .toList();
     }
 
     Set<Integer> listeningPorts() {
@@ -79,20 +84,28 @@ final class NodeSockets {
     /** Returns the node's port that this end had dialed, if its process has closed it since. */
     Optional<Port> dialedByClosed(Ends dialer) {
         InetAddress dialed = dialer.remote().getAddress();
-        boolean withinMachine = dialed.isLoopbackAddress() || dialed.equals(dialer.local().getAddress());
+        boolean withinMachine =
+                dialed.isLoopbackAddress() || dialed.equals(dialer.local().getAddress());
         if (!withinMachine || inodes.getOrDefault(dialer, 0L) != 0) {
             return Optional.empty();
         }
-        return listeners.stream().filter(port -> port.socket().isBoundTo(dialer.remote())).findFirst();
+        return listeners.stream()
+                .filter(port -> port.socket().isBoundTo(dialer.remote()))
+                .findFirst();
     }
 
     /** Returns the nodes' UDP sockets that can receive on these ways. One that is connected to no node cannot. */
     List<Port> udpReceivers(Collection<Way> ways) {
-        return udp.stream().filter(port -> ways.stream().anyMatch(way -> way.to().equals(port.node())
-                && (!port.socket().isConnected() || holdsUdp(way.from(), port.socket().remote())))).toList();
+        return udp.stream()
+                .filter(port -> ways.stream()
+                        .anyMatch(way -> way.to().equals(port.node())
+                                && (!port.socket().isConnected()
+                                        || holdsUdp(way.from(), port.socket().remote()))))
+                .toList();
     }
 
     private boolean holdsUdp(String node, InetSocketAddress address) {
-        return udp.stream().anyMatch(port -> port.node().equals(node) && port.socket().isBoundTo(address));
+        return udp.stream()
+                .anyMatch(port -> port.node().equals(node) && port.socket().isBoundTo(address));
     }
 }

@@ -32,8 +32,10 @@ public final class PacketFilter implements Disturbance {
         this.network = network;
         this.label = label;
         this.ways = ways;
-        this.sendersTo = ways.stream().collect(Collectors.groupingBy(Way::to, Collectors.mapping(Way::from, Collectors.toList())));
-        this.receiversOf = ways.stream().collect(Collectors.groupingBy(Way::from, Collectors.mapping(Way::to, Collectors.toList())));
+        this.sendersTo = ways.stream()
+                .collect(Collectors.groupingBy(Way::to, Collectors.mapping(Way::from, Collectors.toList())));
+        this.receiversOf = ways.stream()
+                .collect(Collectors.groupingBy(Way::from, Collectors.mapping(Way::to, Collectors.toList())));
         this.ofClients = ofClients;
     }
 
@@ -52,7 +54,9 @@ public final class PacketFilter implements Disturbance {
 
     /** Sends a part of them twice. */
     public void duplicate(double part) throws IOException {
-        filter(receiversOf.keySet(), (table, from) -> PacketRules.duplicate(table, from, nodes(receiversOf.get(from.name())), part));
+        filter(
+                receiversOf.keySet(),
+                (table, from) -> PacketRules.duplicate(table, from, nodes(receiversOf.get(from.name())), part));
     }
 
     /** Holds a part of them back, so that later ones overtake. */
@@ -64,8 +68,12 @@ public final class PacketFilter implements Disturbance {
             filter(List.of(atSwitch.name()), (table, at) -> PacketRules.holdBack(table, ways, network::node, part));
             return;
         }
-        network.atOnce(receiversOf.keySet(), from -> lanes.put(from, network.kept(SlowLane.open(network.node(from), nodes(receiversOf.get(from))))));
-        filter(receiversOf.keySet(), (table, from) -> PacketRules.holdBack(table, from, nodes(receiversOf.get(from.name())), part));
+        network.atOnce(
+                receiversOf.keySet(),
+                from -> lanes.put(from, network.kept(SlowLane.open(network.node(from), nodes(receiversOf.get(from))))));
+        filter(
+                receiversOf.keySet(),
+                (table, from) -> PacketRules.holdBack(table, from, nodes(receiversOf.get(from.name())), part));
     }
 
     /** Lets no question from these nodes' hosts reach a name server. */
@@ -79,7 +87,9 @@ public final class PacketFilter implements Disturbance {
     }
 
     private void filter(Collection<String> nodes, Rules rules) throws IOException {
-        network.atOnce(nodes, node -> tables.put(node, network.filter(label, node, table -> rules.of(table, network.node(node)))));
+        network.atOnce(
+                nodes,
+                node -> tables.put(node, network.filter(label, node, table -> rules.of(table, network.node(node)))));
     }
 
     /** Packets that the rules have hit so far. */
@@ -93,12 +103,15 @@ public final class PacketFilter implements Disturbance {
     }
 
     private long sum(Collection<String> nodes, HostNetwork.Question<String, Long> count) throws IOException {
-        return network.atOnce(nodes, count).values().stream().mapToLong(Long::longValue).sum();
+        return network.atOnce(nodes, count).values().stream()
+                .mapToLong(Long::longValue)
+                .sum();
     }
 
     @Override
     public void lift() throws IOException {
-        network.letGo(Stream.concat(tables.values().stream(), lanes.values().stream()).toList());
+        network.letGo(
+                Stream.concat(tables.values().stream(), lanes.values().stream()).toList());
         tables.forEach((node, held) -> held.lapse().ifPresent(why -> lapses.add("the rules on " + node + " " + why)));
         lanes.forEach((node, held) -> held.lapse().ifPresent(why -> lapses.add("the queue on " + node + " " + why)));
         lanes.clear();

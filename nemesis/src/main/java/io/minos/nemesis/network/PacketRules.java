@@ -25,6 +25,7 @@ final class PacketRules {
     private static final int BEHIND_TRANSLATION = 110;
     /** Of a rate. */
     private static final int PARTS = 1_000_000;
+
     private static final String OFFERED = "offered-";
     private static final String DELIVERED = "delivered-";
     private static final String HIT = "hit";
@@ -35,10 +36,25 @@ final class PacketRules {
 
     /** Counts what comes to this node from each of the others. */
     static String meter(String table, HostedNode to, Collection<HostedNode> from) {
-        Stream<String> counters = from.stream().flatMap(node -> Stream.of(counter(OFFERED + node.name()), counter(DELIVERED + node.name())));
-        return table(table, counters.collect(Collectors.joining())
-                + chain("before", "input", BEFORE_FAULTS, from.stream().flatMap(node -> arriving(node, to).map(match -> match + " counter name " + OFFERED + node.name())))
-                + chain("behind", "input", BEHIND_FAULTS, from.stream().flatMap(node -> arriving(node, to).map(match -> match + " counter name " + DELIVERED + node.name()))));
+        Stream<String> counters = from.stream()
+                .flatMap(node -> Stream.of(counter(OFFERED + node.name()), counter(DELIVERED + node.name())));
+        return table(
+                table,
+                counters.collect(Collectors.joining())
+                        + chain(
+                                "before",
+                                "input",
+                                BEFORE_FAULTS,
+                                from.stream()
+                                        .flatMap(node -> arriving(node, to)
+                                                .map(match -> match + " counter name " + OFFERED + node.name())))
+                        + chain(
+                                "behind",
+                                "input",
+                                BEHIND_FAULTS,
+                                from.stream()
+                                        .flatMap(node -> arriving(node, to)
+                                                .map(match -> match + " counter name " + DELIVERED + node.name()))));
     }
 
     /** Bytes from this node, by what nft lists of a meter's counters. */
@@ -50,10 +66,13 @@ final class PacketRules {
     static String datagramMeter(String table, Collection<Way> ways, Function<String, HostedNode> nodes) {
         Function<String, Stream<String>> counting = prefix -> ways.stream()
                 .map(way -> between(way, nodes) + " meta l4proto != tcp counter name " + prefix + name(way));
-        return table(table, ways.stream().map(way -> counter(OFFERED + name(way)) + counter(DELIVERED + name(way)))
-                .collect(Collectors.joining())
-                + chain("before", "forward", BEFORE_FAULTS, counting.apply(OFFERED))
-                + chain("behind", "forward", BEHIND_FAULTS, counting.apply(DELIVERED)));
+        return table(
+                table,
+                ways.stream()
+                                .map(way -> counter(OFFERED + name(way)) + counter(DELIVERED + name(way)))
+                                .collect(Collectors.joining())
+                        + chain("before", "forward", BEFORE_FAULTS, counting.apply(OFFERED))
+                        + chain("behind", "forward", BEHIND_FAULTS, counting.apply(DELIVERED)));
     }
 
     /** Returns the bytes on the way, from what nft lists of a {@link #datagramMeter}. */
@@ -63,10 +82,15 @@ final class PacketRules {
 
     /** Also drops refusals, in both directions: no dialer learns across a cut that a port is closed. */
     static String dropDatagrams(String table, Collection<Way> ways, Function<String, HostedNode> nodes) {
-        return fault(table, "forward", ways.stream().flatMap(way -> Stream.of(
-                between(way, nodes) + " meta l4proto != tcp",
-                between(way, nodes) + " tcp flags rst",
-                between(way.back(), nodes) + " tcp flags rst")).map(match -> hitting(match, "drop")));
+        return fault(
+                table,
+                "forward",
+                ways.stream()
+                        .flatMap(way -> Stream.of(
+                                between(way, nodes) + " meta l4proto != tcp",
+                                between(way, nodes) + " tcp flags rst",
+                                between(way.back(), nodes) + " tcp flags rst"))
+                        .map(match -> hitting(match, "drop")));
     }
 
     private static String name(Way way) {
@@ -74,7 +98,8 @@ final class PacketRules {
     }
 
     private static String between(Way way, Function<String, HostedNode> nodes) {
-        return "ip saddr " + nodes.apply(way.from()).ip() + " ip daddr " + nodes.apply(way.to()).ip();
+        return "ip saddr " + nodes.apply(way.from()).ip() + " ip daddr "
+                + nodes.apply(way.to()).ip();
     }
 
     /** Packets, by what nft lists of the counters of a fault's table. */
@@ -94,12 +119,20 @@ final class PacketRules {
 
     /** @param part of the packets, from 0 to 1; 1: nothing comes through */
     static String drop(String table, HostedNode to, Collection<HostedNode> from, double part) {
-        return fault(table, "input", from.stream().flatMap(node -> arriving(node, to).map(match -> hitting(match + some(part), "drop"))));
+        return fault(
+                table,
+                "input",
+                from.stream().flatMap(node -> arriving(node, to).map(match -> hitting(match + some(part), "drop"))));
     }
 
     /** Sends this part of the packets twice. */
     static String duplicate(String table, HostedNode from, Collection<HostedNode> to, double part) {
-        return fault(table, "output", to.stream().flatMap(node -> leaving(from, node).map(match -> hitting(match + some(part), "dup to " + node.ip()))));
+        return fault(
+                table,
+                "output",
+                to.stream()
+                        .flatMap(node ->
+                                leaving(from, node).map(match -> hitting(match + some(part), "dup to " + node.ip()))));
     }
 
     /** Leads this part of the packets into the {@link SlowLane}, but no more than it lets pass. */
@@ -115,13 +148,24 @@ final class PacketRules {
     private static String holdBack(String table, String hook, int priority, Stream<String> matches, double part) {
         String limit = "limit rate " + SlowLane.PACKETS_PER_SECOND_MAX + "/second";
         String lane = "  chain lane {\n    " + hitting(limit, "meta priority set " + SlowLane.CLASS) + "\n  }\n";
-        return table(table, counter(HIT) + lane
-                + chain("faults", hook, priority, matches.map(match -> match + some(part) + " jump lane")));
+        return table(
+                table,
+                counter(HIT)
+                        + lane
+                        + chain("faults", hook, priority, matches.map(match -> match + some(part) + " jump lane")));
     }
 
     /** Of the whole host, since a question does not tell which program asks. It comes before addresses are translated, which gives Docker's name server another port. */
     static String refuseLookups(String table) {
-        return table(table, counter(HIT) + chain("faults", "output", BEFORE_TRANSLATION, Stream.of("udp", "tcp").map(protocol -> hitting(protocol + " dport " + DNS_PORT, "reject"))));
+        return table(
+                table,
+                counter(HIT)
+                        + chain(
+                                "faults",
+                                "output",
+                                BEFORE_TRANSLATION,
+                                Stream.of("udp", "tcp")
+                                        .map(protocol -> hitting(protocol + " dport " + DNS_PORT, "reject"))));
     }
 
     /**
@@ -136,7 +180,9 @@ final class PacketRules {
     }
 
     private static String some(double part) {
-        return part == 1 ? "" : String.format(Locale.ROOT, " numgen random mod %d < %d", PARTS, Math.round(part * PARTS));
+        return part == 1
+                ? ""
+                : String.format(Locale.ROOT, " numgen random mod %d < %d", PARTS, Math.round(part * PARTS));
     }
 
     private static String hitting(String match, String action) {
@@ -173,8 +219,10 @@ final class PacketRules {
         if (from.dedicated() && to.dedicated()) {
             return Stream.of("");
         }
-        return Stream.of(" tcp", " udp").flatMap(protocol -> Stream.of(protocol + " dport " + set(to.ports()),
-                protocol + " sport " + set(from.ports()) + protocol + " dport != " + set(to.ports())));
+        return Stream.of(" tcp", " udp")
+                .flatMap(protocol -> Stream.of(
+                        protocol + " dport " + set(to.ports()),
+                        protocol + " sport " + set(from.ports()) + protocol + " dport != " + set(to.ports())));
     }
 
     private static String set(List<Integer> ports) {

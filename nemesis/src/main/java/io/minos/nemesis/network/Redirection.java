@@ -56,7 +56,8 @@ final class Redirection {
         byte[] bytes = source.getAddress();
         int high = Byte.toUnsignedInt(bytes[2]);
         int low = Byte.toUnsignedInt(bytes[3]);
-        return source.getHostAddress().equals(namespaces.relayed(high, low)) ? OptionalInt.of(high << 8 | low)
+        return source.getHostAddress().equals(namespaces.relayed(high, low))
+                ? OptionalInt.of(high << 8 | low)
                 : OptionalInt.empty();
     }
 
@@ -78,8 +79,8 @@ final class Redirection {
                     + " tcp dnat ip addr . port to @th,0,32 & 0xffff | " + relayedPrefix() + " . " + gate.getPort()
                     + "\n");
             destinations.append("iifname uplink ip daddr " + alias(link) + " dnat to " + address(link.to()) + "\n");
-            sources.append("ip saddr " + namespaces.ownAddress() + " ct original ip daddr " + alias(link)
-                    + " snat to " + address(link.from()) + "\n");
+            sources.append("ip saddr " + namespaces.ownAddress() + " ct original ip daddr " + alias(link) + " snat to "
+                    + address(link.from()) + "\n");
         });
         return """
                 table ip minos {
@@ -101,7 +102,9 @@ final class Redirection {
                     ip saddr NODES ip daddr NODES meta l4proto tcp ct state != untracked drop
                   }
                 }
-                """.replace("VISITS", visits).replace("DESTINATIONS", destinations).replace("SOURCES", sources)
+                """.replace("VISITS", visits)
+                .replace("DESTINATIONS", destinations)
+                .replace("SOURCES", sources)
                 .replace("NODES", allAddresses());
     }
 
@@ -141,16 +144,20 @@ final class Redirection {
                     socket transparent { 0, 1 } dup to SWITCH drop
                   }
                 }
-                """.replace("NODES", allAddresses()).replace("TTL", Integer.toString(RELAY_TTL_AT_NODE))
+                """.replace("NODES", allAddresses())
+                .replace("TTL", Integer.toString(RELAY_TTL_AT_NODE))
                 .replace("SWITCH", namespaces.switchAddress())
-                .replace("MISDIRECTED", foreignPorts.stream()
-                        .map(port -> "ip daddr 127.0.0.0/8 tcp dport " + port + " counter name hit\n")
-                        .collect(Collectors.joining()));
+                .replace(
+                        "MISDIRECTED",
+                        foreignPorts.stream()
+                                .map(port -> "ip daddr 127.0.0.0/8 tcp dport " + port + " counter name hit\n")
+                                .collect(Collectors.joining()));
     }
 
     /** Returns 253.N.0.0 as a number. */
     private long relayedPrefix() {
-        return Stream.of(namespaces.relayed(0, 0).split("\\.")).mapToLong(Long::parseLong)
+        return Stream.of(namespaces.relayed(0, 0).split("\\."))
+                .mapToLong(Long::parseLong)
                 .reduce(0, (high, low) -> high << Byte.SIZE | low);
     }
 

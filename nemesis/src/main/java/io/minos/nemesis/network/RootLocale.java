@@ -10,6 +10,7 @@ import java.util.concurrent.Callable;
 final class RootLocale {
     /** Calls under way, during which the whole process has no language. */
     private static int calls;
+
     private static Locale before = Locale.ROOT;
     private static Locale display = Locale.ROOT;
     private static Locale format = Locale.ROOT;

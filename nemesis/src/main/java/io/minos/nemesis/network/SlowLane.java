@@ -24,11 +24,13 @@ public final class SlowLane {
 
     /** What this host lacks for one, and what to do; empty: nothing. */
     public static Optional<String> missing(Host host) throws IOException {
-        return Optional.of(host.run("command -v tc >/dev/null || echo 'needs tc: apt install iproute2'")).filter(said -> !said.isEmpty());
+        return Optional.of(host.run("command -v tc >/dev/null || echo 'needs tc: apt install iproute2'"))
+                .filter(said -> !said.isEmpty());
     }
 
     static Held open(HostedNode from, Collection<HostedNode> to) throws IOException {
-        return Held.on(from.host(), OPEN, "close", to.stream().map(HostedNode::ip).toArray(String[]::new));
+        return Held.on(
+                from.host(), OPEN, "close", to.stream().map(HostedNode::ip).toArray(String[]::new));
     }
 
     /** How many packets have so far reached the node's host before one that was sent earlier. */

@@ -80,7 +80,8 @@ final class CommandOutput implements Closeable {
     /** Closes the files. What was written until now can still be read. */
     @Override
     public synchronized void close() {
-        try (stdout; stderr) {
+        try (stdout;
+                stderr) {
             read(stdout, stdoutSoFar);
             read(stderr, stderrSoFar);
             closed = true;

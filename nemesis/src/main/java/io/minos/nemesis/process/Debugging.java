@@ -11,7 +11,9 @@ public final class Debugging {
 
     /** Returns what a host lacks for it, and what to do; nothing if it lacks nothing. */
     public static Optional<String> missing(Host host) throws IOException {
-        return host.run(TRIAL).isEmpty() ? Optional.empty() : Optional.of("needs the right to debug processes: root,"
-                + " SYS_PTRACE in a container, or sudo sysctl kernel.yama.ptrace_scope=0");
+        return host.run(TRIAL).isEmpty()
+                ? Optional.empty()
+                : Optional.of("needs the right to debug processes: root,"
+                        + " SYS_PTRACE in a container, or sudo sysctl kernel.yama.ptrace_scope=0");
     }
 }

@@ -25,12 +25,15 @@ public final class DefaultSignals {
      * @param command its first word must not contain {@code =}, which {@code env} would read as an assignment
      */
     public static List<String> around(String... command) {
-        return Stream.concat(SUPPORTED ? ENV.stream() : Stream.empty(), Stream.of(command)).toList();
+        return Stream.concat(SUPPORTED ? ENV.stream() : Stream.empty(), Stream.of(command))
+                .toList();
     }
 
     private static boolean isSupported() {
         try {
-            Process trial = new ProcessBuilder(Stream.concat(ENV.stream(), Stream.of("true")).toList()).start();
+            Process trial = new ProcessBuilder(
+                            Stream.concat(ENV.stream(), Stream.of("true")).toList())
+                    .start();
             // Unlike waitFor, join cannot be interrupted, which would decide this wrongly for the life of the JVM.
             return Daemons.exitStatus(trial).orTimeout(10, TimeUnit.SECONDS).join() == 0;
         } catch (IOException | CompletionException e) {

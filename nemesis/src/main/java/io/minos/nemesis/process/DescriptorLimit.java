@@ -23,9 +23,11 @@ import java.util.stream.Stream;
 public final class DescriptorLimit implements Consumer<Event> {
     /** A few programs that start at the same time take so many, for a moment. */
     private static final int RESERVE = 32;
+
     private static final int TAKEN_MAX = 8;
     /** Each start takes ten of the reserve. */
     private static final Semaphore STARTS = new Semaphore(2);
+
     private static final long LOOK_EVERY_NANOS = Duration.ofMillis(10).toNanos();
     private static final int CAUSES_MAX = 10;
     private static final String EMFILE = "Too many open files";
@@ -37,7 +39,8 @@ public final class DescriptorLimit implements Consumer<Event> {
     private static OptionalLong read() {
         try (Stream<String> limits = Files.lines(Path.of("/proc/self/limits"))) {
             return limits.filter(line -> line.matches("Max open files +\\d+ .*"))
-                    .mapToLong(line -> Long.parseLong(line.split(" +", -1)[3])).findFirst();
+                    .mapToLong(line -> Long.parseLong(line.split(" +", -1)[3]))
+                    .findFirst();
         } catch (IOException notLinux) {
             return OptionalLong.empty();
         }
@@ -45,8 +48,11 @@ public final class DescriptorLimit implements Consumer<Event> {
 
     /** The kernel gives out the lowest free number, so high ones show a full table. A look at them needs none. */
     private static boolean isNear() {
-        return LIMIT.stream().anyMatch(limit -> LongStream.range(limit - RESERVE, limit)
-                .filter(number -> new File("/proc/self/fd/" + number).exists()).count() > TAKEN_MAX);
+        return LIMIT.stream()
+                .anyMatch(limit -> LongStream.range(limit - RESERVE, limit)
+                                .filter(number -> new File("/proc/self/fd/" + number).exists())
+                                .count()
+                        > TAKEN_MAX);
     }
 
     /**
@@ -79,7 +85,8 @@ public final class DescriptorLimit implements Consumer<Event> {
 
     /** Returns whether the failure is one for lack of descriptors. Java reports EMFILE only by its text. */
     public static boolean explains(Throwable failure) {
-        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(CAUSES_MAX)
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .limit(CAUSES_MAX)
                 .map(cause -> String.valueOf(cause.getMessage()))
                 .anyMatch(text -> text.contains(EMFILE) || text.contains("error=24,"));
     }

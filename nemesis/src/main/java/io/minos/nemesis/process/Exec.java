@@ -30,6 +30,7 @@ import java.util.stream.Stream;
 public final class Exec {
     /** The status with which a shell reports a program that it cannot start. */
     private static final int NOT_FOUND = 127;
+
     private static final int ANSWER_BYTES_MAX = 1 << 20;
     private static final Set<Long> TIED = ConcurrentHashMap.newKeySet();
     /** Starts share this lock, and {@link #tiedPids} waits for them: a program may act before its pid is noted. */
@@ -47,7 +48,11 @@ public final class Exec {
         }
     }
 
-    private enum Kind { PLAIN, TIED, ENGINE_CLIENT }
+    private enum Kind {
+        PLAIN,
+        TIED,
+        ENGINE_CLIENT
+    }
 
     private final ProcessBuilder builder;
     private Kind kind = Kind.PLAIN;
@@ -59,7 +64,8 @@ public final class Exec {
     private Exec(List<String> words) {
         builder = new ProcessBuilder(words);
         // Whoever masks a password in a message must find its end.
-        name = words.stream().map(word -> word.contains(" ") ? "'" + word + "'" : word)
+        name = words.stream()
+                .map(word -> word.contains(" ") ? "'" + word + "'" : word)
                 .collect(Collectors.joining(" "));
     }
 
@@ -124,7 +130,8 @@ public final class Exec {
 
     /** Returns what a program prints within 5 s for an option such as {@code --version}. */
     public static String answer(List<String> program, String option) {
-        return ask(Stream.concat(program.stream(), Stream.of(option)).toList(), Duration.ofSeconds(5)).text();
+        return ask(Stream.concat(program.stream(), Stream.of(option)).toList(), Duration.ofSeconds(5))
+                .text();
     }
 
     /** Returns the pids of the commands that run {@link #tied}. */
@@ -148,8 +155,13 @@ public final class Exec {
         String status = "status " + result.status().orElseThrow();
         if (kind != Kind.ENGINE_CLIENT) throw failure("failed with " + status, result.text(), result);
         // An engine reports its progress first, and the cause last.
-        throw new IOException(name + " failed: " + result.errors().strip().lines().reduce((earlier, last) -> last)
-                .orElse("exit " + status).strip());
+        throw new IOException(name + " failed: "
+                + result.errors()
+                        .strip()
+                        .lines()
+                        .reduce((earlier, last) -> last)
+                        .orElse("exit " + status)
+                        .strip());
     }
 
     /** @throws IOException if the command could not start, or did not end in time */
@@ -174,9 +186,10 @@ public final class Exec {
                 else Daemons.start("command-input", () -> feed(process));
                 boolean hasEnded = Waits.get(() -> process.waitFor(limit));
                 String text = hasEnded && kind == Kind.ENGINE_CLIENT
-                        ? new String(Waits.result(piped, limit, name), StandardCharsets.UTF_8) : output.stdout();
-                return new Result(text, output.stderr(),
-                        hasEnded ? OptionalInt.of(process.exitValue()) : OptionalInt.empty());
+                        ? new String(Waits.result(piped, limit, name), StandardCharsets.UTF_8)
+                        : output.stdout();
+                return new Result(
+                        text, output.stderr(), hasEnded ? OptionalInt.of(process.exitValue()) : OptionalInt.empty());
             } finally {
                 TIED.remove(process.pid());
                 if (process instanceof Reaper reaper) reaper.end();
@@ -214,7 +227,8 @@ public final class Exec {
      */
     static void kill(Process process) {
         // The search reads every process of the machine, and one that has ended has lost its children.
-        List<ProcessHandle> descendants = process.isAlive() ? process.descendants().toList() : List.of();
+        List<ProcessHandle> descendants =
+                process.isAlive() ? process.descendants().toList() : List.of();
         process.destroyForcibly();
         descendants.forEach(ProcessHandle::destroyForcibly);
     }

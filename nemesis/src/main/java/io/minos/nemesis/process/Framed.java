@@ -33,7 +33,8 @@ record Framed(String text, OptionalInt status) {
         }
         Matcher ended = ENDED.matcher(stdout);
         return ended.find(begun.end())
-                ? new Framed(stdout.substring(begun.end(), ended.start()).strip(),
+                ? new Framed(
+                        stdout.substring(begun.end(), ended.start()).strip(),
                         OptionalInt.of(Integer.parseInt(ended.group(1))))
                 : new Framed(stdout.substring(begun.end()).strip(), OptionalInt.empty());
     }

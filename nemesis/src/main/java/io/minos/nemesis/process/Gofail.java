@@ -22,14 +22,22 @@ public record Gofail(URI uri) {
     /** Returns how often the term was carried out since it was enabled; empty if gofail answers without a count. */
     public OptionalInt count(String name) throws IOException {
         HttpAnswer answer = HttpAnswer.to("GET", uri.resolve("/" + name + "/count"), "");
-        return answer.isGood() && answer.text().matches("\\d{1,9}") ? OptionalInt.of(Integer.parseInt(answer.text())) : OptionalInt.empty();
+        return answer.isGood() && answer.text().matches("\\d{1,9}")
+                ? OptionalInt.of(Integer.parseInt(answer.text()))
+                : OptionalInt.empty();
     }
 
     /** Returns the names of all failpoints, in order. gofail lists them as {@code name=terms}, one a line. */
     public List<String> names() throws IOException {
         HttpAnswer answer = HttpAnswer.to("GET", uri.resolve("/"), "");
-        return !answer.isGood() ? List.of() : answer.text().lines().filter(line -> line.matches("\\w+=.*"))
-                .map(line -> line.substring(0, line.indexOf('='))).sorted().toList();
+        return !answer.isGood()
+                ? List.of()
+                : answer.text()
+                        .lines()
+                        .filter(line -> line.matches("\\w+=.*"))
+                        .map(line -> line.substring(0, line.indexOf('=')))
+                        .sorted()
+                        .toList();
     }
 
     /** One that is not enabled stays so. */

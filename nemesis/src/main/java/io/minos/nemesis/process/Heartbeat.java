@@ -45,7 +45,8 @@ public final class Heartbeat {
             return UNTIL_END;
         }
         long seconds = Math.max(1, timeout.toSeconds());
-        return UNTIL_END_OR_SILENCE.replace("TIMEOUT_SECONDS", Long.toString(seconds))
+        return UNTIL_END_OR_SILENCE
+                .replace("TIMEOUT_SECONDS", Long.toString(seconds))
                 .replace("RENEWAL_SECONDS", Long.toString(Math.max(1, seconds / RENEWALS_PER_TIMEOUT)))
                 .replace("RENEW_COMMAND", renew);
     }

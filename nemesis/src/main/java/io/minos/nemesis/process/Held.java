@@ -53,7 +53,10 @@ public final class Held {
      */
     public static Held renewed(Host host, String make, String renew, String takeAway, String... arguments)
             throws IOException {
-        String script = Heartbeat.listener(host.heartbeatTimeout(), renew) + BEFORE + make + Framed.END
+        String script = Heartbeat.listener(host.heartbeatTimeout(), renew)
+                + BEFORE
+                + make
+                + Framed.END
                 + AFTER.replace("TAKE_AWAY_COMMAND", takeAway);
         var builder = new ProcessBuilder(host.script(script, arguments));
         Held held = new Held(new CommandOutput(builder, builder::start, Integer.MAX_VALUE), host.heartbeatTimeout());
@@ -73,9 +76,13 @@ public final class Held {
         boolean ended = false;
         while (Framed.in(output.stdout()).status().isEmpty()) {
             if (ended || deadline.hasPassed()) {
-                String reason = CommandOutput.lastWords(Framed.in(output.stdout()).text(), output.stderr());
-                throw new IOException(ended ? reason.isEmpty() ? "it ended and printed nothing" : reason
-                        : "no answer within " + WITHIN.toSeconds() + " s" + (reason.isEmpty() ? "" : ": " + reason));
+                String reason =
+                        CommandOutput.lastWords(Framed.in(output.stdout()).text(), output.stderr());
+                throw new IOException(
+                        ended
+                                ? reason.isEmpty() ? "it ended and printed nothing" : reason
+                                : "no answer within " + WITHIN.toSeconds() + " s"
+                                        + (reason.isEmpty() ? "" : ": " + reason));
             }
             ended = Waits.get(() -> script.waitFor(LOOK_MILLIS, TimeUnit.MILLISECONDS));
         }
@@ -135,8 +142,8 @@ public final class Held {
         Matcher removed = REMOVED.matcher(output.stdout());
         boolean answered = removed.find();
         if (answered && removed.group(2).equals(Heartbeat.EXPIRED)) {
-            return Optional.of("expired early, because the host received no heartbeat for "
-                    + heartbeatTimeout.toSeconds() + " s");
+            return Optional.of(
+                    "expired early, because the host received no heartbeat for " + heartbeatTimeout.toSeconds() + " s");
         }
         if (answered && removed.group(2).equals(Heartbeat.GONE)) {
             return Optional.of("ended early, because it had timed out on the host or had been removed there");
@@ -144,7 +151,9 @@ public final class Held {
         if (!answered || endedBeforeRelease) {
             return Optional.of("may have ended early, because the connection to the host was lost");
         }
-        return isRemoved() ? Optional.empty()
-                : Optional.of("may have ended early, because its removal failed: " + CommandOutput.lastWords("", output.stderr()));
+        return isRemoved()
+                ? Optional.empty()
+                : Optional.of("may have ended early, because its removal failed: "
+                        + CommandOutput.lastWords("", output.stderr()));
     }
 }

@@ -28,6 +28,7 @@ public record Host(List<String> prefix, boolean parsesAgain, Duration heartbeatT
     /** How runc, crun, nsenter, env and shells say that a program is missing. */
     private static final Pattern NO_PROGRAM =
             Pattern.compile("\\b(printf|sh)\\W{1,4}(executable file |command )?(not found|[Nn]o such file)");
+
     private static final String UNPACK =
             ShellScripts.read(Host.class, "unpack.sh").replace("BEGIN_LINE", Framed.BEGIN_LINE);
 
@@ -61,8 +62,10 @@ public record Host(List<String> prefix, boolean parsesAgain, Duration heartbeatT
             if (!NO_PROGRAM.matcher(String.valueOf(e.getMessage())).find()) {
                 throw e;
             }
-            throw new IOException(e.getMessage() + "; an image without a shell needs a debug container"
-                    + " or the node's host as its prefix: see docs/reference/attach.md", e);
+            throw new IOException(
+                    e.getMessage() + "; an image without a shell needs a debug container"
+                            + " or the node's host as its prefix: see docs/reference/attach.md",
+                    e);
         }
     }
 
@@ -102,12 +105,14 @@ public record Host(List<String> prefix, boolean parsesAgain, Duration heartbeatT
 
     /** The same for one that may take longer. */
     public String run(Duration within, String script, String... arguments) throws IOException {
-        return textOf(command(script(Framed.around(script), arguments)).within(within).complete());
+        return textOf(
+                command(script(Framed.around(script), arguments)).within(within).complete());
     }
 
     /** The same for a script that reads a secret of at most 4 KiB from stdin, where no other user can see it. */
     public String runWithInput(String input, String script, String... arguments) throws IOException {
-        return textOf(command(script(Framed.around(script), arguments)).reading(input).complete());
+        return textOf(
+                command(script(Framed.around(script), arguments)).reading(input).complete());
     }
 
     private static Exec command(List<String> words) {
@@ -139,7 +144,8 @@ public record Host(List<String> prefix, boolean parsesAgain, Duration heartbeatT
      * @throws IOException the archive did not arrive completely within five minutes
      */
     public void fetch(Path from, Path to) throws IOException {
-        List<String> arguments = new ArrayList<>(List.of(Files.createDirectories(to).toString()));
+        List<String> arguments =
+                new ArrayList<>(List.of(Files.createDirectories(to).toString()));
         arguments.addAll(script(Framed.BEGIN + "tar -C \"$1\" -cf - .", from.toString()));
         HERE.run(FETCH_WITHIN, UNPACK, arguments.toArray(String[]::new));
     }

@@ -27,9 +27,12 @@ public interface HostNeed {
     /** Returns the need for these programs on the host's {@code PATH}. */
     static HostNeed programs(String... names) {
         return host -> {
-            List<String> missing = host.run("for name; do command -v \"$name\" >/dev/null || echo \"$name\"; done",
-                    names).lines().toList();
-            return missing.isEmpty() ? Optional.empty()
+            List<String> missing = host.run(
+                            "for name; do command -v \"$name\" >/dev/null || echo \"$name\"; done", names)
+                    .lines()
+                    .toList();
+            return missing.isEmpty()
+                    ? Optional.empty()
                     : Optional.of("needs the program" + (missing.size() > 1 ? "s " : " ") + String.join(", ", missing));
         };
     }

@@ -46,7 +46,9 @@ public record HostProcess(Host host, long pid, String began) {
 
     private static Seen look(Host host, long pid) throws IOException {
         if (host.equals(Host.HERE)) {
-            return ProcFs.startTicks(pid).map(ticks -> new Seen(ticks.toString(), states(pid))).orElse(Seen.NOTHING);
+            return ProcFs.startTicks(pid)
+                    .map(ticks -> new Seen(ticks.toString(), states(pid)))
+                    .orElse(Seen.NOTHING);
         }
         String[] said = host.run(LOOK, Long.toString(pid)).split(" ", 2);
         return said.length < 2 ? Seen.NOTHING : new Seen(said[0], said[1]);
@@ -55,7 +57,12 @@ public record HostProcess(Host host, long pid, String began) {
     private static String states(long pid) {
         String own = ProcFs.state(pid).map(String::valueOf).orElse("");
         try (Stream<Path> threads = Files.list(Path.of("/proc/" + pid + "/task"))) {
-            return own + threads.map(thread -> ProcFs.state(Long.parseLong(thread.getFileName().toString()))).flatMap(Optional::stream).map(String::valueOf).collect(Collectors.joining());
+            return own
+                    + threads.map(thread -> ProcFs.state(
+                                    Long.parseLong(thread.getFileName().toString())))
+                            .flatMap(Optional::stream)
+                            .map(String::valueOf)
+                            .collect(Collectors.joining());
         } catch (IOException e) {
             return own;
         }

@@ -29,7 +29,11 @@ public record HttpAnswer(int status, String text) {
             }
             int status = connection.getResponseCode();
             try (InputStream said = isGood(status) ? connection.getInputStream() : connection.getErrorStream()) {
-                return new HttpAnswer(status, said == null ? "" : new String(said.readNBytes(TEXT_BYTES_MAX), StandardCharsets.UTF_8).strip());
+                return new HttpAnswer(
+                        status,
+                        said == null
+                                ? ""
+                                : new String(said.readNBytes(TEXT_BYTES_MAX), StandardCharsets.UTF_8).strip());
             }
         } finally {
             connection.disconnect();

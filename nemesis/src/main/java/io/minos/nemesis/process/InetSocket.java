@@ -31,6 +31,7 @@ public record InetSocket(InetSocketAddress local, InetSocketAddress remote, long
 
     /** The columns are {@code sl local remote st tx:rx tr:when retrnsmt uid timeout inode}, and more. */
     private static final int LOCAL = 1;
+
     private static final int REMOTE = 2;
     private static final int INODE = 9;
     private static final int PORT_DIGITS = 4;
@@ -43,7 +44,8 @@ public record InetSocket(InetSocketAddress local, InetSocketAddress remote, long
      */
     public static String tables(String protocol) throws IOException {
         Path overIpv6 = Path.of("/proc/net", protocol + "6");
-        return Files.readString(Path.of("/proc/net", protocol)) + (Files.exists(overIpv6) ? Files.readString(overIpv6) : "");
+        return Files.readString(Path.of("/proc/net", protocol))
+                + (Files.exists(overIpv6) ? Files.readString(overIpv6) : "");
     }
 
     /** Returns the selected rows in the text of one or more tables; other lines are skipped. */
@@ -60,8 +62,10 @@ public record InetSocket(InetSocketAddress local, InetSocketAddress remote, long
             if (findColumns(text, line, end, starts, ends) && text[ends[0] - 1] == ':') {
                 long inode = Long.parseLong(tables, starts[INODE], ends[INODE], 10);
                 if (filter.keeps(port(tables, ends[LOCAL]), port(tables, ends[REMOTE]), inode)) {
-                    sockets.add(new InetSocket(address(tables.substring(starts[LOCAL], ends[LOCAL])),
-                            address(tables.substring(starts[REMOTE], ends[REMOTE])), inode));
+                    sockets.add(new InetSocket(
+                            address(tables.substring(starts[LOCAL], ends[LOCAL])),
+                            address(tables.substring(starts[REMOTE], ends[REMOTE])),
+                            inode));
                 }
             }
         }
@@ -124,7 +128,11 @@ public record InetSocket(InetSocketAddress local, InetSocketAddress remote, long
 
     /** Returns the inodes of the sockets in a listing of {@code /proc/PID/fd}. */
     public static Set<Long> inodes(String listing) {
-        return OPEN_FILE.matcher(listing).results().map(file -> Long.valueOf(file.group(1))).collect(Collectors.toSet());
+        return OPEN_FILE
+                .matcher(listing)
+                .results()
+                .map(file -> Long.valueOf(file.group(1)))
+                .collect(Collectors.toSet());
     }
 
     public boolean isConnected() {
@@ -133,7 +141,8 @@ public record InetSocket(InetSocketAddress local, InetSocketAddress remote, long
 
     /** Returns whether this socket gets what is sent to the address, which must be one of its machine. */
     public boolean isBoundTo(InetSocketAddress address) {
-        return local.equals(address) || (local.getPort() == address.getPort() && local.getAddress().isAnyLocalAddress());
+        return local.equals(address)
+                || (local.getPort() == address.getPort() && local.getAddress().isAnyLocalAddress());
     }
 
     /** Returns the address as people write it: {@code 127.0.0.1:4222}. */

@@ -22,8 +22,20 @@ public final class LastWill {
      */
     public LastWill(String line, Path output, Duration within) throws IOException {
         Files.createDirectories(output.toAbsolutePath().getParent());
-        executor = new ProcessBuilder(DefaultSignals.around("sh", "-c", IN_ITS_SESSION, "sh", "sh", "-c", WAIT, "minos", line, Long.toString(within.toSeconds() + 1)))
-                .redirectErrorStream(true).redirectOutput(Artifacts.outputTo(output)).start();
+        executor = new ProcessBuilder(DefaultSignals.around(
+                        "sh",
+                        "-c",
+                        IN_ITS_SESSION,
+                        "sh",
+                        "sh",
+                        "-c",
+                        WAIT,
+                        "minos",
+                        line,
+                        Long.toString(within.toSeconds() + 1)))
+                .redirectErrorStream(true)
+                .redirectOutput(Artifacts.outputTo(output))
+                .start();
     }
 
     /** The deed is over. */

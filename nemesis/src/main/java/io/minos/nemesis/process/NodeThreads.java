@@ -42,9 +42,14 @@ public record NodeThreads(Host host, List<Long> pids) {
 
     /** Finds the processes that belong to the node now. */
     public static NodeThreads of(Host host, long pid) throws IOException {
-        List<Long> all = host.equals(Host.HERE) ? List.copyOf(ProcessTable.now().tree(pid))
-                : host.run(SESSION, Long.toString(pid)).lines().map(Long::valueOf).toList();
-        return new NodeThreads(host, Stream.concat(Stream.of(pid), all.stream()).distinct().toList());
+        List<Long> all = host.equals(Host.HERE)
+                ? List.copyOf(ProcessTable.now().tree(pid))
+                : host.run(SESSION, Long.toString(pid))
+                        .lines()
+                        .map(Long::valueOf)
+                        .toList();
+        return new NodeThreads(
+                host, Stream.concat(Stream.of(pid), all.stream()).distinct().toList());
     }
 
     /** Returns the threads that are alive. */
@@ -59,8 +64,11 @@ public record NodeThreads(Host host, List<Long> pids) {
 
     /** Returns how often each thread has left a processor, by its id. This shows work too short for {@link #TICK}. */
     public Map<Long, Long> contextSwitches() throws IOException {
-        return lines(SWITCHES).map(SWITCH_COUNT::matcher).filter(Matcher::matches).collect(Collectors.toMap(
-                count -> Long.valueOf(count.group(1)), count -> Long.valueOf(count.group(2)), Long::sum));
+        return lines(SWITCHES)
+                .map(SWITCH_COUNT::matcher)
+                .filter(Matcher::matches)
+                .collect(Collectors.toMap(
+                        count -> Long.valueOf(count.group(1)), count -> Long.valueOf(count.group(2)), Long::sum));
     }
 
     /** Returns the processor time of all threads, also of those that have ended. */
@@ -69,13 +77,20 @@ public record NodeThreads(Host host, List<Long> pids) {
     }
 
     private Stream<String> lines(String script) throws IOException {
-        return host.run(script, pids.stream().map(String::valueOf).toArray(String[]::new)).lines();
+        return host.run(script, pids.stream().map(String::valueOf).toArray(String[]::new))
+                .lines();
     }
 
     private List<Task> read(String script) throws IOException {
-        return lines(script).map(STAT::matcher).filter(Matcher::matches)
-                .map(stat -> new Task(Long.parseLong(stat.group(1)), stat.group(2), stat.group(3).charAt(0),
+        return lines(script)
+                .map(STAT::matcher)
+                .filter(Matcher::matches)
+                .map(stat -> new Task(
+                        Long.parseLong(stat.group(1)),
+                        stat.group(2),
+                        stat.group(3).charAt(0),
                         TICK.multipliedBy(Long.parseLong(stat.group(4)) + Long.parseLong(stat.group(5)))))
-                .filter(task -> task.state() != 'Z' && task.state() != 'X').toList();
+                .filter(task -> task.state() != 'Z' && task.state() != 'X')
+                .toList();
     }
 }

@@ -26,10 +26,15 @@ public final class Placeholders {
     /** Returns the first name that is not among these, and that seems to be meant for Minos. */
     public static Optional<String> unknown(String command, Collection<String> names) {
         BitSet programs = programs(command);
-        return NAME.matcher(command).results().filter(found -> !names.contains(found.group(1)))
+        return NAME.matcher(command)
+                .results()
+                .filter(found -> !names.contains(found.group(1)))
                 .filter(found -> !programs.get(found.start()))
-                .filter(found -> !FOREIGN_PREFIX.matcher(command.substring(Math.max(0, found.start() - 2), found.start())).find())
-                .map(found -> found.group(1)).findFirst();
+                .filter(found -> !FOREIGN_PREFIX
+                        .matcher(command.substring(Math.max(0, found.start() - 2), found.start()))
+                        .find())
+                .map(found -> found.group(1))
+                .findFirst();
     }
 
     /** Returns the positions within the quoted arguments of interpreters. Those of jq often have no quotes. */
@@ -64,9 +69,11 @@ public final class Placeholders {
      * whichever quotes are open around a name.
      */
     public static String filledScript(String script, Map<String, List<String>> values) {
-        return NAME.matcher(script).replaceAll(found -> Matcher.quoteReplacement(values.containsKey(found.group(1))
-                ? ShellQuoting.quoted(script.substring(0, found.start()), values.get(found.group(1)))
-                : found.group()));
+        return NAME.matcher(script)
+                .replaceAll(found -> Matcher.quoteReplacement(
+                        values.containsKey(found.group(1))
+                                ? ShellQuoting.quoted(script.substring(0, found.start()), values.get(found.group(1)))
+                                : found.group()));
     }
 
     /** Returns the command with these values in place of their names. */

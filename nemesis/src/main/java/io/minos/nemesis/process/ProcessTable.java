@@ -20,6 +20,7 @@ public final class ProcessTable {
     private static final String REAPER = "minos-reaper (";
     /** Field 9 of {@code /proc/PID/stat}, and Linux's flag {@code PF_KTHREAD}. */
     private static final int FLAGS = 6;
+
     private static final long KERNEL_THREAD = 0x200000;
 
     private record Row(long pid, long parent, long session) {}
@@ -36,7 +37,9 @@ public final class ProcessTable {
         try (DirectoryStream<Path> processes = Files.newDirectoryStream(Path.of("/proc"), "[0-9]*")) {
             for (Path process : processes) {
                 long pid = Long.parseLong(process.getFileName().toString());
-                ProcFs.stat(pid).filter(ProcFs::runs).filter(stat -> (Long.parseLong(stat[FLAGS]) & KERNEL_THREAD) == 0)
+                ProcFs.stat(pid)
+                        .filter(ProcFs::runs)
+                        .filter(stat -> (Long.parseLong(stat[FLAGS]) & KERNEL_THREAD) == 0)
                         .ifPresent(stat -> rows.add(new Row(pid, Long.parseLong(stat[1]), Long.parseLong(stat[3]))));
             }
         } catch (DirectoryIteratorException e) {
@@ -55,7 +58,9 @@ public final class ProcessTable {
         if (first.isEmpty()) {
             return List.of();
         }
-        long reaper = ProcFs.describe(first.get().parent()).startsWith(REAPER) ? first.get().parent() : -1;
+        long reaper = ProcFs.describe(first.get().parent()).startsWith(REAPER)
+                ? first.get().parent()
+                : -1;
         Set<Long> tree = new LinkedHashSet<>(List.of(root));
         boolean grown = true;
         while (grown) { // A child may stand before its parent.

@@ -32,11 +32,17 @@ final class Reaper extends Process {
 
     /** @param adopts whether daemons stay its descendants */
     Reaper(ProcessBuilder command, boolean adopts, Optional<FileWatch> watch) throws IOException {
-        List<String> words = new ArrayList<>(List.of("perl", "-e",
+        List<String> words = new ArrayList<>(List.of(
+                "perl",
+                "-e",
                 watch.isPresent() ? FileWatch.FILTER + FileWatch.SCRIPT + TiedProcess.REAPER : TiedProcess.REAPER,
-                adopts ? "1" : "0", errorsOf(command), watch.map(FileWatch::argument).orElse("")));
+                adopts ? "1" : "0",
+                errorsOf(command),
+                watch.map(FileWatch::argument).orElse("")));
         words.addAll(command.command());
-        var builder = new ProcessBuilder(words).directory(command.directory()).redirectInput(command.redirectInput())
+        var builder = new ProcessBuilder(words)
+                .directory(command.directory())
+                .redirectInput(command.redirectInput())
                 .redirectOutput(command.redirectOutput());
         // Copies of the entries would lose the bytes that the locale cannot express.
         builder.environment().keySet().retainAll(command.environment().keySet());
@@ -53,23 +59,34 @@ final class Reaper extends Process {
         } catch (IOException e) {
             boolean lacksPerl = String.valueOf(e.getMessage()).contains("error=2,")
                     && (command.directory() == null || command.directory().isDirectory());
-            throw lacksPerl ? new IOException("Minos needs perl to contain the programs that it starts, and there is "
-                    + "none on the PATH; install it (Alpine: apk add perl)", e) : e;
+            throw lacksPerl
+                    ? new IOException(
+                            "Minos needs perl to contain the programs that it starts, and there is "
+                                    + "none on the PATH; install it (Alpine: apk add perl)",
+                            e)
+                    : e;
         }
         Daemons.start("reaper", () -> readRecords(watch));
         try {
             pid.orTimeout(SECONDS_MAX, TimeUnit.SECONDS).join();
         } catch (CompletionException e) {
             perl.destroyForcibly();
-            throw new IOException(command.command().get(0) + " cannot be started: " + e.getCause().getMessage(), e);
+            throw new IOException(
+                    command.command().get(0) + " cannot be started: "
+                            + e.getCause().getMessage(),
+                    e);
         }
     }
 
     /** The reaper's own standard error carries its records, so it opens that of the command itself. */
     private static String errorsOf(ProcessBuilder command) {
         File file = command.redirectError().file();
-        return command.redirectErrorStream() ? "&" : file == null ? ">/dev/null"
-                : (command.redirectError().type() == Redirect.Type.APPEND ? ">>" : ">") + file.getAbsolutePath();
+        return command.redirectErrorStream()
+                ? "&"
+                : file == null
+                        ? ">/dev/null"
+                        : (command.redirectError().type() == Redirect.Type.APPEND ? ">>" : ">")
+                                + file.getAbsolutePath();
     }
 
     private void readRecords(Optional<FileWatch> watch) {
@@ -105,7 +122,9 @@ final class Reaper extends Process {
     List<String> end() throws IOException {
         destroyForcibly();
         // Unlike waitFor, join cannot be interrupted, and a run that is interrupted must leave no process either.
-        boolean hasEnded = ended.copy().completeOnTimeout(false, SECONDS_MAX, TimeUnit.SECONDS).join();
+        boolean hasEnded = ended.copy()
+                .completeOnTimeout(false, SECONDS_MAX, TimeUnit.SECONDS)
+                .join();
         if (!hasEnded || hasSurvivor) {
             throw new IOException("pid " + pid() + " or one of its descendants does not die");
         }

@@ -13,7 +13,9 @@ import java.util.function.Consumer;
 /** Command lines of the user's, for the shell of this machine or of a host. */
 public final class Shell {
     /** What it starts in the background stays, and a Ctrl-C that is meant for Minos reaches neither: they have a session of their own, where there are sessions. */
-    private static final String IN_ITS_SESSION = "command -v setsid >/dev/null && exec setsid sh -c \"$1\"; exec sh -c \"$1\"";
+    private static final String IN_ITS_SESSION =
+            "command -v setsid >/dev/null && exec setsid sh -c \"$1\"; exec sh -c \"$1\"";
+
     private static final String ON_HOST = ShellScripts.read(Shell.class, "run-on-host.sh");
     private static final int WORDS_BYTES_MAX = 400;
 
@@ -33,7 +35,7 @@ public final class Shell {
      * @throws IOException it could not be started
      */
     public static Ended run(String line, Path output, Duration within) throws IOException {
-        return run(line, output, within, shell -> { });
+        return run(line, output, within, shell -> {});
     }
 
     /** Does the same, and hands the shell's process to a caller that may want to signal it. */
@@ -51,7 +53,9 @@ public final class Shell {
         boolean inTime = endedWithin(shell, within);
         String printed = last(output, printedFrom);
         int status = inTime ? shell.exitValue() : 0;
-        String end = !inTime ? "did not end within " + within.toMillis() + " ms" : status != 0 || printed.isEmpty() ? "exit status " + status : "";
+        String end = !inTime
+                ? "did not end within " + within.toMillis() + " ms"
+                : status != 0 || printed.isEmpty() ? "exit status " + status : "";
         return new Ended(inTime && status == 0, end + (end.isEmpty() || printed.isEmpty() ? "" : ": ") + printed);
     }
 

@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 final class ShellQuoting {
     /** These characters mean nothing to a shell, whatever quotes are open. */
     private static final Pattern PLAIN = Pattern.compile("[\\w./:,=@%+-]+");
+
     private static final char UNQUOTED = '(';
 
     private ShellQuoting() {}

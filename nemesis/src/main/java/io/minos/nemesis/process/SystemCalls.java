@@ -30,7 +30,8 @@ final class SystemCalls {
         try {
             if (helper == null) {
                 helper = new ProcessBuilder("perl", "-e", ShellScripts.read(SystemCalls.class, "system-calls.pl"))
-                        .redirectError(ProcessBuilder.Redirect.DISCARD).start();
+                        .redirectError(ProcessBuilder.Redirect.DISCARD)
+                        .start();
             }
             helper.outputWriter().append(line).append('\n').flush();
             return Long.parseLong(helper.inputReader().readLine());

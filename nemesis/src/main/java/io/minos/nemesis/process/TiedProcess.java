@@ -57,7 +57,11 @@ public final class TiedProcess {
      */
     public void terminate(int seconds) throws IOException {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
-        terminate(ProcessTable.now().tree(root.pid()).stream().filter(pid -> pid != root.pid()).toList(), deadline);
+        terminate(
+                ProcessTable.now().tree(root.pid()).stream()
+                        .filter(pid -> pid != root.pid())
+                        .toList(),
+                deadline);
         terminate(List.of(root.pid()), deadline);
     }
 

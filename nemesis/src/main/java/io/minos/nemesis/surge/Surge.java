@@ -18,13 +18,14 @@ import java.util.function.Consumer;
  * what became of them.
  */
 public final class Surge implements Fault {
-    private static final Parameter<Integer> FACTOR = Parameters.whole("factor", "3", 2, 1_000)
-            .means("Requests arrive this many times as fast as usual.");
-    public static final FaultDefinition DEFINITION = FaultDefinition.straining(Part.CLIENTS,
-                    it -> new Surge(it.cluster().get(Surges.class), it.targets(), FACTOR.in(it.parameters())), FACTOR)
+    private static final Parameter<Integer> FACTOR =
+            Parameters.whole("factor", "3", 2, 1_000).means("Requests arrive this many times as fast as usual.");
+    public static final FaultDefinition DEFINITION = FaultDefinition.straining(
+                    Part.CLIENTS,
+                    it -> new Surge(it.cluster().get(Surges.class), it.targets(), FACTOR.in(it.parameters())),
+                    FACTOR)
             .notDrawn("needs arrivals: open-loop, in a scenario file")
-            .says("Requests arrive at the targets factor times as fast as usual.",
-                    """
+            .says("Requests arrive at the targets factor times as fast as usual.", """
                     The scenario needs arrivals: open-loop. By default, all nodes are targets. The extra requests \
                     come from the scenario's workloads, share its concurrency, and are retried like the others.
                     Evidence: the targets were sent at least 1.5 times their usual requests, and an extra request \
@@ -104,13 +105,22 @@ public final class Surge implements Fault {
      */
     private Evidence evidence() {
         if (planned.get() == 0) {
-            return Evidence.against("requests", "no extra request arrived; a surge needs a load with open-loop arrivals,"
-                    + " and must last longer than the interval between them");
+            return Evidence.against(
+                    "requests",
+                    "no extra request arrived; a surge needs a load with open-loop arrivals,"
+                            + " and must last longer than the interval between them");
         }
         double usual = (double) planned.get() / (factor - 1);
-        String detail = String.format(Locale.ROOT, "%s got %,d attempts in place of about %,.0f; of %,d extra requests,"
-                + " %,d were sent and %,d had succeeded by the heal", String.join(", ", targets), sentInAll.get(), usual,
-                planned.get(), sent.get(), succeeded.get());
+        String detail = String.format(
+                Locale.ROOT,
+                "%s got %,d attempts in place of about %,.0f; of %,d extra requests,"
+                        + " %,d were sent and %,d had succeeded by the heal",
+                String.join(", ", targets),
+                sentInAll.get(),
+                usual,
+                planned.get(),
+                sent.get(),
+                succeeded.get());
         if (sentInAll.get() < GROWTH_MIN * usual) {
             return Evidence.against("requests", detail + "; " + remedy());
         }

@@ -51,8 +51,9 @@ public final class Daemons {
     public static void runSideBySide(String name, List<Runnable> tasks) {
         try {
             CompletableFuture.allOf(tasks.stream()
-                    .map(task -> CompletableFuture.runAsync(task, own -> start(name, own)))
-                    .toArray(CompletableFuture[]::new)).join();
+                            .map(task -> CompletableFuture.runAsync(task, own -> start(name, own)))
+                            .toArray(CompletableFuture[]::new))
+                    .join();
         } catch (CompletionException e) {
             throw e.getCause() instanceof RuntimeException failure ? failure : e;
         }

@@ -21,7 +21,14 @@ import java.util.concurrent.ConcurrentHashMap;
  * a process count as {@code other}, and those of a thread as {@code minos}. Thread-safe.
  */
 public final class ProcessorMeter implements AutoCloseable {
-    public enum Role { MINOS, PROXIES, NODES, ADAPTERS, RECORDERS, OTHER }
+    public enum Role {
+        MINOS,
+        PROXIES,
+        NODES,
+        ADAPTERS,
+        RECORDERS,
+        OTHER
+    }
 
     private static final long SAMPLE_MILLIS = 500;
     /** The other samples look only for the children of main threads, and so read a file or two for a process. */
@@ -30,9 +37,11 @@ public final class ProcessorMeter implements AutoCloseable {
     private static final long NANOS_PER_TICK = 10_000_000;
     /** The places of utime and cutime in {@code /proc/PID/stat}, after the name. The system's time follows each. */
     private static final int OWN = 11;
+
     private static final int OF_ENDED_CHILDREN = 13;
     /** By process or thread. */
     private static final Map<Object, Role> ROLES = Collections.synchronizedMap(new WeakHashMap<>());
+
     private static final Set<ProcessorMeter> OPEN = ConcurrentHashMap.newKeySet();
 
     private final Map<Object, Long> sampledNanos = new WeakHashMap<>();
@@ -44,12 +53,14 @@ public final class ProcessorMeter implements AutoCloseable {
     public ProcessorMeter() {
         take();
         OPEN.add(this);
-        sampler = Daemons.start("processor-meter", () -> Waits.unlessInterrupted(() -> {
-            for (long samples = 0; ; samples++) {
-                Thread.sleep(SAMPLE_MILLIS);
-                sample(samples % SAMPLES_PER_FULL_WALK == 0);
-            }
-        }));
+        sampler = Daemons.start(
+                "processor-meter",
+                () -> Waits.unlessInterrupted(() -> {
+                    for (long samples = 0; ; samples++) {
+                        Thread.sleep(SAMPLE_MILLIS);
+                        sample(samples % SAMPLES_PER_FULL_WALK == 0);
+                    }
+                }));
     }
 
     /** Counts a process and its descendants for this role. */
@@ -97,7 +108,8 @@ public final class ProcessorMeter implements AutoCloseable {
     }
 
     private void sample(Object user, Role role, boolean allThreads) {
-        long now = user instanceof Process process ? (process.isAlive() ? treeNanos(process.pid(), allThreads) : 0)
+        long now = user instanceof Process process
+                ? (process.isAlive() ? treeNanos(process.pid(), allThreads) : 0)
                 : ManagementFactory.getThreadMXBean().getThreadCpuTime(((Thread) user).threadId());
         synchronized (this) {
             nanos.merge(role, Math.max(0, now - sampledNanos.getOrDefault(user, 0L)), Long::sum);
@@ -120,7 +132,8 @@ public final class ProcessorMeter implements AutoCloseable {
     private static long statNanos(long pid, int field) {
         String stat = read(pid, "stat");
         String[] fields = stat.substring(stat.lastIndexOf(')') + 1).strip().split(" ", -1);
-        return fields.length <= field + 1 ? 0
+        return fields.length <= field + 1
+                ? 0
                 : (Long.parseLong(fields[field]) + Long.parseLong(fields[field + 1])) * NANOS_PER_TICK;
     }
 

@@ -73,8 +73,8 @@ final class CanaryTest {
         STALL # process/fault/stall-thread.sh # inject=all # inject=no-such-call # cannot attach
         RANDOM_PACKETS # canary/send-packets.sh # dport 9 $2 # dport 9 # 64 of 64 packets
         """)
-    void it_fails_when_its_mechanism_is_broken(Canary canary, String script, String correct, String broken,
-            String symptom) throws Exception {
+    void it_fails_when_its_mechanism_is_broken(
+            Canary canary, String script, String correct, String broken, String symptom) throws Exception {
         plant("io/minos/nemesis/" + script, correct, broken);
 
         assertThat(failureWithPlantedScript(canary))
@@ -97,7 +97,8 @@ final class CanaryTest {
         }
         try (var loader = new URLClassLoader(path.toArray(URL[]::new), ClassLoader.getPlatformClassLoader())) {
             Class<?> type = loader.loadClass(Canary.class.getName());
-            return String.valueOf(type.getMethod("failure").invoke(type.getField(canary.name()).get(null)));
+            return String.valueOf(type.getMethod("failure")
+                    .invoke(type.getField(canary.name()).get(null)));
         }
     }
 }

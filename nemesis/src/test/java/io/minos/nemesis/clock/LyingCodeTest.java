@@ -29,12 +29,15 @@ final class LyingCodeTest {
         Prerequisites.assumePrograms(tools + "as", tools + "objcopy");
         boolean isIntel = processor.equals("x86_64");
         LyingCode code = isIntel ? LyingCode.X86_64 : LyingCode.AARCH64;
-        String source = code.listing().lines().map(line -> line.endsWith(":") ? line : line.substring(INSTRUCTION))
+        String source = code.listing()
+                .lines()
+                .map(line -> line.endsWith(":") ? line : line.substring(INSTRUCTION))
                 .collect(Collectors.joining("\n", isIntel ? ".intel_syntax noprefix\n" : "", "\n"));
-        Path file = Files.writeString(directory.resolve("code.s"),
-                source + "since: .quad 0\ngained: .quad 0\nby: .quad 0\n");
+        Path file = Files.writeString(
+                directory.resolve("code.s"), source + "since: .quad 0\ngained: .quad 0\nby: .quad 0\n");
         Exec.of(tools + "as", file.toString(), "-o", file + ".o").output();
-        Exec.of(tools + "objcopy", "-O", "binary", "-j", ".text", file + ".o", file + ".bin").output();
+        Exec.of(tools + "objcopy", "-O", "binary", "-j", ".text", file + ".o", file + ".bin")
+                .output();
 
         assertThat(Files.readAllBytes(Path.of(file + ".bin"))).isEqualTo(code.telling(new Lie(Duration.ZERO, 0, 0)));
     }

@@ -56,12 +56,14 @@ final class ByCommandTest {
     }
 
     private static FaultSpec spec(String target, Map<String, String> parameters) {
-        return new FaultSpec(FaultKind.COMMAND, Target.parse(target), parameters, new Trigger.After(Duration.ZERO), Duration.ZERO);
+        return new FaultSpec(
+                FaultKind.COMMAND, Target.parse(target), parameters, new Trigger.After(Duration.ZERO), Duration.ZERO);
     }
 
     /** @param more name and value of other parameters, in turn */
     private FaultSpec breaking(String target, String... more) {
-        Map<String, String> parameters = new TreeMap<>(Map.of("inject", "touch " + directory + "/{node}.broken", "heal", "rm -f " + directory + "/{node}.broken"));
+        Map<String, String> parameters = new TreeMap<>(Map.of(
+                "inject", "touch " + directory + "/{node}.broken", "heal", "rm -f " + directory + "/{node}.broken"));
         for (int i = 0; i < more.length; i += 2) {
             parameters.put(more[i], more[i + 1]);
         }
@@ -69,7 +71,9 @@ final class ByCommandTest {
     }
 
     private static List<String> seen(ActiveFault fault) {
-        return fault.evidence().stream().map(one -> one.weight() + " " + one.what() + " " + one.detail()).toList();
+        return fault.evidence().stream()
+                .map(one -> one.weight() + " " + one.what() + " " + one.detail())
+                .toList();
     }
 
     @Test
@@ -83,22 +87,30 @@ final class ByCommandTest {
         assertThat(directory.resolve("n1.broken")).doesNotExist();
         assertThat(directory.resolve("n3.broken")).doesNotExist();
         assertThat(fault.effective()).isTrue();
-        assertThat(seen(fault)).containsExactly(
-                "FOR node n1 answered before, and does not within 500 ms now", "NOTE inject n1: exit status 0",
-                "FOR node n3 answered before, and does not within 500 ms now", "NOTE inject n3: exit status 0",
-                "NOTE heal n1: exit status 0", "NOTE heal n3: exit status 0");
-        assertThat(history.last(F.FAULT_INJECT).value().at("/parameters/inject").asText()).endsWith("/{node}.broken");
+        assertThat(seen(fault))
+                .containsExactly(
+                        "FOR node n1 answered before, and does not within 500 ms now", "NOTE inject n1: exit status 0",
+                        "FOR node n3 answered before, and does not within 500 ms now", "NOTE inject n3: exit status 0",
+                        "NOTE heal n1: exit status 0", "NOTE heal n3: exit status 0");
+        assertThat(history.last(F.FAULT_INJECT).value().at("/parameters/inject").asText())
+                .endsWith("/{node}.broken");
     }
 
     @Test
     void a_command_of_its_own_says_whether_it_is_seen() throws Exception {
         ActiveFault seen = nemesis.inject(breaking("n2", "evidence", "ls " + directory + " | grep n2.b"));
-        ActiveFault late = nemesis.inject(breaking("n1", "inject", "(sleep 0.3; touch " + directory + "/{node}.broken) &", "evidence", "test -e " + directory + "/{node}.broken"));
+        ActiveFault late = nemesis.inject(breaking(
+                "n1",
+                "inject",
+                "(sleep 0.3; touch " + directory + "/{node}.broken) &",
+                "evidence",
+                "test -e " + directory + "/{node}.broken"));
 
         assertThat(seen(seen)).containsExactly("FOR evidence n2: n2.broken", "NOTE inject n2: exit status 0");
         assertThat(late.effective()).as("looked for again").isTrue();
         assertThat(Files.readString(directory.resolve("commands/f1-n2.txt"))).contains("$ touch ");
-        assertThat(Files.readString(directory.resolve("commands/f1-n2-evidence.txt"))).contains("$ ls ", "\nn2.broken\n");
+        assertThat(Files.readString(directory.resolve("commands/f1-n2-evidence.txt")))
+                .contains("$ ls ", "\nn2.broken\n");
         nemesis.healAll();
     }
 
@@ -114,7 +126,9 @@ final class ByCommandTest {
         assertThat(nemesis.hasTarget(breaking("n3"))).isFalse();
         assertThat(nemesis.inject(breaking("n3")).targets()).isEmpty();
         assertThat(seen(idle)).anyMatch(one -> one.matches("NOTE heal-unconfirmed n1: .*still succeeds: n1.broken"));
-        assertThat(idle.evidence()).extracting(Evidence::facts).contains(EvidenceFacts.of(EvidenceKind.HEAL_UNCONFIRMED));
+        assertThat(idle.evidence())
+                .extracting(Evidence::facts)
+                .contains(EvidenceFacts.of(EvidenceKind.HEAL_UNCONFIRMED));
         assertThat(seen(healed)).noneMatch(one -> one.contains("unconfirmed"));
     }
 
@@ -184,8 +198,10 @@ final class ByCommandTest {
 
     @Test
     void a_command_that_fails_or_hangs_proves_nothing_and_what_it_left_is_mended_all_the_same() {
-        ActiveFault failed = nemesis.inject(breaking("n1", "inject", "touch " + directory + "/{node}.broken; echo no such host >&2; exit 3"));
-        ActiveFault hung = nemesis.inject(breaking("n2", "inject", "sleep 50; touch " + directory + "/{node}.broken", "timeout", "300ms"));
+        ActiveFault failed = nemesis.inject(
+                breaking("n1", "inject", "touch " + directory + "/{node}.broken; echo no such host >&2; exit 3"));
+        ActiveFault hung = nemesis.inject(
+                breaking("n2", "inject", "sleep 50; touch " + directory + "/{node}.broken", "timeout", "300ms"));
         nemesis.healAll();
 
         assertThat(failed.effective()).isFalse();
@@ -200,7 +216,9 @@ final class ByCommandTest {
         ActiveFault first = nemesis.inject(breaking("n1"));
 
         assertThat(nemesis.hasTarget(breaking("n2"))).isFalse();
-        assertThat(nemesis.inject(breaking("n2")).targets()).as("whoever asks for it all the same").isEmpty();
+        assertThat(nemesis.inject(breaking("n2")).targets())
+                .as("whoever asks for it all the same")
+                .isEmpty();
         assertThat(directory.resolve("n2.broken")).doesNotExist();
         nemesis.heal(first);
         assertThat(nemesis.hasTarget(breaking("n2"))).isTrue();
@@ -210,17 +228,21 @@ final class ByCommandTest {
     @Test
     void a_command_that_is_interrupted_while_it_breaks_something_is_ended_and_mended() throws Exception {
         Thread aborted = new Thread(() -> {
-            nemesis.inject(breaking("n1", "inject", "touch " + directory + "/{node}.broken; sleep 50", "evidence", "false"));
+            nemesis.inject(
+                    breaking("n1", "inject", "touch " + directory + "/{node}.broken; sleep 50", "evidence", "false"));
             nemesis.healAll();
         });
         aborted.start();
-        assertThat(Deadline.await(Duration.ofSeconds(20), () -> Files.exists(directory.resolve("n1.broken")))).isTrue();
+        assertThat(Deadline.await(Duration.ofSeconds(20), () -> Files.exists(directory.resolve("n1.broken"))))
+                .isTrue();
         aborted.interrupt();
         aborted.join(20_000);
 
         assertThat(aborted.isAlive()).isFalse();
         assertThat(directory).isDirectoryNotContaining("glob:**.broken");
-        assertThat(nemesis.faults()).singleElement().satisfies(fault -> assertThat(seen(fault)).contains("NOTE heal n1: exit status 0"));
+        assertThat(nemesis.faults())
+                .singleElement()
+                .satisfies(fault -> assertThat(seen(fault)).contains("NOTE heal n1: exit status 0"));
     }
 
     @Test
@@ -229,10 +251,15 @@ final class ByCommandTest {
         nemesis.healAll();
 
         assertThat(fault.effective()).isTrue();
-        assertThat(seen(fault)).contains("NOTE heal-failed heal: n1: exit status 1: still down", "NOTE remedy echo still down; false");
-        assertThat(fault.evidence()).extracting(Evidence::facts)
-                .contains(EvidenceFacts.healFailed("n1: exit status 1: still down"), EvidenceFacts.of(EvidenceKind.REMEDY));
-        cluster.outputs = new PaperCluster().outputs; // it is tried again when this JVM ends, and the other directory is gone then
+        assertThat(seen(fault))
+                .contains("NOTE heal-failed heal: n1: exit status 1: still down", "NOTE remedy echo still down; false");
+        assertThat(fault.evidence())
+                .extracting(Evidence::facts)
+                .contains(
+                        EvidenceFacts.healFailed("n1: exit status 1: still down"),
+                        EvidenceFacts.of(EvidenceKind.REMEDY));
+        cluster.outputs = new PaperCluster()
+                .outputs; // it is tried again when this JVM ends, and the other directory is gone then
     }
 
     @Test
@@ -240,7 +267,8 @@ final class ByCommandTest {
         nemesis.inject(breaking("n1", "evidence", "host=own pid=2; echo {node} on {host}, ${host} ${pid}, pid {pid}"));
         nemesis.healAll();
 
-        assertThat(Files.readString(directory.resolve("commands/f1-n1-evidence.txt"))).contains("\nn1 on 127.0.0.1, own 2, pid 1\n");
+        assertThat(Files.readString(directory.resolve("commands/f1-n1-evidence.txt")))
+                .contains("\nn1 on 127.0.0.1, own 2, pid 1\n");
     }
 
     @Test
@@ -259,8 +287,15 @@ final class ByCommandTest {
         });
         var own = new Nemesis(withData, history, new SplittableRandom(1));
 
-        ActiveFault fault = own.inject(spec("n1", Map.of("inject", "touch {data}/broken",
-                "evidence", "test -e \"{data}/broken\"", "heal", "mv '{data}/broken' {data}/healed")));
+        ActiveFault fault = own.inject(spec(
+                "n1",
+                Map.of(
+                        "inject",
+                        "touch {data}/broken",
+                        "evidence",
+                        "test -e \"{data}/broken\"",
+                        "heal",
+                        "mv '{data}/broken' {data}/healed")));
         own.healAll();
 
         assertThat(fault.effective()).as("%s", seen(fault)).isTrue();
@@ -277,26 +312,48 @@ final class ByCommandTest {
 
     @Test
     void a_command_that_is_missing_is_one_clear_line() {
-        assertThatThrownBy(() -> spec("n1", Map.of("inject", "true"))).hasMessage("command needs heal, the command that undoes the fault");
-        assertThatThrownBy(() -> spec("n1", Map.of("heal", "true", "inject", " "))).hasMessage("command needs inject, the command that breaks a node");
+        assertThatThrownBy(() -> spec("n1", Map.of("inject", "true")))
+                .hasMessage("command needs heal, the command that undoes the fault");
+        assertThatThrownBy(() -> spec("n1", Map.of("heal", "true", "inject", " ")))
+                .hasMessage("command needs inject, the command that breaks a node");
         assertThatThrownBy(() -> breaking("n1", "heal", "ssh {hots} true"))
-                .hasMessage("heal cannot have {hots}; there are {node}, {host}, {port}, {container}, {pid}, {data}, and ${hots} is the shell's");
-        assertThatThrownBy(() -> breaking("n1", "timeout", "soon")).hasMessage("timeout must look like 200ms or 2s, not: soon");
+                .hasMessage(
+                        "heal cannot have {hots}; there are {node}, {host}, {port}, {container}, {pid}, {data}, and ${hots} is the shell's");
+        assertThatThrownBy(() -> breaking("n1", "timeout", "soon"))
+                .hasMessage("timeout must look like 200ms or 2s, not: soon");
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void what_is_broken_when_minos_is_ended_is_mended_first_or_if_it_is_killed_afterwards(boolean killed) throws Exception {
-        Process minos = new ProcessBuilder(JavaCommand.of("-XX:TieredStopAtLevel=1", "-Xmx64m",
-                "-cp", System.getProperty("java.class.path"), Ended.class.getName(), directory.toString()))
-                .redirectError(ProcessBuilder.Redirect.INHERIT).start();
+    void what_is_broken_when_minos_is_ended_is_mended_first_or_if_it_is_killed_afterwards(boolean killed)
+            throws Exception {
+        Process minos = new ProcessBuilder(JavaCommand.of(
+                        "-XX:TieredStopAtLevel=1",
+                        "-Xmx64m",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        Ended.class.getName(),
+                        directory.toString()))
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
         try (var said = minos.inputReader()) {
-            assertThat(said.lines().anyMatch("broken"::equals)).as("beside what is logged").isTrue();
+            assertThat(said.lines().anyMatch("broken"::equals))
+                    .as("beside what is logged")
+                    .isTrue();
             assertThat(directory.resolve("n1.broken")).exists();
-            assertThat(killed ? minos.toHandle().destroyForcibly() : minos.toHandle().destroy()).isTrue();
+            assertThat(
+                            killed
+                                    ? minos.toHandle().destroyForcibly()
+                                    : minos.toHandle().destroy())
+                    .isTrue();
             assertThat(minos.waitFor(20, TimeUnit.SECONDS)).isTrue();
-            assertThat(Deadline.await(Duration.ofSeconds(killed ? 20 : 0), () -> Files.notExists(directory.resolve("n1.broken")))).as("mended").isTrue();
-            assertThat(Files.readAllLines(directory.resolve("commands/f1-n1.txt"))).filteredOn(line -> line.startsWith("$ rm")).hasSize(1);
+            assertThat(Deadline.await(
+                            Duration.ofSeconds(killed ? 20 : 0), () -> Files.notExists(directory.resolve("n1.broken"))))
+                    .as("mended")
+                    .isTrue();
+            assertThat(Files.readAllLines(directory.resolve("commands/f1-n1.txt")))
+                    .filteredOn(line -> line.startsWith("$ rm"))
+                    .hasSize(1);
         } finally {
             minos.destroyForcibly();
         }
@@ -318,10 +375,21 @@ final class ByCommandTest {
 
     @Test
     void on_a_host_each_command_runs_once_there_and_its_own_output_is_the_evidence() {
-        cluster.machine = new Host(List.of("sh", "-c", "echo Welcome; cd \"$0\" && exec \"$@\"", directory.toString()),
-                false, Duration.ofSeconds(30));
-        ActiveFault fault = nemesis.inject(spec("n1", Map.of("where", "host", "inject", "echo stopped >state",
-                "heal", "echo healed >>state", "evidence", "! grep -q healed state && cat state")));
+        cluster.machine = new Host(
+                List.of("sh", "-c", "echo Welcome; cd \"$0\" && exec \"$@\"", directory.toString()),
+                false,
+                Duration.ofSeconds(30));
+        ActiveFault fault = nemesis.inject(spec(
+                "n1",
+                Map.of(
+                        "where",
+                        "host",
+                        "inject",
+                        "echo stopped >state",
+                        "heal",
+                        "echo healed >>state",
+                        "evidence",
+                        "! grep -q healed state && cat state")));
 
         nemesis.heal(fault);
 

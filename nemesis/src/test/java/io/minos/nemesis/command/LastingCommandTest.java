@@ -41,6 +41,7 @@ final class LastingCommandTest {
 
     @TempDir
     Path directory;
+
     private ServerSocket port;
     private boolean hasPort = true;
     private String timeout = "30s";
@@ -49,27 +50,30 @@ final class LastingCommandTest {
     @BeforeEach
     void attach() throws IOException {
         port = new ServerSocket(0, 1_000, InetAddress.getLoopbackAddress());
-        nemesis = new Nemesis(Capabilities.of(new Nodes() {
-            @Override
-            public List<String> nodes() {
-                return List.of("n1", "n2");
-            }
+        nemesis = new Nemesis(
+                Capabilities.of(new Nodes() {
+                    @Override
+                    public List<String> nodes() {
+                        return List.of("n1", "n2");
+                    }
 
-            @Override
-            public boolean answers(String node, Duration deadline) {
-                return Files.notExists(directory.resolve(node));
-            }
+                    @Override
+                    public boolean answers(String node, Duration deadline) {
+                        return Files.notExists(directory.resolve(node));
+                    }
 
-            @Override
-            public OptionalInt port(String node) {
-                return hasPort ? OptionalInt.of(port.getLocalPort()) : OptionalInt.empty();
-            }
+                    @Override
+                    public OptionalInt port(String node) {
+                        return hasPort ? OptionalInt.of(port.getLocalPort()) : OptionalInt.empty();
+                    }
 
-            @Override
-            public Path commandOutputs() {
-                return directory.resolve("commands");
-            }
-        }), new ListRecorder(), new SplittableRandom(1));
+                    @Override
+                    public Path commandOutputs() {
+                        return directory.resolve("commands");
+                    }
+                }),
+                new ListRecorder(),
+                new SplittableRandom(1));
     }
 
     @AfterEach
@@ -80,9 +84,20 @@ final class LastingCommandTest {
 
     private ActiveFault inject(String target, String inject, String heal, String evidence, Duration length) {
         String there = "cd " + directory + "; ";
-        return nemesis.inject(new FaultSpec(FaultKind.COMMAND, Target.parse(target), Map.of("inject", there + inject,
-                "heal", there + heal, "evidence", evidence.isEmpty() ? "" : there + evidence, "timeout", timeout),
-                new Trigger.After(Duration.ZERO), length));
+        return nemesis.inject(new FaultSpec(
+                FaultKind.COMMAND,
+                Target.parse(target),
+                Map.of(
+                        "inject",
+                        there + inject,
+                        "heal",
+                        there + heal,
+                        "evidence",
+                        evidence.isEmpty() ? "" : there + evidence,
+                        "timeout",
+                        timeout),
+                new Trigger.After(Duration.ZERO),
+                length));
     }
 
     private Evidence awaitStop(ActiveFault fault) throws IOException {
@@ -92,11 +107,15 @@ final class LastingCommandTest {
             return fault.evidence().stream().anyMatch(one -> one.detail().contains("stopped"));
         });
         nemesis.heal(fault);
-        return fault.evidence().stream().filter(one -> one.detail().contains("stopped")).findFirst().orElseThrow();
+        return fault.evidence().stream()
+                .filter(one -> one.detail().contains("stopped"))
+                .findFirst()
+                .orElseThrow();
     }
 
     private long runsOfEvidence() throws IOException {
-        return Files.readAllLines(directory.resolve("commands/f1-n1-evidence.txt")).size();
+        return Files.readAllLines(directory.resolve("commands/f1-n1-evidence.txt"))
+                .size();
     }
 
     @ParameterizedTest
@@ -108,7 +127,8 @@ final class LastingCommandTest {
 
         assertThat(fault.effective()).isFalse();
         assertThat(stop.facts().kind()).isEqualTo(EvidenceKind.ENDED_EARLY);
-        assertThat(stop.detail()).matches("n1: the evidence stopped after \\d+\\.\\d s .* should last until the load.*");
+        assertThat(stop.detail())
+                .matches("n1: the evidence stopped after \\d+\\.\\d s .* should last until the load.*");
     }
 
     @Test
@@ -146,8 +166,12 @@ final class LastingCommandTest {
     @ParameterizedTest
     @ValueSource(strings = {EVIDENCE, ""})
     void a_tool_that_blocks_for_the_length_of_the_fault_is_effective(String evidence) throws IOException {
-        ActiveFault fault = inject("n1", "touch {node}; until [ -e seen ]; do sleep 0.1; done; sleep 1; rm {node}",
-                "rm -f {node}", evidence, Duration.ofSeconds(1));
+        ActiveFault fault = inject(
+                "n1",
+                "touch {node}; until [ -e seen ]; do sleep 0.1; done; sleep 1; rm {node}",
+                "rm -f {node}",
+                evidence,
+                Duration.ofSeconds(1));
         Files.createFile(directory.resolve("seen"));
         await().until(() -> {
             nemesis.observe();
@@ -162,10 +186,17 @@ final class LastingCommandTest {
     @Test
     void an_inject_may_block_past_its_timeout_until_the_heal_ends_it() {
         timeout = "2s";
-        ActiveFault fault = inject("all", "touch {node} {node}.on; while [ -e {node}.on ]; do echo; sleep 0.1; done;"
-                + " rm {node}", "rm {node}.on", "", UNTIL_HEALED);
+        ActiveFault fault = inject(
+                "all",
+                "touch {node} {node}.on; while [ -e {node}.on ]; do echo; sleep 0.1; done;" + " rm {node}",
+                "rm {node}.on",
+                "",
+                UNTIL_HEALED);
         await().until(() -> Files.size(directory.resolve("commands/f1-n2.txt"))
-                > Files.readAllLines(directory.resolve("commands/f1-n2.txt")).get(0).length() + 25);
+                > Files.readAllLines(directory.resolve("commands/f1-n2.txt"))
+                                .get(0)
+                                .length()
+                        + 25);
 
         nemesis.heal(fault);
 
@@ -178,8 +209,12 @@ final class LastingCommandTest {
     @ValueSource(booleans = {false, true})
     void an_early_heal_runs_at_once_and_again_after_the_blocking_inject_was_terminated(boolean atExit) {
         timeout = "1000s";
-        ActiveFault fault = inject("n1", "trap 'echo terminated >>log; exit 1' TERM; touch {node}; sleep 1000 & wait",
-                "echo heal >>log; rm -f {node}", EVIDENCE, Duration.ofHours(1));
+        ActiveFault fault = inject(
+                "n1",
+                "trap 'echo terminated >>log; exit 1' TERM; touch {node}; sleep 1000 & wait",
+                "echo heal >>log; rm -f {node}",
+                EVIDENCE,
+                Duration.ofHours(1));
 
         if (atExit) {
             nemesis.healAtExit();
@@ -195,7 +230,11 @@ final class LastingCommandTest {
     /** A graceful stop is such a command: the node is silent long before it has stopped and can be started. */
     @Test
     void a_heal_that_is_on_time_lets_a_slow_inject_finish_while_the_fault_shows() {
-        ActiveFault fault = inject("n1", "touch {node}; sleep 2.5; touch stopped", "rm stopped && rm {node}", EVIDENCE,
+        ActiveFault fault = inject(
+                "n1",
+                "touch {node}; sleep 2.5; touch stopped",
+                "rm stopped && rm {node}",
+                EVIDENCE,
                 Duration.ofMillis(100));
 
         nemesis.heal(fault);

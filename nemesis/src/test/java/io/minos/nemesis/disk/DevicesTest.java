@@ -46,14 +46,16 @@ final class DevicesTest {
     @Test
     void a_power_cut_takes_what_was_not_synced_and_leaves_the_rest_and_the_others() throws Exception {
         Path data = disks.dataDirFromHere("n1");
-        try (FileChannel synced = FileChannel.open(data.resolve("synced"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+        try (FileChannel synced =
+                FileChannel.open(data.resolve("synced"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             synced.write(StandardCharsets.UTF_8.encode("kept"));
             synced.force(true);
             synced.write(StandardCharsets.UTF_8.encode(", lost"));
         }
         Files.writeString(data.resolve("new"), "lost");
         devices.cutPower(List.of("n1"));
-        assertThatThrownBy(() -> Files.writeString(data.resolve("newer"), "refused")).isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> Files.writeString(data.resolve("newer"), "refused"))
+                .isInstanceOf(IOException.class);
         Files.writeString(disks.dataDirFromHere("n2").resolve("file"), "of another");
         devices.mountAgain("n1");
         devices.mountAgain("n1");
@@ -69,9 +71,12 @@ final class DevicesTest {
             writer.write(StandardCharsets.UTF_8.encode("read"));
             writer.force(true);
             devices.turnReadOnly("n1");
-            assertThatThrownBy(() -> writer.write(StandardCharsets.UTF_8.encode("refused"))).isInstanceOf(IOException.class);
+            assertThatThrownBy(() -> writer.write(StandardCharsets.UTF_8.encode("refused")))
+                    .isInstanceOf(IOException.class);
             assertThat(file).hasContent("read");
-            assertThatThrownBy(() -> devices.mountAgain("n1")).isInstanceOf(IOException.class).hasMessageContaining("busy");
+            assertThatThrownBy(() -> devices.mountAgain("n1"))
+                    .isInstanceOf(IOException.class)
+                    .hasMessageContaining("busy");
         }
         devices.mountAgain("n1");
         assertThat(Files.writeString(file, "written")).hasContent("written");

@@ -8,7 +8,12 @@ import java.util.List;
 /** Opens disks, says so, and never closes them. Arguments: which, and where. */
 final class DiskOwner {
     /** Each way there is. */
-    enum Disks { ROOT, DEVICES, ANYBODY, PLAIN }
+    enum Disks {
+        ROOT,
+        DEVICES,
+        ANYBODY,
+        PLAIN
+    }
 
     private DiskOwner() {}
 

@@ -68,13 +68,15 @@ final class IoTracerTest {
                     case "rename" -> Files.move(file, Path.of(words[2]));
                     case "serve" -> serve(file);
                     case "append" -> {
-                        try (var channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
+                        try (var channel =
+                                FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
                             channel.write(ByteBuffer.allocate(Integer.parseInt(words[2])));
                         }
                     }
                     default -> {
                         try (var channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
-                            channel.map(FileChannel.MapMode.READ_WRITE, 0, channel.size()).force();
+                            channel.map(FileChannel.MapMode.READ_WRITE, 0, channel.size())
+                                    .force();
                         }
                     }
                 }
@@ -87,6 +89,7 @@ final class IoTracerTest {
 
     @TempDir
     Path directory;
+
     private Path data;
     private Process writer;
     private IoTracer tracer;
@@ -96,9 +99,14 @@ final class IoTracerTest {
         Optional<String> missing = HostNeed.missingHere(IoTracer::missing);
         assumeTrue(missing.isEmpty(), () -> "skipped: tracing " + missing.orElseThrow());
         data = Files.createDirectory(directory.toRealPath().resolve("data"));
-        writer = new ProcessBuilder(JavaCommand.of("-Xint",
-                "-XX:+UseSerialGC", "-cp", System.getProperty("java.class.path"), Writer.class.getName()))
-                .directory(data.toFile()).start();
+        writer = new ProcessBuilder(JavaCommand.of(
+                        "-Xint",
+                        "-XX:+UseSerialGC",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        Writer.class.getName()))
+                .directory(data.toFile())
+                .start();
         assertThat(writer.inputReader().readLine()).isEqualTo("ready");
     }
 
@@ -113,7 +121,8 @@ final class IoTracerTest {
         }
     }
 
-    private void trace(String call, String file, int count, boolean after, Duration delay, Effect effect) throws IOException {
+    private void trace(String call, String file, int count, boolean after, Duration delay, Effect effect)
+            throws IOException {
         var rule = new IoRule(List.of(call), List.of(data), file, count, after, delay, effect, 0.5);
         tracer = IoTracer.of(writer.pid(), rule, directory.resolve("trace"));
     }
@@ -140,12 +149,20 @@ final class IoTracerTest {
     void reads_and_writes_of_sockets_are_told_from_those_of_files_and_delayed() throws Exception {
         Files.writeString(data.resolve("db"), "x");
         Duration delay = Duration.ofMillis(30);
-        var rule = new IoRule(List.of("read", "write", "accept", "receive", "send"), List.of(data), "*", 0, false,
-                delay, Effect.NONE, 0);
+        var rule = new IoRule(
+                List.of("read", "write", "accept", "receive", "send"),
+                List.of(data),
+                "*",
+                0,
+                false,
+                delay,
+                Effect.NONE,
+                0);
         tracer = IoTracer.of(writer.pid(), rule, directory.resolve("trace"));
 
         assertThat(ask("serve db")).isEqualTo("done db");
-        assertThat(tracer.trace().calls()).allMatch(call -> call.took().compareTo(delay) >= 0)
+        assertThat(tracer.trace().calls())
+                .allMatch(call -> call.took().compareTo(delay) >= 0)
                 .map(call -> call.name() + " " + call.file())
                 .containsExactly("accept *", "read db", "send *", "receive *", "write db");
     }
@@ -154,9 +171,20 @@ final class IoTracerTest {
     void calls_on_matching_files_are_counted_across_threads_and_only_the_nth_fails() throws Exception {
         trace("write", "*.wal", 3, false, Duration.ZERO, Effect.ENOSPC);
 
-        assertThat(List.of(ask("append 1.wal 1"), ask("append 1.wal.tmp 1"), ask("append ../outside.wal 1"),
-                ask("append 2.wal 1"), ask("append 3.wal 1"), ask("append 4.wal 1"))).containsExactly("done 1.wal",
-                "done 1.wal.tmp", "done ../outside.wal", "done 2.wal", "failed 3.wal", "done 4.wal");
+        assertThat(List.of(
+                        ask("append 1.wal 1"),
+                        ask("append 1.wal.tmp 1"),
+                        ask("append ../outside.wal 1"),
+                        ask("append 2.wal 1"),
+                        ask("append 3.wal 1"),
+                        ask("append 4.wal 1")))
+                .containsExactly(
+                        "done 1.wal",
+                        "done 1.wal.tmp",
+                        "done ../outside.wal",
+                        "done 2.wal",
+                        "failed 3.wal",
+                        "done 4.wal");
         assertThat(hit()).isEqualTo(new IoTrace.Hit("write", "3.wal", ""));
         assertThat(data.resolve("3.wal")).isEmptyFile();
         await().until(() -> !Tracers.isTraced(writer.pid()));
@@ -169,7 +197,9 @@ final class IoTracerTest {
     void a_held_call_is_not_made_while_its_process_is_stopped(boolean hasOtherThreads) throws Exception {
         if (!hasOtherThreads) {
             kill();
-            writer = new ProcessBuilder("sh", "-c", "echo ready; read line; echo 1 >log; read line").directory(data.toFile()).start();
+            writer = new ProcessBuilder("sh", "-c", "echo ready; read line; echo 1 >log; read line")
+                    .directory(data.toFile())
+                    .start();
             assertThat(writer.inputReader().readLine()).isEqualTo("ready");
         }
         Duration delay = Duration.ofSeconds(2);
@@ -201,7 +231,9 @@ final class IoTracerTest {
                 print 'unknown calls fail with ', 0 + $!, "\\n";
                 print defined syswrite($log, 'x') ? 'written' : 'errno ' . (0 + $!), "\\n" while <STDIN>;
                 """;
-        writer = new ProcessBuilder("perl", "-e", filtered, System.getProperty("os.arch")).directory(data.toFile()).start();
+        writer = new ProcessBuilder("perl", "-e", filtered, System.getProperty("os.arch"))
+                .directory(data.toFile())
+                .start();
         assertThat(writer.inputReader().readLine()).isEqualTo("unknown calls fail with 1");
         trace("write", "log", 2, false, Duration.ZERO, Effect.EIO);
 
@@ -223,7 +255,9 @@ final class IoTracerTest {
                 print "filtered\\n";
                 print syscall($intel ? 74 : 82, fileno $log) == 0 ? 'synced' : 'errno ' . (0 + $!), "\\n" while <STDIN>;
                 """;
-        writer = new ProcessBuilder("perl", "-e", filtered, System.getProperty("os.arch")).directory(data.toFile()).start();
+        writer = new ProcessBuilder("perl", "-e", filtered, System.getProperty("os.arch"))
+                .directory(data.toFile())
+                .start();
         assertThat(writer.inputReader().readLine()).isEqualTo("filtered");
         trace("fsync", "log", 2, false, Duration.ZERO, Effect.EIO);
 
@@ -308,7 +342,8 @@ final class IoTracerTest {
     @Test
     void a_traced_process_can_be_paused_and_resumed_and_takes_no_second_tracer() throws Exception {
         trace("write", "*", 0, false, Duration.ZERO, Effect.NONE);
-        assertThatThrownBy(() -> IoTracer.of(writer.pid(), IoRule.everySync(Duration.ZERO, Effect.NONE), directory.resolve("second")))
+        assertThatThrownBy(() -> IoTracer.of(
+                        writer.pid(), IoRule.everySync(Duration.ZERO, Effect.NONE), directory.resolve("second")))
                 .hasMessageStartingWith("cannot trace pid " + writer.pid());
         Signal.STOP.send(writer.pid());
         await().until(() -> ProcFs.state(writer.pid()).equals(Optional.of('t')));

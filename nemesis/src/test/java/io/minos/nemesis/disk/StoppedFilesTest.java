@@ -47,7 +47,8 @@ final class StoppedFilesTest {
             assertThat(said).isEqualTo("byte " + at + " of wal/1.wal was " + before[at] + " and is " + after[at]);
             assertThat(Integer.bitCount(before[at] ^ after[at])).isEqualTo(1);
             assertThat(before[at]).isGreaterThanOrEqualTo((byte) ' ');
-            assertThat(Arrays.mismatch(before, at + 1, ALLOCATED, after, at + 1, ALLOCATED)).isNegative();
+            assertThat(Arrays.mismatch(before, at + 1, ALLOCATED, after, at + 1, ALLOCATED))
+                    .isNegative();
         }
     }
 

@@ -48,8 +48,10 @@ final class FailpointTest {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", this::answer);
         server.start();
-        cluster.log = Optional.of(Files.writeString(directory.resolve("n1.log"), "panic: failpoint panic: of an earlier fault\n"));
-        cluster.failpoints = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
+        cluster.log = Optional.of(
+                Files.writeString(directory.resolve("n1.log"), "panic: failpoint panic: of an earlier fault\n"));
+        cluster.failpoints =
+                URI.create("http://127.0.0.1:" + server.getAddress().getPort());
     }
 
     @AfterEach
@@ -59,7 +61,9 @@ final class FailpointTest {
 
     private void answer(HttpExchange exchange) throws IOException {
         String path = exchange.getRequestURI().getPath();
-        asked.add((exchange.getRequestMethod() + " " + path + " " + new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8)).strip());
+        asked.add((exchange.getRequestMethod() + " " + path + " "
+                        + new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8))
+                .strip());
         if (!lastWords.isEmpty()) {
             Files.writeString(cluster.log.orElseThrow(), lastWords, StandardOpenOption.APPEND);
             cluster.pids.remove("n1");
@@ -92,7 +96,9 @@ final class FailpointTest {
         Failpoint fault = failpoint("raftBeforeSave");
         fault.inject(seen::add);
         fault.heal(seen::add);
-        assertThat(asked).containsExactly("PUT /raftBeforeSave sleep(\"300ms\")", "GET /raftBeforeSave/count", "DELETE /raftBeforeSave");
+        assertThat(asked)
+                .containsExactly(
+                        "PUT /raftBeforeSave sleep(\"300ms\")", "GET /raftBeforeSave/count", "DELETE /raftBeforeSave");
         assertThat(seen).containsExactly(Evidence.proof("failpoint", "n1 came by raftBeforeSave, count 17"));
     }
 
@@ -131,7 +137,11 @@ final class FailpointTest {
         injectAndHeal(failpoint("raftBeforeSave"));
 
         assertThat(Evidence.prove(seen)).isFalse();
-        assertThat(seen).singleElement().extracting(Evidence::detail).asString().startsWith("n1 answers without a count");
+        assertThat(seen)
+                .singleElement()
+                .extracting(Evidence::detail)
+                .asString()
+                .startsWith("n1 answers without a count");
     }
 
     @Test
@@ -139,14 +149,25 @@ final class FailpointTest {
         lastWords = "fatal error: out of memory\n";
         injectAndHeal(failpoint("raftBeforeSave"));
 
-        assertThat(seen).contains(Evidence.against("failpoint", "n1 has ended, and its log has no panic of raftBeforeSave"));
+        assertThat(seen)
+                .contains(Evidence.against("failpoint", "n1 has ended, and its log has no panic of raftBeforeSave"));
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = ';', value = {"off; false", "print; false", "sleep(\"soon\"); false", "sleep(\"0s\"); false", "sleep(50); true", "2*off->sleep(\"1.5s\"); true"})
+    @CsvSource(
+            delimiter = ';',
+            value = {
+                "off; false",
+                "print; false",
+                "sleep(\"soon\"); false",
+                "sleep(\"0s\"); false",
+                "sleep(50); true",
+                "2*off->sleep(\"1.5s\"); true"
+            })
     void a_term_must_do_something_to_the_store(String term, boolean effective) throws IOException {
         passed = 17;
-        injectAndHeal(new Failpoint(cluster.capabilities(), List.of("n1"), "raftBeforeSave", term, new SplittableRandom(1)));
+        injectAndHeal(
+                new Failpoint(cluster.capabilities(), List.of("n1"), "raftBeforeSave", term, new SplittableRandom(1)));
 
         assertThat(Evidence.prove(seen)).isEqualTo(effective);
     }
@@ -163,7 +184,9 @@ final class FailpointTest {
 
     @Test
     void one_that_the_store_does_not_have_is_named() {
-        assertThatThrownBy(() -> failpoint("raftBeforeLunch").inject(seen::add)).hasMessageContaining("n1: failpoint raftBeforeLunch does not take sleep(\"300ms\"): fail to set failpoint");
+        assertThatThrownBy(() -> failpoint("raftBeforeLunch").inject(seen::add))
+                .hasMessageContaining(
+                        "n1: failpoint raftBeforeLunch does not take sleep(\"300ms\"): fail to set failpoint");
         assertThat(Evidence.prove(seen)).isFalse();
     }
 }

@@ -43,6 +43,7 @@ final class ClientLinksTest {
 
     /** The times at which the server has received a byte. */
     private final BlockingQueue<Long> arrivals = new LinkedBlockingQueue<>();
+
     private final AtomicReference<InetSocketAddress> address = new AtomicReference<>();
     private TcpServer server;
     private Fabric fabric;
@@ -58,15 +59,19 @@ final class ClientLinksTest {
     @BeforeEach
     void open() throws IOException {
         server = new TcpServer(socket -> {
-            for (int read = socket.getInputStream().read(); read >= 0; read = socket.getInputStream().read()) {
+            for (int read = socket.getInputStream().read();
+                    read >= 0;
+                    read = socket.getInputStream().read()) {
                 arrivals.add(System.nanoTime());
                 socket.getOutputStream().write(read);
             }
         });
         address.set(server.address());
         fabric = Fabric.forClients(List.of("n1"), node -> address.get(), new SplittableRandom(1));
-        nemesis = new Nemesis(Capabilities.of(new OneNode(List.of("n1"))).with(Fabric.class, fabric),
-                new ListRecorder(), new SplittableRandom(1));
+        nemesis = new Nemesis(
+                Capabilities.of(new OneNode(List.of("n1"))).with(Fabric.class, fabric),
+                new ListRecorder(),
+                new SplittableRandom(1));
     }
 
     @AfterEach
@@ -81,7 +86,10 @@ final class ClientLinksTest {
     }
 
     private static List<String> details(ActiveFault fault, Weight weight) {
-        return fault.evidence().stream().filter(one -> one.weight() == weight).map(Evidence::detail).toList();
+        return fault.evidence().stream()
+                .filter(one -> one.weight() == weight)
+                .map(Evidence::detail)
+                .toList();
     }
 
     private TcpClient client() throws IOException {
@@ -106,7 +114,8 @@ final class ClientLinksTest {
         }
 
         assertThat(fault.effective()).as(fault.evidence().toString()).isTrue();
-        assertThat(details(fault, Weight.FOR)).extracting(detail -> detail.split(": a probe took ", -1)[0])
+        assertThat(details(fault, Weight.FOR))
+                .extracting(detail -> detail.split(": a probe took ", -1)[0])
                 .containsExactly(ways.split(" ", -1));
     }
 
@@ -125,7 +134,8 @@ final class ClientLinksTest {
             // An open connection would hand the next response to the request whose own was lost.
             assertThat(client.read(1)).isEmpty();
             assertThat(fault.effective()).as(fault.evidence().toString()).isTrue();
-            assertThat(details(fault, Weight.FOR)).contains("n1→clients: 1 bytes went in, none came out")
+            assertThat(details(fault, Weight.FOR))
+                    .contains("n1→clients: 1 bytes went in, none came out")
                     .anyMatch(detail -> detail.startsWith("n1→clients: a probe passed downstream before the cut"));
         }
         try (TcpClient client = client()) {
@@ -144,27 +154,42 @@ final class ClientLinksTest {
         nemesis.heal(fault);
 
         assertThat(fault.effective()).isFalse();
-        assertThat(details(fault, Weight.AGAINST)).singleElement().asString()
+        assertThat(details(fault, Weight.AGAINST))
+                .singleElement()
+                .asString()
                 .startsWith("no traffic of a client passed the proxy on [n1→clients]");
     }
 
     /** Looks up the node through the proxy all the time, as the clients of brokers do, and records only requests. */
     @ParameterizedTest
-    @CsvSource({"CLIENT_PARTITION, true", "RESPONSE_LOSS, true", "CLIENT_LATENCY, true", "CLIENT_RESET, true",
-        "RESPONSE_LOSS, false", "CLIENT_LATENCY, false", "CLIENT_RESET, false"})
+    @CsvSource({
+        "CLIENT_PARTITION, true",
+        "RESPONSE_LOSS, true",
+        "CLIENT_LATENCY, true",
+        "CLIENT_RESET, true",
+        "RESPONSE_LOSS, false",
+        "CLIENT_LATENCY, false",
+        "CLIENT_RESET, false"
+    })
     @Tag("long")
     void background_traffic_at_the_proxy_is_no_evidence(FaultKind kind, boolean bypasses, @TempDir Path directory)
             throws IOException {
         try (var history = HistoryWriter.create(directory.resolve("history"), JsonNodeFactory.instance.objectNode())) {
-            nemesis = new Nemesis(Capabilities.of(new OneNode(List.of("n1"))).with(Fabric.class, fabric), history,
+            nemesis = new Nemesis(
+                    Capabilities.of(new OneNode(List.of("n1"))).with(Fabric.class, fabric),
+                    history,
                     new SplittableRandom(1));
             // A repeated, optional fault does not wait for a hit at its heal.
-            ActiveFault fault = nemesis.inject(new FaultSpec(kind, Target.parse("n1"),
+            ActiveFault fault = nemesis.inject(new FaultSpec(
+                    kind,
+                    Target.parse("n1"),
                     kind == FaultKind.CLIENT_RESET ? Map.of("interval", "1ms") : Map.of(),
-                    new Trigger.Every(Duration.ZERO, Duration.ofSeconds(9)), Duration.ofSeconds(1), true));
+                    new Trigger.Every(Duration.ZERO, Duration.ofSeconds(9)),
+                    Duration.ofSeconds(1),
+                    true));
             Recorder proxied = bypasses ? new ListRecorder() : history;
-            Eventually.await().until(() -> !isAnswered(proxied, fabric.clientProxy("n1"))
-                    || kind == FaultKind.CLIENT_LATENCY);
+            Eventually.await()
+                    .until(() -> !isAnswered(proxied, fabric.clientProxy("n1")) || kind == FaultKind.CLIENT_LATENCY);
             for (int i = 0; bypasses && i < 50; i++) {
                 var write = new Action.Write("key", "value");
                 Stream.of(Event.Type.INVOKE, Event.Type.OK)

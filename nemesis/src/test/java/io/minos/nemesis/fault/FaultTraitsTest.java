@@ -23,8 +23,9 @@ class FaultTraitsTest {
                 .map(kind -> FaultSpec.of(kind, new Target.Any()))
                 .flatMap(spec -> Stream.of(spec, spec.with("files", "*.wal"), spec.with("stays", "true")));
         FaultSpec point = FaultSpec.of(FaultKind.IO_POINT, new Target.Any());
-        Stream<FaultSpec> points = Stream.of(IoAction.values()).flatMap(action -> Stream.of(IoActivity.values())
-                .map(during -> point.with("action", action.text()).with("during", during.text())));
+        Stream<FaultSpec> points = Stream.of(IoAction.values())
+                .flatMap(action -> Stream.of(IoActivity.values())
+                        .map(during -> point.with("action", action.text()).with("during", during.text())));
         return Stream.of(plain, damage, Stream.of(point), points).flatMap(faults -> faults);
     }
 
@@ -40,8 +41,10 @@ class FaultTraitsTest {
         var journal = new FaultJournal(history);
 
         journal.injecting("f1", FaultSpec.of(FaultKind.WIPE, new Target.Any()).with("stays", "true"), List.of("n1"));
-        journal.healed("f1", List.of(Evidence.note("any", "words")
-                .stating(EvidenceFacts.of(EvidenceKind.DAMAGE_STAYS, "n1"))), true);
+        journal.healed(
+                "f1",
+                List.of(Evidence.note("any", "words").stating(EvidenceFacts.of(EvidenceKind.DAMAGE_STAYS, "n1"))),
+                true);
 
         assertThat(history.last(F.FAULT_INJECT).value().path("traits").toString())
                 .isEqualTo("[\"ends-process\",\"damages-files\",\"erases-files\",\"leaves-damage\"]");

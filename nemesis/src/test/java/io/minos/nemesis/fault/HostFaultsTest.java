@@ -51,10 +51,14 @@ class HostFaultsTest {
         hosts = Namespaces.withNames(3);
         for (int i = 0; i < 3; i++) {
             InetAddress ip = InetAddress.getByName(hosts.address(i));
-            nodes.add(new HostedNode(new NodeAddress("n" + (i + 1), new InetSocketAddress(ip, 2380), new InetSocketAddress(ip, 2379)), hosts.host(i)));
+            nodes.add(new HostedNode(
+                    new NodeAddress("n" + (i + 1), new InetSocketAddress(ip, 2380), new InetSocketAddress(ip, 2379)),
+                    hosts.host(i)));
         }
-        Fabric clients = Fabric.embedded(nodes.stream().map(HostedNode::address).toList(), Map::of, new SplittableRandom(1));
-        network = new HostNetwork(clients, nodes, "test" + ProcessHandle.current().pid());
+        Fabric clients =
+                Fabric.embedded(nodes.stream().map(HostedNode::address).toList(), Map::of, new SplittableRandom(1));
+        network =
+                new HostNetwork(clients, nodes, "test" + ProcessHandle.current().pid());
         nemesis = new Nemesis(new PaperCluster().capabilities(network), new ListRecorder(), new SplittableRandom(1));
     }
 
@@ -70,14 +74,18 @@ class HostFaultsTest {
 
     @Test
     void a_one_way_partition_is_a_rule_of_the_receiver_and_is_proved_by_what_it_swallows() throws IOException {
-        FaultSpec cut = FaultSpec.of(FaultKind.PARTITION_ONE_WAY, new Target.Any()).with("links", "n1-n2");
+        FaultSpec cut =
+                FaultSpec.of(FaultKind.PARTITION_ONE_WAY, new Target.Any()).with("links", "n1-n2");
         ActiveFault active = nemesis.inject(cut);
 
-        assertThat(active.evidence()).extracting(Evidence::what, Evidence::weight).contains(tuple("probe", Evidence.Weight.FOR));
+        assertThat(active.evidence())
+                .extracting(Evidence::what, Evidence::weight)
+                .contains(tuple("probe", Evidence.Weight.FOR));
         network.probe(FIRST_TO_SECOND, WITHIN);
         nemesis.observe();
         assertThat(active.evidence()).extracting(Evidence::what).contains("bytes-swallowed");
-        assertThat(network.probe(List.of(new Way("n1", "n3"), new Way("n3", "n2")), WITHIN)).allMatch(passage -> passage.returned());
+        assertThat(network.probe(List.of(new Way("n1", "n3"), new Way("n3", "n2")), WITHIN))
+                .allMatch(passage -> passage.returned());
 
         nemesis.heal(active);
         assertThat(active.effective()).as(active.evidence().toString()).isTrue();
@@ -91,16 +99,20 @@ class HostFaultsTest {
         List<String> slowLogin = new ArrayList<>(List.of("sh", "-c", "sleep 3; exec \"$@\"", "login"));
         slowLogin.addAll(hosts.host(0).prefix());
 
-        try (var far = new HostNetwork(List.of(new HostedNode(nodes.get(0).address(), new Host(slowLogin, false)), nodes.get(1)), "far")) {
+        try (var far = new HostNetwork(
+                List.of(new HostedNode(nodes.get(0).address(), new Host(slowLogin, false)), nodes.get(1)), "far")) {
             Passage passage = far.probe(FIRST_TO_SECOND, Duration.ofSeconds(10)).get(0);
 
-            assertThat(Duration.ofNanos(passage.upNanos() + passage.downNanos())).isBetween(Duration.ZERO, Duration.ofMillis(2_999));
+            assertThat(Duration.ofNanos(passage.upNanos() + passage.downNanos()))
+                    .isBetween(Duration.ZERO, Duration.ofMillis(2_999));
         }
     }
 
     @Test
     void loss_is_proved_by_the_packets_that_were_dropped() throws IOException {
-        FaultSpec loss = FaultSpec.of(FaultKind.LOSS, new Target.Any()).with("links", "n1-n2").with("rate", "0.9");
+        FaultSpec loss = FaultSpec.of(FaultKind.LOSS, new Target.Any())
+                .with("links", "n1-n2")
+                .with("rate", "0.9");
         ActiveFault busy = nemesis.inject(loss);
         network.probe(FIRST_TO_SECOND, WITHIN);
         network.probe(FIRST_TO_SECOND, WITHIN);
@@ -115,7 +127,9 @@ class HostFaultsTest {
         nemesis.heal(quiet);
 
         assertThat(quiet.effective()).isFalse();
-        assertThat(quiet.evidence()).singleElement().satisfies(seen -> assertThat(seen.detail()).startsWith("no "));
+        assertThat(quiet.evidence())
+                .singleElement()
+                .satisfies(seen -> assertThat(seen.detail()).startsWith("no "));
         assertThat(hosts.host(0).run("nft list tables; tc qdisc")).doesNotContain("minos", "htb");
     }
 
@@ -123,7 +137,8 @@ class HostFaultsTest {
     void what_is_duplicated_arrives_twice() throws IOException {
         long once = bytesOfProbe();
 
-        ActiveFault twice = nemesis.inject(FaultSpec.of(FaultKind.DUPLICATE, FIRST).with("rate", "1"));
+        ActiveFault twice =
+                nemesis.inject(FaultSpec.of(FaultKind.DUPLICATE, FIRST).with("rate", "1"));
 
         assertThat(bytesOfProbe()).isPositive().isEqualTo(2 * once);
         nemesis.heal(twice);

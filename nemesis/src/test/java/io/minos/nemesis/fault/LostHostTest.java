@@ -36,6 +36,7 @@ class LostHostTest {
 
     @TempDir
     Path directory;
+
     private Namespaces hosts;
     private HostNetwork network;
     private Vpn vpn;
@@ -74,8 +75,10 @@ class LostHostTest {
     @Test
     void rules_and_queues_go_when_the_vpn_drops_and_the_faults_do_not_count() throws Exception {
         connect(vpn::to);
-        Nemesis nemesis = new Nemesis(new PaperCluster().capabilities(network), new ListRecorder(), new SplittableRandom(1));
-        nemesis.inject(FaultSpec.of(FaultKind.PARTITION_ONE_WAY, new Target.Any()).with("links", "n1-n2"));
+        Nemesis nemesis =
+                new Nemesis(new PaperCluster().capabilities(network), new ListRecorder(), new SplittableRandom(1));
+        nemesis.inject(
+                FaultSpec.of(FaultKind.PARTITION_ONE_WAY, new Target.Any()).with("links", "n1-n2"));
         PacketFilter reordering = network.interference("slow", List.of(new Way("n2", "n3")));
         reordering.reorder(0.5);
 
@@ -89,10 +92,13 @@ class LostHostTest {
 
         ActiveFault cut = nemesis.faults().get(0);
         assertThat(cut.effective()).isFalse();
-        assertThat(cut.evidence()).anyMatch(seen -> seen.weight() == Evidence.Weight.AGAINST
-                && seen.detail().startsWith("the rules on n2 expired early"));
+        assertThat(cut.evidence())
+                .anyMatch(seen -> seen.weight() == Evidence.Weight.AGAINST
+                        && seen.detail().startsWith("the rules on n2 expired early"));
         assertThat(reordering.lapses()).anyMatch(lapse -> lapse.startsWith("the queue on n2 expired early"));
-        assertThat(network.traffic(FIRST_TO_SECOND)).as("later faults are metered again").hasSize(1);
+        assertThat(network.traffic(FIRST_TO_SECOND))
+                .as("later faults are metered again")
+                .hasSize(1);
     }
 
     @Test

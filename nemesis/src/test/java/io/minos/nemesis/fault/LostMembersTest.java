@@ -56,7 +56,9 @@ final class LostMembersTest {
     void a_new_member_without_data_takes_the_place_of_one_that_is_removed() throws IOException {
         ActiveFault fault = injected(cluster, of(FaultKind.MEMBER_REPLACE).with("learner", "true"));
         assertThat(fault.effective()).isTrue();
-        assertThat(fault.evidence()).extracting(Evidence::detail).containsExactly("n2: the members were a, b, c and are a, c, d");
+        assertThat(fault.evidence())
+                .extracting(Evidence::detail)
+                .containsExactly("n2: the members were a, b, c and are a, c, d");
         assertThat(cluster.running).contains("n2");
         assertThat(cluster.log("n2")).isEqualTo("what d (learner) has promised\n");
     }
@@ -66,21 +68,22 @@ final class LostMembersTest {
         ActiveFault fault = injected(cluster, of(FaultKind.MEMBER_REMOVE));
         assertThat(cluster.members).containsOnlyKeys("n1", "n3");
         assertThat(cluster.running).containsExactly("n1", "n3");
-        fault.fault().heal(seen -> { });
+        fault.fault().heal(seen -> {});
         assertThat(cluster.log("n2")).isEqualTo("what d has promised\n");
         assertThat(fault.effective()).isTrue();
     }
 
     @ParameterizedTest
     @CsvSource({"true, d", "false, d (learner)"})
-    void one_more_member_comes_and_goes_and_a_second_has_no_place_meanwhile(String promote, String member) throws IOException {
+    void one_more_member_comes_and_goes_and_a_second_has_no_place_meanwhile(String promote, String member)
+            throws IOException {
         ActiveFault fault = injected(cluster, of(FaultKind.MEMBER_ADD_LEARNER).with("promote", promote));
 
         assertThat(fault.effective()).isTrue();
         assertThat(done(cluster, of(FaultKind.MEMBER_ADD_LEARNER)).effective()).isFalse();
         assertThat(cluster.members).containsEntry("n4", member);
         assertThat(cluster.running).contains("n4");
-        fault.fault().heal(seen -> { });
+        fault.fault().heal(seen -> {});
         assertThat(cluster.members.keySet()).isEqualTo(cluster.running).containsExactly("n1", "n2", "n3");
     }
 
@@ -101,18 +104,22 @@ final class LostMembersTest {
                 return Optional.empty();
             }
         };
-        assertThat(done(unable, of(FaultKind.MEMBER_REMOVE)).evidence()).extracting(Evidence::detail).containsExactly("inject: this cluster lacks the capability Membership");
+        assertThat(done(unable, of(FaultKind.MEMBER_REMOVE)).evidence())
+                .extracting(Evidence::detail)
+                .containsExactly("inject: this cluster lacks the capability Membership");
         assertThat(unable.running).hasSize(3);
     }
 
     @ParameterizedTest
     @EnumSource(names = {"WIPE", "BIT_FLIP", "TORN_END", "ROLL_BACK"})
     void a_node_is_started_on_files_that_lack_something_and_then_replaced(FaultKind kind) throws IOException {
-        FaultSpec spec = kind == FaultKind.TORN_END ? of(kind).with("bytes", "9") : kind == FaultKind.ROLL_BACK ? of(kind).with("by", "1ms") : of(kind);
+        FaultSpec spec = kind == FaultKind.TORN_END
+                ? of(kind).with("bytes", "9")
+                : kind == FaultKind.ROLL_BACK ? of(kind).with("by", "1ms") : of(kind);
         ActiveFault fault = injected(cluster, spec);
         assertThat(fault.effective()).as(fault.evidence().toString()).isTrue();
         assertThat(cluster.log("n2")).isNotEqualTo("what b has promised\n".repeat(kind == FaultKind.ROLL_BACK ? 3 : 2));
-        fault.fault().heal(seen -> { });
+        fault.fault().heal(seen -> {});
         assertThat(cluster.log("n2")).isEqualTo("what d has promised\n");
         assertThat(cluster.running).hasSize(3);
     }
@@ -122,7 +129,9 @@ final class LostMembersTest {
         var careful = new ChangingCluster(directory) {
             @Override
             public void start(String node) throws IOException {
-                if (members.get(node).equals("b") && running.size() == 2 && !data(node).resolve("log").toFile().exists()) {
+                if (members.get(node).equals("b")
+                        && running.size() == 2
+                        && !data(node).resolve("log").toFile().exists()) {
                     throw new IOException("n2 says: b has been here before");
                 }
                 super.start(node);
@@ -130,20 +139,25 @@ final class LostMembersTest {
         };
         ActiveFault fault = done(careful, of(FaultKind.WIPE));
         assertThat(fault.effective()).isTrue();
-        assertThat(fault.evidence()).extracting(Evidence::detail).contains("n2 says: b has been here before", "n2 was replaced");
+        assertThat(fault.evidence())
+                .extracting(Evidence::detail)
+                .contains("n2 says: b has been here before", "n2 was replaced");
         assertThat(careful.running).hasSize(3);
     }
 
     @ParameterizedTest
     @EnumSource(names = {"WIPE", "BIT_FLIP", "TORN_END"})
     void damage_by_pattern_hits_only_such_files_and_the_node_stays_a_member(FaultKind kind) throws IOException {
-        Path block = Files.createDirectories(cluster.data("n2").resolve("a dir")).resolve("1.blk");
+        Path block =
+                Files.createDirectories(cluster.data("n2").resolve("a dir")).resolve("1.blk");
         Files.writeString(block, "x".repeat(200));
 
         ActiveFault fault = done(cluster, of(kind).with("files", "*.blk").with("stays", "true"));
 
         assertThat(fault.effective()).as(fault.evidence().toString()).isTrue();
-        assertThat(fault.evidence()).extracting(Evidence::facts).contains(EvidenceFacts.of(EvidenceKind.DAMAGE_STAYS, "n2"));
+        assertThat(fault.evidence())
+                .extracting(Evidence::facts)
+                .contains(EvidenceFacts.of(EvidenceKind.DAMAGE_STAYS, "n2"));
         assertThat(Files.exists(block) ? Files.readString(block) : "").isNotEqualTo("x".repeat(200));
         assertThat(cluster.log("n2")).isEqualTo("what b has promised\n".repeat(2));
         assertThat(cluster.members).containsEntry("n2", "b");
@@ -152,7 +166,8 @@ final class LostMembersTest {
     @ParameterizedTest
     @EnumSource(names = {"WIPE", "BIT_FLIP", "TORN_END"})
     void a_pattern_that_matches_nothing_has_no_effect(FaultKind kind) throws IOException {
-        assertThat(done(cluster, of(kind).with("files", "$(rm log)")).effective()).isFalse();
+        assertThat(done(cluster, of(kind).with("files", "$(rm log)")).effective())
+                .isFalse();
         assertThat(cluster.log("n2")).isEqualTo("what b has promised\n".repeat(2));
         assertThatThrownBy(() -> of(kind).with("files", "../n1/*")).hasMessageContaining("below the data directory");
     }
@@ -160,7 +175,8 @@ final class LostMembersTest {
     @Test
     void a_lasting_bit_flip_hits_an_acknowledged_set_element() throws IOException {
         Path block = Files.writeString(cluster.data("n2").resolve("1.blk"), "x".repeat(200) + " r/1 s/0 s/1 s/2 s/3");
-        try (HistoryWriter history = HistoryWriter.create(directory.resolve("history.jsonl"), JsonNodeFactory.instance.objectNode())) {
+        try (HistoryWriter history =
+                HistoryWriter.create(directory.resolve("history.jsonl"), JsonNodeFactory.instance.objectNode())) {
             Nemesis nemesis = new Nemesis(cluster.capabilities(cluster), history, new SplittableRandom(7));
             history.record("0", "n1", Event.Type.OK, F.WRITE, new Action.Write("r/1", "v"), null, null);
             history.record("0", "n1", Event.Type.INFO, F.ADD, new Action.Write("s/0", "v"), "timeout", null);
@@ -179,7 +195,7 @@ final class LostMembersTest {
         ActiveFault fault = injected(cluster, of(FaultKind.BIT_FLIP).with("stays", "true"));
         cluster.kill("n2");
 
-        fault.fault().heal(seen -> { });
+        fault.fault().heal(seen -> {});
 
         assertThat(cluster.members).containsEntry("n2", "d");
     }

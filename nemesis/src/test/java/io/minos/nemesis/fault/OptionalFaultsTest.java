@@ -63,18 +63,22 @@ final class OptionalFaultsTest {
         assertThat(judgement.checks().get(0).verdict()).isEqualTo(Verdict.VALID);
         assertThat(judgement.checks().get(0).reason()).isEqualTo("1 fault, with evidence; 2 optional missed");
         assertThat(judgement.faults()).extracting(FaultRecord::missed).containsExactly(false, true, true);
-        assertThat(judgement.effectiveFaults()).extracting(FaultRecord::kind, FaultRecord::when)
+        assertThat(judgement.effectiveFaults())
+                .extracting(FaultRecord::kind, FaultRecord::when)
                 .containsExactly(tuple("partition", "leaderElected"));
         ObjectMapper json = new ObjectMapper();
         for (FaultRecord fault : judgement.faults()) {
-            assertThat(json.readValue(json.writeValueAsString(fault), FaultRecord.class)).isEqualTo(fault);
+            assertThat(json.readValue(json.writeValueAsString(fault), FaultRecord.class))
+                    .isEqualTo(fault);
         }
     }
 
     @Test
     void a_run_whose_faults_all_missed_is_unknown() throws IOException {
-        assertThat(judge(journal -> journal.missed(OPTIONAL)).checks()).singleElement()
-                .matches(check -> check.verdict() == Verdict.UNKNOWN && check.reason().contains("missed"));
+        assertThat(judge(journal -> journal.missed(OPTIONAL)).checks())
+                .singleElement()
+                .matches(check ->
+                        check.verdict() == Verdict.UNKNOWN && check.reason().contains("missed"));
     }
 
     @Test
@@ -90,7 +94,8 @@ final class OptionalFaultsTest {
 
     @Test
     void a_fault_that_was_never_injected_is_hidden_from_checks_that_excuse() throws IOException {
-        assertThat(EventIndex.of(history(journal -> journal.missed(OPTIONAL))).records()).isEmpty();
+        assertThat(EventIndex.of(history(journal -> journal.missed(OPTIONAL))).records())
+                .isEmpty();
     }
 
     @Test

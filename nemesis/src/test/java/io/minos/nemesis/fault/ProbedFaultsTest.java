@@ -34,9 +34,12 @@ final class ProbedFaultsTest {
     @BeforeEach
     void open() throws Exception {
         cluster = new FakeCluster(NODES);
-        fabric = Fabric.embedded(NODES.stream()
-                .map(name -> new NodeAddress(name, cluster.address(name), cluster.address(name))).toList(),
-                cluster::pids, new SplittableRandom(1));
+        fabric = Fabric.embedded(
+                NODES.stream()
+                        .map(name -> new NodeAddress(name, cluster.address(name), cluster.address(name)))
+                        .toList(),
+                cluster::pids,
+                new SplittableRandom(1));
         Capabilities capabilities = cluster.capabilities(fabric);
         nemesis = new Nemesis(capabilities, new ListRecorder(), new SplittableRandom(1));
     }
@@ -52,17 +55,20 @@ final class ProbedFaultsTest {
     }
 
     private ActiveFault inject(FaultKind kind, Duration length) {
-        return nemesis.inject(new FaultSpec(kind, Target.parse("n1"), Map.of(), new Trigger.After(Duration.ZERO),
-                length, true));
+        return nemesis.inject(
+                new FaultSpec(kind, Target.parse("n1"), Map.of(), new Trigger.After(Duration.ZERO), length, true));
     }
 
     /** Heals the fault once n1 has sent something to n2. */
     private ActiveFault hit(ActiveFault fault) throws Exception {
         long before = fabric.traffic(USED).offered();
         String connection = "c" + connections++;
-        cluster.node("n1").dial(connection, fabric.advertisedPeers("n2").getFirst().getPort());
+        cluster.node("n1")
+                .dial(connection, fabric.advertisedPeers("n2").getFirst().getPort());
         cluster.node("n1").send(connection, "hello");
-        assertThat(Deadline.await(Duration.ofSeconds(20), () -> fabric.traffic(USED).offered() > before)).isTrue();
+        assertThat(Deadline.await(
+                        Duration.ofSeconds(20), () -> fabric.traffic(USED).offered() > before))
+                .isTrue();
         nemesis.heal(fault);
         return fault;
     }
@@ -86,13 +92,20 @@ final class ProbedFaultsTest {
     void a_later_partition_still_cuts_and_has_no_effect_on_links_that_nobody_uses() throws Exception {
         hit(inject(FaultKind.PARTITION, Duration.ZERO));
 
-        ActiveFault idle = nemesis.inject(new FaultSpec(FaultKind.PARTITION, Target.parse("n3"), Map.of(),
-                new Trigger.After(Duration.ZERO), Duration.ofMillis(20), true));
-        assertThat(fabric.probe(List.of(new Way("n3", "n2")), Duration.ofMillis(200))).noneMatch(one -> one.returned());
+        ActiveFault idle = nemesis.inject(new FaultSpec(
+                FaultKind.PARTITION,
+                Target.parse("n3"),
+                Map.of(),
+                new Trigger.After(Duration.ZERO),
+                Duration.ofMillis(20),
+                true));
+        assertThat(fabric.probe(List.of(new Way("n3", "n2")), Duration.ofMillis(200)))
+                .noneMatch(one -> one.returned());
         nemesis.heal(idle);
 
         assertThat(idle.effective()).isFalse();
-        assertThat(fabric.probe(List.of(new Way("n3", "n2")), Duration.ofSeconds(20))).allMatch(one -> one.returned());
+        assertThat(fabric.probe(List.of(new Way("n3", "n2")), Duration.ofSeconds(20)))
+                .allMatch(one -> one.returned());
     }
 
     @Test
@@ -117,8 +130,13 @@ final class ProbedFaultsTest {
         cluster.node("n3").dial("direct", cluster.address("n2").getPort());
         cluster.node("n3").send("direct", "stream");
 
-        ActiveFault later = nemesis.inject(new FaultSpec(FaultKind.PARTITION, Target.parse("n2"), Map.of(),
-                new Trigger.After(Duration.ZERO), Duration.ofMillis(20), true));
+        ActiveFault later = nemesis.inject(new FaultSpec(
+                FaultKind.PARTITION,
+                Target.parse("n2"),
+                Map.of(),
+                new Trigger.After(Duration.ZERO),
+                Duration.ofMillis(20),
+                true));
         hit(later);
 
         assertThat(later.evidence()).anyMatch(one -> one.what().equals("bypass") && one.malfunction());

@@ -24,8 +24,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class TargetsTest {
     private final PaperCluster cluster = new PaperCluster();
     private final Map<String, Set<FaultKind>> inForce = new HashMap<>();
-    private final Targets targets = new Targets(cluster.capabilities(),
-            (kind, node) -> inForce.getOrDefault(node, Set.of()).contains(kind), nodes -> true);
+    private final Targets targets = new Targets(
+            cluster.capabilities(),
+            (kind, node) -> inForce.getOrDefault(node, Set.of()).contains(kind),
+            nodes -> true);
 
     private static FaultSpec spec(FaultKind kind, String target) {
         return FaultSpec.of(kind, Target.parse(target));
@@ -46,17 +48,31 @@ final class TargetsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"KILL,KILL", "KILL,PAUSE", "PAUSE,KILL", "PAUSE,PAUSE", "PARTITION,PARTITION", "PARTITION,PARTITION_ONE_WAY", "PARTITION_ONE_WAY,PARTITION",
-        "PARTITION,LATENCY", "CLIENT_PARTITION,CLIENT_PARTITION", "DISK_FULL,DISK_FULL"})
+    @CsvSource({
+        "KILL,KILL",
+        "KILL,PAUSE",
+        "PAUSE,KILL",
+        "PAUSE,PAUSE",
+        "PARTITION,PARTITION",
+        "PARTITION,PARTITION_ONE_WAY",
+        "PARTITION_ONE_WAY,PARTITION",
+        "PARTITION,LATENCY",
+        "CLIENT_PARTITION,CLIENT_PARTITION",
+        "DISK_FULL,DISK_FULL"
+    })
     void who_is_hit_already_in_a_way_that_would_hide_it_is_not_chosen(FaultKind there, FaultKind next) {
         hit(there, "n2");
 
         assertThat(chosen(spec(next, "random"))).containsExactly("n1", "n3");
         assertThat(chosen(spec(next, "follower"))).containsExactly("n3");
         assertThat(targets.any(spec(next, "random"), List.of())).isTrue();
-        assertThat(targets.any(spec(next, "n2"), List.of())).as("waits until it is healed").isFalse();
+        assertThat(targets.any(spec(next, "n2"), List.of()))
+                .as("waits until it is healed")
+                .isFalse();
         hit(there, "n1");
-        assertThat(targets.any(spec(next, "leader"), cluster.capabilities().leaders())).as("waits for the next leader").isFalse();
+        assertThat(targets.any(spec(next, "leader"), cluster.capabilities().leaders()))
+                .as("waits for the next leader")
+                .isFalse();
     }
 
     @Test
@@ -65,7 +81,10 @@ final class TargetsTest {
         hit(FaultKind.KILL, "n1");
         hit(FaultKind.DISK_FULL, "n1");
 
-        assertThat(targets.any(spec(FaultKind.PARTITION, "leader"), cluster.capabilities().leaders())).isTrue();
+        assertThat(targets.any(
+                        spec(FaultKind.PARTITION, "leader"),
+                        cluster.capabilities().leaders()))
+                .isTrue();
         assertThat(chosen(spec(FaultKind.PARTITION, "random"))).containsExactly("n1", "n2", "n3");
     }
 
@@ -82,7 +101,8 @@ final class TargetsTest {
     @Test
     void without_a_leader_there_is_neither_leader_nor_follower_to_hit() {
         assertThat(targets.any(spec(FaultKind.PARTITION, "leader"), List.of())).isFalse();
-        assertThat(targets.any(spec(FaultKind.PARTITION, "follower"), List.of())).isFalse();
+        assertThat(targets.any(spec(FaultKind.PARTITION, "follower"), List.of()))
+                .isFalse();
         assertThat(targets.any(spec(FaultKind.PARTITION, "random"), List.of())).isTrue();
     }
 
@@ -95,15 +115,25 @@ final class TargetsTest {
     /** What is broken already may be broken in another way as well. */
     @Test
     void no_more_nodes_are_chosen_than_the_blast_radius_leaves() {
-        Targets one = new Targets(cluster.capabilities(), (kind, node) -> false, nodes -> List.of("n2").containsAll(nodes));
+        Targets one = new Targets(
+                cluster.capabilities(),
+                (kind, node) -> false,
+                nodes -> List.of("n2").containsAll(nodes));
 
         assertThat(one.any(spec(FaultKind.KILL, "random"), List.of())).isTrue();
-        assertThat(one.choose(spec(FaultKind.KILL, "random"), List.of(), new SplittableRandom(3))).containsExactly("n2");
-        assertThat(one.any(spec(FaultKind.KILL, "leader"), cluster.capabilities().leaders())).as("n1 leads").isFalse();
+        assertThat(one.choose(spec(FaultKind.KILL, "random"), List.of(), new SplittableRandom(3)))
+                .containsExactly("n2");
+        assertThat(one.any(
+                        spec(FaultKind.KILL, "leader"), cluster.capabilities().leaders()))
+                .as("n1 leads")
+                .isFalse();
         assertThat(one.any(spec(FaultKind.KILL, "n2,n3"), List.of())).isFalse();
         assertThat(one.any(spec(FaultKind.LATENCY, "all"), List.of())).isFalse();
-        assertThat(one.any(spec(FaultKind.PARTITION, "random").with("links", "n1-n2"), List.of())).isFalse();
-        assertThatThrownBy(() -> one.choose(spec(FaultKind.KILL, "leader"), cluster.capabilities().leaders(), new SplittableRandom(3))).as("a new leader, in the last moment")
+        assertThat(one.any(spec(FaultKind.PARTITION, "random").with("links", "n1-n2"), List.of()))
+                .isFalse();
+        assertThatThrownBy(() -> one.choose(
+                        spec(FaultKind.KILL, "leader"), cluster.capabilities().leaders(), new SplittableRandom(3)))
+                .as("a new leader, in the last moment")
                 .hasMessageContaining("blast radius");
     }
 
@@ -119,21 +149,25 @@ final class TargetsTest {
     @ParameterizedTest
     @CsvSource({"1,0,1,0", "2,0,2,2", "3,1,2,2", "4,1,3,2", "5,2,3,2", "6,2,4,2", "7,3,4,2"})
     void a_group_has_the_size_that_it_states(int members, int minority, int majority, int pair) {
-        List<String> nodes = IntStream.rangeClosed(1, members).mapToObj(i -> "n" + i).toList();
-        Map.of("minority", minority, "majority", majority, "leader-and-follower", pair).forEach((word, size) -> {
-            Target group = Target.parse(word);
-            assertThat(group.nodesMax(members)).isEqualTo(size);
-            assertThat(group.missingGroup(members).isPresent()).isEqualTo(size == 0);
-            if (size > 0) {
-                assertThat(group.chooseAmong(nodes, List.of("n1"), new SplittableRandom(3)))
-                        .hasSize(size).doesNotHaveDuplicates();
-            }
-        });
+        List<String> nodes =
+                IntStream.rangeClosed(1, members).mapToObj(i -> "n" + i).toList();
+        Map.of("minority", minority, "majority", majority, "leader-and-follower", pair)
+                .forEach((word, size) -> {
+                    Target group = Target.parse(word);
+                    assertThat(group.nodesMax(members)).isEqualTo(size);
+                    assertThat(group.missingGroup(members).isPresent()).isEqualTo(size == 0);
+                    if (size > 0) {
+                        assertThat(group.chooseAmong(nodes, List.of("n1"), new SplittableRandom(3)))
+                                .hasSize(size)
+                                .doesNotHaveDuplicates();
+                    }
+                });
     }
 
     private Set<List<String>> groups(Targets among, FaultKind kind, String target) {
         var random = new SplittableRandom(3);
-        return Stream.generate(() -> among.choose(spec(kind, target), List.of("n1"), random)).limit(50)
+        return Stream.generate(() -> among.choose(spec(kind, target), List.of("n1"), random))
+                .limit(50)
                 .collect(Collectors.toSet());
     }
 
@@ -142,11 +176,13 @@ final class TargetsTest {
         assertThat(groups(targets, FaultKind.KILL, "majority")).hasSize(3);
         assertThat(groups(targets, FaultKind.KILL, "leader-and-follower"))
                 .containsOnly(List.of("n1", "n2"), List.of("n1", "n3"));
-        assertThat(targets.any(spec(FaultKind.KILL, "leader-and-follower"), List.of())).isFalse();
+        assertThat(targets.any(spec(FaultKind.KILL, "leader-and-follower"), List.of()))
+                .isFalse();
 
         hit(FaultKind.PAUSE, "n1");
         assertThat(groups(targets, FaultKind.KILL, "majority")).containsOnly(List.of("n2", "n3"));
-        assertThat(targets.any(spec(FaultKind.KILL, "leader-and-follower"), List.of("n1"))).isFalse();
+        assertThat(targets.any(spec(FaultKind.KILL, "leader-and-follower"), List.of("n1")))
+                .isFalse();
 
         hit(FaultKind.PAUSE, "n2");
         assertThat(groups(targets, FaultKind.KILL, "minority")).containsOnly(List.of("n3"));
@@ -157,13 +193,20 @@ final class TargetsTest {
 
     @Test
     void a_group_keeps_to_the_blast_radius_by_including_a_node_that_is_under_a_fault_already() {
-        IntFunction<Targets> within = radius -> new Targets(cluster.capabilities(), (kind, node) -> false,
-                nodes -> Stream.concat(nodes.stream(), Stream.of("n3")).distinct().count() <= radius);
+        IntFunction<Targets> within = radius -> new Targets(
+                cluster.capabilities(),
+                (kind, node) -> false,
+                nodes -> Stream.concat(nodes.stream(), Stream.of("n3"))
+                                .distinct()
+                                .count()
+                        <= radius);
 
         assertThat(groups(within.apply(2), FaultKind.KILL, "majority"))
                 .containsOnly(List.of("n1", "n3"), List.of("n2", "n3"));
-        assertThat(groups(within.apply(2), FaultKind.KILL, "leader-and-follower")).containsOnly(List.of("n1", "n3"));
-        assertThat(within.apply(1).any(spec(FaultKind.KILL, "majority"), List.of())).isFalse();
+        assertThat(groups(within.apply(2), FaultKind.KILL, "leader-and-follower"))
+                .containsOnly(List.of("n1", "n3"));
+        assertThat(within.apply(1).any(spec(FaultKind.KILL, "majority"), List.of()))
+                .isFalse();
     }
 
     @Test
@@ -183,8 +226,10 @@ final class TargetsTest {
     @Test
     void with_shards_any_free_leader_is_hit_and_no_leader_is_a_follower() {
         var random = new SplittableRandom(3);
-        Function<String, Stream<String>> hits = target -> Stream.generate(() ->
-                targets.choose(spec(FaultKind.KILL, target), List.of("n1", "n3"), random).get(0)).limit(50);
+        Function<String, Stream<String>> hits = target -> Stream.generate(
+                        () -> targets.choose(spec(FaultKind.KILL, target), List.of("n1", "n3"), random)
+                                .get(0))
+                .limit(50);
 
         assertThat(hits.apply("leader")).containsOnly("n1", "n3");
         assertThat(hits.apply("follower")).containsOnly("n2");

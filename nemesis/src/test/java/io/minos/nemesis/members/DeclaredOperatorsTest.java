@@ -29,9 +29,10 @@ final class DeclaredOperatorsTest implements OperatorActions, DataFiles {
     private String refusing = "";
     private int snapshots;
     private int staleLists;
-    private final DeclaredOperators operators =
-            new DeclaredOperators.Declaration(EnumSet.allOf(OperatorAction.class), this, Duration.ZERO)
-                    .stackOn(nodes.capabilities().with(DataFiles.class, this)).get(DeclaredOperators.class);
+    private final DeclaredOperators operators = new DeclaredOperators.Declaration(
+                    EnumSet.allOf(OperatorAction.class), this, Duration.ZERO)
+            .stackOn(nodes.capabilities().with(DataFiles.class, this))
+            .get(DeclaredOperators.class);
 
     @Override
     public void perform(Request request) throws IOException {
@@ -98,8 +99,9 @@ final class DeclaredOperatorsTest implements OperatorActions, DataFiles {
 
         operators.add("n3", false);
 
-        assertThat(requests).containsExactly("remove-member via n1", "n2 lists n3", "n2 lists n3",
-                "add-member via n1 before the start");
+        assertThat(requests)
+                .containsExactly(
+                        "remove-member via n1", "n2 lists n3", "n2 lists n3", "add-member via n1 before the start");
     }
 
     @Test

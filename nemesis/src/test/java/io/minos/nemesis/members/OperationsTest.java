@@ -25,7 +25,10 @@ final class OperationsTest {
     private final List<Evidence> seen = new ArrayList<>();
 
     private List<String> details(Weight weight) {
-        return seen.stream().filter(one -> one.weight() == weight).map(Evidence::detail).toList();
+        return seen.stream()
+                .filter(one -> one.weight() == weight)
+                .map(Evidence::detail)
+                .toList();
     }
 
     @Test
@@ -48,8 +51,11 @@ final class OperationsTest {
     void what_the_store_answers_is_the_evidence_and_a_store_that_cannot_be_asked_is_named() throws IOException {
         new Housekeeping(cluster.capabilities(), List.of("n2"), Operators::defragment).inject(seen::add);
         assertThat(details(Weight.FOR)).containsExactly("n2: 9 bytes → 8 bytes");
-        assertThatThrownBy(() -> new Housekeeping(new PaperCluster().capabilities(), List.of("n2"), Operators::defragment).inject(seen::add))
-                .isInstanceOf(IOException.class).hasMessageContaining("does not know how to defragment it");
+        assertThatThrownBy(
+                        () -> new Housekeeping(new PaperCluster().capabilities(), List.of("n2"), Operators::defragment)
+                                .inject(seen::add))
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining("does not know how to defragment it");
     }
 
     @Test
@@ -58,7 +64,11 @@ final class OperationsTest {
         restart.inject(seen::add);
         restart.heal(seen::add);
         assertThat(cluster.done).isEqualTo(ALL);
-        assertThat(details(Weight.FOR)).containsExactly("n1: pid 1 with 1 → pid 11 with 1", "n2: pid 2 with 1 → pid 12 with 1", "n3: pid 3 with 1 → pid 13 with 1");
+        assertThat(details(Weight.FOR))
+                .containsExactly(
+                        "n1: pid 1 with 1 → pid 11 with 1",
+                        "n2: pid 2 with 1 → pid 12 with 1",
+                        "n3: pid 3 with 1 → pid 13 with 1");
     }
 
     @Test

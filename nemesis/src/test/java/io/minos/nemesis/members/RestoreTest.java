@@ -59,10 +59,12 @@ class RestoreTest {
 
     @Test
     void keys_that_are_lost_changed_or_made_up_break_the_promise() throws IOException {
-        assertThat(judged(HELD, new Contents(9, Map.of("b", "0", "c", "3"))).anomalies()).extracting(Anomaly::summary).containsExactly(
-                "The backup of n1 differs at revision 9: a was 1 and is missing.",
-                "The backup of n1 differs at revision 9: b was 2 and is 0.",
-                "The backup of n1 differs at revision 9: c was missing and is 3.");
+        assertThat(judged(HELD, new Contents(9, Map.of("b", "0", "c", "3"))).anomalies())
+                .extracting(Anomaly::summary)
+                .containsExactly(
+                        "The backup of n1 differs at revision 9: a was 1 and is missing.",
+                        "The backup of n1 differs at revision 9: b was 2 and is 0.",
+                        "The backup of n1 differs at revision 9: c was missing and is 3.");
     }
 
     @Test
@@ -70,7 +72,8 @@ class RestoreTest {
         CheckResult result = judged(HELD, new Contents(8, HELD.keys()));
 
         assertThat(result.verdict()).isEqualTo(Verdict.INVALID);
-        assertThat(result.reason()).isEqualTo("The backup of n1 ends at revision 8, and revision 9 was read before it began.");
+        assertThat(result.reason())
+                .isEqualTo("The backup of n1 ends at revision 8, and revision 9 was read before it began.");
     }
 
     @Test
@@ -80,7 +83,8 @@ class RestoreTest {
         var original = new Contents(9, keys);
         keys.remove("k9999");
 
-        assertThat(judged(original, new Contents(9, keys)).reason()).isEqualTo("The backup of n1 differs at revision 9: k9999 was 1 and is missing.");
+        assertThat(judged(original, new Contents(9, keys)).reason())
+                .isEqualTo("The backup of n1 differs at revision 9: k9999 was 1 and is missing.");
     }
 
     @Test
@@ -88,12 +92,26 @@ class RestoreTest {
         Path file = directory.resolve("older.jsonl");
         try (HistoryWriter history = HistoryWriter.create(file, JsonNodeFactory.instance.objectNode())) {
             // Earlier versions wrote no traits.
-            history.record(Event.NEMESIS, null, Event.Type.INFO, F.FAULT_INJECT,
-                    JsonNodeFactory.instance.objectNode().put("id", "f1").put("kind", "restore"), null, null);
-            new FaultJournal(history).active("f1", List.of(Evidence.proof("restored", "n1"), Evidence.note("backup-differs", "The backup of n1 differs.")));
+            history.record(
+                    Event.NEMESIS,
+                    null,
+                    Event.Type.INFO,
+                    F.FAULT_INJECT,
+                    JsonNodeFactory.instance.objectNode().put("id", "f1").put("kind", "restore"),
+                    null,
+                    null);
+            new FaultJournal(history)
+                    .active(
+                            "f1",
+                            List.of(
+                                    Evidence.proof("restored", "n1"),
+                                    Evidence.note("backup-differs", "The backup of n1 differs.")));
         }
 
-        assertThat(new Backups().check(HistoryReader.read(file), Budget.unlimited()).anomalies()).extracting(Anomaly::summary)
+        assertThat(new Backups()
+                        .check(HistoryReader.read(file), Budget.unlimited())
+                        .anomalies())
+                .extracting(Anomaly::summary)
                 .containsExactly("The backup of n1 differs.");
     }
 

@@ -30,8 +30,9 @@ final class DirectTrafficTest {
     @BeforeEach
     void open() throws Exception {
         cluster = new FakeCluster(NODES);
-        List<NodeAddress> addresses =
-                NODES.stream().map(node -> new NodeAddress(node, cluster.address(node), cluster.address(node))).toList();
+        List<NodeAddress> addresses = NODES.stream()
+                .map(node -> new NodeAddress(node, cluster.address(node), cluster.address(node)))
+                .toList();
         fabric = Fabric.embedded(addresses, cluster::pids, new SplittableRandom(1));
         access = fabric.directAccess();
     }
@@ -63,7 +64,10 @@ final class DirectTrafficTest {
 
             cluster.node("n2").ask("across", "four");
 
-            assertThat(watch.look()).singleElement().asString().startsWith("n2 sent 5 bytes to n1 past the proxies")
+            assertThat(watch.look())
+                    .singleElement()
+                    .asString()
+                    .startsWith("n2 sent 5 bytes to n1 past the proxies")
                     .contains("→ 127.0.0.1:" + cluster.address("n1").getPort());
             assertThat(watch.look()).as("it is reported once").isEmpty();
         }
@@ -74,8 +78,11 @@ final class DirectTrafficTest {
         try (BypassWatch watch = fabric.watchForBypass(ISOLATING_N1, cluster::pids)) {
             talkBriefly("n3", cluster.address("n1"));
 
-            assertThat(watch.look()).singleElement().asString()
-                    .startsWith("n1 was dialed at 127.0.0.1:" + cluster.address("n1").getPort())
+            assertThat(watch.look())
+                    .singleElement()
+                    .asString()
+                    .startsWith("n1 was dialed at 127.0.0.1:"
+                            + cluster.address("n1").getPort())
                     .contains("1 short-lived direct connection ");
         }
     }
@@ -89,7 +96,8 @@ final class DirectTrafficTest {
             talkBriefly("n3", fabric.clientProxy("n1"));
             assertThat(watch.look()).isEmpty();
 
-            assertThat(access.during(() -> cluster.answers("n1", Duration.ofSeconds(20)))).isTrue();
+            assertThat(access.during(() -> cluster.answers("n1", Duration.ofSeconds(20))))
+                    .isTrue();
 
             assertThat(watch.look()).isEmpty();
         }
@@ -97,7 +105,8 @@ final class DirectTrafficTest {
 
     @Test
     void a_node_that_receives_datagrams_may_have_been_reached() throws Exception {
-        var gossip = new InetSocketAddress(InetAddress.getLoopbackAddress(), cluster.node("n2").bindUdp());
+        var gossip = new InetSocketAddress(
+                InetAddress.getLoopbackAddress(), cluster.node("n2").bindUdp());
         try (BypassWatch across = fabric.watchForBypass(ISOLATING_N1, cluster::pids);
                 BypassWatch beside = fabric.watchForBypass(List.of(new Way("n2", "n1")), cluster::pids);
                 var sender = new DatagramSocket()) {
@@ -105,7 +114,9 @@ final class DirectTrafficTest {
             sender.setSoTimeout(20_000);
             sender.receive(new DatagramPacket(new byte[1], 1));
 
-            assertThat(across.look()).singleElement().asString()
+            assertThat(across.look())
+                    .singleElement()
+                    .asString()
                     .startsWith("n2 receives UDP at 127.0.0.1:" + gossip.getPort());
             assertThat(beside.look()).isEmpty();
         }

@@ -32,9 +32,11 @@ final class GreetingServerTest {
             socket.getOutputStream().write("220".getBytes(StandardCharsets.US_ASCII));
             socket.getInputStream().transferTo(socket.getOutputStream());
         });
-        List<NodeAddress> nodes =
-                Stream.of("n1", "n2").map(node -> new NodeAddress(node, server.address(), server.address())).toList();
-        fabric = Fabric.embedded(nodes, () -> Map.of("n2", ProcessHandle.current().pid()), new SplittableRandom(1));
+        List<NodeAddress> nodes = Stream.of("n1", "n2")
+                .map(node -> new NodeAddress(node, server.address(), server.address()))
+                .toList();
+        fabric = Fabric.embedded(
+                nodes, () -> Map.of("n2", ProcessHandle.current().pid()), new SplittableRandom(1));
     }
 
     @AfterEach
@@ -46,7 +48,8 @@ final class GreetingServerTest {
     @Test
     void clients_and_peers_are_greeted_and_the_node_sees_no_probe() throws IOException {
         assertThat(fabric.probe(TO_N1, Duration.ofSeconds(20))).allMatch(Passage::returned);
-        for (InetSocketAddress address : List.of(fabric.clientProxy("n1"), fabric.advertisedPeers("n1").getFirst())) {
+        for (InetSocketAddress address :
+                List.of(fabric.clientProxy("n1"), fabric.advertisedPeers("n1").getFirst())) {
             try (var client = new TcpClient(address)) {
                 assertThat(client.readText(3)).isEqualTo("220");
                 assertThat(client.ask("HELO")).isEqualTo("HELO");

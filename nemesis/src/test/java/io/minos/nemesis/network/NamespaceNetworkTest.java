@@ -41,6 +41,7 @@ class NamespaceNetworkTest {
                     answer = f"{ready.getsockname()[1]} {sender[0]}".encode()
                     udp.sendto(answer, sender) if ready is udp else (link.send(answer), link.close())
             """;
+
     private static final String CLIENT = """
             import socket, sys
             protocol, address, port, seconds = sys.argv[1:]
@@ -69,9 +70,12 @@ class NamespaceNetworkTest {
         Prerequisites.assumePrograms("python3");
         namespaces = Namespaces.open(3);
         opened.push(namespaces);
-        List<NodeAddress> nodes = IntStream.range(0, 3).mapToObj(node -> new NodeAddress("n" + (node + 1),
-                new InetSocketAddress(namespaces.address(node), 2380),
-                new InetSocketAddress(namespaces.address(node), 2379))).toList();
+        List<NodeAddress> nodes = IntStream.range(0, 3)
+                .mapToObj(node -> new NodeAddress(
+                        "n" + (node + 1),
+                        new InetSocketAddress(namespaces.address(node), 2380),
+                        new InetSocketAddress(namespaces.address(node), 2379)))
+                .toList();
         network = new NamespaceNetwork(namespaces, nodes, Optional.empty(), new SplittableRandom(1));
         opened.push(network);
         Held server = Held.on(namespaces.host(1), "pid=$(python3 -c \"$1\") || exit 1", "kill -KILL $pid", SERVER);
@@ -86,8 +90,16 @@ class NamespaceNetworkTest {
     }
 
     private String askN2(int from, String protocol, int port, String seconds) throws IOException {
-        return namespaces.host(from).run(Duration.ofSeconds(60), "python3 -c \"$@\"", CLIENT, protocol,
-                namespaces.address(1), Integer.toString(port), seconds);
+        return namespaces
+                .host(from)
+                .run(
+                        Duration.ofSeconds(60),
+                        "python3 -c \"$@\"",
+                        CLIENT,
+                        protocol,
+                        namespaces.address(1),
+                        Integer.toString(port),
+                        seconds);
     }
 
     @Test

@@ -18,8 +18,10 @@ import org.junit.jupiter.api.Timeout;
 class OutletTest {
     @Test
     void while_it_refuses_it_closes_connections_that_are_open_and_those_that_are_new() throws Exception {
-        try (var loop = new EventLoop("outlet-test"); TcpServer node = TcpServer.echo()) {
-            Outlet outlet = loop.call(() -> new Outlet(loop, port -> node.address(), new Meter(), new Probes(loop), wire -> {}));
+        try (var loop = new EventLoop("outlet-test");
+                TcpServer node = TcpServer.echo()) {
+            Outlet outlet = loop.call(
+                    () -> new Outlet(loop, port -> node.address(), new Meter(), new Probes(loop), wire -> {}));
             for (int turn = 0; turn < 2; turn++) {
                 try (var open = new TcpClient(outlet.address())) {
                     open.send(Outlet.header(0).array());
@@ -48,14 +50,18 @@ class OutletTest {
         var loop = new EventLoop("outlet-test");
         try {
             Outlet outlet = loop.call(() -> new Outlet(loop, port -> node, new Meter(), new Probes(loop), wire -> {}));
-            try (Socket dialer = new Socket(outlet.address().getAddress(), outlet.address().getPort())) {
+            try (Socket dialer =
+                    new Socket(outlet.address().getAddress(), outlet.address().getPort())) {
                 dialer.getOutputStream().write(Outlet.header(0).array());
                 dialer.getOutputStream().write("hello".getBytes(StandardCharsets.US_ASCII));
                 for (int pass = 0; pass < 3; pass++) {
                     loop.call(() -> true); // by now it has dialed in vain
                 }
-                try (ServerSocket late = new ServerSocket(node.getPort(), 1, node.getAddress()); Socket heard = late.accept()) {
-                    assertThat(heard.getInputStream().readNBytes(5)).asString(StandardCharsets.US_ASCII).isEqualTo("hello");
+                try (ServerSocket late = new ServerSocket(node.getPort(), 1, node.getAddress());
+                        Socket heard = late.accept()) {
+                    assertThat(heard.getInputStream().readNBytes(5))
+                            .asString(StandardCharsets.US_ASCII)
+                            .isEqualTo("hello");
                 }
             }
         } finally {

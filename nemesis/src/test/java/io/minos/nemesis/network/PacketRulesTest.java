@@ -12,7 +12,8 @@ class PacketRulesTest {
     private static final HostedNode N2 = node("n2", "10.0.0.2");
 
     private static HostedNode node(String name, String ip) {
-        return new HostedNode(new NodeAddress(name, new InetSocketAddress(ip, 2380), new InetSocketAddress(ip, 2379)), Host.HERE);
+        return new HostedNode(
+                new NodeAddress(name, new InetSocketAddress(ip, 2380), new InetSocketAddress(ip, 2379)), Host.HERE);
     }
 
     @Test
@@ -29,14 +30,23 @@ class PacketRulesTest {
                   }
                 }
                 """);
-        assertThat(PacketRules.drop("t", N2, List.of(N1), 1)).contains("dport { 2379, 2380 } counter name hit drop").doesNotContain("numgen");
+        assertThat(PacketRules.drop("t", N2, List.of(N1), 1))
+                .contains("dport { 2379, 2380 } counter name hit drop")
+                .doesNotContain("numgen");
     }
 
     @Test
     void the_meter_counts_before_and_behind_the_faults() {
-        assertThat(PacketRules.meter("m", N2, List.of(N1))).containsSubsequence("counter offered-n1 {}", "counter delivered-n1 {}",
-                "priority -30", "counter name offered-n1", "priority -10", "counter name delivered-n1");
-        String listed = "table ip m {\n\tcounter offered-n1 {\n\t\tpackets 3 bytes 180\n\t}\n\n\tcounter delivered-n1 {\n\t\tpackets 1 bytes 60\n\t}\n}\n";
+        assertThat(PacketRules.meter("m", N2, List.of(N1)))
+                .containsSubsequence(
+                        "counter offered-n1 {}",
+                        "counter delivered-n1 {}",
+                        "priority -30",
+                        "counter name offered-n1",
+                        "priority -10",
+                        "counter name delivered-n1");
+        String listed =
+                "table ip m {\n\tcounter offered-n1 {\n\t\tpackets 3 bytes 180\n\t}\n\n\tcounter delivered-n1 {\n\t\tpackets 1 bytes 60\n\t}\n}\n";
         assertThat(PacketRules.traffic(listed, "n1")).isEqualTo(new Traffic(180, 60));
     }
 
@@ -45,6 +55,8 @@ class PacketRulesTest {
         var from = new HostedNode(N1.address(), Host.HERE, true);
         var to = new HostedNode(N2.address(), Host.HERE, true);
 
-        assertThat(PacketRules.drop("t", to, List.of(from), 1)).contains("ip saddr 10.0.0.1 counter name hit drop").doesNotContain("port");
+        assertThat(PacketRules.drop("t", to, List.of(from), 1))
+                .contains("ip saddr 10.0.0.1 counter name hit drop")
+                .doesNotContain("port");
     }
 }

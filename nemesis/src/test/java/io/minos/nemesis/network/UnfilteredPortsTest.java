@@ -25,14 +25,21 @@ final class UnfilteredPortsTest {
     void a_connection_is_a_bypass_unless_it_uses_a_port_that_minos_gave(boolean given, int bypasses) throws Exception {
         try (TcpServer n1 = TcpServer.echo()) {
             int port = n1.address().getPort();
-            Process n2 = new ProcessBuilder("setsid", "bash", "-c",
-                    "exec 3<>/dev/tcp/127.0.0.1/" + port + "; echo connected; read -r _").start();
+            Process n2 = new ProcessBuilder(
+                            "setsid",
+                            "bash",
+                            "-c",
+                            "exec 3<>/dev/tcp/127.0.0.1/" + port + "; echo connected; read -r _")
+                    .start();
             try (var hosts = new HostNetwork(List.of(node("n1", given ? port : 1), node("n2", 2)), "test");
-                    BypassWatch watch = hosts.watchForBypass(List.of(new Way("n1", "n2")), () -> Map.of("n2", n2.pid()))) {
+                    BypassWatch watch =
+                            hosts.watchForBypass(List.of(new Way("n1", "n2")), () -> Map.of("n2", n2.pid()))) {
                 assertThat(n2.inputReader().readLine()).isEqualTo("connected");
 
-                assertThat(watch.look()).hasSize(bypasses).allMatch(bypass ->
-                        bypass.startsWith("n1 reaches n2 on the direct connection 127.0.0.1:" + port));
+                assertThat(watch.look())
+                        .hasSize(bypasses)
+                        .allMatch(bypass ->
+                                bypass.startsWith("n1 reaches n2 on the direct connection 127.0.0.1:" + port));
             } finally {
                 n2.destroyForcibly();
             }

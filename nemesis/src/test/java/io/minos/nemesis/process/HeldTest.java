@@ -20,7 +20,11 @@ class HeldTest {
     Path directory;
 
     private Held file(Host host, String name) throws IOException {
-        return Held.on(host, "touch \"$1\"; echo $$", "rm \"$1\"", directory.resolve(name).toString());
+        return Held.on(
+                host,
+                "touch \"$1\"; echo $$",
+                "rm \"$1\"",
+                directory.resolve(name).toString());
     }
 
     private static void awaitEnd(Held held) throws InterruptedException {
@@ -52,7 +56,9 @@ class HeldTest {
         Held running = file(host, "running");
         Held stalled = file(host, "stalled");
         try {
-            Host.HERE.run(Duration.ofSeconds(50), "kill -s STOP -- \"-$1\"; sleep 5; kill -s CONT -- \"-$1\"",
+            Host.HERE.run(
+                    Duration.ofSeconds(50),
+                    "kill -s STOP -- \"-$1\"; sleep 5; kill -s CONT -- \"-$1\"",
                     stalled.said().get(0));
 
             assertThat(directory.resolve("running")).exists();
@@ -61,7 +67,8 @@ class HeldTest {
             running.letGo();
             stalled.letGo();
         }
-        assertThat(List.of(running, stalled)).allMatch(held -> held.isRemoved() && held.lapse().isEmpty());
+        assertThat(List.of(running, stalled))
+                .allMatch(held -> held.isRemoved() && held.lapse().isEmpty());
         assertThat(directory).isEmptyDirectory();
     }
 

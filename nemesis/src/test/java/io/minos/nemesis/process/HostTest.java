@@ -39,7 +39,9 @@ class HostTest {
 
     @Test
     void a_prefix_that_leads_nowhere_is_a_complaint_with_its_words() {
-        assertThatThrownBy(() -> Host.through(List.of("sh", "-c", "echo no route to n1; exit 255"))).isInstanceOf(IOException.class).hasMessageContaining("no route to n1");
+        assertThatThrownBy(() -> Host.through(List.of("sh", "-c", "echo no route to n1; exit 255")))
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining("no route to n1");
     }
 
     /** Like kubectl and ssh on stderr, and like login and logout scripts on stdout. */
@@ -68,10 +70,14 @@ class HostTest {
         Host host = Host.through(noisy("\"$@\""));
         String script = "echo it is $((6 * 7))\necho cannot do it >&2\nexit 3";
 
-        for (ThrowingCallable failing : List.<ThrowingCallable>of(
-                () -> host.run(script), () -> Held.on(host, script, ""))) {
-            assertThatThrownBy(failing).isInstanceOf(IOException.class).message().hasLineCount(1)
-                    .contains("it is 42", "cannot do it").doesNotContain("6 * 7", "Welcome");
+        for (ThrowingCallable failing :
+                List.<ThrowingCallable>of(() -> host.run(script), () -> Held.on(host, script, ""))) {
+            assertThatThrownBy(failing)
+                    .isInstanceOf(IOException.class)
+                    .message()
+                    .hasLineCount(1)
+                    .contains("it is 42", "cannot do it")
+                    .doesNotContain("6 * 7", "Welcome");
         }
     }
 
@@ -86,7 +92,8 @@ class HostTest {
 
     @Test
     void a_command_of_this_machine_returns_its_stdout_alone() throws IOException {
-        assertThat(Exec.of("sh", "-c", "echo warning >&2; echo answer").output()).isEqualTo("answer");
+        assertThat(Exec.of("sh", "-c", "echo warning >&2; echo answer").output())
+                .isEqualTo("answer");
     }
 
     @Test

@@ -46,7 +46,9 @@ final class ProcessTableTest {
     void children_and_theirs_belong_to_the_process_that_was_started() throws Exception {
         Process shell = shell("sh -c 'sleep 60 & echo $!; wait' & echo $!; wait", 2);
 
-        assertThat(ProcessTable.now().tree(shell.pid())).startsWith(shell.pid()).containsExactlyInAnyOrder(startedPids());
+        assertThat(ProcessTable.now().tree(shell.pid()))
+                .startsWith(shell.pid())
+                .containsExactlyInAnyOrder(startedPids());
     }
 
     @Test
@@ -54,7 +56,8 @@ final class ProcessTableTest {
         Process one = shell("sleep 60 & echo $!; wait", 1);
         Process other = shell("exec sleep 60", 0);
 
-        assertThat(ProcessTable.now().tree(one.pid())).doesNotContain(other.pid(), ProcessHandle.current().pid());
+        assertThat(ProcessTable.now().tree(one.pid()))
+                .doesNotContain(other.pid(), ProcessHandle.current().pid());
         other.destroyForcibly().waitFor(20, TimeUnit.SECONDS);
         assertThat(ProcessTable.now().tree(other.pid())).isEmpty();
     }
@@ -70,23 +73,33 @@ final class ProcessTableTest {
     }
 
     private boolean inState(char state) {
-        return started.stream().allMatch(process -> ProcFs.state(process.pid()).filter(is -> is == state).isPresent());
+        return started.stream()
+                .allMatch(process ->
+                        ProcFs.state(process.pid()).filter(is -> is == state).isPresent());
     }
 
     @Test
     void a_socket_of_a_child_is_that_of_the_process_which_was_started() throws Exception {
-        try (ServerSocket gate = new ServerSocket(0, 50, InetAddress.getLoopbackAddress()); ChildNode other = ChildNode.start()) {
+        try (ServerSocket gate = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+                ChildNode other = ChildNode.start()) {
             gate.setSoTimeout(20_000);
-            Process wrapper = new ProcessBuilder("bash", "-c", "(exec 3<>/dev/tcp/127.0.0.1/" + gate.getLocalPort() + "; exec sleep 60) & wait").start();
+            Process wrapper = new ProcessBuilder(
+                            "bash",
+                            "-c",
+                            "(exec 3<>/dev/tcp/127.0.0.1/" + gate.getLocalPort() + "; exec sleep 60) & wait")
+                    .start();
             started.add(wrapper.toHandle());
             try (Socket accepted = gate.accept()) {
                 wrapper.descendants().forEach(started::add);
                 var dialer = (InetSocketAddress) accepted.getRemoteSocketAddress();
                 var local = (InetSocketAddress) accepted.getLocalSocketAddress();
 
-                assertThat(SocketOwner.of(dialer, local, Map.of("other", other.pid(), "wrapped", wrapper.pid()))).hasValue("wrapped");
-                assertThat(SocketOwner.of(dialer, local, Map.of("other", other.pid()))).isEmpty();
-                assertThat(ProcFs.describe(SocketOwner.pid(dialer, local).orElseThrow())).matches("(bash|sleep) \\(pid \\d+\\)");
+                assertThat(SocketOwner.of(dialer, local, Map.of("other", other.pid(), "wrapped", wrapper.pid())))
+                        .hasValue("wrapped");
+                assertThat(SocketOwner.of(dialer, local, Map.of("other", other.pid())))
+                        .isEmpty();
+                assertThat(ProcFs.describe(SocketOwner.pid(dialer, local).orElseThrow()))
+                        .matches("(bash|sleep) \\(pid \\d+\\)");
             }
         }
     }

@@ -34,19 +34,26 @@ public final class Abroad {
     private static void cutAndHeal() throws IOException {
         // Nobody listens there: probes end before the nodes.
         InetSocketAddress nowhere = new InetSocketAddress(InetAddress.getLoopbackAddress(), 1);
-        try (Fabric fabric = Fabric.embedded(List.of(new NodeAddress("n1", nowhere, nowhere), new NodeAddress("n2", nowhere, nowhere)), Map::of, new SplittableRandom(1))) {
+        try (Fabric fabric = Fabric.embedded(
+                List.of(new NodeAddress("n1", nowhere, nowhere), new NodeAddress("n2", nowhere, nowhere)),
+                Map::of,
+                new SplittableRandom(1))) {
             Interference cut = fabric.interference("cut", WAYS);
             cut.blackhole();
-            boolean wasCut = fabric.probe(WAYS, Duration.ofMillis(200)).stream().noneMatch(passage -> passage.arrived());
+            boolean wasCut =
+                    fabric.probe(WAYS, Duration.ofMillis(200)).stream().noneMatch(passage -> passage.arrived());
             cut.lift();
-            boolean isHealed = fabric.probe(WAYS, Duration.ofSeconds(20)).stream().allMatch(passage -> passage.returned());
+            boolean isHealed =
+                    fabric.probe(WAYS, Duration.ofSeconds(20)).stream().allMatch(passage -> passage.returned());
             System.out.println(wasCut && isHealed ? "cut and healed" : "cut " + wasCut + ", healed " + isHealed);
         }
     }
 
     private static void takePort() throws IOException {
-        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress()); EmbeddedToxiproxy server = new EmbeddedToxiproxy(1)) {
-            new ToxiproxyClient(server.uri().getHost(), server.uri().getPort()).createProxy("p", "127.0.0.1:" + taken.getLocalPort(), "127.0.0.1:1");
+        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                EmbeddedToxiproxy server = new EmbeddedToxiproxy(1)) {
+            new ToxiproxyClient(server.uri().getHost(), server.uri().getPort())
+                    .createProxy("p", "127.0.0.1:" + taken.getLocalPort(), "127.0.0.1:1");
         } catch (IOException e) {
             System.out.println(e.getMessage().contains("address already in use") ? "taken" : e.getMessage());
         }

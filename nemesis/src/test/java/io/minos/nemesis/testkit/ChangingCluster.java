@@ -71,7 +71,11 @@ public class ChangingCluster implements WholeCluster, Membership, Network {
     public void start(String node) throws IOException {
         if (running.add(node)) {
             Files.createDirectories(data(node));
-            Files.writeString(data(node).resolve("log"), "what " + members.get(node) + " has promised\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+            Files.writeString(
+                    data(node).resolve("log"),
+                    "what " + members.get(node) + " has promised\n",
+                    StandardOpenOption.CREATE,
+                    StandardOpenOption.APPEND);
         }
     }
 

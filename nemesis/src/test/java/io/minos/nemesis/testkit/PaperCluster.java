@@ -17,10 +17,12 @@ public final class PaperCluster implements WholeCluster {
     public final Set<String> running = new TreeSet<>(Set.of("n1", "n2", "n3"));
     /** Refusals of the next puts; then all are accepted. */
     public final Deque<String> refusals = new ArrayDeque<>();
+
     public Predicate<String> silent = node -> false;
     public Set<String> alarms = Set.of();
     /** Nodes at which a put raises the alarm. */
     public Set<String> overQuota = Set.of();
+
     public Optional<String> leader = Optional.of("n1");
     public Path outputs = Path.of("target", "commands");
     public Host machine = Host.HERE;

@@ -29,9 +29,15 @@ public interface WholeCluster
 
     /** Returns this cluster as capabilities, without a network and disks. */
     default Capabilities capabilities() {
-        Capabilities all = Capabilities.of(this).with(Processes.class, this).with(LeaderQuery.class, this)
-                .with(WallClocks.class, this).with(LogFiles.class, this).with(DataFiles.class, this)
-                .with(WriteProbe.class, this).with(BackupRestorer.class, this).with(Operators.class, operators())
+        Capabilities all = Capabilities.of(this)
+                .with(Processes.class, this)
+                .with(LeaderQuery.class, this)
+                .with(WallClocks.class, this)
+                .with(LogFiles.class, this)
+                .with(DataFiles.class, this)
+                .with(WriteProbe.class, this)
+                .with(BackupRestorer.class, this)
+                .with(Operators.class, operators())
                 .with(Restarts.class, restarts());
         return membership().map(members -> all.with(Membership.class, members)).orElse(all);
     }

@@ -24,8 +24,10 @@ public final class FixedRsaKeys {
         BigInteger e = RSAKeyGenParameterSpec.F4;
         BigInteger d = e.modInverse(pOrder.multiply(qOrder));
         KeyFactory keys = KeyFactory.getInstance("RSA");
-        return new KeyPair(keys.generatePublic(new RSAPublicKeySpec(p.multiply(q), e)), keys.generatePrivate(
-                new RSAPrivateCrtKeySpec(p.multiply(q), e, d, p, q, d.mod(pOrder), d.mod(qOrder), q.modInverse(p))));
+        return new KeyPair(
+                keys.generatePublic(new RSAPublicKeySpec(p.multiply(q), e)),
+                keys.generatePrivate(new RSAPrivateCrtKeySpec(
+                        p.multiply(q), e, d, p, q, d.mod(pOrder), d.mod(qOrder), q.modInverse(p))));
     }
 
     private static BigInteger prime(int index) {

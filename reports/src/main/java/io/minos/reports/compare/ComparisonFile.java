@@ -23,27 +23,67 @@ public final class ComparisonFile {
                 "a", side(comparison.a()),
                 "b", side(comparison.b()),
                 "pairs", comparison.pairs().stream().map(ComparisonFile::pair).toList(),
-                "violations", comparison.findings().stream().map(finding -> finding(finding, comparison.pairs())).toList(),
-                "differences", comparison.differences().stream().map(ComparisonFile::difference).toList(),
+                "violations",
+                        comparison.findings().stream()
+                                .map(finding -> finding(finding, comparison.pairs()))
+                                .toList(),
+                "differences",
+                        comparison.differences().stream()
+                                .map(ComparisonFile::difference)
+                                .toList(),
                 "remarks", comparison.remarks()));
     }
 
     private static Map<String, Object> side(Side side) {
-        return object("stores", side.stores(), "runs", side.recorded().runs().size(), "alone", directories(side.alone()),
-                "unusable", side.recorded().unusable().stream().map(each -> each.directory().toString()).toList(), "copies", side.recorded().copies());
+        return object(
+                "stores",
+                side.stores(),
+                "runs",
+                side.recorded().runs().size(),
+                "alone",
+                directories(side.alone()),
+                "unusable",
+                side.recorded().unusable().stream()
+                        .map(each -> each.directory().toString())
+                        .toList(),
+                "copies",
+                side.recorded().copies());
     }
 
     private static Map<String, Object> pair(Pair pair) {
-        return object("scenario", pair.a().scenario(), "seed", pair.a().seed(), "a", run(pair.a()), "b", run(pair.b()), "unlike", pair.unlike());
+        return object(
+                "scenario",
+                pair.a().scenario(),
+                "seed",
+                pair.a().seed(),
+                "a",
+                run(pair.a()),
+                "b",
+                run(pair.b()),
+                "unlike",
+                pair.unlike());
     }
 
     private static Map<String, Object> run(RecordedRun run) {
-        return object("directory", run.directory().toString(), "verdict", run.judgement().verdict());
+        return object(
+                "directory",
+                run.directory().toString(),
+                "verdict",
+                run.judgement().verdict());
     }
 
     private static Map<String, Object> finding(Finding finding, List<Pair> pairs) {
-        return object("fingerprint", finding.fingerprint(), "id", finding.id(),
-                "news", finding.news(pairs).text(), "a", directories(finding.inA()), "b", directories(finding.inB()));
+        return object(
+                "fingerprint",
+                finding.fingerprint(),
+                "id",
+                finding.id(),
+                "news",
+                finding.news(pairs).text(),
+                "a",
+                directories(finding.inA()),
+                "b",
+                directories(finding.inB()));
     }
 
     private static List<String> directories(List<RecordedRun> runs) {
@@ -51,11 +91,32 @@ public final class ComparisonFile {
     }
 
     private static Map<String, Object> difference(Difference difference) {
-        Map<String, Object> written = object("quantity", difference.quantity().text(), "unit", difference.quantity().isRatio() ? "ratio" : "millis",
-                "each", difference.each().stream().map(value -> figure(difference, value)).toList(), "real", difference.isReal(),
-                "morePairsNeeded", difference.morePairsNeeded(), "sentence", difference.sentence());
-        difference.interval().ifPresent(known -> written.put("interval",
-                object("low", figure(difference, known.low()), "middle", figure(difference, known.middle()), "high", figure(difference, known.high()))));
+        Map<String, Object> written = object(
+                "quantity",
+                difference.quantity().text(),
+                "unit",
+                difference.quantity().isRatio() ? "ratio" : "millis",
+                "each",
+                difference.each().stream()
+                        .map(value -> figure(difference, value))
+                        .toList(),
+                "real",
+                difference.isReal(),
+                "morePairsNeeded",
+                difference.morePairsNeeded(),
+                "sentence",
+                difference.sentence());
+        difference
+                .interval()
+                .ifPresent(known -> written.put(
+                        "interval",
+                        object(
+                                "low",
+                                figure(difference, known.low()),
+                                "middle",
+                                figure(difference, known.middle()),
+                                "high",
+                                figure(difference, known.high()))));
         return written;
     }
 

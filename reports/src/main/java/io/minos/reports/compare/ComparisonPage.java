@@ -34,21 +34,37 @@ public final class ComparisonPage {
     private String write() {
         Patterns.define(page);
         header();
-        page.open("main").section("Violations", this::violations).section("Speed and outages", this::speed)
-                .section("Runs", this::runs).section("Not compared", this::remarks).close()
-                .open("footer").text("Written by Minos from the ", Markup.code("result.json"), " of each run.").close();
-        return Page.html(comparison.words() + ": " + comparison.a().stores() + " and " + comparison.b().stores(),
-                Resources.text(ComparisonPage.class, "compare.css"), page);
+        page.open("main")
+                .section("Violations", this::violations)
+                .section("Speed and outages", this::speed)
+                .section("Runs", this::runs)
+                .section("Not compared", this::remarks)
+                .close()
+                .open("footer")
+                .text("Written by Minos from the ", Markup.code("result.json"), " of each run.")
+                .close();
+        return Page.html(
+                comparison.words() + ": " + comparison.a().stores() + " and "
+                        + comparison.b().stores(),
+                Resources.text(ComparisonPage.class, "compare.css"),
+                page);
     }
 
     private void header() {
         Page.openHeader(page, comparison.verdict(), "", comparison.words(), "Minos comparison");
         page.styled("lead", comparison.sentence());
-        comparison.newAndKnown().ifPresent(sentence -> page.open("p", "class", "seen").leaf("b", sentence).close());
+        comparison
+                .newAndKnown()
+                .ifPresent(sentence ->
+                        page.open("p", "class", "seen").leaf("b", sentence).close());
         page.styled("seen", comparison.speed());
         page.open("dl", "class", "sides");
         for (Side side : List.of(comparison.a(), comparison.b())) {
-            page.leaf("dt", side.name()).leaf("dd", comparison.builds(side) + ", " + Units.count(side.recorded().runs().size(), "run"));
+            page.leaf("dt", side.name())
+                    .leaf(
+                            "dd",
+                            comparison.builds(side) + ", "
+                                    + Units.count(side.recorded().runs().size(), "run"));
         }
         page.close().close();
     }
@@ -65,20 +81,32 @@ public final class ComparisonPage {
     }
 
     private void violation(News news, Finding finding) {
-        page.open("div", "class", "news " + news.text()).open("p").leaf("span", news.words(), "class", "word").text(" ").leaf("code", finding.id())
-                .text(" – " + finding.bug().title()).close();
+        page.open("div", "class", "news " + news.text())
+                .open("p")
+                .leaf("span", news.words(), "class", "word")
+                .text(" ")
+                .leaf("code", finding.id())
+                .text(" – " + finding.bug().title())
+                .close();
         page.paragraph(finding.summary());
-        page.open("p", "class", "muted").text(seen("A", finding.inA(), comparison.a()) + ", " + seen("B", finding.inB(), comparison.b()) + ". Example: ")
-                .leaf("code", finding.example().directory()).text(", " + finding.fingerprint()).close().close();
+        page.open("p", "class", "muted")
+                .text(seen("A", finding.inA(), comparison.a()) + ", " + seen("B", finding.inB(), comparison.b())
+                        + ". Example: ")
+                .leaf("code", finding.example().directory())
+                .text(", " + finding.fingerprint())
+                .close()
+                .close();
     }
 
     private static String seen(String name, List<RecordedRun> runs, Side side) {
-        return "in " + Units.count(runs.size()) + " of " + Units.count(side.recorded().runs().size(), "run") + " of " + name;
+        return "in " + Units.count(runs.size()) + " of "
+                + Units.count(side.recorded().runs().size(), "run") + " of " + name;
     }
 
     private void speed() {
         comparison.differences().forEach(difference -> new DifferencePlot(page, difference).write());
-        page.note("Each circle is one pair of runs, the bar is where the difference lies, and its mark is the mean. A bar that misses the line “same” is more than noise.");
+        page.note(
+                "Each circle is one pair of runs, the bar is where the difference lies, and its mark is the mean. A bar that misses the line “same” is more than noise.");
     }
 
     private void runs() {
@@ -86,18 +114,23 @@ public final class ComparisonPage {
             page.note("No scenario was run with the same seed on both sides.");
             return;
         }
-        comparison.pairs().stream().collect(Collectors.groupingBy(pair -> pair.a().scenario(), LinkedHashMap::new, Collectors.toList())).forEach((scenario, pairs) -> {
-            page.leaf("h3", scenario).open("ul", "class", "pairs");
-            pairs.stream().limit(SHOWN_MAX).forEach(this::pair);
-            page.close();
-            more(pairs.size());
-        });
+        comparison.pairs().stream()
+                .collect(Collectors.groupingBy(pair -> pair.a().scenario(), LinkedHashMap::new, Collectors.toList()))
+                .forEach((scenario, pairs) -> {
+                    page.leaf("h3", scenario).open("ul", "class", "pairs");
+                    pairs.stream().limit(SHOWN_MAX).forEach(this::pair);
+                    page.close();
+                    more(pairs.size());
+                });
         page.note("A seed with the verdicts of A and B; a strong frame where they differ.");
     }
 
     private void pair(Pair pair) {
         page.open("li", "class", pair.changed() ? "changed" : "unchanged")
-                .text(pair.a().seed() + (pair.a().seed().equals(pair.b().seed()) ? "" : " and " + pair.b().seed()));
+                .text(pair.a().seed()
+                        + (pair.a().seed().equals(pair.b().seed())
+                                ? ""
+                                : " and " + pair.b().seed()));
         for (RecordedRun run : List.of(pair.a(), pair.b())) {
             Verdict verdict = run.judgement().verdict();
             page.leaf("b", VerdictMark.glyph(verdict), "class", VerdictMark.css(verdict), "title", verdict);

@@ -33,14 +33,26 @@ public final class ComparisonText {
     private List<Row> write() {
         comparison.newAndKnown().ifPresent(sentence -> rows.add(new Row("findings", sentence)));
         for (Side side : List.of(comparison.a(), comparison.b())) {
-            rows.add(new Row(side.name(), comparison.builds(side) + ", " + Units.count(side.recorded().runs().size(), "run")));
+            rows.add(new Row(
+                    side.name(),
+                    comparison.builds(side) + ", "
+                            + Units.count(side.recorded().runs().size(), "run")));
         }
-        rows("verdict", comparison.pairs().stream().filter(Pair::changed).map(ComparisonText::verdicts).toList());
+        rows(
+                "verdict",
+                comparison.pairs().stream()
+                        .filter(Pair::changed)
+                        .map(ComparisonText::verdicts)
+                        .toList());
         for (News news : News.values()) {
-            rows(news == News.NEW ? "NEW" : news.text(), comparison.findings(news).stream().map(this::seen).toList());
+            rows(
+                    news == News.NEW ? "NEW" : news.text(),
+                    comparison.findings(news).stream().map(this::seen).toList());
         }
         for (Difference difference : comparison.differences()) {
-            rows.add(new Row(difference.isReal() ? "DIFFERS" : isNoise(difference) ? "noise" : "unknown", difference.sentence()));
+            rows.add(new Row(
+                    difference.isReal() ? "DIFFERS" : isNoise(difference) ? "noise" : "unknown",
+                    difference.sentence()));
         }
         rows("note", comparison.remarks());
         return rows;
@@ -51,12 +63,16 @@ public final class ComparisonText {
     }
 
     private static String verdicts(Pair pair) {
-        return pair.name() + " is " + pair.a().judgement().verdict() + " in A and " + pair.b().judgement().verdict() + " in B: " + pair.b().directory();
+        return pair.name() + " is " + pair.a().judgement().verdict() + " in A and "
+                + pair.b().judgement().verdict() + " in B: " + pair.b().directory();
     }
 
     private String seen(Finding finding) {
-        return finding.id() + " in " + finding.inA().size() + " of " + Units.count(comparison.a().recorded().runs().size(), "run") + " of A and "
-                + finding.inB().size() + " of " + comparison.b().recorded().runs().size() + " of B: " + finding.example().directory();
+        return finding.id() + " in " + finding.inA().size() + " of "
+                + Units.count(comparison.a().recorded().runs().size(), "run") + " of A and "
+                + finding.inB().size() + " of "
+                + comparison.b().recorded().runs().size() + " of B: "
+                + finding.example().directory();
     }
 
     private void rows(String mark, List<String> all) {

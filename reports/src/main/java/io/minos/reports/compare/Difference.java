@@ -20,6 +20,7 @@ public record Difference(Quantity quantity, List<Double> each, Optional<Interval
 
     /** An interval that reaches further from its mean can hide a difference that matters: a fifth, or a second. */
     private static final double RATIO_HALF_WIDTH_MAX = Math.log(1.2);
+
     private static final double MILLIS_HALF_WIDTH_MAX = 1_000;
     private static final int MORE_PAIRS_MAX = 10_000;
     private static final double TEN_TIMES = Math.log(10);
@@ -30,7 +31,11 @@ public record Difference(Quantity quantity, List<Double> each, Optional<Interval
     }
 
     static Difference of(Quantity quantity, List<Pair> pairs) {
-        List<Double> each = pairs.stream().map(quantity::change).filter(change -> change.isPresent()).map(change -> change.getAsDouble()).toList();
+        List<Double> each = pairs.stream()
+                .map(quantity::change)
+                .filter(change -> change.isPresent())
+                .map(change -> change.getAsDouble())
+                .toList();
         return new Difference(quantity, each, Interval.of(each, riskPerQuantity()));
     }
 
@@ -59,7 +64,8 @@ public record Difference(Quantity quantity, List<Double> each, Optional<Interval
     /** Returns {@code about 12 more pairs of runs are needed}. */
     String morePairs() {
         int more = morePairsNeeded();
-        return (interval.isEmpty() || more == MORE_PAIRS_MAX ? "at least " : "about ") + Units.count(more)
+        return (interval.isEmpty() || more == MORE_PAIRS_MAX ? "at least " : "about ")
+                + Units.count(more)
                 + (more == 1 ? " more pair of runs is needed" : " more pairs of runs are needed");
     }
 
@@ -71,8 +77,10 @@ public record Difference(Quantity quantity, List<Double> each, Optional<Interval
     /** One plain sentence. */
     public String sentence() {
         if (interval.isEmpty()) {
-            return each.isEmpty() ? quantity.words() + " was not measured on both sides."
-                    : quantity.words() + ": not enough runs to tell (" + Units.count(each.size(), "pair") + "); " + morePairs() + ".";
+            return each.isEmpty()
+                    ? quantity.words() + " was not measured on both sides."
+                    : quantity.words() + ": not enough runs to tell (" + Units.count(each.size(), "pair") + "); "
+                            + morePairs() + ".";
         }
         Interval known = interval.get();
         if (morePairsNeeded() > 0) {
@@ -82,7 +90,9 @@ public record Difference(Quantity quantity, List<Double> each, Optional<Interval
         if (known.low() == known.high()) { // no noise at all
             return quantity.words() + " " + change(known.middle()) + ".";
         }
-        return quantity.words() + " " + change(known.middle()) + (isReal() ? ": more than noise" : ": no more than noise") + " (" + signed(known.low()) + " to " + signed(known.high()) + ").";
+        return quantity.words() + " " + change(known.middle())
+                + (isReal() ? ": more than noise" : ": no more than noise") + " (" + signed(known.low()) + " to "
+                + signed(known.high()) + ").";
     }
 
     private String change(double value) {
@@ -91,7 +101,8 @@ public record Difference(Quantity quantity, List<Double> each, Optional<Interval
         }
         String more = quantity.isRatio() ? "higher" : "longer";
         String less = quantity.isRatio() ? "lower" : "shorter";
-        return "is " + signed(value).replaceFirst("^>\\+", "more than ").replaceFirst("^[+−]", "") + " " + (value > 0 ? more : less) + " in B";
+        return "is " + signed(value).replaceFirst("^>\\+", "more than ").replaceFirst("^[+−]", "") + " "
+                + (value > 0 ? more : less) + " in B";
     }
 
     /** {@code +21 %}, {@code −350 ms}; without a sign, if it rounds to nothing. How far beyond ten times it is says nothing. */
@@ -99,7 +110,9 @@ public record Difference(Quantity quantity, List<Double> each, Optional<Interval
         if (quantity.isRatio() && value > TEN_TIMES) {
             return ">+900 %";
         }
-        String size = quantity.isRatio() ? String.format(Locale.ROOT, "%,.0f %%", Math.abs(Math.exp(value) - 1) * PERCENT) : Units.millis(Math.round(Math.abs(value)));
+        String size = quantity.isRatio()
+                ? String.format(Locale.ROOT, "%,.0f %%", Math.abs(Math.exp(value) - 1) * PERCENT)
+                : Units.millis(Math.round(Math.abs(value)));
         return size.startsWith("0 ") ? "0" : (value > 0 ? "+" : "−") + size;
     }
 }

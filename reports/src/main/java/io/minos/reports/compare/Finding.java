@@ -52,7 +52,11 @@ public record Finding(Fingerprint fingerprint, List<RecordedRun> inA, List<Recor
         if (!inB.isEmpty()) {
             return inA.isEmpty() ? News.NEW : News.KNOWN;
         }
-        return pairs.stream().anyMatch(pair -> inA.contains(pair.a()) && pair.b().judgement().verdict() != Verdict.UNKNOWN) ? News.GONE : News.NOT_TRIED;
+        return pairs.stream()
+                        .anyMatch(pair ->
+                                inA.contains(pair.a()) && pair.b().judgement().verdict() != Verdict.UNKNOWN)
+                ? News.GONE
+                : News.NOT_TRIED;
     }
 
     /** The first run that shows it, of B if there is one. */

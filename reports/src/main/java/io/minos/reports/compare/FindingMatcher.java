@@ -33,8 +33,10 @@ final class FindingMatcher {
         for (Occurrence each : ofA) {
             String bug = each.finding().knownBug() == null ? "" : each.finding().id();
             each.finding().symptoms().stream()
-                    .flatMap(sign -> Stream.concat(identity(sign), Stream.of(sign.fingerprint()))).distinct()
-                    .forEach(text -> inA.computeIfAbsent(new Key(bug, text), first -> new ArrayList<>()).add(each));
+                    .flatMap(sign -> Stream.concat(identity(sign), Stream.of(sign.fingerprint())))
+                    .distinct()
+                    .forEach(text -> inA.computeIfAbsent(new Key(bug, text), first -> new ArrayList<>())
+                            .add(each));
         }
     }
 
@@ -48,9 +50,12 @@ final class FindingMatcher {
                 .forEach(same -> findings.add(finding(List.of(), same)));
         Set<String> matched = new HashSet<>();
         for (List<Occurrence> same : byId(ofB.stream().flatMap(each -> matcher.part(each, true)))) {
-            List<Occurrence> before = same.stream().map(Occurrence::finding)
-                    .flatMap(finding -> keys(finding, finding.symptoms().get(0))).distinct()
-                    .flatMap(key -> matcher.inA.getOrDefault(key, List.of()).stream()).toList();
+            List<Occurrence> before = same.stream()
+                    .map(Occurrence::finding)
+                    .flatMap(finding -> keys(finding, finding.symptoms().get(0)))
+                    .distinct()
+                    .flatMap(key -> matcher.inA.getOrDefault(key, List.of()).stream())
+                    .toList();
             findings.add(finding(before, same));
             matched.add(same.get(0).finding().id());
             same.forEach(each -> each.finding().symptoms().forEach(sign -> matched.add(sign.cause())));
@@ -68,27 +73,34 @@ final class FindingMatcher {
      * An older result also names a crash without its frame.
      */
     private static Stream<Key> keys(RunFinding ofB, RunFinding.Sign sign) {
-        return ofB.knownBug() == null ? Stream.concat(identity(sign), sign.olderNames().stream().limit(1))
+        return ofB.knownBug() == null
+                ? Stream.concat(identity(sign), sign.olderNames().stream().limit(1))
                         .map(name -> new Key("", name))
                 : Stream.of(new Key(ofB.id(), sign.cause()), new Key("", sign.fingerprint()));
     }
 
     /** One cause in different workloads is the same symptom only with a fact in common. */
     private static Stream<String> identity(RunFinding.Sign sign) {
-        return sign.facts().isEmpty() || !sign.explanations().isEmpty() ? Stream.of(sign.cause())
-                : Stream.concat(sign.olderNames().stream().limit(1),
-                sign.facts().stream().filter(fact -> fact.startsWith(sign.cause())));
+        return sign.facts().isEmpty() || !sign.explanations().isEmpty()
+                ? Stream.of(sign.cause())
+                : Stream.concat(
+                        sign.olderNames().stream().limit(1),
+                        sign.facts().stream().filter(fact -> fact.startsWith(sign.cause())));
     }
 
     /** Returns the known or the new symptoms of a finding of B. The part with the gravest one keeps its id. */
     private Stream<Occurrence> part(Occurrence ofB, boolean known) {
         RunFinding whole = ofB.finding();
         List<RunFinding.Sign> signs = whole.symptoms().stream()
-                .filter(sign -> keys(whole, sign).anyMatch(inA::containsKey) == known).toList();
-        return signs.stream().limit(1).map(first -> new Occurrence(ofB.run(),
-                first.equals(whole.symptoms().get(0)) || (known && whole.knownBug() != null)
-                        ? new RunFinding(whole.id(), whole.store(), whole.knownBug(), signs)
-                        : new RunFinding(first.cause(), whole.store(), null, signs)));
+                .filter(sign -> keys(whole, sign).anyMatch(inA::containsKey) == known)
+                .toList();
+        return signs.stream()
+                .limit(1)
+                .map(first -> new Occurrence(
+                        ofB.run(),
+                        first.equals(whole.symptoms().get(0)) || (known && whole.knownBug() != null)
+                                ? new RunFinding(whole.id(), whole.store(), whole.knownBug(), signs)
+                                : new RunFinding(first.cause(), whole.store(), null, signs)));
     }
 
     private static List<Occurrence> occurrences(RecordedRuns side) {
@@ -98,8 +110,9 @@ final class FindingMatcher {
     }
 
     private static Collection<List<Occurrence>> byId(Stream<Occurrence> occurrences) {
-        return occurrences.collect(
-                Collectors.groupingBy(each -> each.finding().id(), LinkedHashMap::new, Collectors.toList())).values();
+        return occurrences
+                .collect(Collectors.groupingBy(each -> each.finding().id(), LinkedHashMap::new, Collectors.toList()))
+                .values();
     }
 
     private static Finding finding(List<Occurrence> ofA, List<Occurrence> ofB) {

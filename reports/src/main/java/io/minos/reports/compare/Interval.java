@@ -24,7 +24,9 @@ public record Interval(double low, double middle, double high) {
             return Optional.empty();
         }
         double mean = measured.stream().mapToDouble(Double::doubleValue).sum() / count;
-        double squares = measured.stream().mapToDouble(each -> (each - mean) * (each - mean)).sum();
+        double squares = measured.stream()
+                .mapToDouble(each -> (each - mean) * (each - mean))
+                .sum();
         double reach = reachPerDeviation(risk, count) * Math.sqrt(squares / (count - 1));
         return Optional.of(new Interval(mean - reach, mean, mean + reach));
     }

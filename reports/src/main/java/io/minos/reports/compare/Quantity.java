@@ -72,28 +72,39 @@ public enum Quantity {
     private static OptionalDouble difference(Pair pair, Function<RecordedRun, OptionalDouble> millis) {
         OptionalDouble a = millis.apply(pair.a());
         OptionalDouble b = millis.apply(pair.b());
-        return a.isPresent() && b.isPresent() ? OptionalDouble.of(b.getAsDouble() - a.getAsDouble()) : OptionalDouble.empty();
+        return a.isPresent() && b.isPresent()
+                ? OptionalDouble.of(b.getAsDouble() - a.getAsDouble())
+                : OptionalDouble.empty();
     }
 
     /** All spans of a second and more together. */
     private static OptionalDouble withoutSuccess(RecordedRun run) {
         Judgement judgement = run.judgement();
-        return judgement.counts().ok() == 0 ? OptionalDouble.empty() : millis(judgement.availability().windows());
+        return judgement.counts().ok() == 0
+                ? OptionalDouble.empty()
+                : millis(judgement.availability().windows());
     }
 
     /** A store may go on serving reads while it takes no writes. Older results do not show that. */
     private static OptionalDouble withoutWrites(RecordedRun run) {
         Judgement judgement = run.judgement();
-        return judgement.counts().ok() == 0 || judgement.availability().service() == null ? OptionalDouble.empty()
+        return judgement.counts().ok() == 0 || judgement.availability().service() == null
+                ? OptionalDouble.empty()
                 : millis(judgement.availability().writeOutages());
     }
 
     private static OptionalDouble millis(List<Judgement.Window> windows) {
-        return OptionalDouble.of(windows.stream().mapToDouble(window -> (window.toNanos() - window.fromNanos()) / NANOS_PER_MILLI).sum());
+        return OptionalDouble.of(windows.stream()
+                .mapToDouble(window -> (window.toNanos() - window.fromNanos()) / NANOS_PER_MILLI)
+                .sum());
     }
 
     /** The mean over the faults. */
     private static OptionalDouble elsewhere(RecordedRun run) {
-        return run.judgement().availability().recoveries().stream().map(Recovery::firstSuccessMillis).filter(Objects::nonNull).mapToDouble(Long::doubleValue).average();
+        return run.judgement().availability().recoveries().stream()
+                .map(Recovery::firstSuccessMillis)
+                .filter(Objects::nonNull)
+                .mapToDouble(Long::doubleValue)
+                .average();
     }
 }

@@ -14,6 +14,7 @@ import java.util.stream.IntStream;
 public final class Markdown {
     /** GitHub refuses the summary of a step that is larger than 1 MiB, so long tables and lists are cut. */
     private static final int ROWS_MAX = 500;
+
     private static final int ITEMS_MAX = 50;
     private static final Set<String> DECORATIONS = Set.of("glyph", "eyebrow", "key");
 
@@ -24,7 +25,9 @@ public final class Markdown {
     }
 
     private static String blocks(Element parent) {
-        return parent.children().stream().map(Markdown::block).filter(text -> !text.isBlank())
+        return parent.children().stream()
+                .map(Markdown::block)
+                .filter(text -> !text.isBlank())
                 .collect(Collectors.joining("\n\n"));
     }
 
@@ -33,12 +36,19 @@ public final class Markdown {
         return switch (element.name()) {
             case "h1", "h2", "h3" -> "#".repeat(element.name().charAt(1) - '0') + " " + line(element);
             case "p" -> element.attribute("class").equals("lead") ? "**" + line(element) + "**" : line(element);
-            case "ul", "ol" -> lines(element.find("li").stream()
-                    .map(item -> (element.name().equals("ul") ? "- " : "1. ") + line(item)).toList(), ITEMS_MAX);
-            case "dl" -> element.find("d[td]").stream()
-                    .map(part -> part.name().equals("dd") ? line(part) + "\n"
-                            : "- " + line(part) + (line(part).endsWith(".") ? " " : ": "))
-                    .collect(Collectors.joining()).strip();
+            case "ul", "ol" ->
+                lines(
+                        element.find("li").stream()
+                                .map(item -> (element.name().equals("ul") ? "- " : "1. ") + line(item))
+                                .toList(),
+                        ITEMS_MAX);
+            case "dl" ->
+                element.find("d[td]").stream()
+                        .map(part -> part.name().equals("dd")
+                                ? line(part) + "\n"
+                                : "- " + line(part) + (line(part).endsWith(".") ? " " : ": "))
+                        .collect(Collectors.joining())
+                        .strip();
             case "table" -> table(element);
             case "pre" -> fenced("", plain(element));
             case "summary" -> "<details>" + Markup.of("summary", Markup.oneLine(plain(element)));
@@ -55,13 +65,17 @@ public final class Markdown {
 
     /** Markdown cannot turn a heading upright, so the columns of a matrix become its rows. */
     private static String table(Element table) {
-        List<List<Element>> all = table.find("tr").stream().map(row -> row.find("t[dh]")).toList();
-        List<List<Element>> rows = !table.attribute("class").equals("matrix") ? all
+        List<List<Element>> all =
+                table.find("tr").stream().map(row -> row.find("t[dh]")).toList();
+        List<List<Element>> rows = !table.attribute("class").equals("matrix")
+                ? all
                 : IntStream.range(0, all.getLast().size())
-                        .mapToObj(column -> all.stream().skip(1).map(row -> row.get(column)).toList()).toList();
+                        .mapToObj(column ->
+                                all.stream().skip(1).map(row -> row.get(column)).toList())
+                        .toList();
         List<String> lines = new ArrayList<>();
-        rows.forEach(row -> lines.add(row(row, cell -> cell.attribute("title").isEmpty() ? line(cell)
-                : escaped(cell.attribute("title")))));
+        rows.forEach(row -> lines.add(
+                row(row, cell -> cell.attribute("title").isEmpty() ? line(cell) : escaped(cell.attribute("title")))));
         lines.add(1, row(rows.getFirst(), cell -> cell.attribute("class").equals("number") ? "--:" : "---"));
         return lines(lines, 2 + ROWS_MAX);
     }
@@ -71,12 +85,16 @@ public final class Markdown {
     }
 
     private static String lines(List<String> lines, int most) {
-        return lines.size() <= most ? String.join("\n", lines)
+        return lines.size() <= most
+                ? String.join("\n", lines)
                 : String.join("\n", lines.subList(0, most)) + "\n\n" + (lines.size() - most) + " more are left out.";
     }
 
     private static String line(Element parent) {
-        return parent.children().stream().map(Markdown::inline).collect(Collectors.joining()).strip();
+        return parent.children().stream()
+                .map(Markdown::inline)
+                .collect(Collectors.joining())
+                .strip();
     }
 
     private static String inline(Node node) {
@@ -87,8 +105,11 @@ public final class Markdown {
             case "b", "strong" -> "**" + line(element) + "**";
             case "code" -> code(plain(element));
             case "q" -> "“" + line(element) + "”";
-            case "a" -> address.equals(plain(element)) && address.matches("https?://[^\\s<>]+") ? "<" + address + ">"
-                    : "[" + line(element) + "](" + address.replace("(", "%28").replace(")", "%29") + ")";
+            case "a" ->
+                address.equals(plain(element)) && address.matches("https?://[^\\s<>]+")
+                        ? "<" + address + ">"
+                        : "[" + line(element) + "]("
+                                + address.replace("(", "%28").replace(")", "%29") + ")";
             case "ul" -> element.find("li").stream().map(Markdown::line).collect(Collectors.joining("; "));
             default -> line(element) + " ";
         };
@@ -97,7 +118,8 @@ public final class Markdown {
     private static String plain(Node node) {
         return switch (node) {
             case Text text -> text.text();
-            case Element element -> element.children().stream().map(Markdown::plain).collect(Collectors.joining());
+            case Element element ->
+                element.children().stream().map(Markdown::plain).collect(Collectors.joining());
         };
     }
 

@@ -26,8 +26,9 @@ import javax.xml.stream.XMLStreamWriter;
 public final class Markup {
     /** A newline follows the end of these, so that a report can be compared line by line. */
     private static final Set<String> ENDS_A_LINE = Set.of(("head body title meta style header nav section footer div p"
-            + " h1 h2 h3 h4 ul ol li dl dd table thead tbody tr figure figcaption svg g defs pattern details pre"
-            + " testsuite testcase properties property failure error").split(" ", -1));
+                    + " h1 h2 h3 h4 ul ol li dl dd table thead tbody tr figure figcaption svg g defs pattern details pre"
+                    + " testsuite testcase properties property failure error")
+            .split(" ", -1));
 
     sealed interface Node {}
 
@@ -42,8 +43,11 @@ public final class Markup {
 
         /** Returns the elements below it that have one of the names in this pattern, in their order. */
         List<Element> find(String names) {
-            return children.stream().flatMap(child -> !(child instanceof Element element) ? Stream.empty()
-                    : element.name.matches(names) ? Stream.of(element) : element.find(names).stream()).toList();
+            return children.stream()
+                    .flatMap(child -> !(child instanceof Element element)
+                            ? Stream.empty()
+                            : element.name.matches(names) ? Stream.of(element) : element.find(names).stream())
+                    .toList();
         }
     }
 
@@ -86,8 +90,10 @@ public final class Markup {
 
     public Markup text(Object... parts) {
         for (Object part : parts) {
-            here().addAll(part instanceof Markup markup ? markup.root().children
-                    : List.of(new Text(visible(string(part)), false)));
+            here().addAll(
+                            part instanceof Markup markup
+                                    ? markup.root().children
+                                    : List.of(new Text(visible(string(part)), false)));
         }
         return this;
     }
@@ -124,7 +130,9 @@ public final class Markup {
 
     /** Adds a paragraph of a class in the style sheet. */
     public Markup styled(String css, Object... parts) {
-        return List.of(parts).equals(List.of("")) ? this : open("p", "class", css).text(parts).close();
+        return List.of(parts).equals(List.of(""))
+                ? this
+                : open("p", "class", css).text(parts).close();
     }
 
     public Markup list(String css, Collection<?> items) {
@@ -137,7 +145,11 @@ public final class Markup {
     }
 
     public Markup tile(String name, Object figure, String note) {
-        return open("div", "class", "tile").styled("name", name).styled("figure", figure).styled("note", note).close();
+        return open("div", "class", "tile")
+                .styled("name", name)
+                .styled("figure", figure)
+                .styled("note", note)
+                .close();
     }
 
     /** @param columns their names; one that begins with {@code >} has numbers, and none leaves the head out */
@@ -242,7 +254,10 @@ public final class Markup {
     /** One decimal at most: a tenth of a pixel is enough, and a report has ten thousands of them. */
     public static String string(Object value) {
         if (value instanceof Double number) {
-            return BigDecimal.valueOf(number).setScale(1, RoundingMode.HALF_UP).stripTrailingZeros().toPlainString();
+            return BigDecimal.valueOf(number)
+                    .setScale(1, RoundingMode.HALF_UP)
+                    .stripTrailingZeros()
+                    .toPlainString();
         }
         return value.toString();
     }

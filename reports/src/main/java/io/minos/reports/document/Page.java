@@ -19,14 +19,23 @@ public final class Page {
 
     /** Returns a page with another Content-Security-Policy, since it does more than a file. */
     public static String under(String policy, String title, String style, Markup body) {
-        return new Markup().raw("<!DOCTYPE html>\n").open("html", "lang", "en", "xmlns", "http://www.w3.org/1999/xhtml")
-                .open("head").empty("meta", "charset", "utf-8")
-                .empty("meta", "name", "viewport", "content", "width=device-width, initial-scale=1")
-                .empty("meta", "name", "color-scheme", "content", "light dark")
-                .empty("meta", "http-equiv", "Content-Security-Policy", "content", policy)
-                .empty("link", "rel", "icon", "href", "data:,").leaf("title", title)
-                .open("style").raw(Resources.text(Page.class, "report.css") + style).close().close()
-                .text(body).close() + "\n";
+        return new Markup()
+                        .raw("<!DOCTYPE html>\n")
+                        .open("html", "lang", "en", "xmlns", "http://www.w3.org/1999/xhtml")
+                        .open("head")
+                        .empty("meta", "charset", "utf-8")
+                        .empty("meta", "name", "viewport", "content", "width=device-width, initial-scale=1")
+                        .empty("meta", "name", "color-scheme", "content", "light dark")
+                        .empty("meta", "http-equiv", "Content-Security-Policy", "content", policy)
+                        .empty("link", "rel", "icon", "href", "data:,")
+                        .leaf("title", title)
+                        .open("style")
+                        .raw(Resources.text(Page.class, "report.css") + style)
+                        .close()
+                        .close()
+                        .text(body)
+                        .close()
+                + "\n";
     }
 
     /**
@@ -36,17 +45,23 @@ public final class Page {
      * @param subject what the page is, and then what it is about
      */
     public static Markup openHeader(Markup page, Verdict verdict, String css, Object word, String... subject) {
-        page.open("header", "class", VerdictMark.css(verdict) + css).open("p", "class", "eyebrow").text(subject[0]);
+        page.open("header", "class", VerdictMark.css(verdict) + css)
+                .open("p", "class", "eyebrow")
+                .text(subject[0]);
         Stream.of(subject).skip(1).filter(part -> !part.isEmpty()).forEach(part -> page.leaf("span", part));
-        return page.close().open("h1").leaf("span", VerdictMark.glyph(verdict), "class", "glyph", "aria-hidden", "true")
-                .text(word).close();
+        return page.close()
+                .open("h1")
+                .leaf("span", VerdictMark.glyph(verdict), "class", "glyph", "aria-hidden", "true")
+                .text(word)
+                .close();
     }
 
     /** Returns a link to each section. */
     public static Markup navigation(Markup main, Object further) {
         Markup links = new Markup().open("nav", "aria-label", "Sections");
         for (Markup.Element section : main.root().find("section")) {
-            links.open("a", "href", "#" + section.attribute("id")).here()
+            links.open("a", "href", "#" + section.attribute("id"))
+                    .here()
                     .addAll(section.find("h2").getFirst().children());
             links.close();
         }
@@ -55,6 +70,8 @@ public final class Page {
 
     /** Returns the address of a file, with everything escaped that could mean something there. */
     public static String address(String path) {
-        return URLEncoder.encode(path, StandardCharsets.UTF_8).replace("%2F", "/").replace("+", "%20");
+        return URLEncoder.encode(path, StandardCharsets.UTF_8)
+                .replace("%2F", "/")
+                .replace("+", "%20");
     }
 }

@@ -26,7 +26,11 @@ record AnomalyGroup(List<ListedAnomaly> members) {
 
     /** Returns the file whose lost data has caused its crash; empty if none is known. */
     String file() {
-        return members.stream().map(each -> CrashText.file(each.anomaly())).filter(file -> !file.isEmpty()).findFirst().orElse("");
+        return members.stream()
+                .map(each -> CrashText.file(each.anomaly()))
+                .filter(file -> !file.isEmpty())
+                .findFirst()
+                .orElse("");
     }
 
     ListedAnomaly head() {
@@ -34,7 +38,8 @@ record AnomalyGroup(List<ListedAnomaly> members) {
     }
 
     AnomalyGroup and(AnomalyGroup other) {
-        return new AnomalyGroup(Stream.concat(members.stream(), other.members.stream()).toList());
+        return new AnomalyGroup(
+                Stream.concat(members.stream(), other.members.stream()).toList());
     }
 
     Stream<Origin> origins() {
@@ -48,38 +53,56 @@ record AnomalyGroup(List<ListedAnomaly> members) {
 
     /** Returns the largest loss that a check has counted. */
     Optional<Extent> extent() {
-        return members.stream().flatMap(each -> each.check().violations().stream()
+        return members.stream()
+                .flatMap(each -> each.check().violations().stream()
                         .filter(counted -> counted.fingerprint().equals(each.fingerprint())))
-                .map(Violations::extent).filter(Objects::nonNull)
+                .map(Violations::extent)
+                .filter(Objects::nonNull)
                 .max(Comparator.comparing(Extent::complete).thenComparingLong(Extent::lost));
     }
 
     /** Returns the operations that went wrong, in the order in which they did. */
     List<String> operations() {
-        return origins().sorted(Comparator.comparingLong(Origin::wrongNanos)).map(Origin::operation)
-                .map(name -> name.equals(F.FINAL_READ) || name.equals(F.RANGE) ? F.READ : Markup.visible(name).strip())
-                .filter(name -> !name.isEmpty()).distinct().toList();
+        return origins()
+                .sorted(Comparator.comparingLong(Origin::wrongNanos))
+                .map(Origin::operation)
+                .map(name -> name.equals(F.FINAL_READ) || name.equals(F.RANGE)
+                        ? F.READ
+                        : Markup.visible(name).strip())
+                .filter(name -> !name.isEmpty())
+                .distinct()
+                .toList();
     }
 
     /** Returns whether a symptom belongs to this finding. What a search has named is no consequence of another name. */
     boolean explains(AnomalyGroup symptom, List<ListedAnomaly> all) {
         ListedAnomaly other = symptom.head();
         if (head().anomaly().crash() != null && other.anomaly().crash() != null) {
-            return members.stream().map(ListedAnomaly::anomaly).map(CrashText::identity)
-                    .anyMatch(CrashText.identity(other.anomaly())::equals) && (head().anomaly().looksLike() != null
-                    || file().isEmpty() || symptom.file().isEmpty() || file().equals(symptom.file()));
+            return members.stream()
+                            .map(ListedAnomaly::anomaly)
+                            .map(CrashText::identity)
+                            .anyMatch(CrashText.identity(other.anomaly())::equals)
+                    && (head().anomaly().looksLike() != null
+                            || file().isEmpty()
+                            || symptom.file().isEmpty()
+                            || file().equals(symptom.file()));
         }
-        if (head().anomaly().looksLike() != null || onset().isEmpty() || symptom.onset().isEmpty()) {
+        if (head().anomaly().looksLike() != null
+                || onset().isEmpty()
+                || symptom.onset().isEmpty()) {
             return mayExplain(symptom, all);
         }
         if (other.cause().equals(head().cause())) return true;
         if (symptom.members.stream().allMatch(ListedAnomaly::isUnnamedConsequence)) {
             return Relaxation.isName(head().cause()) && !other.rule().damages();
         }
-        boolean isOwnDamage = other.rule().damages() && !other.isAmong(head().rule().explains())
+        boolean isOwnDamage = other.rule().damages()
+                && !other.isAmong(head().rule().explains())
                 && members.stream().noneMatch(each -> each.rule().lasts());
         long seenNanos = symptom.onset().orElseThrow().wrongNanos();
-        return other.relaxations().isEmpty() && !isOwnDamage && mayExplain(symptom, all)
+        return other.relaxations().isEmpty()
+                && !isOwnDamage
+                && mayExplain(symptom, all)
                 && origins().anyMatch(own -> own.suspects().isEmpty() || own.rightNanos() - NEAR_NANOS <= seenNanos);
     }
 
@@ -87,12 +110,19 @@ record AnomalyGroup(List<ListedAnomaly> members) {
     boolean mayExplain(AnomalyGroup symptom, List<ListedAnomaly> all) {
         ListedAnomaly head = head();
         // A known bug is folded away, so it only takes what another kind of anomaly shows of the same moments.
-        List<ListedAnomaly> named = members.stream().filter(each -> each.anomaly().looksLike() != null).toList();
-        return symptom.members.stream().allMatch(each -> (each.released().equals(head.released())
-                || mayFollow(each, all)) && (named.isEmpty() || (each.rule().rank() >= head.rule().rank()
-                        && (head.isCrash() ? each.isCrash() || each.kind().endsWith(NodeLogs.STACK_TRACE)
-                                : named.stream().anyMatch(own -> coincide(own, each))
-                                        && named.stream().noneMatch(own -> own.kind().equals(each.kind()))))));
+        List<ListedAnomaly> named = members.stream()
+                .filter(each -> each.anomaly().looksLike() != null)
+                .toList();
+        return symptom.members.stream()
+                .allMatch(each -> (each.released().equals(head.released()) || mayFollow(each, all))
+                        && (named.isEmpty()
+                                || (each.rule().rank() >= head.rule().rank()
+                                        && (head.isCrash()
+                                                ? each.isCrash() || each.kind().endsWith(NodeLogs.STACK_TRACE)
+                                                : named.stream().anyMatch(own -> coincide(own, each))
+                                                        && named.stream()
+                                                                .noneMatch(own -> own.kind()
+                                                                        .equals(each.kind()))))));
     }
 
     private static boolean coincide(ListedAnomaly one, ListedAnomaly other) {
@@ -101,9 +131,15 @@ record AnomalyGroup(List<ListedAnomaly> members) {
 
     private boolean mayFollow(ListedAnomaly other, List<ListedAnomaly> all) {
         CauseRule rule = head().rule();
-        return other.isAmong(rule.explains()) || (rule.damages() && (CauseRule.isOfData(other.kind())
-                || members.stream().anyMatch(own -> own.rule().damages() && own.check().equals(other.check()))
-                || (CauseRule.isDerived(other.kind()) && all.stream().anyMatch(damage ->
-                        CauseRule.isOfData(damage.kind()) && damage.seenNanos() - NEAR_NANOS <= other.seenNanos()))));
+        return other.isAmong(rule.explains())
+                || (rule.damages()
+                        && (CauseRule.isOfData(other.kind())
+                                || members.stream()
+                                        .anyMatch(own -> own.rule().damages()
+                                                && own.check().equals(other.check()))
+                                || (CauseRule.isDerived(other.kind())
+                                        && all.stream()
+                                                .anyMatch(damage -> CauseRule.isOfData(damage.kind())
+                                                        && damage.seenNanos() - NEAR_NANOS <= other.seenNanos()))));
     }
 }

@@ -16,8 +16,11 @@ record CauseRule(String name, int rank, Pattern shows, Pattern explains, boolean
 
     /** Returns the cause of the anomalies of this {@code check/what}. */
     static CauseRule of(String anomaly) {
-        return ROWS.values().stream().filter(row -> row.rank > DERIVED.rank && row.shows.matcher(anomaly).matches())
-                .findFirst().orElseGet(() -> new CauseRule(anomaly, ROWS.size(), globs(""), globs(""), false, false));
+        return ROWS.values().stream()
+                .filter(row ->
+                        row.rank > DERIVED.rank && row.shows.matcher(anomaly).matches())
+                .findFirst()
+                .orElseGet(() -> new CauseRule(anomaly, ROWS.size(), globs(""), globs(""), false, false));
     }
 
     static CauseRule named(String name) {
@@ -40,17 +43,28 @@ record CauseRule(String name, int rank, Pattern shows, Pattern explains, boolean
 
     private static Map<String, CauseRule> read() {
         Map<String, CauseRule> rows = new LinkedHashMap<>();
-        String table = Resources.text(CauseRule.class, "causes.txt").replaceAll("(?m)^#.*\n", "").strip();
+        String table = Resources.text(CauseRule.class, "causes.txt")
+                .replaceAll("(?m)^#.*\n", "")
+                .strip();
         for (String row : table.split("\n(?=\\S)", -1)) {
             String name = row.lines().findFirst().orElseThrow();
-            rows.put(name, new CauseRule(name, rows.size(), column(row, "  shows "), column(row, "  explains "),
-                    row.lines().anyMatch("  damages"::equals), row.lines().anyMatch("  lasts"::equals)));
+            rows.put(
+                    name,
+                    new CauseRule(
+                            name,
+                            rows.size(),
+                            column(row, "  shows "),
+                            column(row, "  explains "),
+                            row.lines().anyMatch("  damages"::equals),
+                            row.lines().anyMatch("  lasts"::equals)));
         }
         return rows;
     }
 
     private static Pattern column(String row, String start) {
-        return globs(row.lines().filter(line -> line.startsWith(start)).map(line -> line.substring(start.length()))
+        return globs(row.lines()
+                .filter(line -> line.startsWith(start))
+                .map(line -> line.substring(start.length()))
                 .collect(Collectors.joining(" ")));
     }
 

@@ -41,11 +41,13 @@ public final class CauseText {
                 case "add" -> "addition";
                 default -> "write";
             };
-            String during = Optional.ofNullable(loss.fault()).flatMap(this::fault)
+            String during = Optional.ofNullable(loss.fault())
+                    .flatMap(this::fault)
                     .filter(any -> loss.node() != null && !loss.node().isEmpty())
                     .map(fault -> "; " + loss.node() + " acknowledged "
                             + (loss.lost() == 1 ? "it" : Units.count(loss.duringFault()) + " of them") + " while "
-                            + Sighting.hit(judgement, fault)).orElse("");
+                            + Sighting.hit(judgement, fault))
+                    .orElse("");
             return (loss.complete() ? "" : "At least ") + Units.count(loss.lost()) + " of "
                     + Units.count(loss.acknowledged(), "acknowledged " + noun) + (loss.lost() == 1 ? " was" : " were")
                     + " lost" + during + ".";
@@ -56,15 +58,19 @@ public final class CauseText {
     private String span() {
         Origin onset = finding.onset().orElse(origin);
         if (judgement.injectedFaults().stream().allMatch(fault -> fault.injectedNanos() > onset.wrongNanos())) {
-            return onset.equals(origin) ? "No fault had been injected when it first showed."
+            return onset.equals(origin)
+                    ? "No fault had been injected when it first showed."
                     : "The finding first showed at " + Units.moment(onset.wrongNanos())
                             + ", before any fault. This violation showed at " + Units.moment(origin.wrongNanos()) + ".";
         }
         return (onset.wrongNanos() < origin.rightNanos()
-                ? "The finding first showed at " + Units.moment(onset.wrongNanos()) + ". " : "")
-                + "This violation arose " + (origin.rightNanos() == 0 ? "before "
-                        : "between " + Units.moment(origin.rightNanos()) + " and ") + Units.moment(origin.wrongNanos())
-                + (origin.suspects().isEmpty() ? ", with no fault in force." + lastFault()
+                        ? "The finding first showed at " + Units.moment(onset.wrongNanos()) + ". "
+                        : "")
+                + "This violation arose "
+                + (origin.rightNanos() == 0 ? "before " : "between " + Units.moment(origin.rightNanos()) + " and ")
+                + Units.moment(origin.wrongNanos())
+                + (origin.suspects().isEmpty()
+                        ? ", with no fault in force." + lastFault()
                         : effective().isEmpty() ? "." : ". The faults in that time, which need not be the cause:");
     }
 
@@ -78,7 +84,8 @@ public final class CauseText {
     }
 
     private List<Origin.Suspect> effective() {
-        return origin.suspects().stream().filter(one -> fault(one.fault()).map(Sighting::mayMatter).orElse(true))
+        return origin.suspects().stream()
+                .filter(one -> fault(one.fault()).map(Sighting::mayMatter).orElse(true))
                 .toList();
     }
 
@@ -86,18 +93,27 @@ public final class CauseText {
     private List<String> suspects() {
         if (!span().endsWith(":")) return List.of();
         // The clues of a crash list the files of its own node.
-        boolean listsFiles = ClueText.of(judgement, finding.head().check(), finding.head().anomaly())
-                .about(Clue.Topic.FILES).clues().isEmpty();
+        boolean listsFiles = ClueText.of(
+                        judgement, finding.head().check(), finding.head().anomaly())
+                .about(Clue.Topic.FILES)
+                .clues()
+                .isEmpty();
         List<Origin.Suspect> shown = shown(effective());
         List<String> clauses = new ArrayList<>();
         for (Origin.Suspect one : shown) {
-            clauses.add(fault(one.fault()).map(this::words).orElse(one.fault()) + (one.dropped().isEmpty()
-                    || !listsFiles ? "" : ", which dropped " + String.join(", ", one.dropped())));
+            clauses.add(fault(one.fault()).map(this::words).orElse(one.fault())
+                    + (one.dropped().isEmpty() || !listsFiles
+                            ? ""
+                            : ", which dropped " + String.join(", ", one.dropped())));
         }
-        List<Origin.Suspect> others = effective().stream().filter(one -> !shown.contains(one)).toList();
+        List<Origin.Suspect> others =
+                effective().stream().filter(one -> !shown.contains(one)).toList();
         if (!others.isEmpty()) {
-            clauses.add(others.stream().collect(Collectors.groupingBy(this::kind, TreeMap::new, Collectors.counting()))
-                    .entrySet().stream().map(kind -> Units.count(kind.getValue()) + " × " + kind.getKey())
+            clauses.add(others.stream()
+                    .collect(Collectors.groupingBy(this::kind, TreeMap::new, Collectors.counting()))
+                    .entrySet()
+                    .stream()
+                    .map(kind -> Units.count(kind.getValue()) + " × " + kind.getKey())
                     .collect(Collectors.joining(", ", "and " + Units.count(others.size(), "other fault") + " (", ")")));
         }
         return clauses;
@@ -109,8 +125,10 @@ public final class CauseText {
         Collections.reverse(lastFirst);
         Map<String, Origin.Suspect> lastOfKind = new LinkedHashMap<>();
         lastFirst.forEach(one -> lastOfKind.putIfAbsent(kind(one), one));
-        List<Origin.Suspect> chosen = Stream.concat(lastOfKind.values().stream(), lastFirst.stream()).distinct()
-                .limit(FAULTS_MAX).toList();
+        List<Origin.Suspect> chosen = Stream.concat(lastOfKind.values().stream(), lastFirst.stream())
+                .distinct()
+                .limit(FAULTS_MAX)
+                .toList();
         return all.stream().filter(chosen::contains).toList();
     }
 
@@ -132,14 +150,20 @@ public final class CauseText {
     private String words(FaultRecord fault) {
         // A client may feel a fault before the nemesis has its evidence.
         long nanos = fault.effectNanos() <= origin.wrongNanos() ? fault.effectNanos() : fault.injectedNanos();
-        return "at " + Units.moment(nanos) + PlayedEpisode.in(judgement.run()).stream()
-                .filter(one -> one.beganNanos() <= fault.injectedNanos() && fault.injectedNanos() <= one.endedNanos())
-                .findFirst().map(episode -> ", in the episode “" + episode.name() + "”").orElse("")
+        return "at " + Units.moment(nanos)
+                + PlayedEpisode.in(judgement.run()).stream()
+                        .filter(one ->
+                                one.beganNanos() <= fault.injectedNanos() && fault.injectedNanos() <= one.endedNanos())
+                        .findFirst()
+                        .map(episode -> ", in the episode “" + episode.name() + "”")
+                        .orElse("")
                 + ", " + Sighting.hit(judgement, fault);
     }
 
     private Optional<FaultRecord> fault(String id) {
-        return judgement.faults().stream().filter(fault -> fault.id().equals(id)).findFirst();
+        return judgement.faults().stream()
+                .filter(fault -> fault.id().equals(id))
+                .findFirst();
     }
 
     /** Returns the extent, and the origin if the run has faults. */

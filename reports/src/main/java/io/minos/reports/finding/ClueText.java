@@ -24,25 +24,35 @@ public record ClueText(List<Clue> clues) {
 
     /** Returns the clues of a finding's first example. */
     public static ClueText of(Judgement run, RunFinding finding) {
-        return RunFindings.examples(run, finding).stream().findFirst()
-                .map(example -> of(run, example.check(), example.anomaly())).orElseGet(() -> new ClueText(List.of()));
+        return RunFindings.examples(run, finding).stream()
+                .findFirst()
+                .map(example -> of(run, example.check(), example.anomaly()))
+                .orElseGet(() -> new ClueText(List.of()));
     }
 
     /** Returns the clues of all findings that a run's reports do not fold away, each once. */
     public static ClueText of(Judgement run) {
         Triage triage = Triage.of(run);
-        return new ClueText((triage.foldsKnown() ? triage.fresh() : triage.all()).stream()
-                .flatMap(item -> of(run, item.finding()).clues.stream()).distinct().toList());
+        return new ClueText((triage.foldsKnown() ? triage.fresh() : triage.all())
+                .stream()
+                        .flatMap(item -> of(run, item.finding()).clues.stream())
+                        .distinct()
+                        .toList());
     }
 
     public ClueText about(Clue.Topic... topics) {
-        return new ClueText(clues.stream().filter(clue -> List.of(topics).contains(clue.topic())).toList());
+        return new ClueText(clues.stream()
+                .filter(clue -> List.of(topics).contains(clue.topic()))
+                .toList());
     }
 
     /** Returns when the first of the quoted lines was logged. */
     public OptionalLong firstNanos() {
-        return clues.stream().flatMap(clue -> clue.lines().stream()).mapToLong(Clue.Line::nanos)
-                .filter(nanos -> nanos != DatedEntry.NO_TIME).min();
+        return clues.stream()
+                .flatMap(clue -> clue.lines().stream())
+                .mapToLong(Clue.Line::nanos)
+                .filter(nanos -> nanos != DatedEntry.NO_TIME)
+                .min();
     }
 
     /** Returns the word that stands before a clue on the console. */
@@ -52,16 +62,20 @@ public record ClueText(List<Clue> clues) {
 
     /** Returns the quoted lines, each after its time if it has one. */
     public static List<String> lines(Clue clue, LongFunction<String> time) {
-        return clue.lines().stream().map(line ->
-                (line.nanos() == DatedEntry.NO_TIME ? "" : time.apply(line.nanos()) + INDENT) + line.text()).toList();
+        return clue.lines().stream()
+                .map(line ->
+                        (line.nanos() == DatedEntry.NO_TIME ? "" : time.apply(line.nanos()) + INDENT) + line.text())
+                .toList();
     }
 
     /** Returns lines in which nothing can break a line or command a terminal. */
     public List<String> console() {
-        return clues.stream().flatMap(clue -> Stream.concat(
+        return clues.stream()
+                .flatMap(clue -> Stream.concat(
                         Stream.of(String.format(Locale.ROOT, "%-6s %s", label(clue), clue.sentence())),
                         lines(clue, Units::moment).stream().map(INDENT.repeat(4)::concat)))
-                .map(line -> Markup.oneLine(line)).toList();
+                .map(line -> Markup.oneLine(line))
+                .toList();
     }
 
     public void write(Markup page) {

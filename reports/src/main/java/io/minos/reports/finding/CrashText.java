@@ -16,14 +16,16 @@ public final class CrashText {
     /** The timestamp and the process at the start of a line, once their numbers are gone. */
     private static final Pattern LINE_START = Pattern.compile(
             "^(?:(?:[^\\s#]{0,2}#\\S*+|Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec) ++){1,8}(?=\\S)");
+
     private static final Pattern WRAPPING = Pattern.compile(
             "^(?:panic: |Caused by: |Exception in thread \"[^\"]*\" )|(?: \\[recovered[^\\]]*\\]|….*|\\.)++$");
     /** A summary is cut at a fixed length, which keeps less of a message whose numbers are longer. */
     private static final int LENGTH_MAX = 120;
+
     private static final int START_MAX = 30;
     /** A time of day anywhere in a line, with the date before it. */
-    private static final Pattern TIMESTAMP = Pattern.compile(
-            "(?<!\\S)(?:\\S{0,12}\\d[-/.]\\d\\d[-/.]\\d{2,4} )?\\S{0,30}\\d:\\d\\d:\\d\\d\\S*+ ?");
+    private static final Pattern TIMESTAMP =
+            Pattern.compile("(?<!\\S)(?:\\S{0,12}\\d[-/.]\\d\\d[-/.]\\d{2,4} )?\\S{0,30}\\d:\\d\\d:\\d\\d\\S*+ ?");
 
     private CrashText() {}
 
@@ -34,11 +36,14 @@ public final class CrashText {
     public static String message(Anomaly anomaly) {
         Crash crash = OlderAnomalies.typed(anomaly).crash();
         if (crash == null) return "";
-        String whole = plain(TIMESTAMP.matcher(words(crash.message())).replaceAll("").strip());
+        String whole =
+                plain(TIMESTAMP.matcher(words(crash.message())).replaceAll("").strip());
         // An error is wrapped from the outside, so its end tells most. A line that was cut has lost that end.
-        return whole.length() <= LENGTH_MAX || crash.message().contains("…") ? start(whole, LENGTH_MAX)
+        return whole.length() <= LENGTH_MAX || crash.message().contains("…")
+                ? start(whole, LENGTH_MAX)
                 : whole.substring(0, whole.lastIndexOf(' ', START_MAX) + 1) + "... "
-                        + whole.substring(whole.length() - LENGTH_MAX + START_MAX).replaceFirst("^\\S* ", "");
+                        + whole.substring(whole.length() - LENGTH_MAX + START_MAX)
+                                .replaceFirst("^\\S* ", "");
     }
 
     /** Returns the crash's first frame in the store's own code; empty if it has none, as in older results. */
@@ -59,7 +64,8 @@ public final class CrashText {
     }
 
     static String cutIdentity(Anomaly anomaly) {
-        return normalized(NodeLogs.shortened(Objects.requireNonNull(anomaly.crash()).message()))
+        return normalized(NodeLogs.shortened(
+                        Objects.requireNonNull(anomaly.crash()).message()))
                 + (frame(anomaly).isEmpty() ? "" : " at " + frame(anomaly));
     }
 
@@ -72,21 +78,31 @@ public final class CrashText {
     /** Returns "n1 failed in wal.Open: bad page 7" for a logged crash with a frame. */
     public static Optional<String> sentence(Anomaly anomaly) {
         return Optional.ofNullable(anomaly.crash())
-                .filter(crash -> !crash.frame().isEmpty() && anomaly.calls().isEmpty() && anomaly.nodes().size() == 1)
+                .filter(crash -> !crash.frame().isEmpty()
+                        && anomaly.calls().isEmpty()
+                        && anomaly.nodes().size() == 1)
                 .map(crash -> anomaly.nodes().get(0) + " failed in " + crash.frame() + ": " + words(crash.message()));
     }
 
     /** Returns the summary of an anomaly, with only the message of a structured entry that it would quote whole. */
     public static String summary(Anomaly anomaly) {
         Crash crash = anomaly.crash();
-        boolean quotesJson = crash != null && anomaly.calls().isEmpty() && anomaly.nodes().size() == 1
-                && crash.message().startsWith("{") && anomaly.summary().contains(" logged: {");
+        boolean quotesJson = crash != null
+                && anomaly.calls().isEmpty()
+                && anomaly.nodes().size() == 1
+                && crash.message().startsWith("{")
+                && anomaly.summary().contains(" logged: {");
         return quotesJson ? anomaly.nodes().get(0) + " logged: " + words(crash.message()) : anomaly.summary();
     }
 
     private static String words(String line) {
-        return field(line, "panic").or(() -> field(line, "msg")
-                .map(words -> words + field(line, "error").map(error -> ": " + error).orElse(""))).orElse(line);
+        return field(line, "panic")
+                .or(() -> field(line, "msg")
+                        .map(words -> words
+                                + field(line, "error")
+                                        .map(error -> ": " + error)
+                                        .orElse("")))
+                .orElse(line);
     }
 
     private static String normalized(String line) {
@@ -103,7 +119,10 @@ public final class CrashText {
     }
 
     private static Optional<String> field(String json, String name) {
-        return Pattern.compile("\"" + name + "\": ?\"([^\"]+)").matcher(json).results().findFirst()
+        return Pattern.compile("\"" + name + "\": ?\"([^\"]+)")
+                .matcher(json)
+                .results()
+                .findFirst()
                 .map(found -> found.group(1));
     }
 }

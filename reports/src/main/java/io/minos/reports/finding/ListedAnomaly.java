@@ -31,8 +31,14 @@ import java.util.stream.IntStream;
  * @param cause the rule's name, completed by a crash, a leak's figure or the model that a workload has violated
  * @param released the cause as older baselines have it: with any workload's name, and the line that the anomaly quotes
  */
-record ListedAnomaly(CheckResult check, Anomaly anomaly, Fingerprint fingerprint, String kind, CauseRule rule,
-        String cause, String released) {
+record ListedAnomaly(
+        CheckResult check,
+        Anomaly anomaly,
+        Fingerprint fingerprint,
+        String kind,
+        CauseRule rule,
+        String cause,
+        String released) {
 
     static final long NO_TIME = Long.MAX_VALUE;
     private static final String CRASH = "crash";
@@ -45,7 +51,8 @@ record ListedAnomaly(CheckResult check, Anomaly anomaly, Fingerprint fingerprint
             listed.add(of(check, check.anomalies().get(group.smallest()), group.fingerprint()));
             examples.add(group.smallest());
         }
-        IntStream.range(0, check.anomalies().size()).filter(index -> !examples.contains(index))
+        IntStream.range(0, check.anomalies().size())
+                .filter(index -> !examples.contains(index))
                 .mapToObj(check.anomalies()::get)
                 .forEach(anomaly -> listed.add(of(check, anomaly, fingerprint(check, anomaly))));
         return listed;
@@ -53,16 +60,19 @@ record ListedAnomaly(CheckResult check, Anomaly anomaly, Fingerprint fingerprint
 
     /** A result does not store the operation of each anomaly's fingerprint, so this takes the first that fits. */
     private static Fingerprint fingerprint(CheckResult check, Anomaly anomaly) {
-        return check.violations().stream().map(Violations::fingerprint)
+        return check.violations().stream()
+                .map(Violations::fingerprint)
                 .filter(each -> each.what().equals(Objects.requireNonNullElse(anomaly.shape(), anomaly.kind())))
-                .findFirst().orElse(new Fingerprint(check.check(), Fingerprint.NONE, anomaly.kind()));
+                .findFirst()
+                .orElse(new Fingerprint(check.check(), Fingerprint.NONE, anomaly.kind()));
     }
 
     private static ListedAnomaly of(CheckResult check, Anomaly anomaly, Fingerprint fingerprint) {
         String kind = check.check() + "/" + symptom(anomaly).orElse(fingerprint.what());
         boolean isOutage = check.check().equals(RecoveryCheck.NAME);
         boolean isLogged = isOutage || check.check().equals(NodeLogs.NAME);
-        String released = isLogged ? CrashText.released(anomaly)
+        String released = isLogged
+                ? CrashText.released(anomaly)
                 : check.check().equals(LeakCheck.NAME) ? anomaly.kind().replaceFirst("^leak-", "") : "";
         CauseRule rule = isOutage && !released.isEmpty() ? CauseRule.named(CRASH) : CauseRule.of(kind);
         String detail = anomaly.crash() != null && !released.isEmpty() ? CrashText.identity(anomaly) : released;
@@ -74,7 +84,9 @@ record ListedAnomaly(CheckResult check, Anomaly anomaly, Fingerprint fingerprint
     }
 
     private static String name(CauseRule rule, String detail) {
-        return Markup.visible(rule.name() + (detail.isEmpty() ? "" : ": " + detail)).replaceAll("\\s+", " ").strip();
+        return Markup.visible(rule.name() + (detail.isEmpty() ? "" : ": " + detail))
+                .replaceAll("\\s+", " ")
+                .strip();
     }
 
     private static Optional<String> symptom(Anomaly anomaly) {
@@ -101,14 +113,18 @@ record ListedAnomaly(CheckResult check, Anomaly anomaly, Fingerprint fingerprint
 
     /** Returns whether the run's relaxations explain it, although none of them may name it. */
     boolean isUnnamedConsequence() {
-        return origin().filter(one -> one.name().equals(Relaxation.NONE) && !one.explanations().isEmpty()).isPresent();
+        return origin().filter(one -> one.name().equals(Relaxation.NONE)
+                        && !one.explanations().isEmpty())
+                .isPresent();
     }
 
     /** Returns the anomaly under its verified name, or else as a symptom. */
     ListedAnomaly relaxed() {
         String name = origin().map(Origin::name).orElse("");
         // An older result has only the relaxations of the key.
-        if (name.isEmpty() && !relaxations().isEmpty() && !relaxations().contains(cause)) name = relaxations().get(0);
+        if (name.isEmpty() && !relaxations().isEmpty() && !relaxations().contains(cause)) {
+            name = relaxations().get(0);
+        }
         if (name.isEmpty()) return this;
         if (name.equals(Relaxation.NONE)) name = Relaxation.isName(cause) ? "linearizability-violation" : cause;
         return name.equals(cause) ? this : causedBy(CauseRule.named(name), name, released);
@@ -123,7 +139,8 @@ record ListedAnomaly(CheckResult check, Anomaly anomaly, Fingerprint fingerprint
 
     /** Returns whether a lost write would look the same. */
     boolean looksLikeLoss() {
-        return isAmong(CauseRule.named("LIKE-LOSS").shows()) && !isNeverAdded()
+        return isAmong(CauseRule.named("LIKE-LOSS").shows())
+                && !isNeverAdded()
                 && origin().filter(Origin::passing).isEmpty();
     }
 
@@ -148,14 +165,22 @@ record ListedAnomaly(CheckResult check, Anomaly anomaly, Fingerprint fingerprint
 
     /** Returns when the anomaly was seen, or {@link #NO_TIME}. */
     long seenNanos() {
-        return anomaly.prelude() != null ? anomaly.prelude().seenNanos() : anomaly.calls().stream()
-                .mapToLong(call -> Objects.requireNonNullElse(call.completedNanos(), call.invokedNanos())).max()
-                .orElse(NO_TIME);
+        return anomaly.prelude() != null
+                ? anomaly.prelude().seenNanos()
+                : anomaly.calls().stream()
+                        .mapToLong(call -> Objects.requireNonNullElse(call.completedNanos(), call.invokedNanos()))
+                        .max()
+                        .orElse(NO_TIME);
     }
 
     String title() {
-        return rule.name().equals("divergence") && kind.endsWith("/behind") ? "members diverge for good"
-                : rule.name().equals("missing-key") ? "a read does not find a key whose write was acknowledged"
-                : ViolationHeadline.of(check, symptom(anomaly).map(anomaly::shaped).orElse(anomaly)).clause();
+        return rule.name().equals("divergence") && kind.endsWith("/behind")
+                ? "members diverge for good"
+                : rule.name().equals("missing-key")
+                        ? "a read does not find a key whose write was acknowledged"
+                        : ViolationHeadline.of(
+                                        check,
+                                        symptom(anomaly).map(anomaly::shaped).orElse(anomaly))
+                                .clause();
     }
 }

@@ -46,8 +46,16 @@ public record RunFinding(String id, String store, @Nullable KnownBug knownBug, L
      * @param explanations the sets of facts that make the history legal, if the cause is a relaxation that it needs
      * @param unrecognized for a known bug, the findings that this symptom was before a profile described the bug
      */
-    public record Sign(String cause, String fingerprint, String title, String summary, boolean withoutFault,
-            List<String> facts, List<String> olderNames, String olderFinding, List<List<String>> explanations,
+    public record Sign(
+            String cause,
+            String fingerprint,
+            String title,
+            String summary,
+            boolean withoutFault,
+            List<String> facts,
+            List<String> olderNames,
+            String olderFinding,
+            List<List<String>> explanations,
             List<RunFinding> unrecognized) {
         public Sign {
             facts = facts == null ? List.of() : List.copyOf(facts);
@@ -77,7 +85,10 @@ public record RunFinding(String id, String store, @Nullable KnownBug knownBug, L
 
         /** Returns the facts of its own relaxation in the explanation that has named it. */
         List<String> needs() {
-            return explanations.stream().limit(1).flatMap(List::stream).filter(one -> causeIn(one).equals(cause))
+            return explanations.stream()
+                    .limit(1)
+                    .flatMap(List::stream)
+                    .filter(one -> causeIn(one).equals(cause))
                     .toList();
         }
 
@@ -87,7 +98,9 @@ public record RunFinding(String id, String store, @Nullable KnownBug knownBug, L
         }
 
         List<String> names() {
-            return needs().isEmpty() ? Stream.concat(Stream.of(cause), olderNames.stream()).toList() : olderNames;
+            return needs().isEmpty()
+                    ? Stream.concat(Stream.of(cause), olderNames.stream()).toList()
+                    : olderNames;
         }
     }
 
@@ -102,8 +115,16 @@ public record RunFinding(String id, String store, @Nullable KnownBug knownBug, L
     public static RunFinding ofFingerprint(String store, Fingerprint fingerprint, String summary) {
         String anomaly = fingerprint.promise() + "/" + fingerprint.what();
         String cause = CauseRule.of(anomaly).name();
-        return new RunFinding(cause, store, null, List.of(new Sign(cause, fingerprint.toString(),
-                "the check " + fingerprint.promise() + " fails", summary, false)));
+        return new RunFinding(
+                cause,
+                store,
+                null,
+                List.of(new Sign(
+                        cause,
+                        fingerprint.toString(),
+                        "the check " + fingerprint.promise() + " fails",
+                        summary,
+                        false)));
     }
 
     static String causeIn(String fact) {
@@ -112,14 +133,23 @@ public record RunFinding(String id, String store, @Nullable KnownBug knownBug, L
 
     /** Returns the id without a fact, as a baseline's entry has it. */
     String name() {
-        return knownBug == null && id.equals(symptoms.get(0).fact()) ? symptoms.get(0).cause() : id;
+        return knownBug == null && id.equals(symptoms.get(0).fact())
+                ? symptoms.get(0).cause()
+                : id;
     }
 
     /** Returns the id, and the ids that this bug can have in other runs or had in older versions of Minos. */
     public List<String> aliases() {
         Sign head = symptoms.get(0);
-        return knownBug != null ? List.of(id) : Stream.of(Stream.of(id), head.names().stream(), head.needs().stream(),
-                head.facts().stream().filter(fact -> fact.startsWith(head.cause()))).flatMap(all -> all).toList();
+        return knownBug != null
+                ? List.of(id)
+                : Stream.of(
+                                Stream.of(id),
+                                head.names().stream(),
+                                head.needs().stream(),
+                                head.facts().stream().filter(fact -> fact.startsWith(head.cause())))
+                        .flatMap(all -> all)
+                        .toList();
     }
 
     /** Returns whether a finding of another run needs the same relaxation, or has the same crash or other cause. */
@@ -127,35 +157,50 @@ public record RunFinding(String id, String store, @Nullable KnownBug knownBug, L
         Sign head = symptoms.get(0);
         if (knownBug != null || other.knownBug != null) return id.equals(other.id);
         // If a search has named only one of the two, their names need not agree.
-        return other.symptoms.stream().anyMatch(sign -> sign.cause().equals(head.cause())
-                || (sign.needs().isEmpty() != head.needs().isEmpty()
-                        && sign.fingerprint().equals(head.fingerprint()))) || other.aliases().contains(id);
+        return other.symptoms.stream()
+                        .anyMatch(sign -> sign.cause().equals(head.cause())
+                                || (sign.needs().isEmpty() != head.needs().isEmpty()
+                                        && sign.fingerprint().equals(head.fingerprint())))
+                || other.aliases().contains(id);
     }
 
     /** Returns whether the bug of a finding in another run would explain this finding's history too, all by itself. */
     public boolean mayBe(RunFinding other) {
-        return knownBug == null && other.knownBug == null && symptoms.get(0).explanations().stream()
-                .anyMatch(facts -> causesIn(facts).equals(List.of(other.symptoms.get(0).cause())));
+        return knownBug == null
+                && other.knownBug == null
+                && symptoms.get(0).explanations().stream()
+                        .anyMatch(facts -> causesIn(facts)
+                                .equals(List.of(other.symptoms.get(0).cause())));
     }
 
     /** Returns whether the finding can have arisen after this family of faults, for all that its history says. */
     public boolean mayFollow(String family) {
         Sign head = symptoms.get(0);
-        List<String> facts = head.needs().isEmpty() ? head.facts() : head.explanations().stream()
-                .flatMap(List::stream).filter(fact -> causeIn(fact).equals(head.cause())).toList();
+        List<String> facts = head.needs().isEmpty()
+                ? head.facts()
+                : head.explanations().stream()
+                        .flatMap(List::stream)
+                        .filter(fact -> causeIn(fact).equals(head.cause()))
+                        .toList();
         return facts.isEmpty() || facts.stream().anyMatch(fact -> fact.contains(Relaxation.AFTER + family));
     }
 
     /** Returns whether the finding needs this fact of a baseline, and no other family of faults would do as well. */
     boolean pinsDown(String fact) {
-        return symptoms.stream().anyMatch(sign -> sign.needs().contains(fact) && sign.explanations().stream()
-                .filter(other -> causesIn(other).equals(causesIn(sign.explanations().get(0))))
-                .allMatch(other -> other.contains(fact)));
+        return symptoms.stream()
+                .anyMatch(sign -> sign.needs().contains(fact)
+                        && sign.explanations().stream()
+                                .filter(other -> causesIn(other)
+                                        .equals(causesIn(sign.explanations().get(0))))
+                                .allMatch(other -> other.contains(fact)));
     }
 
     /** Returns the facts that a baseline would list for it, although another family of faults would do as well. */
     Stream<String> guesses() {
-        return symptoms.stream().flatMap(sign -> sign.needs().stream()).filter(fact -> !pinsDown(fact)).distinct();
+        return symptoms.stream()
+                .flatMap(sign -> sign.needs().stream())
+                .filter(fact -> !pinsDown(fact))
+                .distinct();
     }
 
     private static List<String> causesIn(List<String> facts) {

@@ -40,11 +40,12 @@ public final class RunFindings {
 
     /** In a run with one of these checks, a loss shows as a loss, and a stale read is another bug. */
     private static final Set<String> PROVING_LOSSES = Set.of("set", "workload-kafka", "workload-total-queue");
-    private static final Comparator<ListedAnomaly> GRAVEST_FIRST =
-            Comparator.<ListedAnomaly>comparingInt(each -> each.rule().rank())
-                    .thenComparing(each -> each.anomaly().onProbeKey() || each.cause().contains(NodeLogs.PYTHON_TRACE))
-                    .thenComparing(each -> each.relaxations().size() > 1)
-                    .thenComparing(each -> each.rule().damages() && !each.released().startsWith(each.cause()));
+
+    private static final Comparator<ListedAnomaly> GRAVEST_FIRST = Comparator.<ListedAnomaly>comparingInt(
+                    each -> each.rule().rank())
+            .thenComparing(each -> each.anomaly().onProbeKey() || each.cause().contains(NodeLogs.PYTHON_TRACE))
+            .thenComparing(each -> each.relaxations().size() > 1)
+            .thenComparing(each -> each.rule().damages() && !each.released().startsWith(each.cause()));
 
     private final Judgement judgement;
     private final List<AnomalyGroup> groups;
@@ -57,15 +58,16 @@ public final class RunFindings {
 
     private RunFindings(Judgement judgement, List<ListedAnomaly> all) {
         this.judgement = judgement;
-        Map<Boolean, List<ListedAnomaly>> isKnown =
-                all.stream().collect(Collectors.partitioningBy(each -> each.anomaly().looksLike() != null));
+        Map<Boolean, List<ListedAnomaly>> isKnown = all.stream()
+                .collect(Collectors.partitioningBy(each -> each.anomaly().looksLike() != null));
         List<AnomalyGroup> known = by(isKnown.getOrDefault(true, List.of()), each -> name(each));
         List<ListedAnomaly> others = isKnown.getOrDefault(false, List.of());
         joined(known, by(others, ListedAnomaly::released), (finding, symptom) -> finding.mayExplain(symptom, all))
                 .forEach(group -> group.members().forEach(each -> olderHeads.put(each.anomaly(), group.head())));
         List<ListedAnomaly> named = others.stream()
                 .map(each -> olderHead(each).anomaly().looksLike() == null ? each.relaxed() : each)
-                .sorted(GRAVEST_FIRST).toList();
+                .sorted(GRAVEST_FIRST)
+                .toList();
         groups = joined(known, symptoms(named), (finding, symptom) -> finding.explains(symptom, all));
     }
 
@@ -74,18 +76,29 @@ public final class RunFindings {
     }
 
     private static List<AnomalyGroup> symptoms(List<ListedAnomaly> anomalies) {
-        return by(anomalies, each -> List.of(each.cause(), each.kind(), each.isNeverAdded(), each.relaxations(),
-                CrashText.identity(each.anomaly()), CrashText.file(each.anomaly())));
+        return by(
+                anomalies,
+                each -> List.of(
+                        each.cause(),
+                        each.kind(),
+                        each.isNeverAdded(),
+                        each.relaxations(),
+                        CrashText.identity(each.anomaly()),
+                        CrashText.file(each.anomaly())));
     }
 
     private static List<AnomalyGroup> by(List<ListedAnomaly> anomalies, Function<ListedAnomaly, Object> key) {
-        return anomalies.stream().collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()))
-                .values().stream().map(AnomalyGroup::new).toList();
+        return anomalies.stream()
+                .collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .map(AnomalyGroup::new)
+                .toList();
     }
 
     /** Lets each known bug, and then the gravest symptom that is left, take all the symptoms that it explains. */
-    private static List<AnomalyGroup> joined(List<AnomalyGroup> known, List<AnomalyGroup> symptoms,
-            BiPredicate<AnomalyGroup, AnomalyGroup> explains) {
+    private static List<AnomalyGroup> joined(
+            List<AnomalyGroup> known, List<AnomalyGroup> symptoms, BiPredicate<AnomalyGroup, AnomalyGroup> explains) {
         List<AnomalyGroup> findings = new ArrayList<>();
         List<AnomalyGroup> open = new ArrayList<>(symptoms);
         while (findings.size() < known.size() || !open.isEmpty()) {
@@ -104,7 +117,9 @@ public final class RunFindings {
 
     private static String name(AnomalyGroup finding) {
         ListedAnomaly head = finding.head();
-        boolean hasFile = head.isCrash() && head.anomaly().looksLike() == null && !finding.file().isEmpty();
+        boolean hasFile = head.isCrash()
+                && head.anomaly().looksLike() == null
+                && !finding.file().isEmpty();
         return name(head) + (hasFile ? RunFinding.LOST_FROM + Markup.visible(finding.file()) : "");
     }
 
@@ -115,10 +130,14 @@ public final class RunFindings {
 
     /** Returns the circumstances of an anomaly, and the extent of its finding; nothing for an older result. */
     public static Optional<CauseText> cause(Judgement judgement, Anomaly anomaly) {
-        return Optional.ofNullable(anomaly.prelude()).map(Prelude::origin).flatMap(origin ->
-                new RunFindings(judgement).groups.stream()
-                        .filter(group -> group.members().stream().anyMatch(each -> each.anomaly().equals(anomaly)))
-                        .findFirst().map(group -> new CauseText(judgement, group, origin)));
+        return Optional.ofNullable(anomaly.prelude())
+                .map(Prelude::origin)
+                .flatMap(origin -> new RunFindings(judgement)
+                        .groups.stream()
+                                .filter(group -> group.members().stream()
+                                        .anyMatch(each -> each.anomaly().equals(anomaly)))
+                                .findFirst()
+                                .map(group -> new CauseText(judgement, group, origin)));
     }
 
     /** Returns the findings of a run, the gravest first. An INVALID run has at least one. */
@@ -132,30 +151,42 @@ public final class RunFindings {
     /** Returns the example of each symptom of a finding of this run, the gravest first. */
     public static List<Example> examples(Judgement judgement, RunFinding finding) {
         List<ListedAnomaly> listed = listed(judgement);
-        return finding.symptoms().stream().flatMap(sign -> listed.stream()
+        return finding.symptoms().stream()
+                .flatMap(sign -> listed.stream()
                         .filter(each -> each.fingerprint().toString().equals(sign.fingerprint())
-                                && each.anomaly().summary().equals(sign.summary())).limit(1))
-                .map(each -> new Example(each.check(), each.fingerprint(), each.anomaly())).toList();
+                                && each.anomaly().summary().equals(sign.summary()))
+                        .limit(1))
+                .map(each -> new Example(each.check(), each.fingerprint(), each.anomaly()))
+                .toList();
     }
 
     /** Returns when a finding of this run first showed; nothing if none of its examples has a time. */
     public static OptionalLong firstSeenNanos(Judgement judgement, RunFinding finding) {
-        return examples(judgement, finding).stream().map(each -> each.anomaly().prelude()).filter(Objects::nonNull)
-                .mapToLong(Prelude::seenNanos).min();
+        return examples(judgement, finding).stream()
+                .map(each -> each.anomaly().prelude())
+                .filter(Objects::nonNull)
+                .mapToLong(Prelude::seenNanos)
+                .min();
     }
 
     /** Returns whether a finding had shown before the run's crash, so that the crash's files cannot explain it. */
     public static boolean precedesCrash(Judgement judgement, RunFinding finding) {
         long crashNanos = judgement.run().get(RunHeader.CRASH_POINT) instanceof Map<?, ?> point
-                && point.get("nanos") instanceof Number nanos ? nanos.longValue()
-                : judgement.injectedFaults().stream().mapToLong(Judgement.FaultRecord::injectedNanos).min().orElse(0);
+                        && point.get("nanos") instanceof Number nanos
+                ? nanos.longValue()
+                : judgement.injectedFaults().stream()
+                        .mapToLong(Judgement.FaultRecord::injectedNanos)
+                        .min()
+                        .orElse(0);
         return firstSeenNanos(judgement, finding).orElse(Long.MAX_VALUE) < crashNanos;
     }
 
     /** Returns why a run would be no pass even without its violations. */
     public static Optional<String> doubt(Judgement judgement) {
         for (CheckResult check : judgement.checks()) {
-            Object why = check.verdict() == Verdict.UNKNOWN ? check.reason() : check.facts().get(Ruling.ALSO_UNKNOWN);
+            Object why = check.verdict() == Verdict.UNKNOWN
+                    ? check.reason()
+                    : check.facts().get(Ruling.ALSO_UNKNOWN);
             if (why != null) {
                 return Optional.of(check.check() + ": " + why);
             }
@@ -164,37 +195,55 @@ public final class RunFindings {
             return Optional.of(judgement.reason());
         }
         if (judgement.verdict() == Verdict.INVALID && judgement.run().containsKey(Judge.FAIL_FAST)) {
-            return Optional.of("a storm without a baseline or --fail-fast ends the load at a violation, also at one that is accepted");
+            return Optional.of(
+                    "a storm without a baseline or --fail-fast ends the load at a violation, also at one that is accepted");
         }
-        long checked = judgement.checks().stream().map(check -> check.facts().get(SegmentEnd.SEGMENTS))
-                .mapToLong(count -> count instanceof Number number ? number.longValue() : 0).max().orElse(0);
-        if (checked > 0 && judgement.run().get(SegmentEnd.SEGMENTS) instanceof Number planned
+        long checked = judgement.checks().stream()
+                .map(check -> check.facts().get(SegmentEnd.SEGMENTS))
+                .mapToLong(count -> count instanceof Number number ? number.longValue() : 0)
+                .max()
+                .orElse(0);
+        if (checked > 0
+                && judgement.run().get(SegmentEnd.SEGMENTS) instanceof Number planned
                 && checked < planned.longValue()) {
             return Optional.of("the run ended after " + checked + " of its " + planned + " segments");
         }
-        return Optional.ofNullable(judgement.experiment().abort()).map(Experiment.Abort::sentence)
+        return Optional.ofNullable(judgement.experiment().abort())
+                .map(Experiment.Abort::sentence)
                 .or(() -> judgement.harnessFailures().stream().findFirst())
-                .or(() -> Optional.ofNullable(judgement.run().get(RunEnd.UNFINISHED)).map(String::valueOf));
+                .or(() -> Optional.ofNullable(judgement.run().get(RunEnd.UNFINISHED))
+                        .map(String::valueOf));
     }
 
     private static List<ListedAnomaly> listed(Judgement judgement) {
-        List<ListedAnomaly> listed = judgement.checks().stream().filter(check -> check.verdict() == Verdict.INVALID)
-                .flatMap(check -> ListedAnomaly.of(check).stream()).collect(Collectors.toCollection(ArrayList::new));
+        List<ListedAnomaly> listed = judgement.checks().stream()
+                .filter(check -> check.verdict() == Verdict.INVALID)
+                .flatMap(check -> ListedAnomaly.of(check).stream())
+                .collect(Collectors.toCollection(ArrayList::new));
         // A member that ends at another revision has only lagged, unless two writes got the same revision.
         if (listed.stream().anyMatch(each -> each.rule().name().equals("reused-revision"))) {
             listed.replaceAll(each -> each.kind().equals("convergence/behind")
-                    ? each.causedBy(CauseRule.named("divergence"), "divergence", "divergence") : each);
+                    ? each.causedBy(CauseRule.named("divergence"), "divergence", "divergence")
+                    : each);
         }
         listed.sort(GRAVEST_FIRST);
         // Go repeats a part of the entry as it panics, and the anomaly of a node that stays down quotes that line.
-        List<ListedAnomaly> crashes = listed.stream().filter(ListedAnomaly::isCrash).toList();
-        listed.replaceAll(each -> !each.isCrash() ? each : crashes.stream()
-                .filter(first -> first.released().equals(each.released())
-                        || first.released().startsWith(each.released() + ": ")
-                        || first.released().endsWith(each.released().substring(each.released().indexOf(':') + 1)))
-                .findFirst().map(first -> each.causedBy(first.rule(),
-                        each.anomaly().crash() == null ? first.cause() : each.cause(), first.released()))
-                .orElse(each));
+        List<ListedAnomaly> crashes =
+                listed.stream().filter(ListedAnomaly::isCrash).toList();
+        listed.replaceAll(each -> !each.isCrash()
+                ? each
+                : crashes.stream()
+                        .filter(first -> first.released().equals(each.released())
+                                || first.released().startsWith(each.released() + ": ")
+                                || first.released()
+                                        .endsWith(each.released()
+                                                .substring(each.released().indexOf(':') + 1)))
+                        .findFirst()
+                        .map(first -> each.causedBy(
+                                first.rule(),
+                                each.anomaly().crash() == null ? first.cause() : each.cause(),
+                                first.released()))
+                        .orElse(each));
         return listed;
     }
 
@@ -204,15 +253,24 @@ public final class RunFindings {
         for (AnomalyGroup group : groups) {
             List<RunFinding.Sign> signs = signs(group);
             String id = name(group);
-            byId.merge(id, new RunFinding(id, store, group.head().anomaly().looksLike(), signs),
-                    (first, next) -> new RunFinding(id, store, first.knownBug(),
-                            Stream.concat(first.symptoms().stream(), signs.stream()).toList()));
+            byId.merge(
+                    id,
+                    new RunFinding(id, store, group.head().anomaly().looksLike(), signs),
+                    (first, next) -> new RunFinding(
+                            id,
+                            store,
+                            first.knownBug(),
+                            Stream.concat(first.symptoms().stream(), signs.stream())
+                                    .toList()));
         }
         List<RunFinding> findings = new ArrayList<>(byId.values());
-        judgement.checks().stream().filter(check -> check.verdict() == Verdict.INVALID && check.anomalies().isEmpty())
+        judgement.checks().stream()
+                .filter(check ->
+                        check.verdict() == Verdict.INVALID && check.anomalies().isEmpty())
                 .forEach(check -> findings.add(unnamed(store, check.check(), check.reason())));
         return findings.isEmpty() && judgement.verdict() == Verdict.INVALID
-                ? List.of(unnamed(store, "judgement", judgement.reason())) : List.copyOf(findings);
+                ? List.of(unnamed(store, "judgement", judgement.reason()))
+                : List.copyOf(findings);
     }
 
     private static RunFinding unnamed(String store, String check, String reason) {
@@ -221,34 +279,66 @@ public final class RunFindings {
 
     private List<RunFinding.Sign> signs(AnomalyGroup finding) {
         ListedAnomaly head = finding.head();
-        long firstFaultNanos = judgement.faults().stream().filter(fault -> !fault.neverInjected())
-                .mapToLong(Judgement.FaultRecord::injectedNanos).min().orElse(ListedAnomaly.NO_TIME);
+        long firstFaultNanos = judgement.faults().stream()
+                .filter(fault -> !fault.neverInjected())
+                .mapToLong(Judgement.FaultRecord::injectedNanos)
+                .min()
+                .orElse(ListedAnomaly.NO_TIME);
         Map<List<?>, RunFinding.Sign> signs = new LinkedHashMap<>();
         // A profile states what its bugs need, and a crash has its message and frame, so neither needs more facts.
         boolean needsFacts = head.anomaly().looksLike() == null && !head.isCrash();
-        List<RunFinding> unrecognized = head.anomaly().looksLike() == null ? List.of()
-                : new RunFindings(judgement, finding.members().stream().map(ListedAnomaly::unrecognized).toList())
+        List<RunFinding> unrecognized = head.anomaly().looksLike() == null
+                ? List.of()
+                : new RunFindings(
+                                judgement,
+                                finding.members().stream()
+                                        .map(ListedAnomaly::unrecognized)
+                                        .toList())
                         .findings();
         for (AnomalyGroup symptom : symptoms(finding.members())) {
             for (ListedAnomaly each : symptom.members()) {
                 ListedAnomaly older = olderHead(each);
                 // The name of a relaxation accepts only what that relaxation makes legal.
-                Predicate<String> holds = label -> !needsFacts || each.relaxations().isEmpty()
-                        || !Relaxation.isName(RunFinding.causeIn(label));
-                var sign = new RunFinding.Sign(causeWithin(head, each, ListedAnomaly::cause),
-                        each.fingerprint().toString(), each.title(), each.anomaly().summary(), needsFacts
-                                && (each.seenNanos() < firstFaultNanos || firstFaultNanos == ListedAnomaly.NO_TIME),
-                        needsFacts ? facts(finding, symptom, each).stream().filter(holds).toList() : List.of(),
-                        Stream.of(causeWithin(older, each, ListedAnomaly::released), each.kind(),
-                                causeWithin(head, each, ListedAnomaly::cutCause),
-                                each.cause().equals(head.cause()) && !finding.file().isEmpty() ? name(finding) : each.kind()).filter(holds).distinct().toList(),
-                        each.isNeverAdded() && older.rule().name().equals(AnomalyGroup.LOSS) ? ""
+                Predicate<String> holds = label ->
+                        !needsFacts || each.relaxations().isEmpty() || !Relaxation.isName(RunFinding.causeIn(label));
+                var sign = new RunFinding.Sign(
+                        causeWithin(head, each, ListedAnomaly::cause),
+                        each.fingerprint().toString(),
+                        each.title(),
+                        each.anomaly().summary(),
+                        needsFacts && (each.seenNanos() < firstFaultNanos || firstFaultNanos == ListedAnomaly.NO_TIME),
+                        needsFacts
+                                ? facts(finding, symptom, each).stream()
+                                        .filter(holds)
+                                        .toList()
+                                : List.of(),
+                        Stream.of(
+                                        causeWithin(older, each, ListedAnomaly::released),
+                                        each.kind(),
+                                        causeWithin(head, each, ListedAnomaly::cutCause),
+                                        each.cause().equals(head.cause())
+                                                        && !finding.file().isEmpty()
+                                                ? name(finding)
+                                                : each.kind())
+                                .filter(holds)
+                                .distinct()
+                                .toList(),
+                        each.isNeverAdded() && older.rule().name().equals(AnomalyGroup.LOSS)
+                                ? ""
                                 : older.anomaly().looksLike() == null ? older.released() : name(older),
                         needsFacts ? each.origin().map(Origin::explanations).orElse(List.of()) : List.of(),
-                        unrecognized.stream().filter(one -> one.fingerprints().contains(each.fingerprint().toString()))
+                        unrecognized.stream()
+                                .filter(one -> one.fingerprints()
+                                        .contains(each.fingerprint().toString()))
                                 .toList());
-                signs.putIfAbsent(List.of(sign.label(), sign.fingerprint(), Set.copyOf(sign.facts()),
-                        sign.olderNames(), sign.explanations()), sign);
+                signs.putIfAbsent(
+                        List.of(
+                                sign.label(),
+                                sign.fingerprint(),
+                                Set.copyOf(sign.facts()),
+                                sign.olderNames(),
+                                sign.explanations()),
+                        sign);
             }
         }
         return List.copyOf(signs.values());
@@ -266,13 +356,15 @@ public final class RunFindings {
         boolean isLoss = each.cause().equals(AnomalyGroup.LOSS);
         List<String> own = ListedAnomaly.families(isLoss ? each.origin() : symptom.onset());
         List<String> first = ListedAnomaly.families(finding.onset());
-        List<String> families = isLoss && !own.isEmpty() && Collections.disjoint(own, first) ? own
-                : first;
+        List<String> families = isLoss && !own.isEmpty() && Collections.disjoint(own, first) ? own : first;
         String beyond = each.isNeverAdded() ? ", beyond all additions" : "";
         ListedAnomaly older = olderHead(each);
         boolean wasSide = !each.relaxations().isEmpty()
                 && isSideOf(older, each.causedBy(CauseRule.of(each.kind()), each.released(), ""));
-        for (String cause : List.of(causeWithin(head, each, ListedAnomaly::cause), each.cause(), each.released(),
+        for (String cause : List.of(
+                causeWithin(head, each, ListedAnomaly::cause),
+                each.cause(),
+                each.released(),
                 wasSide ? older.cause() : each.cause())) {
             families.forEach(family -> facts.add(cause + Relaxation.AFTER + family + beyond));
             symptom.operations().forEach(operation -> facts.add(cause + RunFinding.IN + operation + beyond));
@@ -289,19 +381,25 @@ public final class RunFindings {
     private static boolean isSideOf(ListedAnomaly head, ListedAnomaly other) {
         if (head.cause().equals(AnomalyGroup.LOSS)) return other.looksLikeLoss();
         // Every earlier state of a bank has the right total, and what its final balances lack is lost.
-        if (head.cause().equals("stale-read") && (other.kind().endsWith("/wrong-total")
-                || LedgerJudge.FINAL_BALANCE.equals(other.anomaly().variant()))) {
+        if (head.cause().equals("stale-read")
+                && (other.kind().endsWith("/wrong-total")
+                        || LedgerJudge.FINAL_BALANCE.equals(other.anomaly().variant()))) {
             return false;
         }
-        boolean isUsersModel = other.rule().isListed() && !other.cause().equals(other.rule().name());
-        return other.isAmong(head.rule().explains()) && !Relaxation.isName(other.cause()) && !other.rule().damages()
+        boolean isUsersModel =
+                other.rule().isListed() && !other.cause().equals(other.rule().name());
+        return other.isAmong(head.rule().explains())
+                && !Relaxation.isName(other.cause())
+                && !other.rule().damages()
                 && (!other.relaxations().isEmpty() || !Relaxation.isName(other.released()))
-                && !other.cause().equals("missing-key") && !isUsersModel && !other.isNeverAdded();
+                && !other.cause().equals("missing-key")
+                && !isUsersModel
+                && !other.isNeverAdded();
     }
 
     /** Returns the name under which a baseline accepts an anomaly of a finding. */
-    private static String causeWithin(ListedAnomaly head, ListedAnomaly anomaly,
-            Function<ListedAnomaly, String> cause) {
+    private static String causeWithin(
+            ListedAnomaly head, ListedAnomaly anomaly, Function<ListedAnomaly, String> cause) {
         KnownBug bug = anomaly.anomaly().looksLike();
         if (bug != null && !head.rule().damages()) {
             return bug.name();
@@ -315,8 +413,10 @@ public final class RunFindings {
         if (!head.rule().damages() || anomaly.rule().isListed()) {
             return cause.apply(anomaly);
         }
-        return CauseRule.isOfData(anomaly.kind()) ? "wrong-state"
-                : CauseRule.isDerived(anomaly.kind()) ? "wrong-" + anomaly.check().check() + "-state"
-                : cause.apply(anomaly);
+        return CauseRule.isOfData(anomaly.kind())
+                ? "wrong-state"
+                : CauseRule.isDerived(anomaly.kind())
+                        ? "wrong-" + anomaly.check().check() + "-state"
+                        : cause.apply(anomaly);
     }
 }

@@ -45,28 +45,41 @@ public record Triage(Baseline baseline, List<Item> fresh, List<Item> known, List
         List<Baseline.Accepted> unused = new ArrayList<>(baseline.entries());
         unused.removeIf(baseline::hasExpired);
         runs.forEach((run, findings) -> findings.forEach(finding -> {
-            unused.removeIf(entry -> entry.names(finding)
-                    || finding.symptoms().stream().anyMatch(sign -> entry.names(finding, sign)));
+            unused.removeIf(entry ->
+                    entry.names(finding) || finding.symptoms().stream().anyMatch(sign -> entry.names(finding, sign)));
             List<Baseline.Accepted> entries = baseline.inForce(finding);
             unused.removeAll(entries);
             if (entries.isEmpty()) {
-                add(baseline.given() || finding.knownBug() == null ? fresh : known, finding, run,
+                add(
+                        baseline.given() || finding.knownBug() == null ? fresh : known,
+                        finding,
+                        run,
                         baseline.entries().stream()
                                 .filter(entry -> entry.finding().equals(finding.id()) && !baseline.hasExpired(entry))
-                                .findFirst().map(entry -> "The baseline accepts it for the store " + entry.store()
-                                        + ", and not for " + finding.store() + ".").orElse(""));
+                                .findFirst()
+                                .map(entry -> "The baseline accepts it for the store " + entry.store()
+                                        + ", and not for " + finding.store() + ".")
+                                .orElse(""));
                 return;
             }
             List<RunFinding.Sign> rest = baseline.unaccepted(finding);
-            List<RunFinding.Sign> accepted = finding.symptoms().stream().filter(sign -> !rest.contains(sign)).toList();
+            List<RunFinding.Sign> accepted = finding.symptoms().stream()
+                    .filter(sign -> !rest.contains(sign))
+                    .toList();
             if (!accepted.isEmpty()) {
                 Baseline.Accepted entry = entries.get(0);
-                add(known, new RunFinding(finding.id(), finding.store(), finding.knownBug(), accepted), run,
+                add(
+                        known,
+                        new RunFinding(finding.id(), finding.store(), finding.knownBug(), accepted),
+                        run,
                         "Accepted" + (entry.until().isEmpty() ? "" : " until " + entry.until()) + ": "
                                 + entry.reason());
             }
             if (!rest.isEmpty()) {
-                add(fresh, new RunFinding(baseline.label(finding, rest.get(0)), finding.store(), null, rest), run,
+                add(
+                        fresh,
+                        new RunFinding(baseline.label(finding, rest.get(0)), finding.store(), null, rest),
+                        run,
                         "It may belong to " + entries.get(0).finding()
                                 + ", whose entry in the baseline does not list it.");
             }
@@ -78,17 +91,23 @@ public record Triage(Baseline baseline, List<Item> fresh, List<Item> known, List
     /** A power cut that has damaged several files names none, and is no further bug beside a run that names one. */
     private static void foldCrashesWithoutFile(Map<List<String>, Item> items) {
         for (Item vague : List.copyOf(items.values())) {
-            items.values().stream().filter(named -> RunFinding.addsFile(named.id(), vague.id())
-                    && named.finding().store().equals(vague.finding().store())).findFirst().ifPresent(named -> {
-                        vague.runs().stream().filter(run -> !named.runs().contains(run)).forEach(named.runs()::add);
+            items.values().stream()
+                    .filter(named -> RunFinding.addsFile(named.id(), vague.id())
+                            && named.finding().store().equals(vague.finding().store()))
+                    .findFirst()
+                    .ifPresent(named -> {
+                        vague.runs().stream()
+                                .filter(run -> !named.runs().contains(run))
+                                .forEach(named.runs()::add);
                         items.values().remove(vague);
                     });
         }
     }
 
     private static void add(Map<List<String>, Item> items, RunFinding finding, String run, String note) {
-        List<String> runs = items.computeIfAbsent(List.of(finding.id(), finding.store()),
-                absent -> new Item(finding, new ArrayList<>(), note)).runs();
+        List<String> runs = items.computeIfAbsent(
+                        List.of(finding.id(), finding.store()), absent -> new Item(finding, new ArrayList<>(), note))
+                .runs();
         if (runs.isEmpty() || !runs.get(runs.size() - 1).equals(run)) {
             runs.add(run);
         }
@@ -101,9 +120,10 @@ public record Triage(Baseline baseline, List<Item> fresh, List<Item> known, List
 
     /** Returns whether a check's violations are all known, in the triage of one run. */
     public boolean knows(CheckResult check) {
-        return check.verdict() == Verdict.INVALID && fresh.stream()
-                .flatMap(item -> item.finding().fingerprints().stream())
-                .noneMatch(fingerprint -> fingerprint.startsWith(check.check() + "/"));
+        return check.verdict() == Verdict.INVALID
+                && fresh.stream()
+                        .flatMap(item -> item.finding().fingerprints().stream())
+                        .noneMatch(fingerprint -> fingerprint.startsWith(check.check() + "/"));
     }
 
     /** Returns whether a run's reports fold its known findings, which they do unless nothing else is of interest. */
@@ -131,17 +151,26 @@ public record Triage(Baseline baseline, List<Item> fresh, List<Item> known, List
 
     /** Returns sentences about the entries of the baseline that have expired or did not occur. */
     public List<String> notes() {
-        Stream<String> expired = baseline.entries().stream().filter(baseline::hasExpired)
-                .map(entry -> "The entry " + entry.finding() + " in " + baseline.file() + " expired on "
-                        + entry.until() + ".");
-        String absent = unused.stream().map(Baseline.Accepted::finding).distinct().collect(Collectors.joining(", "));
-        return Stream.concat(expired, absent.isEmpty() ? Stream.empty() : Stream.of("These entries of "
-                + baseline.file() + " did not occur: " + absent + ".")).toList();
+        Stream<String> expired = baseline.entries().stream()
+                .filter(baseline::hasExpired)
+                .map(entry -> "The entry " + entry.finding() + " in " + baseline.file() + " expired on " + entry.until()
+                        + ".");
+        String absent =
+                unused.stream().map(Baseline.Accepted::finding).distinct().collect(Collectors.joining(", "));
+        return Stream.concat(
+                        expired,
+                        absent.isEmpty()
+                                ? Stream.empty()
+                                : Stream.of("These entries of " + baseline.file() + " did not occur: " + absent + "."))
+                .toList();
     }
 
     private static String names(String start, Stream<String> ids) {
         List<String> names = ids.toList();
-        return names.isEmpty() ? "" : start + String.join(", ", names.subList(0, Math.min(names.size(), NAMES_MAX)))
-                + (names.size() > NAMES_MAX ? " and " + (names.size() - NAMES_MAX) + " more." : ".");
+        return names.isEmpty()
+                ? ""
+                : start
+                        + String.join(", ", names.subList(0, Math.min(names.size(), NAMES_MAX)))
+                        + (names.size() > NAMES_MAX ? " and " + (names.size() - NAMES_MAX) + " more." : ".");
     }
 }

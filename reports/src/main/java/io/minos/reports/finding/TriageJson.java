@@ -18,7 +18,10 @@ public final class TriageJson {
         if (baseline.given()) {
             json.put("baseline", baseline.file());
             triage.unused().stream().map(Baseline.Accepted::finding).distinct().forEach(json.putArray("unused")::add);
-            baseline.entries().stream().filter(baseline::hasExpired).map(Baseline.Accepted::finding).distinct()
+            baseline.entries().stream()
+                    .filter(baseline::hasExpired)
+                    .map(Baseline.Accepted::finding)
+                    .distinct()
                     .forEach(json.putArray("expired")::add);
         }
         return json;
@@ -26,7 +29,9 @@ public final class TriageJson {
 
     private static void add(ArrayNode list, List<Triage.Item> items) {
         for (Triage.Item item : items) {
-            ObjectNode entry = list.addObject().put("id", item.id()).put("store", item.finding().store())
+            ObjectNode entry = list.addObject()
+                    .put("id", item.id())
+                    .put("store", item.finding().store())
                     .put("title", item.finding().title());
             item.runs().forEach(entry.putArray("runs")::add);
         }

@@ -32,7 +32,9 @@ public final class TriageText {
         }
         for (Triage.Item item : triage.known()) {
             lines.add("known  " + triage.name(item)
-                    + (runs(item).isEmpty() ? "" : ", in " + Units.count(item.runs().size(), "run")));
+                    + (runs(item).isEmpty()
+                            ? ""
+                            : ", in " + Units.count(item.runs().size(), "run")));
         }
         lines.addAll(triage.notes());
         return lines;
@@ -41,19 +43,27 @@ public final class TriageText {
     /** Returns a line with the extent and the cause for each finding of a run that its reports do not fold away. */
     public static List<String> causes(Judgement run) {
         Triage triage = Triage.of(run);
-        return (triage.foldsKnown() ? triage.fresh() : triage.all()).stream()
-                .flatMap(item -> RunFindings.examples(run, item.finding()).stream().limit(1)
-                        .flatMap(example -> RunFindings.cause(run, example.anomaly()).stream())
-                        .map(cause -> String.join(" ", cause.sentences())).filter(text -> !text.isEmpty())
-                        .map(text -> (triage.all().size() > 1 ? item.id() + ": " : "") + text)).toList();
+        return (triage.foldsKnown() ? triage.fresh() : triage.all())
+                .stream()
+                        .flatMap(item -> RunFindings.examples(run, item.finding()).stream()
+                                .limit(1)
+                                .flatMap(example -> RunFindings.cause(run, example.anomaly()).stream())
+                                .map(cause -> String.join(" ", cause.sentences()))
+                                .filter(text -> !text.isEmpty())
+                                .map(text -> (triage.all().size() > 1 ? item.id() + ": " : "") + text))
+                        .toList();
     }
 
     /** Returns what follows for an INVALID run if its baseline accepts all its findings. */
     public static Optional<String> outcome(Judgement run) {
         Baseline baseline = Baseline.recordedIn(run);
-        return baseline.verdict(run) == run.verdict() ? Optional.empty() : Optional.of("Nothing is new: "
-                + baseline.file() + " accepts every finding."
-                + RunFindings.doubt(run).map(why -> " The run is still no pass. " + why).orElse(""));
+        return baseline.verdict(run) == run.verdict()
+                ? Optional.empty()
+                : Optional.of("Nothing is new: "
+                        + baseline.file() + " accepts every finding."
+                        + RunFindings.doubt(run)
+                                .map(why -> " The run is still no pass. " + why)
+                                .orElse(""));
     }
 
     /** Writes the findings, without links to their runs. */
@@ -66,25 +76,34 @@ public final class TriageText {
         page.group("div", "triage", () -> {
             if (!triage.all().isEmpty()) page.paragraph(Markup.of("b", triage.counts()));
             write(page, triage, triage.fresh(), link);
-            page.fold(triage.known().stream().map(triage::name).collect(Collectors.joining(", ", "Known: ", "")),
+            page.fold(
+                    triage.known().stream().map(triage::name).collect(Collectors.joining(", ", "Known: ", "")),
                     () -> write(page, triage, triage.known(), link));
             triage.notes().forEach(page::note);
         });
     }
 
     private static void write(Markup page, Triage triage, List<Triage.Item> items, Function<String, Object> link) {
-        page.list("", items.stream().map(item -> {
-            Markup line = name(triage.name(item), item.finding().knownBug()).text(" – " + description(item));
-            List<String> runs = runs(item);
-            runs.forEach(run -> line.text(run.equals(runs.getFirst()) ? " Seen in " : ", ", link.apply(run)));
-            return line.text(runs.isEmpty() ? "" : more(item));
-        }).toList());
+        page.list(
+                "",
+                items.stream()
+                        .map(item -> {
+                            Markup line = name(triage.name(item), item.finding().knownBug())
+                                    .text(" – " + description(item));
+                            List<String> runs = runs(item);
+                            runs.forEach(run ->
+                                    line.text(run.equals(runs.getFirst()) ? " Seen in " : ", ", link.apply(run)));
+                            return line.text(runs.isEmpty() ? "" : more(item));
+                        })
+                        .toList());
     }
 
     /** Writes which known bug a violation looks like, if any. */
     public static void write(Markup page, @Nullable KnownBug bug) {
         if (bug == null) return;
-        page.paragraph(bug.sentence() + " ", link(bug).map(url -> Markup.link(url, url)).orElseGet(Markup::new));
+        page.paragraph(
+                bug.sentence() + " ",
+                link(bug).map(url -> Markup.link(url, url)).orElseGet(Markup::new));
     }
 
     /** Returns the name of a finding, which links to its known bug if it can. */
@@ -103,7 +122,8 @@ public final class TriageText {
     public static String description(Triage.Item item) {
         KnownBug bug = item.finding().knownBug();
         String fix = bug == null || bug.mendedIn().isEmpty() ? "" : "; fixed in " + String.join(", ", bug.mendedIn());
-        String note = item.note().isEmpty() ? "" : " " + item.note() + (item.note().endsWith(".") ? "" : ".");
+        String note =
+                item.note().isEmpty() ? "" : " " + item.note() + (item.note().endsWith(".") ? "" : ".");
         return item.finding().title() + fix + "." + note;
     }
 
@@ -114,7 +134,10 @@ public final class TriageText {
 
     /** The triage of a single run does not name the run. */
     private static List<String> runs(Triage.Item item) {
-        return item.runs().stream().filter(run -> !run.isEmpty()).limit(RUNS_SHOWN_MAX).toList();
+        return item.runs().stream()
+                .filter(run -> !run.isEmpty())
+                .limit(RUNS_SHOWN_MAX)
+                .toList();
     }
 
     private static String seenIn(Triage.Item item) {
@@ -130,11 +153,14 @@ public final class TriageText {
      * and accepts that family's real violations.
      */
     public static List<String> guesses(Map<String, List<RunFinding>> runs, List<Baseline.Accepted> added) {
-        Set<String> open = added.stream().flatMap(entry -> entry.with().stream())
+        Set<String> open = added.stream()
+                .flatMap(entry -> entry.with().stream())
                 .filter(fact -> runs.values().stream().flatMap(List::stream).noneMatch(one -> one.pinsDown(fact)))
                 .collect(Collectors.toCollection(HashSet::new));
         List<String> lines = new ArrayList<>();
-        runs.forEach((run, findings) -> findings.stream().flatMap(RunFinding::guesses).filter(open::remove)
+        runs.forEach((run, findings) -> findings.stream()
+                .flatMap(RunFinding::guesses)
+                .filter(open::remove)
                 .forEach(fact -> lines.add("\"" + fact + "\" is a guess, because other faults explain the history too."
                         + " To test it, shrink " + run + " and accept the result instead.")));
         return lines;

@@ -10,12 +10,25 @@ import java.util.function.ToLongFunction;
 
 /** What many runs have more of than one. */
 public enum Amount {
-    OPERATIONS("operations", "operation", "operations", judgement -> judgement.counts().operations()),
+    OPERATIONS(
+            "operations",
+            "operation",
+            "operations",
+            judgement -> judgement.counts().operations()),
     /** Those with evidence that they took effect. */
-    FAULTS("faults", "fault took effect", "faults took effect",
-            judgement -> faults(judgement).values().stream().mapToLong(Long::longValue).sum()),
+    FAULTS(
+            "faults",
+            "fault took effect",
+            "faults took effect",
+            judgement -> faults(judgement).values().stream()
+                    .mapToLong(Long::longValue)
+                    .sum()),
     /** A run's first leader is no change. */
-    LEADER_CHANGES("leaderChanges", "leader change", "leader changes", judgement -> Math.max(0, judgement.availability().leaderChanges().size() - 1));
+    LEADER_CHANGES(
+            "leaderChanges",
+            "leader change",
+            "leader changes",
+            judgement -> Math.max(0, judgement.availability().leaderChanges().size() - 1));
 
     private final String text;
     private final String one;
@@ -43,10 +56,14 @@ public enum Amount {
     static Map<String, Long> faults(Judgement judgement) {
         SweepTally sweep = SweepTally.in(judgement);
         // A run that stands for a failed sweep is one of its states, whose crash the tally has counted.
-        long endNanos = sweep.failed() > 0 && judgement.run().get(RunHeader.CRASH_POINT) instanceof Map<?, ?> point
-                && point.get("nanos") instanceof Number nanos ? nanos.longValue() : Long.MAX_VALUE;
+        long endNanos = sweep.failed() > 0
+                        && judgement.run().get(RunHeader.CRASH_POINT) instanceof Map<?, ?> point
+                        && point.get("nanos") instanceof Number nanos
+                ? nanos.longValue()
+                : Long.MAX_VALUE;
         Map<String, Long> faults = new TreeMap<>(Map.of("power-cut", sweep.powerCuts(), "kill", sweep.kills()));
-        judgement.faults().stream().filter(fault -> fault.effective() && fault.injectedNanos() < endNanos)
+        judgement.faults().stream()
+                .filter(fault -> fault.effective() && fault.injectedNanos() < endNanos)
                 .forEach(fault -> faults.merge(fault.kind(), 1L, Long::sum));
         faults.values().removeIf(count -> count == 0);
         return faults;

@@ -22,29 +22,45 @@ final class AssertionDemands {
     }
 
     private static Map<String, Integer> runsByMessage(List<WeighedRun> runs) {
-        return AssertionCoverage.of(runs.stream().map(run -> run.run().judgement()).toList()).runs();
+        return AssertionCoverage.of(
+                        runs.stream().map(run -> run.run().judgement()).toList())
+                .runs();
     }
 
     static List<Finding> findings(List<String> demanded, CandidateRuns runs) {
         var demands = new AssertionDemands(runs);
-        return demanded.stream().flatMap(message -> message.equals(ALL) ? demands.all().stream()
-                : Stream.of(demands.one(message))).distinct().toList();
+        return demanded.stream()
+                .flatMap(message -> message.equals(ALL) ? demands.all().stream() : Stream.of(demands.one(message)))
+                .distinct()
+                .toList();
     }
 
     private List<Finding> all() {
         if (known.isEmpty()) {
             return List.of(finding(ALL, false, "No run reported an assertion to meet. Enable the SDK in the build."));
         }
-        List<Finding> unmet = known.stream().map(this::one).filter(each -> each.verdict() != Verdict.VALID).toList();
-        return !unmet.isEmpty() ? unmet : List.of(finding(ALL, true,
-                "The counted runs met every known assertion, of " + Units.count(known.size()) + "."));
+        List<Finding> unmet = known.stream()
+                .map(this::one)
+                .filter(each -> each.verdict() != Verdict.VALID)
+                .toList();
+        return !unmet.isEmpty()
+                ? unmet
+                : List.of(finding(
+                        ALL,
+                        true,
+                        "The counted runs met every known assertion, of " + Units.count(known.size()) + "."));
     }
 
     private Finding one(String message) {
         int runs = counted.getOrDefault(message, 0);
-        return finding(message, runs > 0, runs > 0 ? Units.count(runs, "counted run") + " met it."
-                : known.contains(message) ? "No counted run met it, and the policy demands that one does."
-                : "No run reported a sometimes, reachable or always assertion with exactly this message.");
+        return finding(
+                message,
+                runs > 0,
+                runs > 0
+                        ? Units.count(runs, "counted run") + " met it."
+                        : known.contains(message)
+                                ? "No counted run met it, and the policy demands that one does."
+                                : "No run reported a sometimes, reachable or always assertion with exactly this message.");
     }
 
     private static Finding finding(String subject, boolean isMet, String says) {

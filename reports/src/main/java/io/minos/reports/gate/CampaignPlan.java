@@ -15,15 +15,21 @@ import java.util.Optional;
  * @param set the values of a hunt's {@code --set}; empty if it has none, or did not record them
  * @param copiedFrom the suite's name if the directory has only copies of its runs; otherwise empty
  */
-public record CampaignPlan(Path directory, String suiteSha256, List<Slot> runs, String unreadable,
-        List<String> missingShards, String set, String copiedFrom) {
+public record CampaignPlan(
+        Path directory,
+        String suiteSha256,
+        List<Slot> runs,
+        String unreadable,
+        List<String> missingShards,
+        String set,
+        String copiedFrom) {
     public CampaignPlan {
         runs = List.copyOf(runs);
         missingShards = List.copyOf(missingShards);
     }
 
-    public CampaignPlan(Path directory, String suiteSha256, List<Slot> runs, String unreadable,
-            List<String> missingShards) {
+    public CampaignPlan(
+            Path directory, String suiteSha256, List<Slot> runs, String unreadable, List<String> missingShards) {
         this(directory, suiteSha256, runs, unreadable, missingShards, "", "");
     }
 
@@ -42,8 +48,8 @@ public record CampaignPlan(Path directory, String suiteSha256, List<Slot> runs, 
      * @param violationLost whether the campaign recorded it as invalid, and the gate was not given that run
      * @param disappeared whether the campaign started it, recorded neither a pass nor a violation, and has it no more
      */
-    public record Slot(String name, String target, Optional<RecordedRun> run, boolean violationLost,
-            boolean disappeared) {
+    public record Slot(
+            String name, String target, Optional<RecordedRun> run, boolean violationLost, boolean disappeared) {
         public Slot(String name, String target, Optional<RecordedRun> run, boolean violationLost) {
             this(name, target, run, violationLost, false);
         }

@@ -34,30 +34,48 @@ final class Campaigns {
     static List<Finding> findings(List<CampaignPlan> plans, Candidate candidate) {
         Campaigns campaigns = new Campaigns(candidate);
         List<Finding> findings = new ArrayList<>();
-        plans.stream().filter(plan -> !plan.unreadable().isEmpty()).forEach(plan -> findings.add(new Finding(RULE, "",
-                Verdict.UNKNOWN, "It is not known whether a campaign is complete: " + plan.unreadable())));
-        plans.stream().filter(plan -> plan.unreadable().isEmpty())
+        plans.stream()
+                .filter(plan -> !plan.unreadable().isEmpty())
+                .forEach(plan -> findings.add(new Finding(
+                        RULE,
+                        "",
+                        Verdict.UNKNOWN,
+                        "It is not known whether a campaign is complete: " + plan.unreadable())));
+        plans.stream()
+                .filter(plan -> plan.unreadable().isEmpty())
                 .collect(groupingBy(CampaignPlan::suiteSha256, LinkedHashMap::new, toList()))
-                .values().forEach(shards -> campaigns.finding(shards).ifPresent(findings::add));
+                .values()
+                .forEach(shards -> campaigns.finding(shards).ifPresent(findings::add));
         return findings;
     }
 
     /** Returns nothing if the suite has run other builds only. A directory without runs may be anybody's. */
     private Optional<Finding> finding(List<CampaignPlan> all) {
-        List<CampaignPlan> shards = all.stream().filter(plan -> hasOwnRun(plan) || !hasRun(plan)).toList();
+        List<CampaignPlan> shards =
+                all.stream().filter(plan -> hasOwnRun(plan) || !hasRun(plan)).toList();
         if (shards.isEmpty()) {
             return Optional.empty();
         }
-        Set<String> ownTargets = shards.stream().flatMap(plan -> plan.runs().stream()).filter(this::isOwn)
-                .map(Slot::target).collect(toSet());
-        // Without a run of the candidate, the runs of other builds say nothing of what it has yet to do.
-        Map<String, List<Slot>> byName = (ownTargets.isEmpty() ? shards : all).stream()
+        Set<String> ownTargets = shards.stream()
                 .flatMap(plan -> plan.runs().stream())
-                .collect(groupingBy(Slot::name, LinkedHashMap::new, toList()));
-        Set<String> lost = shards.stream().flatMap(plan -> plan.runs().stream()).filter(Slot::violationLost)
-                .map(Slot::name).collect(toSet());
-        Set<String> disappeared = shards.stream().flatMap(plan -> plan.runs().stream()).filter(Slot::disappeared)
-                .map(Slot::name).collect(toSet());
+                .filter(this::isOwn)
+                .map(Slot::target)
+                .collect(toSet());
+        // Without a run of the candidate, the runs of other builds say nothing of what it has yet to do.
+        Map<String, List<Slot>> byName = (ownTargets.isEmpty() ? shards : all)
+                .stream()
+                        .flatMap(plan -> plan.runs().stream())
+                        .collect(groupingBy(Slot::name, LinkedHashMap::new, toList()));
+        Set<String> lost = shards.stream()
+                .flatMap(plan -> plan.runs().stream())
+                .filter(Slot::violationLost)
+                .map(Slot::name)
+                .collect(toSet());
+        Set<String> disappeared = shards.stream()
+                .flatMap(plan -> plan.runs().stream())
+                .filter(Slot::disappeared)
+                .map(Slot::name)
+                .collect(toSet());
         List<Place> missing = new ArrayList<>();
         byName.forEach((name, slots) -> {
             if (lost.contains(name)) {
@@ -66,7 +84,8 @@ final class Campaigns {
                 missing.add(new Place(name, "it was started and has disappeared"));
             } else if (slots.stream().allMatch(slot -> slot.run().isEmpty())) {
                 missing.add(new Place(name, ""));
-            } else if (ownTargets.contains(slots.get(0).target()) && slots.stream().noneMatch(this::isOwn)) {
+            } else if (ownTargets.contains(slots.get(0).target())
+                    && slots.stream().noneMatch(this::isOwn)) {
                 missing.add(new Place(name, "it was run on another build"));
             }
         });
@@ -76,17 +95,31 @@ final class Campaigns {
                 + (shards.size() == 1 ? "" : " and " + Units.count(shards.size() - 1, "other place"));
         List<String> missingShards = shards.get(0).missingShards();
         if (missing.isEmpty() && !missingShards.isEmpty()) {
-            return Optional.of(new Finding(RULE, "", Verdict.UNKNOWN, campaign + " lacks " + Units.count(missingShards.size(), "shard")
-                    + ". Give the gate all of its directories.", missingShards.stream().map(shard -> new Place("shard " + shard, "")).toList()));
+            return Optional.of(new Finding(
+                    RULE,
+                    "",
+                    Verdict.UNKNOWN,
+                    campaign + " lacks " + Units.count(missingShards.size(), "shard")
+                            + ". Give the gate all of its directories.",
+                    missingShards.stream()
+                            .map(shard -> new Place("shard " + shard, ""))
+                            .toList()));
         }
         String runs = Units.count(byName.size(), "run");
-        String remedy = !lost.isEmpty() ? "Restore the run that was invalid; a rerun does not replace it."
-                : !disappeared.isEmpty() ? "Restore the run that has disappeared; a rerun does not replace it."
-                : "Finish it, or give the gate all of its directories.";
-        return Optional.of(missing.isEmpty()
-                ? new Finding(RULE, "", Verdict.VALID, campaign + " is complete, with " + runs + ".")
-                : new Finding(RULE, "", Verdict.UNKNOWN, campaign + " lacks " + Units.count(missing.size()) + " of its "
-                        + runs + ". " + remedy, missing));
+        String remedy = !lost.isEmpty()
+                ? "Restore the run that was invalid; a rerun does not replace it."
+                : !disappeared.isEmpty()
+                        ? "Restore the run that has disappeared; a rerun does not replace it."
+                        : "Finish it, or give the gate all of its directories.";
+        return Optional.of(
+                missing.isEmpty()
+                        ? new Finding(RULE, "", Verdict.VALID, campaign + " is complete, with " + runs + ".")
+                        : new Finding(
+                                RULE,
+                                "",
+                                Verdict.UNKNOWN,
+                                campaign + " lacks " + Units.count(missing.size()) + " of its " + runs + ". " + remedy,
+                                missing));
     }
 
     private static boolean hasRun(CampaignPlan plan) {
@@ -99,8 +132,12 @@ final class Campaigns {
 
     /** A planned upgrade run has been done as planned whether it starts or ends on the candidate. */
     private boolean isOwn(Slot slot) {
-        return slot.run().map(Provenance::new).filter(run -> run.plantedBug().isEmpty())
-                .filter(run -> run.candidate().equals(candidate) ? BuildMatch.in(run.facts()).objection().isEmpty()
-                        : run.initial().equals(candidate)).isPresent();
+        return slot.run()
+                .map(Provenance::new)
+                .filter(run -> run.plantedBug().isEmpty())
+                .filter(run -> run.candidate().equals(candidate)
+                        ? BuildMatch.in(run.facts()).objection().isEmpty()
+                        : run.initial().equals(candidate))
+                .isPresent();
     }
 }

@@ -46,11 +46,18 @@ final class CandidateRuns {
         this.own = all.stream().filter(run -> isOwn(run.provenance())).toList();
         for (WeighedRun run : own) {
             Optional<String> settings = Optional.of(run.match().otherSettings()).filter(why -> !why.isEmpty());
-            run.provenance().buildDoubt().or(() -> settings).or(() -> age(run.provenance(), limits, now))
-                    .or(() -> length(run, limits, names)).ifPresent(why -> excluded.put(run, why));
+            run.provenance()
+                    .buildDoubt()
+                    .or(() -> settings)
+                    .or(() -> age(run.provenance(), limits, now))
+                    .or(() -> length(run, limits, names))
+                    .ifPresent(why -> excluded.put(run, why));
         }
-        this.undecided = own.stream().filter(run -> !run.decided() && !excluded.containsKey(run)).toList();
-        undecided.forEach(run -> excluded.put(run, "It gave no verdict: " + run.undecided().says()));
+        this.undecided = own.stream()
+                .filter(run -> !run.decided() && !excluded.containsKey(run))
+                .toList();
+        undecided.forEach(run ->
+                excluded.put(run, "It gave no verdict: " + run.undecided().says()));
         excludeRepeats(names);
         this.counted = own.stream().filter(run -> !excluded.containsKey(run)).toList();
     }
@@ -94,7 +101,9 @@ final class CandidateRuns {
     }
 
     boolean isOwn(Provenance run) {
-        return run.plantedBug().isEmpty() && !run.isMixed() && run.candidate().equals(candidate)
+        return run.plantedBug().isEmpty()
+                && !run.isMixed()
+                && run.candidate().equals(candidate)
                 && BuildMatch.in(run.facts()).objection().isEmpty();
     }
 
@@ -109,7 +118,9 @@ final class CandidateRuns {
 
     /** Returns the INVALID ones among them that are not its own. */
     List<WeighedRun> suspects() {
-        return involved().filter(run -> run.verdict() == Verdict.INVALID && !isOwn(run.provenance())).toList();
+        return involved()
+                .filter(run -> run.verdict() == Verdict.INVALID && !isOwn(run.provenance()))
+                .toList();
     }
 
     private boolean mayInvolve(Provenance run) {
@@ -120,28 +131,41 @@ final class CandidateRuns {
             passed.remove(build.version());
         }
         Optional<Set<String>> compared = BuildMatch.in(run.facts()).mayBeOf();
-        if (compared.isPresent() && own.stream().anyMatch(each -> each.match().mayBeOf().isPresent())) {
+        if (compared.isPresent()
+                && own.stream().anyMatch(each -> each.match().mayBeOf().isPresent())) {
             return compared.get().contains(candidate.sha256())
                     || (build.store().equals(candidate.store()) && passed.contains(candidate.version()));
         }
-        boolean unidentified = build.version().isEmpty() && (build.sha256().isEmpty() || candidate.sha256().isEmpty());
-        return mayBe(build) || mayBe(run.initial()) || build.store().isEmpty() || sharesDeclaredFiles(run)
+        boolean unidentified = build.version().isEmpty()
+                && (build.sha256().isEmpty() || candidate.sha256().isEmpty());
+        return mayBe(build)
+                || mayBe(run.initial())
+                || build.store().isEmpty()
+                || sharesDeclaredFiles(run)
                 || (build.store().equals(candidate.store())
                         && (run.isMixed() || unidentified || passed.contains(candidate.version())));
     }
 
     /** A run that was interrupted, is older or saw only a part of its build cannot be told from the candidate's. */
     private boolean sharesDeclaredFiles(Provenance run) {
-        boolean sawWholeBuild = run.facts().containsKey(Provenance.BUILD) && run.buildDoubt().isEmpty();
-        return !sawWholeBuild && run.candidate().name().equals(candidate.name()) && (run.endedBeforeBuild()
-                || own.stream().anyMatch(each -> each.provenance().declaredSha256().equals(run.declaredSha256())));
+        boolean sawWholeBuild =
+                run.facts().containsKey(Provenance.BUILD) && run.buildDoubt().isEmpty();
+        return !sawWholeBuild
+                && run.candidate().name().equals(candidate.name())
+                && (run.endedBeforeBuild()
+                        || own.stream()
+                                .anyMatch(each ->
+                                        each.provenance().declaredSha256().equals(run.declaredSha256())));
     }
 
     /** Two scenario files may start the same files, and each then gives the store its own name. */
     private boolean mayBe(Candidate build) {
-        return build.equals(candidate) || (!build.sha256().isEmpty() && build.sha256().equals(candidate.sha256())
+        return build.equals(candidate)
+                || (!build.sha256().isEmpty()
+                        && build.sha256().equals(candidate.sha256())
                         && build.version().equals(candidate.version()))
-                || (build.name().equals(candidate.name()) && (build.sha256().isEmpty() || candidate.sha256().isEmpty()));
+                || (build.name().equals(candidate.name())
+                        && (build.sha256().isEmpty() || candidate.sha256().isEmpty()));
     }
 
     private static Optional<String> age(Provenance run, RunLimits limits, Instant now) {
@@ -153,7 +177,8 @@ final class CandidateRuns {
             if (age.plus(CLOCK_SKEW_MAX).isNegative()) {
                 return Optional.of("It started in the future, so its age is unknown. Check the clocks.");
             }
-            return age.compareTo(maxAge) <= 0 ? Optional.empty()
+            return age.compareTo(maxAge) <= 0
+                    ? Optional.empty()
                     : Optional.of("It is " + Times.span(age) + " old; maxAge is " + Times.span(maxAge) + ".");
         });
     }
@@ -166,32 +191,38 @@ final class CandidateRuns {
                     .map(least -> "It does not say how long it was, and the policy has a minDuration.");
         }
         long millis = run.provenance().duration().get().toMillis();
-        return demanded.or(() -> names.statedDuration(run.run())).map(Duration::toMillis)
-                .filter(least -> millis < least).map(Units::millis)
-                .map(least -> "Its load lasted " + Units.millis(millis) + (demanded.isPresent()
-                        ? "; minDuration is " + least + "."
-                        : " of its scenario's " + least + ". To count it, give the policy a minDuration."));
+        return demanded.or(() -> names.statedDuration(run.run()))
+                .map(Duration::toMillis)
+                .filter(least -> millis < least)
+                .map(Units::millis)
+                .map(least -> "Its load lasted " + Units.millis(millis)
+                        + (demanded.isPresent()
+                                ? "; minDuration is " + least + "."
+                                : " of its scenario's " + least + ". To count it, give the policy a minDuration."));
     }
 
     /** An upgrade makes another run of the same scenario and seed. */
     private void excludeRepeats(ScenarioNames names) {
         Map<List<Object>, WeighedRun> first = new HashMap<>();
         List<WeighedRun> seeded = own.stream()
-                .filter(run -> !excluded.containsKey(run) && !run.run().seed().isEmpty()).sorted(PREFERRED).toList();
+                .filter(run -> !excluded.containsKey(run) && !run.run().seed().isEmpty())
+                .sorted(PREFERRED)
+                .toList();
         for (WeighedRun run : seeded) {
             Provenance provenance = run.provenance();
             String content = provenance.scenarioSha256();
             WeighedRun same = null;
             // A renamed copy of a file has the same content, and a run without a digest has only its name.
-            for (String scenario : content.isEmpty() ? List.of(names.label(run.run()))
-                    : List.of(names.label(run.run()), content)) {
+            for (String scenario :
+                    content.isEmpty() ? List.of(names.label(run.run())) : List.of(names.label(run.run()), content)) {
                 WeighedRun earlier = first.putIfAbsent(
                         List.of(scenario, run.run().seed(), provenance.initial(), provenance.upgradedTo()), run);
                 same = same == null ? earlier : same;
             }
             if (same != null) {
                 repeats.add(run);
-                excluded.put(run, "It repeats the scenario and seed of " + same.run().directory() + ".");
+                excluded.put(
+                        run, "It repeats the scenario and seed of " + same.run().directory() + ".");
             }
         }
     }

@@ -50,23 +50,39 @@ public record CoverageDemand(String subject, List<String> rows, long times, List
 
     private Finding finding(ApiCoverage coverage, long runsWithoutTable) {
         List<Count> counts = counts(coverage);
-        List<Count> tooFew = counts.stream().filter(count -> count.answered < times).toList();
+        List<Count> tooFew =
+                counts.stream().filter(count -> count.answered < times).toList();
         String title = subject + (faultKinds.isEmpty() ? "" : " under " + String.join(", ", faultKinds));
         String demands = "; the policy demands " + Units.count(times) + ".";
         if (tooFew.isEmpty()) {
-            Count least = counts.stream().min(Comparator.comparingLong(Count::answered)).orElseThrow();
-            return new Finding(RULE, title, Verdict.VALID, (counts.size() == 1 ? "It" : "The rarest, " + least.name()
-                    + ",") + " was answered " + Units.count(least.answered, "time") + demands);
+            Count least = counts.stream()
+                    .min(Comparator.comparingLong(Count::answered))
+                    .orElseThrow();
+            return new Finding(
+                    RULE,
+                    title,
+                    Verdict.VALID,
+                    (counts.size() == 1 ? "It" : "The rarest, " + least.name() + ",") + " was answered "
+                            + Units.count(least.answered, "time") + demands);
         }
         String hint = hint(coverage, tooFew, runsWithoutTable);
         if (counts.size() == 1) {
             Count only = counts.get(0);
-            return new Finding(RULE, title, Verdict.UNKNOWN, (only.sent == 0 ? "It was never sent"
-                    : "It was sent " + Units.count(only.sent, "time") + " and answered "
-                            + Units.count(only.answered, "time")) + demands + hint);
+            return new Finding(
+                    RULE,
+                    title,
+                    Verdict.UNKNOWN,
+                    (only.sent == 0
+                                    ? "It was never sent"
+                                    : "It was sent " + Units.count(only.sent, "time") + " and answered "
+                                            + Units.count(only.answered, "time"))
+                            + demands
+                            + hint);
         }
-        String named = tooFew.stream().limit(NAMED_MAX)
-                .map(count -> count.name() + " (" + count.figures() + ")").collect(Collectors.joining(", "));
+        String named = tooFew.stream()
+                .limit(NAMED_MAX)
+                .map(count -> count.name() + " (" + count.figures() + ")")
+                .collect(Collectors.joining(", "));
         String more = tooFew.size() > NAMED_MAX ? " and " + Units.count(tooFew.size() - NAMED_MAX) + " more" : "";
         return new Finding(RULE, title, Verdict.UNKNOWN, "Answered too rarely: " + named + more + demands + hint);
     }
@@ -78,7 +94,10 @@ public record CoverageDemand(String subject, List<String> rows, long times, List
             if (faultKinds.isEmpty()) {
                 counts.add(new Count(name, "", row.answered(), row.sent()));
             }
-            faultKinds.forEach(kind -> counts.add(new Count(name, kind, row.answeredUnder().getOrDefault(kind, 0L),
+            faultKinds.forEach(kind -> counts.add(new Count(
+                    name,
+                    kind,
+                    row.answeredUnder().getOrDefault(kind, 0L),
                     row.sentUnder().getOrDefault(kind, 0L))));
         }
         return counts;
@@ -86,15 +105,23 @@ public record CoverageDemand(String subject, List<String> rows, long times, List
 
     private String hint(ApiCoverage coverage, List<Count> tooFew, long runsWithoutTable) {
         StringBuilder hint = new StringBuilder();
-        tooFew.stream().map(Count::row).filter(name -> !coverage.row(name).reason().isEmpty()).findFirst()
-                .ifPresent(name -> hint.append(" No workload sends " + name + ". " + coverage.row(name).reason()));
-        List<String> absent = faultKinds.stream().filter(kind -> !coverage.faultKinds().contains(kind)).toList();
+        tooFew.stream()
+                .map(Count::row)
+                .filter(name -> !coverage.row(name).reason().isEmpty())
+                .findFirst()
+                .ifPresent(name -> hint.append(
+                        " No workload sends " + name + ". " + coverage.row(name).reason()));
+        List<String> absent = faultKinds.stream()
+                .filter(kind -> !coverage.faultKinds().contains(kind))
+                .toList();
         if (!absent.isEmpty() && !coverage.isEmpty()) {
-            hint.append(" No counted run sent anything under an effective ").append(String.join(" or ", absent))
+            hint.append(" No counted run sent anything under an effective ")
+                    .append(String.join(" or ", absent))
                     .append(" fault.");
         }
         if (runsWithoutTable > 0) {
-            hint.append(" There is no coverage table in ").append(Units.count(runsWithoutTable, "counted run"))
+            hint.append(" There is no coverage table in ")
+                    .append(Units.count(runsWithoutTable, "counted run"))
                     .append(": an older Minos wrote none, and a store that does not speak etcd's API has none.");
         }
         return hint.toString();

@@ -27,7 +27,9 @@ final class CoverageTable {
         }
         page.open("p", "class", "key").leaf("span", "A number counts:");
         key(page, "held", "runs in which the check held");
-        List<Cell> cells = coverage.rows().stream().flatMap(row -> row.checks().values().stream()).toList();
+        List<Cell> cells = coverage.rows().stream()
+                .flatMap(row -> row.checks().values().stream())
+                .toList();
         if (cells.stream().anyMatch(cell -> cell.violated() > 0)) {
             key(page, "violated", "runs that violated it (✗)");
         }
@@ -44,7 +46,10 @@ final class CoverageTable {
     }
 
     private static void table(Markup page, List<Row> rows, List<String> checks, List<String> faults) {
-        page.open("div", "class", "scroll").open("table", "class", "matrix").open("thead").open("tr");
+        page.open("div", "class", "scroll")
+                .open("table", "class", "matrix")
+                .open("thead")
+                .open("tr");
         page.leaf("td", "", "colspan", 4);
         group(page, "Checks", checks);
         group(page, "Faults", faults);
@@ -55,16 +60,23 @@ final class CoverageTable {
         page.close().close().open("tbody");
         for (Row row : rows) {
             boolean lacking = row.runs() < row.demanded();
-            page.open("tr").leaf("th", row.scenario(), "scope", "row")
-                    .leaf("td", Units.count(row.runs()) + (lacking ? " of " + Units.count(row.demanded()) : ""),
-                            "class", lacking ? "number lacking" : "number")
+            page.open("tr")
+                    .leaf("th", row.scenario(), "scope", "row")
+                    .leaf(
+                            "td",
+                            Units.count(row.runs()) + (lacking ? " of " + Units.count(row.demanded()) : ""),
+                            "class",
+                            lacking ? "number lacking" : "number")
                     .leaf("td", row.length(), "class", "number")
                     .leaf("td", Units.count(row.operations()), "class", "number");
             checks.forEach(check -> check(page, row.checks().get(check), edge(checks, check)));
             for (String kind : faults) {
                 long count = row.faults().getOrDefault(kind, 0L);
-                page.leaf("td", count == 0 ? "·" : Units.count(count),
-                        "class", (count == 0 ? "cell none" : "cell hit") + edge(faults, kind));
+                page.leaf(
+                        "td",
+                        count == 0 ? "·" : Units.count(count),
+                        "class",
+                        (count == 0 ? "cell none" : "cell hit") + edge(faults, kind));
             }
             page.close();
         }
@@ -72,8 +84,15 @@ final class CoverageTable {
     }
 
     private static void headings(Markup page, String noun, List<String> names) {
-        names.forEach(name -> page.leaf("th", Markup.of("span", name), "scope", "col", "class",
-                "upright" + edge(names, name), "title", noun + name));
+        names.forEach(name -> page.leaf(
+                "th",
+                Markup.of("span", name),
+                "scope",
+                "col",
+                "class",
+                "upright" + edge(names, name),
+                "title",
+                noun + name));
     }
 
     private static void group(Markup page, String title, List<String> columns) {

@@ -25,13 +25,22 @@ import java.util.stream.Stream;
  * @param runs all that the gate was given, counted or not
  * @param triage the bugs in the candidates' runs
  */
-public record Decision(String policy, LocalDate day, List<Finding> findings, List<WaiverUse> waivers, Sensitivity clean,
-        List<CandidateSummary> candidates, List<ListedRun> runs, Triage triage) {
+public record Decision(
+        String policy,
+        LocalDate day,
+        List<Finding> findings,
+        List<WaiverUse> waivers,
+        Sensitivity clean,
+        List<CandidateSummary> candidates,
+        List<ListedRun> runs,
+        Triage triage) {
     /** So many bugs or other reasons are named in the decision's sentence. */
     private static final int NAMED_MAX = 2;
 
     public Decision {
-        findings = findings.stream().sorted(Comparator.comparing(Finding::verdict).reversed()).toList();
+        findings = findings.stream()
+                .sorted(Comparator.comparing(Finding::verdict).reversed())
+                .toList();
         waivers = List.copyOf(waivers);
         candidates = List.copyOf(candidates);
         runs = List.copyOf(runs);
@@ -52,7 +61,10 @@ public record Decision(String policy, LocalDate day, List<Finding> findings, Lis
 
     /** Returns the words, and for a SHIP that rests on waivers how many: {@code SHIP WITH 2 WAIVERS}. */
     public String headline() {
-        long count = waiversInForce().stream().map(use -> use.waiver().subject()).distinct().count();
+        long count = waiversInForce().stream()
+                .map(use -> use.waiver().subject())
+                .distinct()
+                .count();
         return restsOnWaivers() ? "SHIP WITH " + Units.count(count) + (count == 1 ? " WAIVER" : " WAIVERS") : words();
     }
 
@@ -66,12 +78,16 @@ public record Decision(String policy, LocalDate day, List<Finding> findings, Lis
     }
 
     List<WaiverUse> waiversInForce() {
-        return waivers.stream().filter(use -> use.state() == WaiverUse.State.IN_FORCE).toList();
+        return waivers.stream()
+                .filter(use -> use.state() == WaiverUse.State.IN_FORCE)
+                .toList();
     }
 
     /** Returns the findings that keep the release back. */
     List<Finding> reasons() {
-        return findings.stream().filter(finding -> finding.verdict() != Verdict.VALID).toList();
+        return findings.stream()
+                .filter(finding -> finding.verdict() != Verdict.VALID)
+                .toList();
     }
 
     /** Returns the bugs that keep the release back. Without waivers, those that the store's profile knows do so too. */
@@ -90,7 +106,9 @@ public record Decision(String policy, LocalDate day, List<Finding> findings, Lis
     /** Returns the findings that keep the release back, and that {@link #blockingBugs} do not stand for. */
     public List<Finding> otherReasons() {
         boolean hasBugs = !blockingBugs().isEmpty();
-        return reasons().stream().filter(finding -> !hasBugs || !finding.isViolation()).toList();
+        return reasons().stream()
+                .filter(finding -> !hasBugs || !finding.isViolation())
+                .toList();
     }
 
     /** Returns the doubts that the policy waives, which say why a SHIP is worth less. */
@@ -102,8 +120,12 @@ public record Decision(String policy, LocalDate day, List<Finding> findings, Lis
     public String describe(Triage.Item bug) {
         KnownBug known = bug.finding().knownBug();
         Set<String> listed = runs.stream().map(ListedRun::directory).collect(Collectors.toSet());
-        long seen = bug.runs().stream().map(run -> listed.contains(run) ? run
-                : WeighedRun.recordingOf(Path.of(run)).toString()).distinct().count();
+        long seen = bug.runs().stream()
+                .map(run -> listed.contains(run)
+                        ? run
+                        : WeighedRun.recordingOf(Path.of(run)).toString())
+                .distinct()
+                .count();
         List<String> sentences = new ArrayList<>(List.of(bug.finding().summary()));
         if (known != null) {
             sentences.add("The store is known to have this bug"
@@ -111,36 +133,57 @@ public record Decision(String policy, LocalDate day, List<Finding> findings, Lis
                     + (blockingBugs().contains(bug) ? "; it blocks the release until a waiver accepts it" : ""));
         }
         sentences.addAll(List.of(bug.note(), "It showed in " + Units.count(seen, "run")));
-        return sentences.stream().map(String::strip).filter(text -> !text.isEmpty())
-                .map(text -> text.endsWith(".") ? text : text + ".").collect(Collectors.joining(" "));
+        return sentences.stream()
+                .map(String::strip)
+                .filter(text -> !text.isEmpty())
+                .map(text -> text.endsWith(".") ? text : text + ".")
+                .collect(Collectors.joining(" "));
     }
 
     /** Returns a sentence on the runs that do not count, with the number that failed, or an empty text. */
     String uncounted() {
         List<ListedRun> aside = runs.stream().filter(run -> !run.counted()).toList();
-        long failed = aside.stream().filter(run -> run.outcome() == ListedRun.Outcome.INVALID).count();
-        return aside.isEmpty() ? "" : Units.count(aside.size(), "further run")
-                + (aside.size() == 1 ? " does" : " do") + " not count"
-                + (failed == 0 ? "." : ", of which " + Units.count(failed) + " failed.");
+        long failed = aside.stream()
+                .filter(run -> run.outcome() == ListedRun.Outcome.INVALID)
+                .count();
+        return aside.isEmpty()
+                ? ""
+                : Units.count(aside.size(), "further run")
+                        + (aside.size() == 1 ? " does" : " do") + " not count"
+                        + (failed == 0 ? "." : ", of which " + Units.count(failed) + " failed.");
     }
 
     /** Says why the decision fell. */
     public String sentence() {
-        String names = candidates.isEmpty() ? "this release" : candidates.stream()
-                .map(summary -> summary.candidate().name()).collect(Collectors.joining(" and "));
-        List<String> gists = otherReasons().stream().filter(finding -> finding.verdict() == verdict())
-                .map(Finding::gist).distinct().toList();
+        String names = candidates.isEmpty()
+                ? "this release"
+                : candidates.stream().map(summary -> summary.candidate().name()).collect(Collectors.joining(" and "));
+        List<String> gists = otherReasons().stream()
+                .filter(finding -> finding.verdict() == verdict())
+                .map(Finding::gist)
+                .distinct()
+                .toList();
         return switch (verdict()) {
-            case VALID -> restsOnWaivers() ? "The runs of " + names + " meet the policy only because "
-                    + (caveats().isEmpty() ? "bugs" : waivedBugs().isEmpty() ? "doubts" : "bugs and doubts")
-                    + " are waived" + clauses(Stream.concat(titles(waivedBugs()).stream(),
-                            caveats().stream().map(Finding::gist).distinct()).toList())
-                    : "No run found a bug in " + names + ", and the runs meet all that the policy demands.";
-            case INVALID -> (candidates.size() == 1 ? names : "This release") + " failed its tests"
-                    + clauses(Stream.concat(titles(blockingBugs()).stream(), gists.stream()).toList());
-            case UNKNOWN -> candidates.isEmpty()
-                    ? "The gate cannot tell that any run tested the build that is to ship."
-                    : "The tests of " + names + " are not enough to decide" + clauses(gists);
+            case VALID ->
+                restsOnWaivers()
+                        ? "The runs of " + names + " meet the policy only because "
+                                + (caveats().isEmpty() ? "bugs" : waivedBugs().isEmpty() ? "doubts" : "bugs and doubts")
+                                + " are waived"
+                                + clauses(Stream.concat(
+                                                titles(waivedBugs()).stream(),
+                                                caveats().stream()
+                                                        .map(Finding::gist)
+                                                        .distinct())
+                                        .toList())
+                        : "No run found a bug in " + names + ", and the runs meet all that the policy demands.";
+            case INVALID ->
+                (candidates.size() == 1 ? names : "This release") + " failed its tests"
+                        + clauses(Stream.concat(titles(blockingBugs()).stream(), gists.stream())
+                                .toList());
+            case UNKNOWN ->
+                candidates.isEmpty()
+                        ? "The gate cannot tell that any run tested the build that is to ship."
+                        : "The tests of " + names + " are not enough to decide" + clauses(gists);
         };
     }
 
@@ -150,7 +193,10 @@ public record Decision(String policy, LocalDate day, List<Finding> findings, Lis
 
     /** It gives no number, which would compete with the list of reasons that follows. */
     private static String clauses(List<String> all) {
-        return all.isEmpty() ? "." : all.stream().limit(NAMED_MAX)
-                .collect(Collectors.joining("; ", ": ", all.size() > NAMED_MAX ? "; and more." : "."));
+        return all.isEmpty()
+                ? "."
+                : all.stream()
+                        .limit(NAMED_MAX)
+                        .collect(Collectors.joining("; ", ": ", all.size() > NAMED_MAX ? "; and more." : "."));
     }
 }

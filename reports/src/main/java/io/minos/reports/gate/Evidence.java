@@ -14,7 +14,10 @@ import java.util.Set;
  * @param baseline the runs that the policy's performance is compared with; none, if it compares nothing
  * @param builtIn the scenarios that come with Minos, by their names in lower case
  */
-public record Evidence(RecordedRuns runs, List<CampaignPlan> campaigns, List<RecordedRun> baseline,
+public record Evidence(
+        RecordedRuns runs,
+        List<CampaignPlan> campaigns,
+        List<RecordedRun> baseline,
         Map<String, BuiltInScenario> builtIn) {
     public Evidence {
         campaigns = List.copyOf(campaigns);

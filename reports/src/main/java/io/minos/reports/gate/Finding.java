@@ -83,9 +83,11 @@ public record Finding(String rule, String subject, Verdict verdict, String says,
 
     /** Returns a clause that says why it keeps the release back. */
     String gist() {
-        return verdict == Verdict.INVALID && rule.equals("limits") ? "an outage lasted longer than the policy allows"
-                : verdict == Verdict.INVALID && rule.equals("performance") ? "it is slower than the policy allows"
-                : words().unmet();
+        return verdict == Verdict.INVALID && rule.equals("limits")
+                ? "an outage lasted longer than the policy allows"
+                : verdict == Verdict.INVALID && rule.equals("performance")
+                        ? "it is slower than the policy allows"
+                        : words().unmet();
     }
 
     private Words words() {
@@ -121,7 +123,15 @@ public record Finding(String rule, String subject, Verdict verdict, String says,
 
     /** With the first runs that show it, and how many more there are. */
     public String text() {
-        String runs = places.stream().limit(RUNS_MAX).map(place -> place.run() + (place.says().isEmpty() ? "" : " (" + place.says() + ")")).collect(Collectors.joining(", "));
-        return says + (places.isEmpty() ? "" : " Runs: " + runs + (places.size() > RUNS_MAX ? " and " + (places.size() - RUNS_MAX) + " more" : "") + ".");
+        String runs = places.stream()
+                .limit(RUNS_MAX)
+                .map(place -> place.run() + (place.says().isEmpty() ? "" : " (" + place.says() + ")"))
+                .collect(Collectors.joining(", "));
+        return says
+                + (places.isEmpty()
+                        ? ""
+                        : " Runs: " + runs
+                                + (places.size() > RUNS_MAX ? " and " + (places.size() - RUNS_MAX) + " more" : "")
+                                + ".");
     }
 }

@@ -24,12 +24,15 @@ public final class Gate {
         ScenarioNames names = new ScenarioNames(evidence.builtIn());
         Waivers inForce = new Waivers(policy.waivers(), today);
         List<WeighedRun> runs = WeighedRun.all(evidence.runs().runs(), inForce, policy.allowsLostWrites());
-        Selection selection = new Selection(evidence.runs().runs(), policy.targets().keySet(), picks);
+        Selection selection =
+                new Selection(evidence.runs().runs(), policy.targets().keySet(), picks);
         List<CandidateRuns> candidates = selection.candidates().keySet().stream()
-                .map(candidate -> new CandidateRuns(candidate, runs, policy.runLimits(), names, now)).toList();
+                .map(candidate -> new CandidateRuns(candidate, runs, policy.runLimits(), names, now))
+                .toList();
 
         List<Finding> findings = new ArrayList<>(selection.findings());
-        evidence.runs().unusable().stream().filter(each -> !each.isRun())
+        evidence.runs().unusable().stream()
+                .filter(each -> !each.isRun())
                 .filter(each -> candidates.isEmpty()
                         || candidates.stream().anyMatch(candidate -> candidate.isInvolved(each.provenance())))
                 .forEach(empty -> findings.add(new Finding("directories", "", Verdict.UNKNOWN, empty.why())));
@@ -41,22 +44,40 @@ public final class Gate {
                     .forEach(finding -> findings.add(finding.of(target)));
         }
         List<CandidateSummary> summaries = candidates.stream()
-                .map(candidate -> CandidateSummary.of(candidate, policy, evidence)).toList();
-        Sensitivity clean = summaries.stream().map(CandidateSummary::clean)
-                .min(Comparator.comparingLong(Sensitivity::runs)).orElse(new Sensitivity(0));
+                .map(candidate -> CandidateSummary.of(candidate, policy, evidence))
+                .toList();
+        Sensitivity clean = summaries.stream()
+                .map(CandidateSummary::clean)
+                .min(Comparator.comparingLong(Sensitivity::runs))
+                .orElse(new Sensitivity(0));
         List<WaiverUse> waivers = policy.waivers().stream()
-                .map(waiver -> WaiverUse.of(waiver, today, runsWith(waiver, candidates, findings))).toList();
-        return new Decision(policy.name(), today, findings, waivers, clean, summaries,
+                .map(waiver -> WaiverUse.of(waiver, today, runsWith(waiver, candidates, findings)))
+                .toList();
+        return new Decision(
+                policy.name(),
+                today,
+                findings,
+                waivers,
+                clean,
+                summaries,
                 ListedRun.all(runs, evidence.runs(), candidates, names),
-                inForce.triage(candidates.stream().flatMap(candidate -> candidate.ownWithStates().stream()).toList()));
+                inForce.triage(candidates.stream()
+                        .flatMap(candidate -> candidate.ownWithStates().stream())
+                        .toList()));
     }
 
     private static int runsWith(Waiver waiver, List<CandidateRuns> candidates, List<Finding> findings) {
         if (!waiver.doubt().isEmpty()) {
-            return findings.stream().filter(finding -> finding.isDoubt() && finding.subject().equals(waiver.doubt()))
-                    .mapToInt(finding -> finding.places().size()).sum();
+            return findings.stream()
+                    .filter(finding -> finding.isDoubt() && finding.subject().equals(waiver.doubt()))
+                    .mapToInt(finding -> finding.places().size())
+                    .sum();
         }
-        return (int) candidates.stream().flatMap(CandidateRuns::involved).filter(run -> Waivers.concerns(waiver, run))
-                .map(run -> WeighedRun.recordingOf(run.run().directory())).distinct().count();
+        return (int) candidates.stream()
+                .flatMap(CandidateRuns::involved)
+                .filter(run -> Waivers.concerns(waiver, run))
+                .map(run -> WeighedRun.recordingOf(run.run().directory()))
+                .distinct()
+                .count();
     }
 }

@@ -47,47 +47,83 @@ final class GatePage {
         header();
         page.open("main").section("What was tested", this::tested);
         if (!decision.candidates().isEmpty()) page.section("Limits of this evidence", this::limits);
-        waivers("Waivers without effect",
-                decision.waivers().stream().filter(use -> use.state() != WaiverUse.State.IN_FORCE).toList());
+        waivers(
+                "Waivers without effect",
+                decision.waivers().stream()
+                        .filter(use -> use.state() != WaiverUse.State.IN_FORCE)
+                        .toList());
         // The header names the bugs, so their violations and waivers are folded.
-        page.group("section", "", () -> page.fold("Violations and waivers in detail", () -> {
-            findings(Finding::isViolation);
-            waivers("Waivers in force", decision.waiversInForce());
-        }));
-        decision.candidates().forEach(summary -> section("Checks and faults by scenario", summary,
-                () -> CoverageTable.write(page, summary.coverage())));
+        page.group(
+                "section",
+                "",
+                () -> page.fold("Violations and waivers in detail", () -> {
+                    findings(Finding::isViolation);
+                    waivers("Waivers in force", decision.waiversInForce());
+                }));
+        decision.candidates()
+                .forEach(summary -> section(
+                        "Checks and faults by scenario", summary, () -> CoverageTable.write(page, summary.coverage())));
         runs("Counted", true, "Remarks");
         runs("Not counted", false, "Why not");
-        page.section("Demands that are met",
+        page.section(
+                "Demands that are met",
                 () -> findings(each -> each.verdict() == Verdict.VALID && !each.isViolation() && !each.isCaveat()));
         if (decision.rareBugs().isPresent()) decision.candidates().forEach(this::cleanRuns);
-        return page.close().open("footer").text("Written by ", Markup.code("minos gate"),
-                ". Policy: " + decision.policy() + ", on " + decision.day() + ".").close();
+        return page.close()
+                .open("footer")
+                .text(
+                        "Written by ",
+                        Markup.code("minos gate"),
+                        ". Policy: " + decision.policy() + ", on " + decision.day() + ".")
+                .close();
     }
 
     private void section(String title, CandidateSummary summary, Runnable content) {
-        String suffix = decision.candidates().size() > 1 ? ": " + summary.candidate().id() : "";
-        page.open("section").leaf("h2", title + suffix).group("div", "", content).close();
+        String suffix =
+                decision.candidates().size() > 1 ? ": " + summary.candidate().id() : "";
+        page.open("section")
+                .leaf("h2", title + suffix)
+                .group("div", "", content)
+                .close();
     }
 
     private void header() {
-        Page.openHeader(page, decision.verdict(), decision.restsOnWaivers() ? " with-waivers" : "", decision.headline(),
-                "Minos gate", decision.policy(), "decided on " + decision.day()).styled("lead", decision.sentence());
+        Page.openHeader(
+                        page,
+                        decision.verdict(),
+                        decision.restsOnWaivers() ? " with-waivers" : "",
+                        decision.headline(),
+                        "Minos gate",
+                        decision.policy(),
+                        "decided on " + decision.day())
+                .styled("lead", decision.sentence());
         List<Runnable> reasons = new ArrayList<>();
         decision.blockingBugs().forEach(bug -> reasons.add(() -> bug(bug, false)));
         decision.otherReasons().forEach(finding -> reasons.add(() -> finding(finding)));
         decision.waivedBugs().forEach(bug -> reasons.add(() -> bug(bug, true)));
         int open = reasons.size() <= REASONS_OPEN_MAX + 1 ? reasons.size() : REASONS_OPEN_MAX;
         reasons.stream().limit(open).forEach(Runnable::run);
-        page.fold(Units.count(reasons.size() - open) + " more", () -> reasons.stream().skip(open).forEach(Runnable::run))
+        page.fold(
+                        Units.count(reasons.size() - open) + " more",
+                        () -> reasons.stream().skip(open).forEach(Runnable::run))
                 .close();
     }
 
     private void bug(Triage.Item bug, boolean isWaived) {
-        openFinding(Verdict.INVALID, isWaived, (isWaived ? "Waived: " : "") + bug.finding().title())
-                .paragraph(decision.describe(bug)).list("", List.of(
-                        new Markup().text("Example: ", link(bug.runs().getFirst())),
-                        new Markup().text("Name for a waiver: ", TriageText.name(bug.id(), bug.finding().knownBug()))))
+        openFinding(
+                        Verdict.INVALID,
+                        isWaived,
+                        (isWaived ? "Waived: " : "") + bug.finding().title())
+                .paragraph(decision.describe(bug))
+                .list(
+                        "",
+                        List.of(
+                                new Markup().text("Example: ", link(bug.runs().getFirst())),
+                                new Markup()
+                                        .text(
+                                                "Name for a waiver: ",
+                                                TriageText.name(
+                                                        bug.id(), bug.finding().knownBug()))))
                 .close();
     }
 
@@ -98,18 +134,25 @@ final class GatePage {
     private void finding(Finding finding) {
         openFinding(finding.verdict(), finding.ranAndFailed() || finding.isWaived(), finding.label())
                 .paragraph(finding.says())
-                .foldIf(finding.places().size() > FEW, "Which runs", () -> places(finding)).close();
+                .foldIf(finding.places().size() > FEW, "Which runs", () -> places(finding))
+                .close();
     }
 
     private Markup openFinding(Verdict verdict, boolean warns, String title) {
-        return page.open("div", "class", "finding " + VerdictMark.css(warns ? Verdict.UNKNOWN : verdict)).open("h3")
+        return page.open("div", "class", "finding " + VerdictMark.css(warns ? Verdict.UNKNOWN : verdict))
+                .open("h3")
                 .leaf("span", warns ? "!" : VerdictMark.glyph(verdict), "class", "mark", "aria-hidden", "true")
-                .text(title).close();
+                .text(title)
+                .close();
     }
 
     private void places(Finding finding) {
-        page.list("", finding.places().stream().map(place ->
-                new Markup().text(link(place.run()), place.says().isEmpty() ? "" : ": " + place.says())).toList());
+        page.list(
+                "",
+                finding.places().stream()
+                        .map(place -> new Markup()
+                                .text(link(place.run()), place.says().isEmpty() ? "" : ": " + place.says()))
+                        .toList());
     }
 
     private Object link(String run) {
@@ -120,11 +163,22 @@ final class GatePage {
         page.styled("intro", INTRODUCTION);
         for (CandidateSummary summary : decision.candidates()) {
             String sha256 = summary.candidate().sha256();
-            page.open("dl", "class", "candidate").term("Build", Markup.of("b", summary.candidate().name()),
-                    summary.tested().isEmpty() ? "" : ", tested " + summary.testedText());
+            page.open("dl", "class", "candidate")
+                    .term(
+                            "Build",
+                            Markup.of("b", summary.candidate().name()),
+                            summary.tested().isEmpty() ? "" : ", tested " + summary.testedText());
             summary.extent().forEach(page::term);
-            page.leaf("dt", "SHA-256").leaf("dd", sha256.isEmpty() ? "not recorded" : Markup.code(sha256)
-                    .text(" of " + (summary.files().isEmpty() ? "its program" : summary.files())), "class", "digest")
+            page.leaf("dt", "SHA-256")
+                    .leaf(
+                            "dd",
+                            sha256.isEmpty()
+                                    ? "not recorded"
+                                    : Markup.code(sha256)
+                                            .text(" of "
+                                                    + (summary.files().isEmpty() ? "its program" : summary.files())),
+                            "class",
+                            "digest")
                     .close();
         }
         if (!decision.uncounted().isEmpty()) page.styled("aside", Markup.link(decision.uncounted(), "#not-counted"));
@@ -134,28 +188,50 @@ final class GatePage {
         for (Finding caveat : decision.caveats()) {
             page.open("div", "class", "caveat")
                     .text("Waived: " + (caveat.target().isEmpty() ? "" : caveat.target() + ": ") + caveat.says())
-                    .fold("Which runs", () -> places(caveat)).close();
+                    .fold("Which runs", () -> places(caveat))
+                    .close();
         }
         page.styled("caveat", decision.rareBugs().orElse(""));
     }
 
     private void waivers(String title, List<WaiverUse> waivers) {
-        page.section(title, () -> waivers.forEach(use -> page.open("div", "class", "finding unknown")
-                .leaf("h3", use.waiver().subject())
-                .paragraph(Markup.of("b", "Waiver of " + use.waiver().owner() + ". " + use.says()), " ",
-                        Markup.of("q", use.waiver().reason())).close()));
+        page.section(
+                title,
+                () -> waivers.forEach(use -> page.open("div", "class", "finding unknown")
+                        .leaf("h3", use.waiver().subject())
+                        .paragraph(
+                                Markup.of("b", "Waiver of " + use.waiver().owner() + ". " + use.says()),
+                                " ",
+                                Markup.of("q", use.waiver().reason()))
+                        .close()));
     }
 
     private void runs(String title, boolean counted, String lastColumn) {
-        List<ListedRun> runs = decision.runs().stream().filter(run -> run.counted() == counted).toList();
+        List<ListedRun> runs =
+                decision.runs().stream().filter(run -> run.counted() == counted).toList();
         boolean builds = counted && decision.candidates().size() > 1;
-        Table table = page.table("runs", "Run", "Verdict", "Scenario", ">Seed", ">Load", "Started, UTC",
+        Table table = page.table(
+                "runs",
+                "Run",
+                "Verdict",
+                "Scenario",
+                ">Seed",
+                ">Load",
+                "Started, UTC",
                 builds || runs.stream().anyMatch(run -> !run.why().isEmpty()) ? lastColumn : "");
-        page.section(title + ": " + Units.count(runs.size(), "run"), () -> page.foldIf(runs.size() > ROWS_OPEN_MAX,
-                "Show them", () -> runs.forEach(run -> table.row(link(run.directory()), badge(run.outcome()),
-                        run.scenario(), run.seed(), run.lengthText(),
-                        Markup.of("td", run.startedText(), "class", "when"),
-                        (builds ? "It tested " + run.build() + ". " : "") + run.why()))));
+        page.section(
+                title + ": " + Units.count(runs.size(), "run"),
+                () -> page.foldIf(
+                        runs.size() > ROWS_OPEN_MAX,
+                        "Show them",
+                        () -> runs.forEach(run -> table.row(
+                                link(run.directory()),
+                                badge(run.outcome()),
+                                run.scenario(),
+                                run.seed(),
+                                run.lengthText(),
+                                Markup.of("td", run.startedText(), "class", "when"),
+                                (builds ? "It tested " + run.build() + ". " : "") + run.why()))));
     }
 
     private static Markup badge(ListedRun.Outcome outcome) {
@@ -165,12 +241,19 @@ final class GatePage {
 
     private void cleanRuns(CandidateSummary summary) {
         Sensitivity clean = summary.clean();
-        Table table = page.table("narrow", "A bug shows in one run of", ">It would have been seen",
+        Table table = page.table(
+                "narrow",
+                "A bug shows in one run of",
+                ">It would have been seen",
                 ">For " + Sensitivity.percent(Sensitivity.CONFIDENCE) + " it takes");
-        section("What " + Units.count(clean.runs(), "passing run") + (clean.runs() == 1 ? " means" : " mean"), summary,
+        section(
+                "What " + Units.count(clean.runs(), "passing run") + (clean.runs() == 1 ? " means" : " mean"),
+                summary,
                 () -> RATES.forEach(rate -> {
                     long missing = clean.missing(rate, Sensitivity.CONFIDENCE);
-                    table.row(Units.count(rate), Sensitivity.percent(clean.seen(rate)),
+                    table.row(
+                            Units.count(rate),
+                            Sensitivity.percent(clean.seen(rate)),
                             (missing == 0 ? "no" : Units.count(missing)) + " more");
                 }));
     }

@@ -42,8 +42,13 @@ public final class GateReports {
             throws IOException {
         var out = new OutputDirectory(directory);
         out.write(JSON, GateJson.of(decision), warn);
-        out.write(HTML, Page.html(decision.headline() + ": " + decision.sentence(),
-                Resources.text(GatePage.class, "gate.css"), GatePage.of(decision, links(directory, decision))), warn);
+        out.write(
+                HTML,
+                Page.html(
+                        decision.headline() + ": " + decision.sentence(),
+                        Resources.text(GatePage.class, "gate.css"),
+                        GatePage.of(decision, links(directory, decision))),
+                warn);
         // The summary of a CI job is shown apart from the runs' files, so it has no links to them.
         String markdown = Markdown.of(GatePage.of(decision, Map.of()));
         out.write(MARKDOWN, markdown, warn);
@@ -57,14 +62,21 @@ public final class GateReports {
         Map<String, Object> properties = new LinkedHashMap<>();
         properties.put("decision", decision.words());
         properties.put("headline", decision.headline());
-        decision.candidates().forEach(summary ->
-                properties.put("candidate " + summary.candidate().id(), summary.candidate().sha256()));
+        decision.candidates()
+                .forEach(summary -> properties.put(
+                        "candidate " + summary.candidate().id(),
+                        summary.candidate().sha256()));
         properties.put("policy", decision.policy());
         properties.put("day", decision.day());
-        decision.waivers().forEach(use -> properties.put("waiver " + use.waiver().subject(), use.says()));
-        return JunitXml.of("minos.gate", properties, decision.findings().stream()
-                .map(finding -> new Case(finding.rule(), finding.title(), 0, finding.verdict(), finding.says(),
-                        finding.text())).toList());
+        decision.waivers()
+                .forEach(use -> properties.put("waiver " + use.waiver().subject(), use.says()));
+        return JunitXml.of(
+                "minos.gate",
+                properties,
+                decision.findings().stream()
+                        .map(finding -> new Case(
+                                finding.rule(), finding.title(), 0, finding.verdict(), finding.says(), finding.text()))
+                        .toList());
     }
 
     /** Deletes the reports of an earlier decision, so that a gate that fails does not leave an old SHIP behind. */
@@ -83,10 +95,18 @@ public final class GateReports {
 
     /** Where the reports of the runs lie, seen from the page, so that all can be moved together. */
     private static Map<String, String> links(Path directory, Decision decision) {
-        List<String> runs = Stream.concat(decision.runs().stream().map(ListedRun::directory), decision.findings()
-                .stream().flatMap(finding -> finding.places().stream()).map(Finding.Place::run)).distinct().toList();
-        return runs.stream().filter(run -> Files.exists(Path.of(run, Reports.HTML))).collect(Collectors.toMap(run -> run,
-                run -> uri("./" + absolute(directory).relativize(absolute(Path.of(run, Reports.HTML))))));
+        List<String> runs = Stream.concat(
+                        decision.runs().stream().map(ListedRun::directory),
+                        decision.findings().stream()
+                                .flatMap(finding -> finding.places().stream())
+                                .map(Finding.Place::run))
+                .distinct()
+                .toList();
+        return runs.stream()
+                .filter(run -> Files.exists(Path.of(run, Reports.HTML)))
+                .collect(Collectors.toMap(
+                        run -> run,
+                        run -> uri("./" + absolute(directory).relativize(absolute(Path.of(run, Reports.HTML))))));
     }
 
     private static Path absolute(Path path) {

@@ -26,8 +26,12 @@ record OutageDemand(Measure measure, Duration limit) {
         ServiceLevels service = availability.service();
         if (service != null) return service.longest();
         Map<Measure, LongestOutage> longest = new EnumMap<>(Measure.class);
-        availability.distributions().forEach((measure, times) -> longest.put(measure,
-                new LongestOutage(times.maxMillis() * NANOS_PER_MILLI, times.maxMillis() * NANOS_PER_MILLI, false)));
+        availability
+                .distributions()
+                .forEach((measure, times) -> longest.put(
+                        measure,
+                        new LongestOutage(
+                                times.maxMillis() * NANOS_PER_MILLI, times.maxMillis() * NANOS_PER_MILLI, false)));
         return longest;
     }
 
@@ -35,36 +39,59 @@ record OutageDemand(Measure measure, Duration limit) {
     Finding judge(List<WeighedRun> own, List<WeighedRun> counted) {
         Optional<Seen> violation = worst(own, Verdict.INVALID, LongestOutage::nanosMin);
         if (violation.isPresent()) {
-            return finding(Verdict.INVALID, violation.get(),
+            return finding(
+                    Verdict.INVALID,
+                    violation.get(),
                     longest() + " was " + millis(violation.get().outage().nanosMin()));
         }
         Optional<Seen> doubt = worst(counted, Verdict.UNKNOWN, LongestOutage::nanosMax);
         if (doubt.isPresent()) {
             LongestOutage outage = doubt.get().outage();
-            return finding(Verdict.UNKNOWN, doubt.get(), outage.open() ? longest() + " had not ended when its run did"
-                    : longest() + " was between " + millis(outage.nanosMin()) + " and " + millis(outage.nanosMax()));
+            return finding(
+                    Verdict.UNKNOWN,
+                    doubt.get(),
+                    outage.open()
+                            ? longest() + " had not ended when its run did"
+                            : longest() + " was between " + millis(outage.nanosMin()) + " and "
+                                    + millis(outage.nanosMax()));
         }
         Optional<Seen> kept = worst(counted, Verdict.VALID, LongestOutage::nanosMax);
         if (kept.isPresent()) {
-            return finding(Verdict.VALID, kept.get(), longest() + " was " + millis(kept.get().outage().nanosMax()));
+            return finding(
+                    Verdict.VALID,
+                    kept.get(),
+                    longest() + " was " + millis(kept.get().outage().nanosMax()));
         }
         // An older result lists every outage of a second or more, and no shorter one.
-        boolean hasNone = measure == Measure.WITHOUT_SUCCESS && counted.stream()
-                .anyMatch(run -> run.measuresOutages() && run.run().judgement().availability().service() == null);
-        return hasNone ? new Finding("limits", measure.text(), Verdict.VALID, "No counted run had an outage of a second" + allowed())
-                : new Finding("limits", measure.text(), Verdict.UNKNOWN,
+        boolean hasNone = measure == Measure.WITHOUT_SUCCESS
+                && counted.stream()
+                        .anyMatch(run -> run.measuresOutages()
+                                && run.run().judgement().availability().service() == null);
+        return hasNone
+                ? new Finding(
+                        "limits", measure.text(), Verdict.VALID, "No counted run had an outage of a second" + allowed())
+                : new Finding(
+                        "limits",
+                        measure.text(),
+                        Verdict.UNKNOWN,
                         "No counted run measured the " + words() + ": that takes faults that disturb the service.");
     }
 
     private Optional<Seen> worst(List<WeighedRun> runs, Verdict verdict, ToLongFunction<LongestOutage> length) {
-        return runs.stream().filter(run -> longest(run).containsKey(measure))
+        return runs.stream()
+                .filter(run -> longest(run).containsKey(measure))
                 .map(run -> new Seen(run, longest(run).get(measure)))
                 .filter(seen -> seen.outage().against(limit.toNanos()) == verdict)
                 .max(Comparator.comparingLong(seen -> length.applyAsLong(seen.outage())));
     }
 
     private Finding finding(Verdict verdict, Seen seen, String measured) {
-        return new Finding("limits", measure.text(), verdict, measured + allowed(), List.of(seen.run().place("")));
+        return new Finding(
+                "limits",
+                measure.text(),
+                verdict,
+                measured + allowed(),
+                List.of(seen.run().place("")));
     }
 
     private String longest() {

@@ -35,9 +35,22 @@ import org.jspecify.annotations.Nullable;
  * @param assertions the messages of the assertions that a counted run must have met; {@code all} stands for every one
  *     that the candidate's runs know
  */
-public record Policy(String name, Map<String, Integer> scenarios, Map<String, Integer> targets, Map<String, Integer> checks, Map<Amount, Long> least, int unknown,
-        Map<Measure, Duration> limits, @Nullable Performance performance, @Nullable Bugs bugs, List<Waiver> waivers,
-        RunLimits runLimits, List<CoverageDemand> coverage, HuntDemand hunt, List<String> proved, boolean allowsLostWrites,
+public record Policy(
+        String name,
+        Map<String, Integer> scenarios,
+        Map<String, Integer> targets,
+        Map<String, Integer> checks,
+        Map<Amount, Long> least,
+        int unknown,
+        Map<Measure, Duration> limits,
+        @Nullable Performance performance,
+        @Nullable Bugs bugs,
+        List<Waiver> waivers,
+        RunLimits runLimits,
+        List<CoverageDemand> coverage,
+        HuntDemand hunt,
+        List<String> proved,
+        boolean allowsLostWrites,
         List<String> assertions) {
     public Policy {
         scenarios = ordered(scenarios);
@@ -53,10 +66,26 @@ public record Policy(String name, Map<String, Integer> scenarios, Map<String, In
 
     /** Returns the policy with a waiver for each entry of the baseline. */
     public Policy accepting(Baseline baseline) {
-        List<Waiver> all = Stream.concat(waivers.stream(),
-                baseline.entries().stream().map(entry -> Waiver.of(entry, baseline.file()))).toList();
-        return new Policy(name, scenarios, targets, checks, least, unknown, limits, performance, bugs, all, runLimits,
-                coverage, hunt, proved, allowsLostWrites, assertions);
+        List<Waiver> all = Stream.concat(
+                        waivers.stream(), baseline.entries().stream().map(entry -> Waiver.of(entry, baseline.file())))
+                .toList();
+        return new Policy(
+                name,
+                scenarios,
+                targets,
+                checks,
+                least,
+                unknown,
+                limits,
+                performance,
+                bugs,
+                all,
+                runLimits,
+                coverage,
+                hunt,
+                proved,
+                allowsLostWrites,
+                assertions);
     }
 
     private static <K, V> Map<K, V> ordered(Map<K, V> map) {
@@ -79,8 +108,10 @@ public record Policy(String name, Map<String, Integer> scenarios, Map<String, In
 
         Optional<Duration> minDuration(String scenario) {
             return minDurations.entrySet().stream()
-                    .filter(each -> each.getKey().equals(EVERY_SCENARIO) || each.getKey().equalsIgnoreCase(scenario))
-                    .map(Map.Entry::getValue).max(Comparator.naturalOrder());
+                    .filter(each -> each.getKey().equals(EVERY_SCENARIO)
+                            || each.getKey().equalsIgnoreCase(scenario))
+                    .map(Map.Entry::getValue)
+                    .max(Comparator.naturalOrder());
         }
     }
 
@@ -114,8 +145,16 @@ public record Policy(String name, Map<String, Integer> scenarios, Map<String, In
      * @param with the consequences that are waived with the finding
      * @param doubt the name of the {@link Doubt} that it covers; empty if it covers a violation
      */
-    public record Waiver(Fingerprint fingerprint, String reason, String owner, LocalDate until, String matching,
-            String finding, String store, List<String> with, String doubt) {
+    public record Waiver(
+            Fingerprint fingerprint,
+            String reason,
+            String owner,
+            LocalDate until,
+            String matching,
+            String finding,
+            String store,
+            List<String> with,
+            String doubt) {
         private static final Fingerprint NO_FINGERPRINT =
                 new Fingerprint(Fingerprint.NONE, Fingerprint.NONE, Fingerprint.NONE);
 
@@ -129,9 +168,16 @@ public record Policy(String name, Map<String, Integer> scenarios, Map<String, In
 
         /** Returns the waiver that covers what an entry of a baseline accepts. */
         public static Waiver of(Baseline.Accepted entry, String owner) {
-            return new Waiver(NO_FINGERPRINT, entry.reason(), owner,
-                    entry.until().isEmpty() ? LocalDate.MAX : LocalDate.parse(entry.until()), "",
-                    entry.finding(), entry.store(), entry.with(), "");
+            return new Waiver(
+                    NO_FINGERPRINT,
+                    entry.reason(),
+                    owner,
+                    entry.until().isEmpty() ? LocalDate.MAX : LocalDate.parse(entry.until()),
+                    "",
+                    entry.finding(),
+                    entry.store(),
+                    entry.with(),
+                    "");
         }
 
         public static Waiver of(Doubt doubt, String reason, String owner, LocalDate until) {
@@ -149,8 +195,11 @@ public record Policy(String name, Map<String, Integer> scenarios, Map<String, In
 
         /** Returns what it covers, for a reader. */
         public String subject() {
-            return !doubt.isEmpty() ? "doubt " + doubt : !finding.isEmpty() ? finding
-                    : fingerprint + (matching.isEmpty() ? "" : " matching \"" + matching + "\"");
+            return !doubt.isEmpty()
+                    ? "doubt " + doubt
+                    : !finding.isEmpty()
+                            ? finding
+                            : fingerprint + (matching.isEmpty() ? "" : " matching \"" + matching + "\"");
         }
     }
 }

@@ -40,8 +40,10 @@ record ScenarioNames(Map<String, BuiltInScenario> builtIn) {
 
     /** Returns the duration that the run's scenario states. Older runs record none, but a built-in one is known. */
     Optional<Duration> statedDuration(RecordedRun run) {
-        return new Provenance(run).scenarioDuration()
-                .or(() -> builtIn(run.scenario()).filter(any -> !isImpostor(run)).map(BuiltInScenario::duration));
+        return new Provenance(run)
+                .scenarioDuration()
+                .or(() ->
+                        builtIn(run.scenario()).filter(any -> !isImpostor(run)).map(BuiltInScenario::duration));
     }
 
     boolean meets(RecordedRun run, String demand) {
@@ -59,8 +61,10 @@ record ScenarioNames(Map<String, BuiltInScenario> builtIn) {
     /** Returns whether the run has the name of a built-in scenario and another content. */
     boolean isImpostor(RecordedRun run) {
         Provenance provenance = new Provenance(run);
-        return builtIn(run.scenario()).filter(scenario -> provenance.scenarioSha256().isEmpty()
-                ? visiblyDiffers(run, scenario) : !provenance.scenarioSha256().equals(scenario.sha256()))
+        return builtIn(run.scenario())
+                .filter(scenario -> provenance.scenarioSha256().isEmpty()
+                        ? visiblyDiffers(run, scenario)
+                        : !provenance.scenarioSha256().equals(scenario.sha256()))
                 .isPresent();
     }
 
@@ -68,7 +72,8 @@ record ScenarioNames(Map<String, BuiltInScenario> builtIn) {
     private static boolean visiblyDiffers(RecordedRun run, BuiltInScenario scenario) {
         Provenance provenance = new Provenance(run);
         List<String> kinds = provenance.plannedFaults().isEmpty()
-                ? run.judgement().faults().stream().map(FaultRecord::kind).toList() : provenance.plannedFaults();
+                ? run.judgement().faults().stream().map(FaultRecord::kind).toList()
+                : provenance.plannedFaults();
         return !kinds.containsAll(scenario.faultKinds()) || provenance.hasOption("--workload");
     }
 

@@ -30,6 +30,7 @@ final class Selection {
     private final List<CandidatePattern> picks;
     /** Why the last run that was compared with a candidate's files, or that saw its build change, is no evidence. */
     private final Optional<String> objection;
+
     private final boolean comparedFiles;
     private final Map<Candidate, String> chosen = new LinkedHashMap<>();
     private final List<Finding> findings = new ArrayList<>();
@@ -39,19 +40,26 @@ final class Selection {
      * @param picks from {@code --candidate}; they narrow the targets, and never replace one
      */
     Selection(List<RecordedRun> runs, Collection<String> targets, List<CandidatePattern> picks) {
-        List<CandidatePattern> wanted = targets.stream().map(CandidatePattern::parse).toList();
+        List<CandidatePattern> wanted =
+                targets.stream().map(CandidatePattern::parse).toList();
         boolean simulator = Stream.concat(wanted.stream(), picks.stream())
                 .anyMatch(pattern -> pattern.name().regionMatches(true, 0, SIMULATOR, 0, SIMULATOR.length()));
-        this.builds = runs.stream().map(Provenance::new)
+        this.builds = runs.stream()
+                .map(Provenance::new)
                 .filter(run -> run.plantedBug().isEmpty() && !run.isMixed() && (simulator || !run.isSimulated()))
                 .filter(run -> objection(run).isEmpty())
                 .sorted(Comparator.comparing(run -> run.started().orElse(Instant.MIN), Comparator.reverseOrder()))
-                .map(Provenance::candidate).distinct().toList();
+                .map(Provenance::candidate)
+                .distinct()
+                .toList();
         this.picks = picks;
-        this.objection = runs.stream().filter(run -> !objection(new Provenance(run)).isEmpty())
+        this.objection = runs.stream()
+                .filter(run -> !objection(new Provenance(run)).isEmpty())
                 .max(Comparator.comparing(run -> new Provenance(run).started().orElse(Instant.MIN)))
                 .map(run -> " The run in " + run.directory() + " is no evidence: " + objection(new Provenance(run)));
-        this.comparedFiles = runs.stream().anyMatch(run -> !BuildMatch.in(run.judgement().run()).objection().isEmpty());
+        this.comparedFiles = runs.stream()
+                .anyMatch(
+                        run -> !BuildMatch.in(run.judgement().run()).objection().isEmpty());
         List<CandidatePattern> all = wanted.isEmpty() ? List.of(CandidatePattern.ANY) : wanted;
         picks.forEach(pick -> check(pick, all));
         if (findings.isEmpty()) {
@@ -78,14 +86,23 @@ final class Selection {
         List<Candidate> picked = builds.stream().filter(pick::matches).toList();
         if (picked.isEmpty() && pick.hasDigest() && comparedFiles) {
             // Only a run shows all files of a build, so the candidate has no true digest yet.
-            missing(CANDIDATE, "", "No run tested " + (pick.name().isEmpty() ? "the candidate" : pick.name())
-                    + " as it is now." + objection.orElse(""));
+            missing(
+                    CANDIDATE,
+                    "",
+                    "No run tested " + (pick.name().isEmpty() ? "the candidate" : pick.name()) + " as it is now."
+                            + objection.orElse(""));
         } else if (picked.isEmpty()) {
-            missing(CANDIDATE, "", "No run tested " + new CandidatePattern(pick.name(),
-                    Candidate.abbreviated(pick.sha256())) + ". " + whatThereIs() + remedy(pick));
+            missing(
+                    CANDIDATE,
+                    "",
+                    "No run tested " + new CandidatePattern(pick.name(), Candidate.abbreviated(pick.sha256())) + ". "
+                            + whatThereIs() + remedy(pick));
         } else if (picked.stream().noneMatch(build -> targets.stream().anyMatch(target -> target.matches(build)))) {
-            missing(CANDIDATE, "", "--candidate " + pick + " is not among the policy's targets: "
-                    + targets.stream().map(CandidatePattern::toString).collect(joining(", ")) + ".");
+            missing(
+                    CANDIDATE,
+                    "",
+                    "--candidate " + pick + " is not among the policy's targets: "
+                            + targets.stream().map(CandidatePattern::toString).collect(joining(", ")) + ".");
         }
     }
 
@@ -95,27 +112,37 @@ final class Selection {
             if (target.equals(CandidatePattern.ANY)) {
                 missing(Finding.RUNS, "", whatThereIs() + objection.orElse(""));
             } else {
-                missing("targets", target.toString(), "No run tested this target. " + whatThereIs()
-                        + objection.orElse(""));
+                missing(
+                        "targets",
+                        target.toString(),
+                        "No run tested this target. " + whatThereIs() + objection.orElse(""));
             }
             return;
         }
-        List<List<Candidate>> picked = picks.stream().map(pick -> fitting.stream().filter(pick::matches).toList())
-                .filter(matching -> !matching.isEmpty()).distinct().toList();
+        List<List<Candidate>> picked = picks.stream()
+                .map(pick -> fitting.stream().filter(pick::matches).toList())
+                .filter(matching -> !matching.isEmpty())
+                .distinct()
+                .toList();
         for (List<Candidate> choice : picked.isEmpty() ? List.of(fitting) : picked) {
             Candidate first = choice.get(0);
             if (choice.size() == 1) {
                 chosen.putIfAbsent(first, picked.size() > 1 ? first.id() : target.toString());
             } else {
-                missing(CANDIDATE, target.toString(), "The runs tested " + Units.count(choice.size(), "build") + ": "
-                        + ids(choice) + ". Pick one; the one tested last is --candidate "
-                        + NextCommands.quoted(first.id()) + ".");
+                missing(
+                        CANDIDATE,
+                        target.toString(),
+                        "The runs tested " + Units.count(choice.size(), "build") + ": "
+                                + ids(choice) + ". Pick one; the one tested last is --candidate "
+                                + NextCommands.quoted(first.id()) + ".");
             }
         }
     }
 
     private static String objection(Provenance run) {
-        return run.isMixed() ? run.buildDoubt().orElse("") : BuildMatch.in(run.facts()).objection();
+        return run.isMixed()
+                ? run.buildDoubt().orElse("")
+                : BuildMatch.in(run.facts()).objection();
     }
 
     private String remedy(CandidatePattern pick) {

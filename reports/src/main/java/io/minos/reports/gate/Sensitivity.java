@@ -43,9 +43,15 @@ public record Sensitivity(long runs) {
         if (runs == 0) {
             return "No run passed, so no bug is ruled out.";
         }
-        return String.format(Locale.ROOT, "%s can rule out only bugs that occur in at least %s of runs (at %s confidence)."
-                + " A 1-in-10 bug needs %,d more runs, and a 1-in-100 bug %,d more.",
-                Units.count(runs, "passing run"), percent(1 / rarest(CONFIDENCE)), percent(CONFIDENCE), missing(10, CONFIDENCE), missing(100, CONFIDENCE));
+        return String.format(
+                Locale.ROOT,
+                "%s can rule out only bugs that occur in at least %s of runs (at %s confidence)."
+                        + " A 1-in-10 bug needs %,d more runs, and a 1-in-100 bug %,d more.",
+                Units.count(runs, "passing run"),
+                percent(1 / rarest(CONFIDENCE)),
+                percent(CONFIDENCE),
+                missing(10, CONFIDENCE),
+                missing(100, CONFIDENCE));
     }
 
     /** {@code 95%}; only what is certain is 100%, and only what cannot be is 0%. */
@@ -54,6 +60,11 @@ public record Sensitivity(long runs) {
         if (percent > 99.9 && percent < 100) {
             return "over 99.9%";
         }
-        return percent > 0 && percent < 0.1 ? "under 0.1%" : BigDecimal.valueOf(percent).setScale(1, RoundingMode.HALF_UP).stripTrailingZeros().toPlainString() + "%";
+        return percent > 0 && percent < 0.1
+                ? "under 0.1%"
+                : BigDecimal.valueOf(percent)
+                                .setScale(1, RoundingMode.HALF_UP)
+                                .stripTrailingZeros()
+                                .toPlainString() + "%";
     }
 }

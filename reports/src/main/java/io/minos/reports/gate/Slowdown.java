@@ -41,25 +41,40 @@ record Slowdown(Policy.Performance allowed, Map<String, List<Performance>> befor
         Map<String, List<Performance>> kinds = new LinkedHashMap<>();
         for (RecordedRun run : runs) {
             for (Performance each : run.judgement().performance()) {
-                kinds.computeIfAbsent(each.f() + " in " + scenario(run), first -> new ArrayList<>()).add(each);
+                kinds.computeIfAbsent(each.f() + " in " + scenario(run), first -> new ArrayList<>())
+                        .add(each);
             }
         }
-        kinds.entrySet().removeIf(kind ->
-                kind.getValue().stream().mapToLong(Performance::ok).sum() < successesMin.applyAsLong(kind.getKey()));
+        kinds.entrySet()
+                .removeIf(kind ->
+                        kind.getValue().stream().mapToLong(Performance::ok).sum()
+                                < successesMin.applyAsLong(kind.getKey()));
         return kinds;
     }
 
     private List<Finding> findings() {
         List<Finding> findings = new ArrayList<>();
-        List<String> alone = now.keySet().stream().filter(kind -> !before.containsKey(kind)).toList();
+        List<String> alone =
+                now.keySet().stream().filter(kind -> !before.containsKey(kind)).toList();
         if (now.isEmpty() || !alone.isEmpty()) {
-            findings.add(new Finding("performance", "", Verdict.UNKNOWN, now.isEmpty() ? "No kind of operation succeeded " + ENOUGH + " times: nothing can be compared."
-                    : "The baseline " + allowed.baseline() + " has too little to compare with of " + String.join(", ", alone) + "."));
+            findings.add(new Finding(
+                    "performance",
+                    "",
+                    Verdict.UNKNOWN,
+                    now.isEmpty()
+                            ? "No kind of operation succeeded " + ENOUGH + " times: nothing can be compared."
+                            : "The baseline " + allowed.baseline() + " has too little to compare with of "
+                                    + String.join(", ", alone) + "."));
         }
-        List<String> rare = before.keySet().stream().filter(kind -> !now.containsKey(kind)).toList();
+        List<String> rare =
+                before.keySet().stream().filter(kind -> !now.containsKey(kind)).toList();
         if (!rare.isEmpty()) {
-            findings.add(new Finding("performance", "", Verdict.UNKNOWN, "The candidate has fewer than " + FEWEST
-                    + " successes of " + String.join(", ", rare) + ", which is too little to compare."));
+            findings.add(new Finding(
+                    "performance",
+                    "",
+                    Verdict.UNKNOWN,
+                    "The candidate has fewer than " + FEWEST + " successes of " + String.join(", ", rare)
+                            + ", which is too little to compare."));
         }
         allowed.budget().forEach((speed, budget) -> findings.addAll(findings(speed, budget)));
         return findings;
@@ -67,10 +82,21 @@ record Slowdown(Policy.Performance allowed, Map<String, List<Performance>> befor
 
     /** One for each kind that is over the budget; if none is, one with the worst. */
     private List<Finding> findings(Speed speed, double budget) {
-        List<Change> changes = now.keySet().stream().filter(before::containsKey).map(kind -> change(speed, kind)).sorted(Comparator.comparingDouble(Change::worseBy).reversed()).toList();
-        List<Change> over = changes.stream().filter(change -> change.worseBy() > budget).toList();
+        List<Change> changes = now.keySet().stream()
+                .filter(before::containsKey)
+                .map(kind -> change(speed, kind))
+                .sorted(Comparator.comparingDouble(Change::worseBy).reversed())
+                .toList();
+        List<Change> over =
+                changes.stream().filter(change -> change.worseBy() > budget).toList();
         Collection<Change> shown = over.isEmpty() ? changes.stream().limit(1).toList() : over;
-        return shown.stream().map(change -> new Finding("performance", speed.text(), over.isEmpty() ? Verdict.VALID : Verdict.INVALID, says(speed, change, budget))).toList();
+        return shown.stream()
+                .map(change -> new Finding(
+                        "performance",
+                        speed.text(),
+                        over.isEmpty() ? Verdict.VALID : Verdict.INVALID,
+                        says(speed, change, budget)))
+                .toList();
     }
 
     private Change change(Speed speed, String kind) {
@@ -81,13 +107,17 @@ record Slowdown(Policy.Performance allowed, Map<String, List<Performance>> befor
 
     /** Of the runs: one that the machine disturbed decides nothing. */
     private static double median(Speed speed, List<Performance> runs) {
-        return Median.withDefaults().evaluate(runs.stream().mapToDouble(speed::of).toArray());
+        return Median.withDefaults()
+                .evaluate(runs.stream().mapToDouble(speed::of).toArray());
     }
 
     private static String says(Speed speed, Change change, double budget) {
-        String by = change.worseBy() == 0 ? "the same" : Sensitivity.percent(Math.abs(change.worseBy()) / 100) + (change.worseBy() > 0 ? " worse" : " better");
-        return "The " + speed.words() + " of " + change.what() + " was " + figure(speed, change.before()) + " and is " + figure(speed, change.now()) + ": " + by + ". "
-                + Sensitivity.percent(budget / 100) + " worse is allowed.";
+        String by = change.worseBy() == 0
+                ? "the same"
+                : Sensitivity.percent(Math.abs(change.worseBy()) / 100) + (change.worseBy() > 0 ? " worse" : " better");
+        return "The " + speed.words() + " of " + change.what() + " was " + figure(speed, change.before()) + " and is "
+                + figure(speed, change.now()) + ": " + by + ". " + Sensitivity.percent(budget / 100)
+                + " worse is allowed.";
     }
 
     private static String figure(Speed speed, double value) {

@@ -20,9 +20,20 @@ record TestedText(CandidateRuns candidate, Coverage coverage) {
     private static final int SCENARIOS_MAX = 8;
     /** A regression test that misses its bug more often than this is a doubt. */
     private static final double MISS_MAX = 0.05;
-    private static final Map<String, String> FAULT_WORDS =
-            Map.of("kill", "process kill", "pause", "process pause", "partition", "network partition",
-                    "partition-one-way", "one-way partition", "loss", "packet loss", "latency", "network delay");
+
+    private static final Map<String, String> FAULT_WORDS = Map.of(
+            "kill",
+            "process kill",
+            "pause",
+            "process pause",
+            "partition",
+            "network partition",
+            "partition-one-way",
+            "one-way partition",
+            "loss",
+            "packet loss",
+            "latency",
+            "network delay");
 
     /** Returns sentences by their labels. */
     Map<String, String> rows() {
@@ -34,8 +45,10 @@ record TestedText(CandidateRuns candidate, Coverage coverage) {
         }
         rows.put("Scenarios", scenarios());
         rows.put("Faults", faults());
-        List<SweepTally> sweeps = counted.stream().map(run -> SweepTally.in(run.run().judgement()))
-                .filter(tally -> tally.states() > 0).toList();
+        List<SweepTally> sweeps = counted.stream()
+                .map(run -> SweepTally.in(run.run().judgement()))
+                .filter(tally -> tally.states() > 0)
+                .toList();
         if (!sweeps.isEmpty()) {
             rows.put("Restarts", restarts(sweeps));
         }
@@ -51,9 +64,14 @@ record TestedText(CandidateRuns candidate, Coverage coverage) {
             return "No run counts as evidence.";
         }
         long passed = counted.stream().filter(WeighedRun::clean).count();
-        long failed = counted.stream().filter(run -> run.outcome() == Verdict.INVALID).count();
+        long failed =
+                counted.stream().filter(run -> run.outcome() == Verdict.INVALID).count();
         return Units.count(counted.size(), "run") + " with "
-                + Units.count(coverage.rows().stream().mapToLong(Coverage.Row::operations).sum(), "operation") + ": "
+                + Units.count(
+                        coverage.rows().stream()
+                                .mapToLong(Coverage.Row::operations)
+                                .sum(),
+                        "operation") + ": "
                 + parts(passed, "passed", failed, "failed", counted.size() - passed - failed, "had only waived bugs");
     }
 
@@ -66,10 +84,13 @@ record TestedText(CandidateRuns candidate, Coverage coverage) {
 
     private String scenarios() {
         Map<String, Integer> runs = new LinkedHashMap<>();
-        coverage.rows().stream().filter(row -> row.runs() > 0)
+        coverage.rows().stream()
+                .filter(row -> row.runs() > 0)
                 .forEach(row -> runs.merge(ScenarioNames.name(row.scenario()), row.runs(), Integer::sum));
-        return runs.entrySet().stream().limit(SCENARIOS_MAX)
-                .map(each -> each.getKey() + " (" + Units.count(each.getValue(), "run") + ")").collect(joining(", "))
+        return runs.entrySet().stream()
+                        .limit(SCENARIOS_MAX)
+                        .map(each -> each.getKey() + " (" + Units.count(each.getValue(), "run") + ")")
+                        .collect(joining(", "))
                 + (runs.size() > SCENARIOS_MAX ? " and " + (runs.size() - SCENARIOS_MAX) + " more." : ".");
     }
 
@@ -77,10 +98,15 @@ record TestedText(CandidateRuns candidate, Coverage coverage) {
         Map<String, Long> faults = new TreeMap<>();
         coverage.rows().forEach(row -> row.faults().forEach((kind, count) -> faults.merge(kind, count, Long::sum)));
         long all = faults.values().stream().mapToLong(Long::longValue).sum();
-        return all == 0 ? "No fault is known to have taken effect."
-                : Units.count(all, "fault") + " took effect: " + faults.entrySet().stream()
-                .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
-                .map(each -> fault(each.getKey(), each.getValue())).collect(joining(", ")) + ".";
+        return all == 0
+                ? "No fault is known to have taken effect."
+                : Units.count(all, "fault") + " took effect: "
+                        + faults.entrySet().stream()
+                                .sorted(Map.Entry.<String, Long>comparingByValue()
+                                        .reversed())
+                                .map(each -> fault(each.getKey(), each.getValue()))
+                                .collect(joining(", "))
+                        + ".";
     }
 
     private static String fault(String kind, long count) {
@@ -94,8 +120,9 @@ record TestedText(CandidateRuns candidate, Coverage coverage) {
         if (all.recovered() + all.failed() + all.undecided() != all.states()) {
             return tried + ".";
         }
-        return tried + ": " + parts(all.recovered(), "recovered", all.failed(), "failed", all.undecided(),
-                "gave no verdict") + " The faults above include these crashes: "
+        return tried + ": "
+                + parts(all.recovered(), "recovered", all.failed(), "failed", all.undecided(), "gave no verdict")
+                + " The faults above include these crashes: "
                 + Units.count(all.powerCuts(), "power cut")
                 + (all.kills() == 0 ? "." : " and " + Units.count(all.kills(), "kill") + ".");
     }
@@ -114,17 +141,24 @@ record TestedText(CandidateRuns candidate, Coverage coverage) {
         Map<String, String> sentences = new TreeMap<>();
         byScenario.forEach((scenario, runs) -> {
             long counted = runs.stream().filter(run -> !candidate.isRepeat(run)).count();
-            sentences.put(scenario, "The regression test " + scenario + " passed " + Units.count(runs.size(), "run")
-                    + worth(runs) + (counted == runs.size() ? "" : " The totals count only " + counted
-                            + " of its runs, because the others repeat a random seed."));
+            sentences.put(
+                    scenario,
+                    "The regression test " + scenario + " passed " + Units.count(runs.size(), "run")
+                            + worth(runs)
+                            + (counted == runs.size()
+                                    ? ""
+                                    : " The totals count only " + counted
+                                            + " of its runs, because the others repeat a random seed."));
         });
         return sentences;
     }
 
     /** If its runs disagree about the earlier failures, the weakest claim holds. */
     private static RegressionOdds odds(List<WeighedRun> runs) {
-        return runs.stream().map(run -> (RegressionOdds) run.run().judgement().run().get(RegressionOdds.FACT))
-                .reduce((a, b) -> a.chanceToMiss().applyAsDouble(1) > b.chanceToMiss().applyAsDouble(1) ? a : b)
+        return runs.stream()
+                .map(run -> (RegressionOdds) run.run().judgement().run().get(RegressionOdds.FACT))
+                .reduce((a, b) ->
+                        a.chanceToMiss().applyAsDouble(1) > b.chanceToMiss().applyAsDouble(1) ? a : b)
                 .orElseThrow();
     }
 

@@ -19,16 +19,18 @@ public record WaiverUse(Waiver waiver, State state, int runs) {
     }
 
     static WaiverUse of(Waiver waiver, LocalDate today, int runs) {
-        return new WaiverUse(waiver, waiver.until().isBefore(today) ? State.EXPIRED : runs == 0 ? State.IDLE : State.IN_FORCE, runs);
+        return new WaiverUse(
+                waiver, waiver.until().isBefore(today) ? State.EXPIRED : runs == 0 ? State.IDLE : State.IN_FORCE, runs);
     }
 
     /** A sentence. */
     public String says() {
         return switch (state) {
-            case IN_FORCE -> waiver.lastDay().isEmpty() ? "It does not expire."
-                    : "It holds until " + waiver.until() + ".";
+            case IN_FORCE ->
+                waiver.lastDay().isEmpty() ? "It does not expire." : "It holds until " + waiver.until() + ".";
             case IDLE -> "It waives nothing: no run shows this. Is it still needed?";
-            case EXPIRED -> "It expired on " + waiver.until() + " and waives nothing" + (runs == 0 ? "; no run shows this." : ".");
+            case EXPIRED ->
+                "It expired on " + waiver.until() + " and waives nothing" + (runs == 0 ? "; no run shows this." : ".");
         };
     }
 }

@@ -36,8 +36,14 @@ import org.jspecify.annotations.Nullable;
  * @param doubt why the run is no evidence even if it has no violation but waived ones
  * @param states of a sweep's recorded run, the crash states that the sweep has kept; they are no runs of their own
  */
-record WeighedRun(RecordedRun run, Verdict verdict, List<Violation> violations, List<Fingerprint> unwaived,
-        Optional<String> doubt, List<RunFinding> findings, List<WeighedRun> states) {
+record WeighedRun(
+        RecordedRun run,
+        Verdict verdict,
+        List<Violation> violations,
+        List<Fingerprint> unwaived,
+        Optional<String> doubt,
+        List<RunFinding> findings,
+        List<WeighedRun> states) {
     /** Returns the runs in the same order, with the crash states of each sweep inside its recorded run. */
     static List<WeighedRun> all(List<RecordedRun> runs, Waivers waivers, boolean allowsLostWrites) {
         Map<Path, RecordedRun> byPlace = new HashMap<>();
@@ -53,8 +59,9 @@ record WeighedRun(RecordedRun run, Verdict verdict, List<Violation> violations, 
                 whole.add(run);
             }
         }
-        return whole.stream().map(run ->
-                of(run, waivers, allowsLostWrites, states.getOrDefault(run.directory(), List.of()))).toList();
+        return whole.stream()
+                .map(run -> of(run, waivers, allowsLostWrites, states.getOrDefault(run.directory(), List.of())))
+                .toList();
     }
 
     /** Returns where the recorded run lies if this is the directory of a crash state, and else the directory itself. */
@@ -71,18 +78,23 @@ record WeighedRun(RecordedRun run, Verdict verdict, List<Violation> violations, 
         List<Violation> violations = Violation.of(run.judgement());
         List<RunFinding> findings = RunFindings.of(run.judgement());
         List<Fingerprint> unwaived = waivers.unwaived(run.judgement(), violations, findings);
-        Optional<String> doubt = doubt(run).or(() -> allowsLostWrites ? Optional.empty() : loss(run))
-                .or(() -> states.isEmpty() || run.judgement().run().containsKey(SweepTally.FACT) ? Optional.empty()
+        Optional<String> doubt = doubt(run)
+                .or(() -> allowsLostWrites ? Optional.empty() : loss(run))
+                .or(() -> states.isEmpty() || run.judgement().run().containsKey(SweepTally.FACT)
+                        ? Optional.empty()
                         : Optional.of("the sweep's sweep.json is missing"));
         Verdict otherwise = doubt.isPresent() ? Verdict.UNKNOWN : Verdict.VALID;
-        return new WeighedRun(run, unwaived.isEmpty() ? otherwise : Verdict.INVALID, violations, unwaived, doubt,
-                findings, states);
+        return new WeighedRun(
+                run, unwaived.isEmpty() ? otherwise : Verdict.INVALID, violations, unwaived, doubt, findings, states);
     }
 
     private static Optional<String> loss(RecordedRun run) {
-        return run.judgement().checksWithLostWrites().stream().findFirst().map(check -> check.check() + " needs "
-                + Units.count(check.lostWriteCount(), "lost write") + " to explain it. The store's guarantees allow that, "
-                + "but the policy has lostWrites: unknown");
+        return run.judgement().checksWithLostWrites().stream()
+                .findFirst()
+                .map(check -> check.check() + " needs "
+                        + Units.count(check.lostWriteCount(), "lost write")
+                        + " to explain it. The store's guarantees allow that, "
+                        + "but the policy has lostWrites: unknown");
     }
 
     private static Optional<String> doubt(RecordedRun run) {
@@ -126,7 +138,8 @@ record WeighedRun(RecordedRun run, Verdict verdict, List<Violation> violations, 
     }
 
     /** Returns null if no gate has held its result against its history. */
-    @Nullable RunBacking backing() {
+    @Nullable
+    RunBacking backing() {
         return run.judgement().run().get(RunBacking.FACT) instanceof RunBacking backing ? backing : null;
     }
 
@@ -158,39 +171,55 @@ record WeighedRun(RecordedRun run, Verdict verdict, List<Violation> violations, 
     /** Those that came to a verdict. */
     List<String> checks() {
         boolean swept = run.judgement().run().containsKey(SweepTally.FACT);
-        return Stream.concat(run.judgement().checks().stream().filter(check -> !isUnknown(check) && !sawNoLog(check))
-                .map(CheckResult::check), swept ? Stream.of(SweepTally.CHECK) : Stream.empty()).toList();
+        return Stream.concat(
+                        run.judgement().checks().stream()
+                                .filter(check -> !isUnknown(check) && !sawNoLog(check))
+                                .map(CheckResult::check),
+                        swept ? Stream.of(SweepTally.CHECK) : Stream.empty())
+                .toList();
     }
 
     boolean proved(String check) {
-        return run.judgement().checks().stream().anyMatch(result -> result.check().equalsIgnoreCase(check) && result.proved());
+        return run.judgement().checks().stream()
+                .anyMatch(result -> result.check().equalsIgnoreCase(check) && result.proved());
     }
 
     /** Returns the checks that applied to the run, and that its scenario turned off. */
     List<String> unlistedChecks() {
-        return run.judgement().skipped().stream().filter(skipped -> skipped.reason().equals(CheckSelection.NOT_LISTED))
-                .map(SkippedCheck::check).toList();
+        return run.judgement().skipped().stream()
+                .filter(skipped -> skipped.reason().equals(CheckSelection.NOT_LISTED))
+                .map(SkippedCheck::check)
+                .toList();
     }
 
     /** Returns the checks of banks and counters that passed although their search gave up on some object. */
     List<String> checksByBoundsOnly() {
-        return run.judgement().checks().stream().filter(check -> check.verdict() == Verdict.VALID
-                && check.facts().get("boundsOnly") instanceof Number objects && objects.longValue() > 0)
-                .map(CheckResult::check).toList();
+        return run.judgement().checks().stream()
+                .filter(check -> check.verdict() == Verdict.VALID
+                        && check.facts().get("boundsOnly") instanceof Number objects
+                        && objects.longValue() > 0)
+                .map(CheckResult::check)
+                .toList();
     }
 
     /** Returns nothing if the run did not skip this check. */
     Optional<String> whySkipped(String check) {
         boolean sawNoLog = run.judgement().checks().stream()
                 .anyMatch(result -> result.check().equalsIgnoreCase(check) && sawNoLog(result));
-        return sawNoLog ? Optional.of("the members' Raft logs cannot be read") : run.judgement().skipped().stream()
-                .filter(skipped -> skipped.check().equalsIgnoreCase(check)).map(SkippedCheck::reason).findFirst();
+        return sawNoLog
+                ? Optional.of("the members' Raft logs cannot be read")
+                : run.judgement().skipped().stream()
+                        .filter(skipped -> skipped.check().equalsIgnoreCase(check))
+                        .map(SkippedCheck::reason)
+                        .findFirst();
     }
 
     /** Results written before checks could be skipped call this one VALID although it read no Raft log. */
     private static boolean sawNoLog(CheckResult check) {
-        return check.check().equals("raft-log") && check.verdict() == Verdict.VALID
-                && check.facts().get("logs") instanceof Number logs && logs.longValue() == 0;
+        return check.check().equals("raft-log")
+                && check.verdict() == Verdict.VALID
+                && check.facts().get("logs") instanceof Number logs
+                && logs.longValue() == 0;
     }
 
     /** With the reason why it is undecided. */

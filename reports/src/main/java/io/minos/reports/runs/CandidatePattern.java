@@ -28,7 +28,8 @@ public record CandidatePattern(String name, String sha256) {
     }
 
     public boolean matches(Candidate candidate) {
-        boolean digestFits = sha256.equals(Candidate.NO_DIGEST) ? candidate.sha256().isEmpty()
+        boolean digestFits = sha256.equals(Candidate.NO_DIGEST)
+                ? candidate.sha256().isEmpty()
                 : candidate.sha256().startsWith(sha256);
         return digestFits && (name.isEmpty() || nameFits(candidate.name()));
     }

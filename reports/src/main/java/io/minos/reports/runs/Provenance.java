@@ -16,15 +16,18 @@ import java.util.stream.Stream;
 public record Provenance(Map<String, Object> facts) {
     /** The SHA-256 of the program that the nodes started with, and the names of the files that it covers. */
     public static final String SHA256 = "targetSha256";
+
     public static final String FILES = "targetFiles";
     /** The files of the build as the nodes showed them, with the two fields below. Older runs lack it. */
     public static final String BUILD = "targetBuild";
+
     public static final String DECLARED_SHA256 = "declaredSha256";
     public static final String DOUBT = "doubt";
     /** The same for a build of images, which has no such files. */
     public static final String IMAGE_DOUBT = "targetDoubt";
     /** The program that all nodes of an upgrade run are running when the load ends. */
     public static final String FINAL_TARGET = "finalTarget";
+
     public static final String FINAL_VERSION = "finalTargetVersion";
     public static final String FINAL_SHA256 = "finalTargetSha256";
     public static final String FINAL_BUILD = "finalTargetBuild";
@@ -72,7 +75,8 @@ public record Provenance(Map<String, Object> facts) {
             return new Candidate(fact(FINAL_TARGET), fact(FINAL_VERSION), fact(FINAL_SHA256));
         }
         List<String> upgrades = upgradedTo();
-        return upgrades.isEmpty() || isMixed() ? initial()
+        return upgrades.isEmpty() || isMixed()
+                ? initial()
                 : new Candidate(fact("target"), upgrades.get(upgrades.size() - 1), "");
     }
 
@@ -87,23 +91,30 @@ public record Provenance(Map<String, Object> facts) {
             return Optional.of("Its digest covers only " + fact(FILES) + ", and not the store. Repeat the run.");
         }
         return Stream.of(ofBuild(BUILD, DOUBT), ofBuild(FINAL_BUILD, DOUBT), fact(IMAGE_DOUBT))
-                .filter(text -> !text.isEmpty()).findFirst();
+                .filter(text -> !text.isEmpty())
+                .findFirst();
     }
 
     /** Returns the digest of the declared files of {@link #candidate}, which is all that some runs know of it. */
     public String declaredSha256() {
         String build = fact(FINAL_TARGET).isEmpty() ? BUILD : FINAL_BUILD;
-        return facts.containsKey(build) ? ofBuild(build, DECLARED_SHA256) : candidate().sha256();
+        return facts.containsKey(build)
+                ? ofBuild(build, DECLARED_SHA256)
+                : candidate().sha256();
     }
 
     /** Returns whether the run would have recorded the files that its nodes used, and was killed before that. */
     public boolean endedBeforeBuild() {
-        return facts.containsKey(SETTINGS) && !facts.containsKey(BUILD) && fact("images").isEmpty()
-                && !isAttached() && !isSimulated();
+        return facts.containsKey(SETTINGS)
+                && !facts.containsKey(BUILD)
+                && fact("images").isEmpty()
+                && !isAttached()
+                && !isSimulated();
     }
 
     private boolean declaresNoStore() {
-        return !fact(FILES).isEmpty() && SystemPrograms.lackStore(List.of(fact(FILES).split(", ")));
+        return !fact(FILES).isEmpty()
+                && SystemPrograms.lackStore(List.of(fact(FILES).split(", ")));
     }
 
     private String ofBuild(String build, String field) {
@@ -138,8 +149,7 @@ public record Provenance(Map<String, Object> facts) {
         if (!fact("mutant").isEmpty()) {
             return Optional.of(fact("mutant"));
         }
-        Matcher named = PLANTED_BUG.matcher(
-                String.join("\n", fact("targetVersion"), fact("version"), fact("command")));
+        Matcher named = PLANTED_BUG.matcher(String.join("\n", fact("targetVersion"), fact("version"), fact("command")));
         return named.find() ? Optional.of(named.group(1)) : Optional.empty();
     }
 
@@ -166,7 +176,9 @@ public record Provenance(Map<String, Object> facts) {
 
     /** Returns the length of the load: as planned, or less if it was ended early. */
     public Optional<Duration> duration() {
-        long missing = PlanAccount.in(facts).map(account -> account.loadMillis().missing()).orElse(0L);
+        long missing = PlanAccount.in(facts)
+                .map(account -> account.loadMillis().missing())
+                .orElse(0L);
         return millis("durationMillis").map(planned -> planned.minusMillis(Math.min(missing, planned.toMillis())));
     }
 
@@ -177,7 +189,8 @@ public record Provenance(Map<String, Object> facts) {
 
     private Optional<Duration> millis(String fact) {
         return facts.get(fact) instanceof Number millis
-                ? Optional.of(Duration.ofMillis(millis.longValue())) : Optional.empty();
+                ? Optional.of(Duration.ofMillis(millis.longValue()))
+                : Optional.empty();
     }
 
     /** Returns whether the run's command line has this option. */
@@ -187,6 +200,7 @@ public record Provenance(Map<String, Object> facts) {
 
     private List<String> texts(String fact) {
         return facts.get(fact) instanceof List<?> values
-                ? values.stream().map(String::valueOf).toList() : List.of();
+                ? values.stream().map(String::valueOf).toList()
+                : List.of();
     }
 }

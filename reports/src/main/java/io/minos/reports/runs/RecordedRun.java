@@ -26,6 +26,8 @@ public record RecordedRun(Path directory, Judgement judgement) {
 
     /** The same for copies of one run, wherever they lie: no two runs of a seed begin in the same nanosecond. */
     public String identity() {
-        return judgement.run().containsKey("started") ? String.join("\n", scenario(), store(), seed(), fact("started")) : directory.toAbsolutePath().normalize().toString();
+        return judgement.run().containsKey("started")
+                ? String.join("\n", scenario(), store(), seed(), fact("started"))
+                : directory.toAbsolutePath().normalize().toString();
     }
 }

@@ -34,11 +34,12 @@ import java.util.stream.Stream;
  */
 public record RecordedRuns(List<RecordedRun> runs, List<Unusable> unusable, int copies, List<RecordedRun> copied) {
     /** Copies differ if one was judged again. The graver judgement counts, so that no copy hides a violation. */
-    private static final Comparator<RecordedRun> GRAVITY =
-            Comparator.<RecordedRun, Verdict>comparing(run -> run.judgement().verdict())
-                    .thenComparing(run -> Violation.of(run.judgement()).size());
+    private static final Comparator<RecordedRun> GRAVITY = Comparator.<RecordedRun, Verdict>comparing(
+                    run -> run.judgement().verdict())
+            .thenComparing(run -> Violation.of(run.judgement()).size());
     /** The directory of a run with the nodes' logs and data. */
     private static final String NODES = "nodes";
+
     private static final Provenance UNKNOWN_PROVENANCE = new Provenance(Map.of());
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -83,15 +84,23 @@ public record RecordedRuns(List<RecordedRun> runs, List<Unusable> unusable, int 
         Map<Path, Verdict> verdicts = new HashMap<>();
         int copies = 0;
         for (Path directory : directories) {
-            List<Path> found = directoriesIn(directory).stream().filter(each -> !isNone(each)).toList();
+            List<Path> found = directoriesIn(directory).stream()
+                    .filter(each -> !isNone(each))
+                    .toList();
             if (found.isEmpty()) {
-                unusable.add(new Unusable(directory, "There is no run in " + directory + ": a run's directory holds " + Reports.HISTORY + " or " + Reports.RESULT + ".",
-                        false, UNKNOWN_PROVENANCE));
+                unusable.add(new Unusable(
+                        directory,
+                        "There is no run in " + directory + ": a run's directory holds " + Reports.HISTORY + " or "
+                                + Reports.RESULT + ".",
+                        false,
+                        UNKNOWN_PROVENANCE));
             }
             for (Path run : found) {
                 if (!Files.exists(run.resolve(Reports.RESULT))) {
-                    unusable.add(unusable(run, "It has no " + Reports.RESULT + ": the run was not checked."
-                            + " Check it with " + NextCommands.recheck(run, Reports.history(run))));
+                    unusable.add(unusable(
+                            run,
+                            "It has no " + Reports.RESULT + ": the run was not checked." + " Check it with "
+                                    + NextCommands.recheck(run, Reports.history(run))));
                     continue;
                 }
                 try {
@@ -125,18 +134,30 @@ public record RecordedRuns(List<RecordedRun> runs, List<Unusable> unusable, int 
      */
     private static boolean countsByItself(RecordedRun segment, Map<Path, Verdict> verdicts, List<Unusable> unusable) {
         Verdict own = segment.judgement().verdict();
-        Optional<Verdict> whole = Optional.ofNullable(absolute(segment.directory()).getParent()).map(Path::getParent).map(verdicts::get);
+        Optional<Verdict> whole = Optional.ofNullable(
+                        absolute(segment.directory()).getParent())
+                .map(Path::getParent)
+                .map(verdicts::get);
         if (whole.isEmpty() && own == Verdict.VALID) {
-            unusable.add(new Unusable(segment.directory(), "It is only one segment of a long run. Give that run's directory.", true,
+            unusable.add(new Unusable(
+                    segment.directory(),
+                    "It is only one segment of a long run. Give that run's directory.",
+                    true,
                     new Provenance(segment.judgement().run())));
         }
         return own.compareTo(whole.orElse(Verdict.VALID)) > 0;
     }
 
     private static Unusable unusable(Path run, String why) {
-        return new Unusable(run, why, true, HistoryReader.run(run.resolve(Reports.HISTORY)).filter(JsonNode::isObject)
-                .map(facts -> new Provenance(JSON.convertValue(facts, new TypeReference<Map<String, Object>>() {})))
-                .orElse(UNKNOWN_PROVENANCE));
+        return new Unusable(
+                run,
+                why,
+                true,
+                HistoryReader.run(run.resolve(Reports.HISTORY))
+                        .filter(JsonNode::isObject)
+                        .map(facts ->
+                                new Provenance(JSON.convertValue(facts, new TypeReference<Map<String, Object>>() {})))
+                        .orElse(UNKNOWN_PROVENANCE));
     }
 
     private static Path absolute(Path path) {
@@ -162,7 +183,8 @@ public record RecordedRuns(List<RecordedRun> runs, List<Unusable> unusable, int 
             try (Stream<Path> entries = Files.list(directory)) {
                 if (byRealPath.putIfAbsent(directory.toRealPath(), directory) == null) {
                     entries.filter(below -> Files.isDirectory(below) && (!below.endsWith(NODES) || isNone(directory)))
-                            .sorted(Comparator.reverseOrder()).forEach(left::push);
+                            .sorted(Comparator.reverseOrder())
+                            .forEach(left::push);
                 }
             } catch (IOException e) {
                 throw new HarnessFailure(

@@ -12,8 +12,11 @@ import java.util.stream.Stream;
 public record Violation(Fingerprint fingerprint, long count, String summary) {
     /** All of a run. An INVALID is never without one, whatever its file leaves out. */
     public static List<Violation> of(Judgement judgement) {
-        List<Violation> violations = judgement.checks().stream().flatMap(Violation::of).toList();
-        return violations.isEmpty() && judgement.verdict() == Verdict.INVALID ? List.of(unnamed("judgement", judgement.reason())) : violations;
+        List<Violation> violations =
+                judgement.checks().stream().flatMap(Violation::of).toList();
+        return violations.isEmpty() && judgement.verdict() == Verdict.INVALID
+                ? List.of(unnamed("judgement", judgement.reason()))
+                : violations;
     }
 
     private static Stream<Violation> of(CheckResult check) {
@@ -21,8 +24,13 @@ public record Violation(Fingerprint fingerprint, long count, String summary) {
             return Stream.empty();
         }
         List<Exhibit> exhibits = Exhibit.of(check);
-        return exhibits.isEmpty() ? Stream.of(unnamed(check.check(), check.reason()))
-                : exhibits.stream().map(exhibit -> new Violation(exhibit.fingerprint(), exhibit.count(), exhibit.anomaly().summary()));
+        return exhibits.isEmpty()
+                ? Stream.of(unnamed(check.check(), check.reason()))
+                : exhibits.stream()
+                        .map(exhibit -> new Violation(
+                                exhibit.fingerprint(),
+                                exhibit.count(),
+                                exhibit.anomaly().summary()));
     }
 
     private static Violation unnamed(String promise, String reason) {

@@ -42,12 +42,24 @@ public final class ReportServer implements AutoCloseable {
      * A report's own style and script work, and nothing else: it is of no origin, so that not even a script in it could read another
      * page or send anything.
      */
-    private static final String REPORT_POLICY = "default-src 'none'; style-src 'unsafe-inline'; script-src 'unsafe-inline'; img-src data:; font-src data:; base-uri 'none'; form-action 'none'; "
-            + "frame-ancestors 'none'; sandbox allow-scripts allow-popups allow-popups-to-escape-sandbox";
+    private static final String REPORT_POLICY =
+            "default-src 'none'; style-src 'unsafe-inline'; script-src 'unsafe-inline'; img-src data:; font-src data:; base-uri 'none'; form-action 'none'; "
+                    + "frame-ancestors 'none'; sandbox allow-scripts allow-popups allow-popups-to-escape-sandbox";
+
     private static final String HTML = "text/html; charset=utf-8";
     private static final String TEXT = "text/plain; charset=utf-8";
-    private static final Map<String, String> TYPES = Map.ofEntries(Map.entry("html", HTML), Map.entry("json", "application/json"), Map.entry("sarif", "application/json"), Map.entry("jsonl", TEXT),
-            Map.entry("log", TEXT), Map.entry("md", TEXT), Map.entry("txt", TEXT), Map.entry("xml", TEXT), Map.entry("yaml", TEXT), Map.entry("yml", TEXT), Map.entry("edn", TEXT));
+    private static final Map<String, String> TYPES = Map.ofEntries(
+            Map.entry("html", HTML),
+            Map.entry("json", "application/json"),
+            Map.entry("sarif", "application/json"),
+            Map.entry("jsonl", TEXT),
+            Map.entry("log", TEXT),
+            Map.entry("md", TEXT),
+            Map.entry("txt", TEXT),
+            Map.entry("xml", TEXT),
+            Map.entry("yaml", TEXT),
+            Map.entry("yml", TEXT),
+            Map.entry("edn", TEXT));
 
     private final Site site;
     private final Server http;
@@ -62,7 +74,10 @@ public final class ReportServer implements AutoCloseable {
         HttpConfiguration configuration = new HttpConfiguration();
         configuration.setSendServerVersion(false);
         // names of runs may hold a percent sign or a backslash
-        configuration.setUriCompliance(UriCompliance.DEFAULT.with("names", UriCompliance.Violation.AMBIGUOUS_PATH_ENCODING, UriCompliance.Violation.SUSPICIOUS_PATH_CHARACTERS));
+        configuration.setUriCompliance(UriCompliance.DEFAULT.with(
+                "names",
+                UriCompliance.Violation.AMBIGUOUS_PATH_ENCODING,
+                UriCompliance.Violation.SUSPICIOUS_PATH_CHARACTERS));
         ServerConnector connector = new ServerConnector(http, 1, 1, new HttpConnectionFactory(configuration));
         connector.setHost("127.0.0.1");
         connector.setPort(port);
@@ -70,8 +85,16 @@ public final class ReportServer implements AutoCloseable {
         http.setHandler(new Pages());
         http.setErrorHandler((request, response, callback) -> {
             int status = response.getStatus();
-            return send(request, response, callback, Site.problem(status, HttpStatus.isServerError(status) ? "Minos failed to make this page: " + request.getAttribute(ErrorHandler.ERROR_EXCEPTION)
-                    : "There is nothing at such an address: " + HttpStatus.getMessage(status) + "."));
+            return send(
+                    request,
+                    response,
+                    callback,
+                    Site.problem(
+                            status,
+                            HttpStatus.isServerError(status)
+                                    ? "Minos failed to make this page: "
+                                            + request.getAttribute(ErrorHandler.ERROR_EXCEPTION)
+                                    : "There is nothing at such an address: " + HttpStatus.getMessage(status) + "."));
         });
         start();
         uri = URI.create("http://127.0.0.1:" + connector.getLocalPort() + "/");
@@ -128,18 +151,24 @@ public final class ReportServer implements AutoCloseable {
 
         private Answer answer(Request request, Response response) throws Exception {
             if (!OUR_NAMES.contains(Request.getServerName(request).toLowerCase(Locale.ROOT))) {
-                return Site.problem(HttpStatus.FORBIDDEN_403, "This server answers to names of this machine alone, such as localhost.");
+                return Site.problem(
+                        HttpStatus.FORBIDDEN_403,
+                        "This server answers to names of this machine alone, such as localhost.");
             }
             if (!HttpMethod.GET.is(request.getMethod()) && !HttpMethod.HEAD.is(request.getMethod())) {
                 response.getHeaders().put(HttpHeader.ALLOW, "GET, HEAD");
-                return Site.problem(HttpStatus.METHOD_NOT_ALLOWED_405, "Runs can be read here, and nothing can be changed.");
+                return Site.problem(
+                        HttpStatus.METHOD_NOT_ALLOWED_405, "Runs can be read here, and nothing can be changed.");
             }
             Fields query = Request.extractQueryParameters(request);
-            return site.answer(request.getHttpURI().getPath(), query.stream().collect(Collectors.toMap(Fields.Field::getName, Fields.Field::getValues)));
+            return site.answer(
+                    request.getHttpURI().getPath(),
+                    query.stream().collect(Collectors.toMap(Fields.Field::getName, Fields.Field::getValues)));
         }
     }
 
-    private static boolean send(Request request, Response response, Callback callback, Answer answer) throws IOException {
+    private static boolean send(Request request, Response response, Callback callback, Answer answer)
+            throws IOException {
         HttpFields.Mutable headers = response.getHeaders();
         headers.put("X-Content-Type-Options", "nosniff");
         headers.put("Referrer-Policy", "no-referrer");

@@ -48,7 +48,8 @@ record RunFiles(Path run, List<Listed> listed, List<String> leftOut) {
                 return FileVisitResult.CONTINUE;
             }
         });
-        listed.sort(Comparator.comparing((Listed file) -> file.name().contains("/")).thenComparing(Listed::name));
+        listed.sort(
+                Comparator.comparing((Listed file) -> file.name().contains("/")).thenComparing(Listed::name));
         return new RunFiles(run, listed, leftOut);
     }
 
@@ -56,7 +57,8 @@ record RunFiles(Path run, List<Listed> listed, List<String> leftOut) {
     void zip(OutputStream out) throws IOException {
         String directory = run.getFileName() + "/";
         List<String> missing = new ArrayList<>(leftOut);
-        ZipOutputStream zip = new ZipOutputStream(out); // never closed, since that would end a zip that is cut off as if it were whole
+        ZipOutputStream zip = new ZipOutputStream(
+                out); // never closed, since that would end a zip that is cut off as if it were whole
         zip.setLevel(Deflater.BEST_SPEED);
         for (Listed file : listed) {
             try (InputStream in = Files.newInputStream(run.resolve(file.name()))) {

@@ -57,7 +57,10 @@ final class Site {
                 case Links.TRENDS -> page(new TrendsPage(shelf.contents().runs(), Filter.of(query)).html());
                 case Links.COMPARE -> compared(query.getOrDefault("run", List.of()));
                 case Links.SCRIPT -> new Answer.Script(Frame.script());
-                default -> path.startsWith(Links.RUNS) ? below(path) : path.startsWith(Links.ZIP) ? zipped(path) : missing(path);
+                default ->
+                    path.startsWith(Links.RUNS)
+                            ? below(path)
+                            : path.startsWith(Links.ZIP) ? zipped(path) : missing(path);
             };
         } catch (IllegalArgumentException wrong) {
             return problem(BAD_REQUEST, String.valueOf(wrong.getMessage()));
@@ -84,11 +87,19 @@ final class Site {
 
     private Answer compared(List<String> paths) {
         if (paths.size() != 2) {
-            return problem(BAD_REQUEST, "Two runs can be compared, and " + (paths.isEmpty() ? "none was" : paths.size() == 1 ? "one was" : paths.size() + " were") + " chosen: tick two in the list.");
+            return problem(
+                    BAD_REQUEST,
+                    "Two runs can be compared, and "
+                            + (paths.isEmpty() ? "none was" : paths.size() == 1 ? "one was" : paths.size() + " were")
+                            + " chosen: tick two in the list.");
         }
-        List<RecordedRun> runs = paths.stream().map(this::judged).sorted(Comparator.comparing(JudgedRun::began))
-                .map(run -> new RecordedRun(Path.of(run.path()),
-                        JudgementFile.read(root.resolve(run.path()).resolve(Reports.RESULT)))).toList();
+        List<RecordedRun> runs = paths.stream()
+                .map(this::judged)
+                .sorted(Comparator.comparing(JudgedRun::began))
+                .map(run -> new RecordedRun(
+                        Path.of(run.path()),
+                        JudgementFile.read(root.resolve(run.path()).resolve(Reports.RESULT))))
+                .toList();
         return page(ComparisonPage.html(Comparison.of(new Pair(runs.get(0), runs.get(1)))));
     }
 
@@ -116,18 +127,31 @@ final class Site {
         if (!path.endsWith("/")) {
             return new Answer.Moved(Links.run(name));
         }
-        return page(run.get() instanceof UnderWay underWay ? new LivePage(underWay).html()
-                : new RunPage(run.get(), RunFiles.of(found.get()).listed(), run.filter(JudgedRun.class::isInstance).flatMap(judged -> before((JudgedRun) judged))).html());
+        return page(
+                run.get() instanceof UnderWay underWay
+                        ? new LivePage(underWay).html()
+                        : new RunPage(
+                                        run.get(),
+                                        RunFiles.of(found.get()).listed(),
+                                        run.filter(JudgedRun.class::isInstance)
+                                                .flatMap(judged -> before((JudgedRun) judged)))
+                                .html());
     }
 
     private Optional<JudgedRun> before(JudgedRun run) {
-        return shelf.contents().runs().stream().filter(other -> other.began().isBefore(run.began()) && other.subject().kind().equals(run.subject().kind())).findFirst();
+        return shelf.contents().runs().stream()
+                .filter(other -> other.began().isBefore(run.began())
+                        && other.subject().kind().equals(run.subject().kind()))
+                .findFirst();
     }
 
     private Answer zipped(String path) {
         String name = decoded(path.substring(Links.ZIP.length()));
-        Optional<Path> found = place(name).filter(directory -> shelf.run(directory).isPresent());
-        return found.isPresent() ? new Answer.Zipped(found.get()) : problem(NOT_FOUND, "There is no run in " + name + ".");
+        Optional<Path> found =
+                place(name).filter(directory -> shelf.run(directory).isPresent());
+        return found.isPresent()
+                ? new Answer.Zipped(found.get())
+                : problem(NOT_FOUND, "There is no run in " + name + ".");
     }
 
     /** A plus is a plus in a path. */

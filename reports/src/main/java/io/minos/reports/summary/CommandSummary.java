@@ -32,7 +32,12 @@ public final class CommandSummary {
     private static final int ROWS_MAX = 100;
 
     /** @param outcome after the baseline; null if the part was skipped */
-    private record Part(String name, String word, @Nullable Verdict outcome, String reason, @Nullable Path report) {}
+    private record Part(
+            String name,
+            String word,
+            @Nullable Verdict outcome,
+            String reason,
+            @Nullable Path report) {}
 
     private final String command;
     private final List<Part> parts = new ArrayList<>();
@@ -92,7 +97,8 @@ public final class CommandSummary {
     }
 
     private static Verdict outcome(int exitCode) {
-        return exitCode == Verdict.VALID.exitCode() ? Verdict.VALID
+        return exitCode == Verdict.VALID.exitCode()
+                ? Verdict.VALID
                 : exitCode == Verdict.INVALID.exitCode() ? Verdict.INVALID : Verdict.UNKNOWN;
     }
 
@@ -100,7 +106,8 @@ public final class CommandSummary {
         List<Case> cases = new ArrayList<>();
         List<Case> skipped = new ArrayList<>();
         for (Part part : parts) {
-            String text = part.reason() + report(directory, part).map("\nReport: "::concat).orElse("");
+            String text = part.reason()
+                    + report(directory, part).map("\nReport: "::concat).orElse("");
             Verdict verdict = part.outcome() == null ? Verdict.UNKNOWN : part.outcome();
             (part.outcome() == null ? skipped : cases)
                     .add(new Case("results", part.name(), 0, verdict, part.reason(), text, text));
@@ -116,16 +123,26 @@ public final class CommandSummary {
         Markup page = Markup.of("h1", word);
         TriageText.write(page, triage);
         Table table = page.styled("lead", sentence).table("", "Verdict", "Test", "Why");
-        parts.stream().sorted(Comparator.comparing(Part::outcome, Comparator.nullsLast(Comparator.reverseOrder())))
-                .limit(ROWS_MAX).forEach(part -> table.row(part.word(), report(directory, part)
-                        .<Object>map(path -> Markup.link(part.name(), Page.address(path))).orElse(part.name()),
+        parts.stream()
+                .sorted(Comparator.comparing(Part::outcome, Comparator.nullsLast(Comparator.reverseOrder())))
+                .limit(ROWS_MAX)
+                .forEach(part -> table.row(
+                        part.word(),
+                        report(directory, part)
+                                .<Object>map(path -> Markup.link(part.name(), Page.address(path)))
+                                .orElse(part.name()),
                         part.reason()));
         if (parts.size() > ROWS_MAX) page.paragraph(parts.size() - ROWS_MAX, " more are in " + Reports.JUNIT + ".");
         return Markdown.of(page);
     }
 
     private static Optional<String> report(Path directory, Part part) {
-        return Optional.ofNullable(part.report()).filter(Files::exists).map(report ->
-                directory.toAbsolutePath().normalize().relativize(report.toAbsolutePath().normalize()).toString());
+        return Optional.ofNullable(part.report())
+                .filter(Files::exists)
+                .map(report -> directory
+                        .toAbsolutePath()
+                        .normalize()
+                        .relativize(report.toAbsolutePath().normalize())
+                        .toString());
     }
 }

@@ -23,8 +23,10 @@ public record OutputDirectory(Path path) {
     }
 
     private boolean isOwn(String name) throws IOException {
-        return Files.isRegularFile(path.resolve(name), LinkOption.NOFOLLOW_LINKS) && Files.exists(path.resolve(DIGESTS))
-                && Files.readAllLines(path.resolve(DIGESTS)).contains(entry(name, Files.readAllBytes(path.resolve(name))));
+        return Files.isRegularFile(path.resolve(name), LinkOption.NOFOLLOW_LINKS)
+                && Files.exists(path.resolve(DIGESTS))
+                && Files.readAllLines(path.resolve(DIGESTS))
+                        .contains(entry(name, Files.readAllBytes(path.resolve(name))));
     }
 
     /**
@@ -40,7 +42,10 @@ public record OutputDirectory(Path path) {
         }
         byte[] content = Artifacts.bytes(text);
         // The digest comes first and the older ones stay, so the file is known whenever Minos is killed.
-        Files.writeString(path.resolve(DIGESTS), entry(name, content) + "\n", StandardOpenOption.CREATE,
+        Files.writeString(
+                path.resolve(DIGESTS),
+                entry(name, content) + "\n",
+                StandardOpenOption.CREATE,
                 StandardOpenOption.APPEND);
         Artifacts.replace(path.resolve(name), out -> out.write(content));
     }
@@ -50,8 +55,9 @@ public record OutputDirectory(Path path) {
         for (String name : names) {
             if (isOwn(name)) Files.delete(path.resolve(name));
         }
-        if (Files.exists(path.resolve(DIGESTS)) && Files.readAllLines(path.resolve(DIGESTS)).stream()
-                .noneMatch(entry -> Files.exists(path.resolve(entry.substring(entry.indexOf(' ') + 1))))) {
+        if (Files.exists(path.resolve(DIGESTS))
+                && Files.readAllLines(path.resolve(DIGESTS)).stream()
+                        .noneMatch(entry -> Files.exists(path.resolve(entry.substring(entry.indexOf(' ') + 1))))) {
             Files.delete(path.resolve(DIGESTS));
         }
     }

@@ -36,8 +36,13 @@ public final class Abridgement {
 
     Abridgement(String keys, String explanation) {
         words(keys).forEach(named::add);
-        words(NUMBERS.matcher(explanation).replaceAll("")).filter(KEY_OR_VALUE.asPredicate()).forEach(named::add);
-        namedLists = NUMBERS.matcher(explanation).results().map(list -> list.group().split(" ")).toList();
+        words(NUMBERS.matcher(explanation).replaceAll(""))
+                .filter(KEY_OR_VALUE.asPredicate())
+                .forEach(named::add);
+        namedLists = NUMBERS.matcher(explanation)
+                .results()
+                .map(list -> list.group().split(" "))
+                .toList();
     }
 
     private static String explanation(Anomaly anomaly) {
@@ -67,9 +72,17 @@ public final class Abridgement {
     private String shortLists(String text) {
         return NUMBERS.matcher(text).replaceAll(found -> {
             String[] list = found.group().split(" ");
-            List<Integer> departures = namedLists.stream().map(other -> Arrays.mismatch(list, other)).toList();
-            return joined(List.of(list), " ", i -> i == 0 || i >= list.length - 2 || named.contains(list[i])
-                    || departures.contains(i) || departures.contains(i + 1));
+            List<Integer> departures = namedLists.stream()
+                    .map(other -> Arrays.mismatch(list, other))
+                    .toList();
+            return joined(
+                    List.of(list),
+                    " ",
+                    i -> i == 0
+                            || i >= list.length - 2
+                            || named.contains(list[i])
+                            || departures.contains(i)
+                            || departures.contains(i + 1));
         });
     }
 
@@ -79,7 +92,8 @@ public final class Abridgement {
         while (at < text.length()) {
             int end = closing(text, at);
             if (end > at && text.charAt(end) != ')' && depth < DEPTH_MAX) {
-                result.append(text.charAt(at)).append(parts(text.substring(at + 1, end), depth + 1))
+                result.append(text.charAt(at))
+                        .append(parts(text.substring(at + 1, end), depth + 1))
                         .append(text.charAt(end));
             } else {
                 result.append(text, at, end + 1);
@@ -90,12 +104,18 @@ public final class Abridgement {
     }
 
     private String parts(String text, int depth) {
-        String separator = Stream.of("; ", ", ").filter(each -> split(text, each).size() > 1).findFirst()
+        String separator = Stream.of("; ", ", ")
+                .filter(each -> split(text, each).size() > 1)
+                .findFirst()
                 .orElse(text.startsWith("[") && text.endsWith("]") ? " " : "; ");
         List<String> parts = split(text, separator);
         List<Boolean> matter = parts.stream()
-                .map(part -> words(part).anyMatch(named::contains) || RANGE.matcher(part).find()).toList();
-        return joined(parts.stream().map(part -> brackets(part, depth)).toList(), separator,
+                .map(part -> words(part).anyMatch(named::contains)
+                        || RANGE.matcher(part).find())
+                .toList();
+        return joined(
+                parts.stream().map(part -> brackets(part, depth)).toList(),
+                separator,
                 matter.contains(true) ? matter::get : i -> i < UNNAMED_PARTS_MAX);
     }
 

@@ -16,13 +16,20 @@ import java.util.Set;
  * @param wanted the descriptions of the settings with which its candidate ships
  * @param met those of them with which it ran
  */
-public record BuildMatch(String objection, Optional<Set<String>> mayBeOf, boolean isUnchecked, boolean isOlder,
-        String otherSettings, List<String> wanted, List<String> met) {
+public record BuildMatch(
+        String objection,
+        Optional<Set<String>> mayBeOf,
+        boolean isUnchecked,
+        boolean isOlder,
+        String otherSettings,
+        List<String> wanted,
+        List<String> met) {
     /** The fact of a judgement that a gate has in memory. No result file has it. */
     public static final String FACT = "buildMatch";
 
     public static BuildMatch in(Map<String, Object> facts) {
-        return facts.get(FACT) instanceof BuildMatch match ? match
+        return facts.get(FACT) instanceof BuildMatch match
+                ? match
                 : new BuildMatch("", Optional.empty(), false, false, "", List.of(), List.of());
     }
 }

@@ -8,6 +8,7 @@ public final class CrashFiles {
     public static final String INVITATION = "To start the store on the files that the crash left: ";
     /** Lists the ports of the cluster, because a store's files may hold the addresses of its members. */
     public static final String PORTS = "ports.txt";
+
     private static final String SUFFIX = ".crashed";
 
     private CrashFiles() {}
@@ -18,7 +19,8 @@ public final class CrashFiles {
     }
 
     public static boolean areIn(Path run) {
-        return Stream.ofNullable(run.resolve("nodes").toFile().list()).flatMap(Stream::of)
+        return Stream.ofNullable(run.resolve("nodes").toFile().list())
+                .flatMap(Stream::of)
                 .anyMatch(name -> name.endsWith(SUFFIX));
     }
 }

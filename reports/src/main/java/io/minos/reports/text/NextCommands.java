@@ -40,7 +40,8 @@ public record NextCommands(String classPathOption) {
 
     /** Returns the command that checks a run which may have no result yet, by the header of its first history. */
     public static String recheck(Path run, Path history) {
-        Map<String, Object> facts = HistoryReader.run(history).filter(JsonNode::isObject)
+        Map<String, Object> facts = HistoryReader.run(history)
+                .filter(JsonNode::isObject)
                 .map(header -> new ObjectMapper().convertValue(header, new TypeReference<Map<String, Object>>() {}))
                 .orElse(Map.of());
         return recheck(run.toString(), facts);
@@ -49,8 +50,9 @@ public record NextCommands(String classPathOption) {
     /** Returns the command that checks a run with these facts again. */
     public static String recheck(String directory, Map<String, Object> run) {
         boolean isJudgedByProgram = run.get(PlannedWorkloads.WORKLOADS) instanceof Map<?, ?> workloads
-                && workloads.values().stream().anyMatch(stated -> stated instanceof Map<?, ?> fields
-                        && Map.of().equals(fields.get(PlannedWorkloads.JUDGED_BY)));
+                && workloads.values().stream()
+                        .anyMatch(stated -> stated instanceof Map<?, ?> fields
+                                && Map.of().equals(fields.get(PlannedWorkloads.JUDGED_BY)));
         return of(run).line("recheck", directory)
                 + (isJudgedByProgram ? " --scenario " + quoted(directory + "/scenario.yaml") : "");
     }
@@ -67,8 +69,10 @@ public record NextCommands(String classPathOption) {
 
     /** Returns the line for a command that takes {@code --classpath}, with its arguments quoted for a shell. */
     public String line(String verb, Object... arguments) {
-        return launcher() + " " + verb + Stream.of(arguments).map(word -> " " + quoted(word.toString()))
-                .collect(Collectors.joining()) + classPathOption;
+        return launcher() + " " + verb
+                + Stream.of(arguments)
+                        .map(word -> " " + quoted(word.toString()))
+                        .collect(Collectors.joining()) + classPathOption;
     }
 
     /** As a shell takes it for one word, on one line, and with no character that a report would have to replace. */
@@ -81,8 +85,10 @@ public record NextCommands(String classPathOption) {
         }
         StringBuilder escaped = new StringBuilder("$'");
         for (byte b : argument.getBytes(StandardCharsets.UTF_8)) {
-            escaped.append(b >= ' ' && b < 0x7f && b != '\\' && b != '\''
-                    ? String.valueOf((char) b) : "\\%03o".formatted(b & 0xff));
+            escaped.append(
+                    b >= ' ' && b < 0x7f && b != '\\' && b != '\''
+                            ? String.valueOf((char) b)
+                            : "\\%03o".formatted(b & 0xff));
         }
         return escaped.append('\'').toString();
     }

@@ -37,7 +37,8 @@ public record PlanText(PlanAccount account) {
             parts.add(Units.count(account.stretched(), "fault") + " lasted far longer");
         }
         if (account.recoveries().missing() > 0) {
-            parts.add("Minos saw " + account.recoveries().happened() + " of " + account.recoveries().planned()
+            parts.add("Minos saw " + account.recoveries().happened() + " of "
+                    + account.recoveries().planned()
                     + (account.recoveries().planned() == 1 ? " recovery" : " recoveries"));
         }
         if (account.loadMillis().missing() > 0) {
@@ -48,7 +49,8 @@ public record PlanText(PlanAccount account) {
     }
 
     private static Optional<String> share(Tally tally, String noun, String verb) {
-        return tally.missing() == 0 ? Optional.empty()
+        return tally.missing() == 0
+                ? Optional.empty()
                 : Optional.of(Units.count(tally.happened()) + " of " + Units.count(tally.planned(), noun) + " " + verb);
     }
 
@@ -56,8 +58,10 @@ public record PlanText(PlanAccount account) {
     public List<String> details() {
         List<String> sentences = new ArrayList<>();
         if (account.allInjections().missing() > 0) {
-            sentences.add(account.injections().entrySet().stream().filter(kind -> kind.getValue().missing() > 0)
-                    .map(kind -> kind.getKey() + " " + kind.getValue().happened() + " of " + kind.getValue().planned())
+            sentences.add(account.injections().entrySet().stream()
+                    .filter(kind -> kind.getValue().missing() > 0)
+                    .map(kind -> kind.getKey() + " " + kind.getValue().happened() + " of "
+                            + kind.getValue().planned())
                     .collect(joining(", ", "Fewer faults took effect than were planned: ", ".")));
         }
         if (account.stretched() > 0) sentences.add("Faults lasted longer than planned: " + stretches() + ".");
@@ -70,8 +74,10 @@ public record PlanText(PlanAccount account) {
 
     private String stretches() {
         long more = account.stretched() - account.mostStretched().size();
-        return account.mostStretched().stream().map(one -> one.fault() + " took " + Units.millis(one.millis())
-                + " in place of " + Units.millis(one.plannedMillis())).collect(joining("; "))
+        return account.mostStretched().stream()
+                        .map(one -> one.fault() + " took " + Units.millis(one.millis()) + " in place of "
+                                + Units.millis(one.plannedMillis()))
+                        .collect(joining("; "))
                 + (more > 0 ? "; and " + Units.count(more) + " more" : "");
     }
 
@@ -83,8 +89,10 @@ public record PlanText(PlanAccount account) {
         addRow("Recoveries seen", account.recoveries(), rows);
         // The load goes on until all faults have been injected, and a tally leaves that overtime out.
         Tally load = account.loadMillis();
-        rows.add(List.of(account.episodes().planned() > 0 ? "Load after the episodes" : "Load",
-                Units.millis(load.planned()), (load.missing() == 0 ? "at least " : "") + Units.millis(load.happened())));
+        rows.add(List.of(
+                account.episodes().planned() > 0 ? "Load after the episodes" : "Load",
+                Units.millis(load.planned()),
+                (load.missing() == 0 ? "at least " : "") + Units.millis(load.happened())));
         return rows;
     }
 

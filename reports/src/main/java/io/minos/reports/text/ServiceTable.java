@@ -36,10 +36,12 @@ public final class ServiceTable {
     public static Optional<ServiceTable> of(Judgement judgement) {
         ServiceLevels service = judgement.availability().service();
         if (service == null || judgement.injectedFaults().isEmpty()) return Optional.empty();
-        boolean isExperiment = judgement.experiment().hypothesis() != null || service.degraded() != null
+        boolean isExperiment = judgement.experiment().hypothesis() != null
+                || service.degraded() != null
                 || judgement.checks().stream().anyMatch(check -> check.check().equals(AvailabilityCheck.NAME));
         var table = new ServiceTable(service);
-        return isExperiment && table.periods.values().stream().anyMatch(Optional::isPresent) ? Optional.of(table)
+        return isExperiment && table.periods.values().stream().anyMatch(Optional::isPresent)
+                ? Optional.of(table)
                 : Optional.empty();
     }
 
@@ -57,15 +59,22 @@ public final class ServiceTable {
         Map<String, List<String>> rows = new LinkedHashMap<>();
         rows.put("Length", cells(period -> Units.duration(period.nanos())));
         rows.put("Successes", cells(period -> Units.rate(period.perSecond(period.successes()))));
-        if (periods.values().stream().flatMap(Optional::stream).anyMatch(period -> period.reads() + period.writes() > 0)) {
-            rows.put("Reads and writes", cells(period ->
-                    Units.rate(period.perSecond(period.reads())) + " and " + Units.rate(period.perSecond(period.writes()))));
+        if (periods.values().stream()
+                .flatMap(Optional::stream)
+                .anyMatch(period -> period.reads() + period.writes() > 0)) {
+            rows.put(
+                    "Reads and writes",
+                    cells(period -> Units.rate(period.perSecond(period.reads())) + " and "
+                            + Units.rate(period.perSecond(period.writes()))));
         }
         rows.put("Median latency", cells(period -> latency(period.p50Nanos())));
         rows.put("p99 latency", cells(period -> latency(period.p99Nanos())));
-        rows.put("Errors", cells(period -> period.errors() == 0 ? "none"
-                : Units.share(period.errors(), period.requests()) + " (" + Units.count(period.errors()) + " of "
-                        + Units.count(period.requests()) + ")"));
+        rows.put(
+                "Errors",
+                cells(period -> period.errors() == 0
+                        ? "none"
+                        : Units.share(period.errors(), period.requests()) + " (" + Units.count(period.errors()) + " of "
+                                + Units.count(period.requests()) + ")"));
         if (periods.values().stream().flatMap(Optional::stream).anyMatch(period -> period.errors() > 0)) {
             rows.put("Errors by type", cells(period -> mostFrequent(period.byError())));
             rows.put("Errors by node", cells(period -> mostFrequent(period.errorsByNode())));
@@ -76,12 +85,16 @@ public final class ServiceTable {
     /** Returns the sentence about the members that were not seen to recover. */
     public Optional<String> unrecovered() {
         List<String> nodes = service.unrecovered();
-        return nodes.isEmpty() ? Optional.empty() : Optional.of(String.join(", ", nodes)
-                + (nodes.size() == 1 ? " was" : " were") + " not seen to recover: no request succeeded there after the last heal.");
+        return nodes.isEmpty()
+                ? Optional.empty()
+                : Optional.of(String.join(", ", nodes) + (nodes.size() == 1 ? " was" : " were")
+                        + " not seen to recover: no request succeeded there after the last heal.");
     }
 
     private List<String> cells(Function<Period, String> cell) {
-        return periods.values().stream().map(period -> period.map(cell).orElse(NONE)).toList();
+        return periods.values().stream()
+                .map(period -> period.map(cell).orElse(NONE))
+                .toList();
     }
 
     private static String latency(long nanos) {
@@ -91,8 +104,12 @@ public final class ServiceTable {
     private static String mostFrequent(Map<String, Long> counts) {
         List<Map.Entry<String, Long>> sorted = new ArrayList<>(counts.entrySet());
         sorted.sort(Map.Entry.<String, Long>comparingByValue().reversed().thenComparing(Map.Entry.comparingByKey()));
-        String named = sorted.stream().limit(NAMES_MAX).map(count -> count.getKey() + ": " + Units.count(count.getValue()))
+        String named = sorted.stream()
+                .limit(NAMES_MAX)
+                .map(count -> count.getKey() + ": " + Units.count(count.getValue()))
                 .collect(Collectors.joining(", "));
-        return sorted.isEmpty() ? NONE : named + (sorted.size() > NAMES_MAX ? ", and " + (sorted.size() - NAMES_MAX) + " more" : "");
+        return sorted.isEmpty()
+                ? NONE
+                : named + (sorted.size() > NAMES_MAX ? ", and " + (sorted.size() - NAMES_MAX) + " more" : "");
     }
 }

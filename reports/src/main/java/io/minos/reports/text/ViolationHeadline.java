@@ -33,18 +33,28 @@ public record ViolationHeadline(String name, String clause, String expected) {
         // The relaxation says what an anomaly is that its check only knows to be impossible.
         Optional<Origin> origin = Optional.ofNullable(anomaly.prelude()).map(Prelude::origin);
         String needed = origin.map(one -> one.name().isEmpty() ? String.join(" ", one.relaxations()) : one.name())
-                .map(NEEDS::concat).orElse("");
+                .map(NEEDS::concat)
+                .orElse("");
         if (own != null && !ROWS.containsKey(needed)) {
             return new ViolationHeadline(own.name(), own.clause(), own.expected());
         }
-        List<List<String>> rows = Stream.of(needed, anomaly.shape(), anomaly.kind(), "*").filter(Objects::nonNull)
-                .flatMap(key -> Stream.of(check.check() + "/" + key, key)).map(ROWS::get).filter(Objects::nonNull).toList();
+        List<List<String>> rows = Stream.of(needed, anomaly.shape(), anomaly.kind(), "*")
+                .filter(Objects::nonNull)
+                .flatMap(key -> Stream.of(check.check() + "/" + key, key))
+                .map(ROWS::get)
+                .filter(Objects::nonNull)
+                .toList();
         if (origin.filter(one -> one.name().equals(Relaxation.NONE)).isPresent()
                 && column(rows, 1).filter(ViolationHeadline::isOfRelaxation).isPresent()) {
-            rows = Stream.of("nonlinearizable", check.check() + "/*").map(ROWS::get).filter(Objects::nonNull).toList();
+            rows = Stream.of("nonlinearizable", check.check() + "/*")
+                    .map(ROWS::get)
+                    .filter(Objects::nonNull)
+                    .toList();
         }
-        return new ViolationHeadline(column(rows, 1).orElse("Violation"),
-                column(rows, 2).orElse("the check " + check.check() + " finds an anomaly of the kind " + anomaly.kind()),
+        return new ViolationHeadline(
+                column(rows, 1).orElse("Violation"),
+                column(rows, 2)
+                        .orElse("the check " + check.check() + " finds an anomaly of the kind " + anomaly.kind()),
                 column(rows, 3).orElse(check.promise()));
     }
 
@@ -53,7 +63,10 @@ public record ViolationHeadline(String name, String clause, String expected) {
     }
 
     private static Optional<String> column(List<List<String>> rows, int column) {
-        return rows.stream().flatMap(row -> row.stream().skip(column).limit(1)).filter(text -> !text.isEmpty()).findFirst();
+        return rows.stream()
+                .flatMap(row -> row.stream().skip(column).limit(1))
+                .filter(text -> !text.isEmpty())
+                .findFirst();
     }
 
     /** Returns {@code Lost write: an acknowledged write is lost.} */
@@ -62,7 +75,8 @@ public record ViolationHeadline(String name, String clause, String expected) {
     }
 
     private static Map<String, List<String>> read() {
-        return Resources.text(ViolationHeadline.class, "headlines.txt").lines()
+        return Resources.text(ViolationHeadline.class, "headlines.txt")
+                .lines()
                 .filter(line -> !line.isEmpty() && !line.startsWith("#"))
                 .map(line -> List.of(line.replace(" |", "|").replace("| ", "|").split("\\|")))
                 .collect(Collectors.toMap(row -> row.get(0), row -> row));

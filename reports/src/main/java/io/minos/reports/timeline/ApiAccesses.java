@@ -24,7 +24,7 @@ record ApiAccesses(KeyAccesses accesses, ApiCall call, long revision) {
             case "DeleteRange" -> delete(call.request(), response);
             case "Txn" -> txn(call.request(), response);
             case "LeaseRevoke" -> accesses.add(KeyAccesses.PREFIX, call.space(), null, 0);
-            default -> { } // a grant touches no key
+            default -> {} // a grant touches no key
         }
     }
 
@@ -59,11 +59,13 @@ record ApiAccesses(KeyAccesses accesses, ApiCall call, long revision) {
 
     private void txn(JsonNode request, JsonNode response) {
         request.path("compare").forEach(this::names);
-        List<String> branches = response.isMissingNode() ? List.of("success", "failure")
+        List<String> branches = response.isMissingNode()
+                ? List.of("success", "failure")
                 : List.of(response.path("succeeded").asBoolean() ? "success" : "failure");
         for (String branch : branches) {
             for (int i = 0; i < request.path(branch).size(); i++) {
-                operation(request.path(branch).path(i), response.path("responses").path(i));
+                operation(
+                        request.path(branch).path(i), response.path("responses").path(i));
             }
         }
     }
@@ -90,7 +92,11 @@ record ApiAccesses(KeyAccesses accesses, ApiCall call, long revision) {
     }
 
     private void saw(JsonNode kv) {
-        accesses.add(KeyAccesses.SAW, text(kv, "key"), text(kv, "value"), kv.path("mod_revision").asLong());
+        accesses.add(
+                KeyAccesses.SAW,
+                text(kv, "key"),
+                text(kv, "value"),
+                kv.path("mod_revision").asLong());
     }
 
     private static String text(JsonNode message, String field) {

@@ -26,10 +26,22 @@ final class BlockTable {
     private static final int BLOCK_BYTES_MAX = 2 << 20;
 
     /** The order is that of the page's scripts. An {@code EVENT} has no duration: a watch response or a log line. */
-    enum Ending { OK, FAIL, INFO, EVENT }
+    enum Ending {
+        OK,
+        FAIL,
+        INFO,
+        EVENT
+    }
 
     /** @param index of the invocation; {@code endIndex} is that of the completion */
-    record Row(long index, long endIndex, long startNanos, long endNanos, String process, String node, String kind,
+    record Row(
+            long index,
+            long endIndex,
+            long startNanos,
+            long endNanos,
+            String process,
+            String node,
+            String kind,
             Ending ending) {}
 
     private final String name;

@@ -29,11 +29,13 @@ final class KeyAccesses {
     private static final String READ = "r";
     /** Saw the value, which may be an old one or one element of many. */
     static final String SAW = "s";
+
     private static final String WRITE = "w";
     /** Wrote the value to something that is not a plain register: a list, a set, a queue or a key with a lease. */
     static final String ADD = "a";
     /** Names the key, and neither saw nor changed a value. */
     static final String NAMES = "k";
+
     static final String PREFIX = "p";
     /** Did something to the key that the page cannot interpret. */
     static final String OTHER = "x";
@@ -73,8 +75,10 @@ final class KeyAccesses {
 
     /** Long texts keep their beginning and a hash, so that equal ones stay equal and different ones differ. */
     static String shortened(String text) {
-        return text.length() <= TEXT_MAX ? text : text.substring(0, TEXT_MAX) + "… (" + text.length() + " characters, "
-                + UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8)) + ")";
+        return text.length() <= TEXT_MAX
+                ? text
+                : text.substring(0, TEXT_MAX) + "… (" + text.length() + " characters, "
+                        + UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8)) + ")";
     }
 
     private void action(Action action) {
@@ -108,7 +112,8 @@ final class KeyAccesses {
             lists(txn);
         } else if (action instanceof ObjectAction.PredicateTxn txn) {
             add(PREFIX, txn.group(), null, 0);
-            txn.replay(row -> add(ADD, row.key(), Long.toString(row.number()), 0),
+            txn.replay(
+                    row -> add(ADD, row.key(), Long.toString(row.number()), 0),
                     (condition, rows) -> rows.forEach(row -> add(SAW, row.key(), Long.toString(row.number()), 0)));
         } else {
             Effects effects = action.effects();
@@ -117,10 +122,17 @@ final class KeyAccesses {
     }
 
     private void lists(ObjectAction.ListTxn txn) {
-        Iterator<ObjectAction.Elements> lists = txn.lists() == null ? Collections.emptyIterator() : txn.lists().iterator();
+        Iterator<ObjectAction.Elements> lists =
+                txn.lists() == null ? Collections.emptyIterator() : txn.lists().iterator();
         for (ObjectAction.ListOp op : txn.ops()) {
             if (op.isRead()) {
-                read(op.key(), lists.hasNext() ? new Datum.Items(lists.next().elements().stream().map(Datum::of).toList()) : null);
+                read(
+                        op.key(),
+                        lists.hasNext()
+                                ? new Datum.Items(lists.next().elements().stream()
+                                        .map(Datum::of)
+                                        .toList())
+                                : null);
             } else {
                 add(ADD, op.key(), op.append(), 0);
             }
@@ -210,8 +222,8 @@ final class KeyAccesses {
 
     /** Keeps the last few elements, the newest first. */
     private void elements(String key, Datum value) {
-        List<Datum> elements = value instanceof Datum.Items list ? list.items()
-                : value.equals(Datum.NIL) ? List.of() : List.of(value);
+        List<Datum> elements =
+                value instanceof Datum.Items list ? list.items() : value.equals(Datum.NIL) ? List.of() : List.of(value);
         datum(OTHER, key, Datum.NIL);
         for (int i = elements.size() - 1; i >= Math.max(0, elements.size() - ELEMENTS_MAX); i--) {
             datum(SAW, key, elements.get(i));

@@ -13,6 +13,7 @@ record LogRows(BlockTable table, long linesMax, List<String> omissions) {
     private static final int LINE_MAX = 4_000;
     /** A level stands near the beginning of a line. */
     private static final int LEVEL_WITHIN = 60;
+
     private static final List<String> WARNINGS = List.of("warn", "error", "fatal", "panic", " w | ", " e | ", " c | ");
 
     void add(String node, Stream<String> log, LogClock clock) {
@@ -22,7 +23,8 @@ record LogRows(BlockTable table, long linesMax, List<String> omissions) {
         for (Iterator<String> lines = log.iterator(); lines.hasNext(); ) {
             String line = lines.next();
             if (++number > linesMax) {
-                omissions.add(String.format(Locale.ROOT, "Only the first %,d lines of the log of %s are shown.", linesMax, node));
+                omissions.add(String.format(
+                        Locale.ROOT, "Only the first %,d lines of the log of %s are shown.", linesMax, node));
                 return;
             }
             OptionalLong stamp = clock.nanos(line);
@@ -31,7 +33,8 @@ record LogRows(BlockTable table, long linesMax, List<String> omissions) {
             if (nanos >= 0) add(node, number, nanos, line);
         }
         if (undated > 0 && undated == number) {
-            omissions.add("The log of " + node + " is not shown, because the run did not record when its lines arrived.");
+            omissions.add(
+                    "The log of " + node + " is not shown, because the run did not record when its lines arrived.");
         }
     }
 
@@ -39,7 +42,9 @@ record LogRows(BlockTable table, long linesMax, List<String> omissions) {
         String head = line.substring(0, Math.min(line.length(), LEVEL_WITHIN)).toLowerCase(Locale.ROOT);
         String level = WARNINGS.stream().anyMatch(head::contains) ? "warning" : "info";
         String text = line.length() <= LINE_MAX ? line : line.substring(0, LINE_MAX) + "…";
-        table.add(new BlockTable.Row(number, number, nanos, nanos, "", node, level, BlockTable.Ending.EVENT), List.of(),
+        table.add(
+                new BlockTable.Row(number, number, nanos, nanos, "", node, level, BlockTable.Ending.EVENT),
+                List.of(),
                 text.replace('\n', ' ').replace('\r', ' ').getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -34,22 +34,34 @@ final class OperationWords {
     }
 
     List<?> of(Call call) {
-        String error = call.completion().map(Event::error).map(name -> " (" + name + ")").orElse("");
+        String error = call.completion()
+                .map(Event::error)
+                .map(name -> " (" + name + ")")
+                .orElse("");
         int place = Sorted.firstNotBelow(call.index(), recorded, Recorded::invoked);
         if (place < recorded.size() && recorded.get(place).invoked() == call.index()) {
             Recorded one = recorded.get(place);
             String recordedError = one.error().equals(Datum.NIL) ? "" : " (" + one.error() + ")";
-            return List.of(cut(one.words() + recordedError, LABEL_MAX), KeyAccesses.of(one), List.of(
-                    cut(one.asked().toString(), VALUE_MAX), cut(one.answered().toString(), VALUE_MAX), one.line()));
+            return List.of(
+                    cut(one.words() + recordedError, LABEL_MAX),
+                    KeyAccesses.of(one),
+                    List.of(
+                            cut(one.asked().toString(), VALUE_MAX),
+                            cut(one.answered().toString(), VALUE_MAX),
+                            one.line()));
         }
-        Event response = call.completion().filter(event -> event.type() == Event.Type.OK).orElse(null);
+        Event response =
+                call.completion().filter(event -> event.type() == Event.Type.OK).orElse(null);
         Event described = response == null ? call.invocation() : response;
         JsonNode value = described.said() instanceof Action ? null : described.value();
         try {
-            Action action = value != null && value.isTextual() ? new Action.Other(value)
+            Action action = value != null && value.isTextual()
+                    ? new Action.Other(value)
                     : parser().action(call.invocation(), response);
             String says = action.says().isEmpty() ? described.f() : action.says();
-            long revision = response == null || response.facts() == null ? 0 : response.facts().revision();
+            long revision = response == null || response.facts() == null
+                    ? 0
+                    : response.facts().revision();
             return List.of(cut(says + error, LABEL_MAX), KeyAccesses.of(action, revision));
         } catch (HarnessFailure misshapen) {
             return List.of(cut(described.f() + error, LABEL_MAX), List.of());
@@ -59,7 +71,8 @@ final class OperationWords {
     List<?> ofWatchResponse(Event event) {
         try {
             WatchStream.Message message = parser().message(event);
-            return List.of(cut("watch " + message.watch() + ": " + content(message), LABEL_MAX), KeyAccesses.of(message));
+            return List.of(
+                    cut("watch " + message.watch() + ": " + content(message), LABEL_MAX), KeyAccesses.of(message));
         } catch (HarnessFailure misshapen) {
             return List.of(event.f(), List.of());
         }
@@ -71,7 +84,10 @@ final class OperationWords {
             return what + " at revision " + message.revision();
         }
         int more = message.events().size() - EVENTS_NAMED_MAX;
-        return message.events().stream().limit(EVENTS_NAMED_MAX).map(Object::toString).collect(Collectors.joining(", "))
+        return message.events().stream()
+                        .limit(EVENTS_NAMED_MAX)
+                        .map(Object::toString)
+                        .collect(Collectors.joining(", "))
                 + (more > 0 ? " and " + more + " more" : "");
     }
 

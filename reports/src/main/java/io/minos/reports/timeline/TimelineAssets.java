@@ -17,8 +17,9 @@ public final class TimelineAssets {
     /** The modules as one, each after those that it imports. Their top-level names must therefore differ. */
     public static final String SCRIPT = "'use strict';\n" + withImports("main.js", new HashSet<>());
     /** The browser runs this one script, and fetches nothing. */
-    public static final String POLICY = "default-src 'none'; style-src 'unsafe-inline'; img-src data:; base-uri 'none'; "
-            + "form-action 'none'; script-src 'sha256-" + sha256(SCRIPT) + "'";
+    public static final String POLICY =
+            "default-src 'none'; style-src 'unsafe-inline'; img-src data:; base-uri 'none'; "
+                    + "form-action 'none'; script-src 'sha256-" + sha256(SCRIPT) + "'";
 
     private TimelineAssets() {}
 

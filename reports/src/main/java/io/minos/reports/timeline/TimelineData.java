@@ -31,6 +31,7 @@ import java.util.stream.Stream;
 public final class TimelineData implements AutoCloseable {
     /** These events would crowd out the faults. */
     private static final Set<String> UNSHOWN = Set.of(F.WATCH_PROGRESS_REQUEST, F.STALL, F.PROCESSORS_BUSY);
+
     private static final int LINE_BYTES_MAX = 64 << 10;
     private static final int NOTES_BYTES_MAX = 4 << 20;
     /** No run lasts this long, so the times of such a history count from an epoch and not from its start. */
@@ -94,7 +95,10 @@ public final class TimelineData implements AutoCloseable {
         if (event.process().equals(Event.NEMESIS) || event.process().equals(Event.RUNNER)) {
             note(event, rawLine.remaining() <= LINE_BYTES_MAX);
         } else if (event.f().equals(F.WATCH_RESPONSE)) {
-            add(row(event, event.index(), event.timeNanos(), BlockTable.Ending.EVENT), () -> words.ofWatchResponse(event), line);
+            add(
+                    row(event, event.index(), event.timeNanos(), BlockTable.Ending.EVENT),
+                    () -> words.ofWatchResponse(event),
+                    line);
         } else if (event.type() == Event.Type.INVOKE) {
             invocationLines.putIfAbsent(event.process(), line);
         }
@@ -110,7 +114,9 @@ public final class TimelineData implements AutoCloseable {
         }
         byte[] end = ("… (" + length + " bytes)").getBytes(StandardCharsets.UTF_8);
         return ByteBuffer.allocate(LINE_BYTES_MAX + end.length)
-                .put(rawLine.slice().limit(LINE_BYTES_MAX)).put(end).array();
+                .put(rawLine.slice().limit(LINE_BYTES_MAX))
+                .put(end)
+                .array();
     }
 
     private void note(Event event, boolean whole) {
@@ -126,15 +132,24 @@ public final class TimelineData implements AutoCloseable {
     private void operation(Call call) {
         byte[] invocation = invocationLines.remove(call.process());
         long endIndex = call.completion().map(Event::index).orElse(lastIndex + 1);
-        BlockTable.Row row = row(call.invocation(), Math.max(call.index(), endIndex), call.endNanos(),
+        BlockTable.Row row = row(
+                call.invocation(),
+                Math.max(call.index(), endIndex),
+                call.endNanos(),
                 BlockTable.Ending.valueOf(call.outcome().name()));
         add(row, () -> words.of(call), invocation, call.completion().isPresent() ? line : new byte[0]);
     }
 
     private BlockTable.Row row(Event first, long endIndex, long endNanos, BlockTable.Ending ending) {
-        return new BlockTable.Row(first.index(), endIndex, Math.max(0, first.timeNanos() - originNanos),
-                Math.max(0, endNanos - originNanos), first.process(), Objects.requireNonNullElse(first.node(), ""),
-                first.f(), ending);
+        return new BlockTable.Row(
+                first.index(),
+                endIndex,
+                Math.max(0, first.timeNanos() - originNanos),
+                Math.max(0, endNanos - originNanos),
+                first.process(),
+                Objects.requireNonNullElse(first.node(), ""),
+                first.f(),
+                ending);
     }
 
     private void add(BlockTable.Row row, Supplier<List<?>> rowWords, byte[]... lines) {

@@ -47,26 +47,41 @@ public final class Chromium implements AutoCloseable {
         String[] path = System.getenv().getOrDefault("PATH", "").split(":");
         return Stream.of("chromium", "chromium-browser", "google-chrome")
                 .flatMap(name -> Arrays.stream(path).map(place -> Path.of(place, name)))
-                .filter(Files::isExecutable).findFirst();
+                .filter(Files::isExecutable)
+                .findFirst();
     }
 
     /** @param profile a new directory of its own */
     public Chromium(Path profile) throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>(List.of(program().orElseThrow().toString(), "--headless",
-                "--disable-gpu", "--disable-dev-shm-usage", "--no-first-run", "--disable-background-networking",
-                "--disable-component-update", "--disable-sync", "--remote-debugging-port=0",
-                "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1", "--user-data-dir=" + profile));
+        List<String> command = new ArrayList<>(List.of(
+                program().orElseThrow().toString(),
+                "--headless",
+                "--disable-gpu",
+                "--disable-dev-shm-usage",
+                "--no-first-run",
+                "--disable-background-networking",
+                "--disable-component-update",
+                "--disable-sync",
+                "--remote-debugging-port=0",
+                "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1",
+                "--user-data-dir=" + profile));
         // Chromium refuses to start as root with its sandbox.
         if (Files.getAttribute(Files.createDirectories(profile), "unix:uid").equals(0)) command.add("--no-sandbox");
         command.add("about:blank");
         Path log = profile.resolve("chromium.log");
-        process = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();
+        process = new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile())
+                .start();
         Runtime.getRuntime().addShutdownHook(new Thread(this::kill)); // an interrupted command leaves no browser
         try {
-            socket = done(HttpClient.newHttpClient().newWebSocketBuilder().buildAsync(address(profile, log), new Inbox()));
-            JsonNode tab = request(null, "Target.createTarget", Map.of("url", "about:blank")).path("targetId");
+            socket = done(
+                    HttpClient.newHttpClient().newWebSocketBuilder().buildAsync(address(profile, log), new Inbox()));
+            JsonNode tab = request(null, "Target.createTarget", Map.of("url", "about:blank"))
+                    .path("targetId");
             session = request(null, "Target.attachToTarget", Map.of("targetId", tab, "flatten", true))
-                    .path("sessionId").asText();
+                    .path("sessionId")
+                    .asText();
         } catch (IOException | InterruptedException | RuntimeException e) {
             kill();
             throw e;
@@ -81,7 +96,8 @@ public final class Chromium implements AutoCloseable {
             if (lines.size() == 2) return URI.create("ws://127.0.0.1:" + lines.get(0) + lines.get(1));
             TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
         }
-        throw new IOException("Chromium does not start: " + Files.readString(log).strip().replace('\n', ' '));
+        throw new IOException(
+                "Chromium does not start: " + Files.readString(log).strip().replace('\n', ' '));
     }
 
     private final class Inbox implements WebSocket.Listener {
@@ -140,10 +156,18 @@ public final class Chromium implements AutoCloseable {
 
     /** Returns the value of an expression in the page as text, after waiting for it if it is a promise. */
     public String evaluate(String expression) throws IOException, InterruptedException {
-        JsonNode result = ask("Runtime.evaluate", Map.of("expression",
-                "Promise.resolve(" + expression + ").then(String)", "returnByValue", true, "awaitPromise", true));
+        JsonNode result = ask(
+                "Runtime.evaluate",
+                Map.of(
+                        "expression",
+                        "Promise.resolve(" + expression + ").then(String)",
+                        "returnByValue",
+                        true,
+                        "awaitPromise",
+                        true));
         if (result.has("exceptionDetails")) {
-            throw new IOException(expression + " fails: " + result.path("result").path("description").asText());
+            throw new IOException(expression + " fails: "
+                    + result.path("result").path("description").asText());
         }
         return result.path("result").path("value").asText();
     }
@@ -178,23 +202,36 @@ public final class Chromium implements AutoCloseable {
 
     /** Sets the window's width in pixels, and the colour scheme that the user prefers. */
     public void look(int width, boolean dark) throws IOException, InterruptedException {
-        ask("Emulation.setDeviceMetricsOverride",
+        ask(
+                "Emulation.setDeviceMetricsOverride",
                 Map.of("width", width, "height", 900, "deviceScaleFactor", 1, "mobile", false));
-        ask("Emulation.setEmulatedMedia",
+        ask(
+                "Emulation.setEmulatedMedia",
                 Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", dark ? "dark" : "light"))));
     }
 
     /** @param key a character, or a name such as Tab or ArrowLeft */
     public void press(String key) throws IOException, InterruptedException {
-        ask("Input.dispatchKeyEvent", key.length() == 1 ? Map.of("type", "keyDown", "key", key, "text", key)
-                : Map.of("type", "keyDown", "key", key, "code", key,
-                        "windowsVirtualKeyCode", KEY_CODES.getOrDefault(key, 0)));
+        ask(
+                "Input.dispatchKeyEvent",
+                key.length() == 1
+                        ? Map.of("type", "keyDown", "key", key, "text", key)
+                        : Map.of(
+                                "type",
+                                "keyDown",
+                                "key",
+                                key,
+                                "code",
+                                key,
+                                "windowsVirtualKeyCode",
+                                KEY_CODES.getOrDefault(key, 0)));
         ask("Input.dispatchKeyEvent", Map.of("type", "keyUp", "key", key));
     }
 
     /** Returns the processor time of the browser's processes that are alive. */
     public Duration cpuTime() {
-        return processes().map(one -> one.info().totalCpuDuration().orElse(Duration.ZERO))
+        return processes()
+                .map(one -> one.info().totalCpuDuration().orElse(Duration.ZERO))
                 .reduce(Duration.ZERO, Duration::plus);
     }
 

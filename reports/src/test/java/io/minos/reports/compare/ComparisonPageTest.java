@@ -23,14 +23,17 @@ class ComparisonPageTest {
 
     private static Comparison sample() {
         var random = new SplittableRandom(4);
-        List<RecordedRun> old = new ArrayList<>(MadeUp.noisy("etcd 3.5", 10, 1, 0.05, random).runs());
-        List<RecordedRun> now = new ArrayList<>(MadeUp.noisy("etcd 3.6", 10, 1.25, 0.05, random).runs());
+        List<RecordedRun> old =
+                new ArrayList<>(MadeUp.noisy("etcd 3.5", 10, 1, 0.05, random).runs());
+        List<RecordedRun> now =
+                new ArrayList<>(MadeUp.noisy("etcd 3.6", 10, 1.25, 0.05, random).runs());
         old.add(run("etcd 3.5", 11, "lease/lease/comes-back"));
         now.add(run("etcd 3.6", 11));
         old.add(run("etcd 3.5", 12));
         now.add(run("etcd 3.6", 12, MadeUp.WATCH));
         now.add(run("etcd 3.6", 13));
-        var half = new RecordedRuns.Unusable(Path.of("runs/old/half"), "It has no result.json: the run was not checked.");
+        var half =
+                new RecordedRuns.Unusable(Path.of("runs/old/half"), "It has no result.json: the run was not checked.");
         return Comparison.of(new RecordedRuns(old, List.of(half), 0), MadeUp.runs(now.toArray(RecordedRun[]::new)));
     }
 
@@ -41,10 +44,14 @@ class ComparisonPageTest {
     @Test
     void everything_is_on_the_page() throws Exception {
         Comparison comparison = sample();
-        String text = parsed(ComparisonPage.html(comparison)).getDocumentElement().getTextContent();
+        String text =
+                parsed(ComparisonPage.html(comparison)).getDocumentElement().getTextContent();
 
-        assertThat(text).contains(comparison.words(), comparison.sentence(), MadeUp.WATCH, "lease/lease/comes-back").contains(comparison.remarks());
-        assertThat(comparison.differences()).allSatisfy(difference -> assertThat(text).contains(difference.sentence()));
+        assertThat(text)
+                .contains(comparison.words(), comparison.sentence(), MadeUp.WATCH, "lease/lease/comes-back")
+                .contains(comparison.remarks());
+        assertThat(comparison.differences())
+                .allSatisfy(difference -> assertThat(text).contains(difference.sentence()));
     }
 
     @Test
@@ -53,13 +60,17 @@ class ComparisonPageTest {
         Document page = parsed(ComparisonPage.html(Comparison.of(MadeUp.runs(), MadeUp.runs(hostile))));
 
         assertThat(page.getElementsByTagName("script").getLength()).isZero();
-        assertThat(page.getDocumentElement().getTextContent()).contains("alert(1)", "\\u202e").doesNotContain("\u202e");
+        assertThat(page.getDocumentElement().getTextContent())
+                .contains("alert(1)", "\\u202e")
+                .doesNotContain("\u202e");
     }
 
     /** Leaves a page to look at: {@code -Dshow=DIRECTORY}. */
     @Test
     @EnabledIfSystemProperty(named = "show", matches = ".+")
     void a_sample_to_look_at() throws Exception {
-        Files.writeString(Files.createDirectories(Path.of(System.getProperty("show"))).resolve(ComparisonPage.NAME), ComparisonPage.html(sample()));
+        Files.writeString(
+                Files.createDirectories(Path.of(System.getProperty("show"))).resolve(ComparisonPage.NAME),
+                ComparisonPage.html(sample()));
     }
 }

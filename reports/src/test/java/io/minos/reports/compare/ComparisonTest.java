@@ -27,17 +27,26 @@ class ComparisonTest {
 
     @Test
     void a_violation_that_a_does_not_have_decides() {
-        Comparison comparison = Comparison.of(runs(run("old", 1), run("old", 2, LEASE)), runs(run("new", 1, WATCH), run("new", 2)));
+        Comparison comparison =
+                Comparison.of(runs(run("old", 1), run("old", 2, LEASE)), runs(run("new", 1, WATCH), run("new", 2)));
 
         assertThat(comparison.verdict()).isEqualTo(Verdict.INVALID);
-        assertThat(comparison.pairs()).allMatch(Pair::changed).extracting(Pair::name).containsExactly("smoke seed 1", "smoke seed 2");
-        assertThat(comparison.findings(News.NEW)).extracting(Finding::fingerprint).containsExactly(Fingerprint.of(WATCH));
-        assertThat(comparison.findings(News.GONE)).extracting(Finding::fingerprint).containsExactly(Fingerprint.of(LEASE));
+        assertThat(comparison.pairs())
+                .allMatch(Pair::changed)
+                .extracting(Pair::name)
+                .containsExactly("smoke seed 1", "smoke seed 2");
+        assertThat(comparison.findings(News.NEW))
+                .extracting(Finding::fingerprint)
+                .containsExactly(Fingerprint.of(WATCH));
+        assertThat(comparison.findings(News.GONE))
+                .extracting(Finding::fingerprint)
+                .containsExactly(Fingerprint.of(LEASE));
     }
 
     @Test
     void a_known_violation_under_another_seed_is_not_new() {
-        Comparison comparison = Comparison.of(runs(run("old", 1, WATCH), run("old", 2)), runs(run("new", 1), run("new", 2, WATCH)));
+        Comparison comparison =
+                Comparison.of(runs(run("old", 1, WATCH), run("old", 2)), runs(run("new", 1), run("new", 2, WATCH)));
 
         assertThat(comparison.verdict()).isEqualTo(Verdict.VALID);
         assertThat(comparison.findings(News.KNOWN)).hasSize(1);
@@ -47,35 +56,49 @@ class ComparisonTest {
     void a_violation_is_gone_only_if_b_was_tried_and_judged() {
         RecordedRuns old = runs(run("old", 1, WATCH), run("old", 2));
 
-        assertThat(Comparison.of(old, runs(run("new", 2))).findings(News.NOT_TRIED)).hasSize(1);
-        assertThat(Comparison.of(old, runs(MadeUp.with(run("new", 1), Verdict.UNKNOWN))).findings(News.NOT_TRIED)).hasSize(1);
+        assertThat(Comparison.of(old, runs(run("new", 2))).findings(News.NOT_TRIED))
+                .hasSize(1);
+        assertThat(Comparison.of(old, runs(MadeUp.with(run("new", 1), Verdict.UNKNOWN)))
+                        .findings(News.NOT_TRIED))
+                .hasSize(1);
         assertThat(Comparison.of(old, runs(run("new", 1))).findings(News.GONE)).hasSize(1);
     }
 
     @Test
     void an_invalid_run_without_fingerprints_is_a_violation_too() {
-        assertThat(Comparison.of(runs(run("old", 1)), runs(MadeUp.with(run("new", 1), Verdict.INVALID))).verdict()).isEqualTo(Verdict.INVALID);
+        assertThat(Comparison.of(runs(run("old", 1)), runs(MadeUp.with(run("new", 1), Verdict.INVALID)))
+                        .verdict())
+                .isEqualTo(Verdict.INVALID);
     }
 
     @Test
     void without_a_pair_or_a_verdict_there_is_no_evidence() {
-        assertThat(Comparison.of(runs(run("old", 1)), runs(run("new", 2))).verdict()).isEqualTo(Verdict.UNKNOWN);
-        assertThat(Comparison.of(runs(run("old", 1)), runs(MadeUp.with(run("new", 1), Verdict.UNKNOWN))).verdict()).isEqualTo(Verdict.UNKNOWN);
+        assertThat(Comparison.of(runs(run("old", 1)), runs(run("new", 2))).verdict())
+                .isEqualTo(Verdict.UNKNOWN);
+        assertThat(Comparison.of(runs(run("old", 1)), runs(MadeUp.with(run("new", 1), Verdict.UNKNOWN)))
+                        .verdict())
+                .isEqualTo(Verdict.UNKNOWN);
         assertThat(Comparison.of(runs(), runs()).verdict()).isEqualTo(Verdict.UNKNOWN);
     }
 
     @Test
     void what_is_not_compared_is_named() {
-        var broken = new RecordedRuns(List.of(run("old", 1), run("old", 2), run("old", 3)), List.of(new RecordedRuns.Unusable(Path.of("runs/half"), "It is not a result file.")), 2);
-        Comparison comparison = Comparison.of(broken, runs(run("new", 1, Map.of("durationMillis", 30_000)), run("new", 2), run("new", 4)));
+        var broken = new RecordedRuns(
+                List.of(run("old", 1), run("old", 2), run("old", 3)),
+                List.of(new RecordedRuns.Unusable(Path.of("runs/half"), "It is not a result file.")),
+                2);
+        Comparison comparison = Comparison.of(
+                broken, runs(run("new", 1, Map.of("durationMillis", 30_000)), run("new", 2), run("new", 4)));
 
-        assertThat(comparison.remarks()).containsExactly(
-                "runs/half in A is not compared. It is not a result file.",
-                "runs/old/3 in A has no counterpart: smoke seed 3 was not run on the other side.",
-                "2 runs in A occurred more than once, and counted once.",
-                "runs/new/4 in B has no counterpart: smoke seed 4 was not run on the other side.",
-                "smoke seed 1 was not run with the same configuration, so its speed is not compared: durationMillis 15000 and 30000.");
-        assertThat(comparison.differences()).allSatisfy(difference -> assertThat(difference.each()).hasSize(1));
+        assertThat(comparison.remarks())
+                .containsExactly(
+                        "runs/half in A is not compared. It is not a result file.",
+                        "runs/old/3 in A has no counterpart: smoke seed 3 was not run on the other side.",
+                        "2 runs in A occurred more than once, and counted once.",
+                        "runs/new/4 in B has no counterpart: smoke seed 4 was not run on the other side.",
+                        "smoke seed 1 was not run with the same configuration, so its speed is not compared: durationMillis 15000 and 30000.");
+        assertThat(comparison.differences())
+                .allSatisfy(difference -> assertThat(difference.each()).hasSize(1));
     }
 
     /** The first run of a JVM measures a slower client. */
@@ -83,9 +106,13 @@ class ComparisonTest {
     void the_speed_of_a_cold_driver_is_not_compared_with_that_of_a_warm_one() {
         RecordedRun cold = run("old", 1, Map.of("driver", "cold"));
 
-        assertThat(Comparison.of(runs(cold), runs(run("new", 1, Map.of("driver", "warm")))).remarks())
-                .containsExactly("smoke seed 1 was not run with the same configuration, so its speed is not compared: driver cold and warm.");
-        assertThat(Comparison.of(runs(cold), runs(run("new", 1, Map.of("driver", "cold")))).remarks()).isEmpty();
+        assertThat(Comparison.of(runs(cold), runs(run("new", 1, Map.of("driver", "warm"))))
+                        .remarks())
+                .containsExactly(
+                        "smoke seed 1 was not run with the same configuration, so its speed is not compared: driver cold and warm.");
+        assertThat(Comparison.of(runs(cold), runs(run("new", 1, Map.of("driver", "cold"))))
+                        .remarks())
+                .isEmpty();
         assertThat(Comparison.of(runs(cold), runs(run("older", 1))).remarks()).isEmpty();
     }
 
@@ -95,14 +122,19 @@ class ComparisonTest {
         RecordedRun second = run("etcd", 1, Map.of("started", "2026-12-01T00:05:00Z"));
         RecordedRun other = run("reference", 1);
 
-        assertThat(Comparison.of(runs(other, second, first), runs(first, second, other)).pairs()).hasSize(3).allMatch(pair -> pair.a().equals(pair.b()));
+        assertThat(Comparison.of(runs(other, second, first), runs(first, second, other))
+                        .pairs())
+                .hasSize(3)
+                .allMatch(pair -> pair.a().equals(pair.b()));
     }
 
     /** At most once in a hundred comparisons. */
     @Test
     void a_store_hardly_ever_differs_from_itself() {
         var random = new SplittableRandom(1);
-        long wrong = IntStream.range(0, 2000).filter(i -> differs(5, 1, random, Difference::isReal)).count();
+        long wrong = IntStream.range(0, 2000)
+                .filter(i -> differs(5, 1, random, Difference::isReal))
+                .count();
 
         assertThat(wrong).isLessThan(2000 / 100);
     }
@@ -110,25 +142,44 @@ class ComparisonTest {
     @Test
     void a_fifth_slower_is_seen_in_ten_pairs() {
         var random = new SplittableRandom(2);
-        long seen = IntStream.range(0, 200).filter(i -> differs(10, 1.2, random, difference -> difference.quantity() == Quantity.LATENCY && difference.isReal())).count();
+        long seen = IntStream.range(0, 200)
+                .filter(i -> differs(
+                        10,
+                        1.2,
+                        random,
+                        difference -> difference.quantity() == Quantity.LATENCY && difference.isReal()))
+                .count();
 
         assertThat(seen).isGreaterThan(180);
     }
 
     private static boolean differs(int pairs, double slower, SplittableRandom random, Predicate<Difference> what) {
-        return Comparison.of(MadeUp.noisy("old", pairs, 1, 0.05, random), MadeUp.noisy("new", pairs, slower, 0.05, random)).differences().stream().anyMatch(what);
+        return Comparison.of(
+                        MadeUp.noisy("old", pairs, 1, 0.05, random), MadeUp.noisy("new", pairs, slower, 0.05, random))
+                .differences()
+                .stream()
+                .anyMatch(what);
     }
 
     @Test
     void each_difference_is_one_plain_sentence() {
         var random = new SplittableRandom(3);
-        Comparison comparison = Comparison.of(MadeUp.noisy("old", 10, 1, 0.02, random), MadeUp.noisy("new", 10, 1.5, 0.02, random));
+        Comparison comparison =
+                Comparison.of(MadeUp.noisy("old", 10, 1, 0.02, random), MadeUp.noisy("new", 10, 1.5, 0.02, random));
 
-        assertThat(comparison.differences().get(0).sentence()).matches("Median latency is (49|50|51) % higher in B: more than noise \\(\\+4\\d % to \\+5\\d %\\)\\.");
-        assertThat(comparison.differences().get(2).sentence()).matches("Throughput is 3\\d % lower in B: more than noise \\(−3\\d % to −3\\d %\\)\\.");
-        assertThat(comparison.differences().get(4).sentence()).matches("Outage after a fault is \\d+ ms (longer|shorter) in B: no more than noise \\(−\\d+ ms to \\+\\d+ ms\\)\\.");
-        assertThat(Comparison.of(runs(run("old", 1)), runs(run("new", 1))).differences().get(0).sentence())
-                .isEqualTo("Median latency: not enough runs to tell (1 pair); at least 2 more pairs of runs are needed.");
+        assertThat(comparison.differences().get(0).sentence())
+                .matches("Median latency is (49|50|51) % higher in B: more than noise \\(\\+4\\d % to \\+5\\d %\\)\\.");
+        assertThat(comparison.differences().get(2).sentence())
+                .matches("Throughput is 3\\d % lower in B: more than noise \\(−3\\d % to −3\\d %\\)\\.");
+        assertThat(comparison.differences().get(4).sentence())
+                .matches(
+                        "Outage after a fault is \\d+ ms (longer|shorter) in B: no more than noise \\(−\\d+ ms to \\+\\d+ ms\\)\\.");
+        assertThat(Comparison.of(runs(run("old", 1)), runs(run("new", 1)))
+                        .differences()
+                        .get(0)
+                        .sentence())
+                .isEqualTo(
+                        "Median latency: not enough runs to tell (1 pair); at least 2 more pairs of runs are needed.");
     }
 
     @Test
@@ -144,8 +195,9 @@ class ComparisonTest {
             return latency(each);
         };
 
-        assertThat(wide.sentence()).isEqualTo(
-                "Median latency: not enough runs to tell (0 in B, within −85 % to +557 %); about 38 more pairs of runs are needed.");
+        assertThat(wide.sentence())
+                .isEqualTo(
+                        "Median latency: not enough runs to tell (0 in B, within −85 % to +557 %); about 38 more pairs of runs are needed.");
         assertThat(from.apply(all - 1).morePairsNeeded()).isOne();
         assertThat(from.apply(all).sentence()).contains("no more than noise (−16 % to +20 %)");
     }
@@ -157,11 +209,12 @@ class ComparisonTest {
 
     @Test
     void an_unknown_run_is_no_evidence() {
-        Comparison comparison = Comparison.of(runs(run("old", 1), run("old", 2)),
-                runs(run("new", 1), MadeUp.with(run("new", 2), Verdict.UNKNOWN)));
+        Comparison comparison = Comparison.of(
+                runs(run("old", 1), run("old", 2)), runs(run("new", 1), MadeUp.with(run("new", 2), Verdict.UNKNOWN)));
 
         assertThat(comparison.sentence()).startsWith("In 1 pair of runs").endsWith("In 1 more, B came to no verdict.");
-        assertThat(comparison.differences()).allSatisfy(difference -> assertThat(difference.each()).hasSize(1));
+        assertThat(comparison.differences())
+                .allSatisfy(difference -> assertThat(difference.each()).hasSize(1));
     }
 
     private static Difference latency(List<Double> each) {
@@ -171,25 +224,32 @@ class ComparisonTest {
     @Test
     void the_conclusion_does_not_call_wide_intervals_noise() {
         var random = new SplittableRandom(4);
-        Comparison comparison = Comparison.of(MadeUp.noisy("old", 4, 1, 0.3, random), MadeUp.noisy("new", 4, 1, 0.3, random));
+        Comparison comparison =
+                Comparison.of(MadeUp.noisy("old", 4, 1, 0.3, random), MadeUp.noisy("new", 4, 1, 0.3, random));
 
-        assertThat(ComparisonText.conclusion(comparison)).contains("Not enough runs to tell for median latency", "more pairs of runs are needed")
+        assertThat(ComparisonText.conclusion(comparison))
+                .contains("Not enough runs to tell for median latency", "more pairs of runs are needed")
                 .doesNotContain("noise");
-        assertThat(ComparisonText.rows(comparison)).extracting(ComparisonText.Row::mark).contains("unknown");
+        assertThat(ComparisonText.rows(comparison))
+                .extracting(ComparisonText.Row::mark)
+                .contains("unknown");
     }
 
     @Test
     void wide_intervals_and_no_noise_at_all_are_sentences_too() {
         assertThat(new Difference(Quantity.LATENCY, List.of(), Optional.of(new Interval(-9, 3, 20))).sentence())
                 .startsWith("Median latency: not enough runs to tell (>+900 % in B, within −100 % to >+900 %); about ");
-        assertThat(new Difference(Quantity.WITHOUT_SUCCESS, List.of(), Optional.of(new Interval(0, 0, 0))).sentence()).isEqualTo("Time without success is the same in B.");
+        assertThat(new Difference(Quantity.WITHOUT_SUCCESS, List.of(), Optional.of(new Interval(0, 0, 0))).sentence())
+                .isEqualTo("Time without success is the same in B.");
     }
 
     @Test
     void the_terminal_has_what_is_new_and_ends_with_the_verdict() {
         Comparison comparison = Comparison.of(runs(run("old", 1)), runs(run("new", 1, WATCH)));
 
-        assertThat(ComparisonText.rows(comparison)).contains(new ComparisonText.Row("NEW", "watch-out-of-order in 0 of 1 run of A and 1 of 1 of B: runs/new/1"));
+        assertThat(ComparisonText.rows(comparison))
+                .contains(new ComparisonText.Row(
+                        "NEW", "watch-out-of-order in 0 of 1 run of A and 1 of 1 of B: runs/new/1"));
         assertThat(ComparisonText.conclusion(comparison)).startsWith("New violations: B has a violation that A lacks.");
     }
 
@@ -200,7 +260,8 @@ class ComparisonTest {
 
         assertThat(Comparison.of(old, runs(run("new", 1, inTxn))).newAndKnown())
                 .contains("0 new, 1 known. Known: stale-read.");
-        assertThat(Comparison.of(old, runs(run("new", 1, inTxn, "set/read/lost"))).newAndKnown())
+        assertThat(Comparison.of(old, runs(run("new", 1, inTxn, "set/read/lost")))
+                        .newAndKnown())
                 .contains("1 new, 1 known. New: lost-write. Known: stale-read.");
     }
 }

@@ -49,8 +49,9 @@ class BaselineTest {
 
         assertThat(triage(LOSS, run).sentence()).isEqualTo("1 new, 1 known. New: lost-watch-event. Known: lost-write.");
         assertThat(LOSS.exitCode(run.run())).isEqualTo(1);
-        assertThat(LOSS.missing(RunFindings.of(run.run()), "too", "")).containsExactly(
-                new Baseline.Accepted("lost-write", "toy", List.of("lost-watch-event"), "too", "2030-01-01"));
+        assertThat(LOSS.missing(RunFindings.of(run.run()), "too", ""))
+                .containsExactly(
+                        new Baseline.Accepted("lost-write", "toy", List.of("lost-watch-event"), "too", "2030-01-01"));
     }
 
     private static Violating crash(String file) {
@@ -59,8 +60,13 @@ class BaselineTest {
 
     @Test
     void a_crash_for_another_file_is_another_finding() {
-        assertThat(crash("wal").crashing("n2", "unexpected EOF", "").crashing("n3", "unexpected EOF", "index").ids())
-                .containsExactly("crash: unexpected EOF, with data lost from wal", "crash: unexpected EOF, with data lost from index");
+        assertThat(crash("wal")
+                        .crashing("n2", "unexpected EOF", "")
+                        .crashing("n3", "unexpected EOF", "index")
+                        .ids())
+                .containsExactly(
+                        "crash: unexpected EOF, with data lost from wal",
+                        "crash: unexpected EOF, with data lost from index");
         assertThat(accepting(crash("wal"), "").exitCode(crash("wal").run())).isZero();
         assertThat(accepting(crash("wal"), "").exitCode(crash("index").run())).isEqualTo(1);
     }
@@ -69,8 +75,16 @@ class BaselineTest {
     void a_crash_without_a_file_stands_for_any_file() {
         assertThat(accepting(crash(""), "").exitCode(crash("index").run())).isZero();
         assertThat(accepting(crash("index"), "").exitCode(crash("").run())).isZero();
-        assertThat(Triage.of(Map.of("1", RunFindings.of(crash("").run()), "2", RunFindings.of(crash("wal").run())), Baseline.NONE).fresh())
-                .singleElement().satisfies(item -> assertThat(item.runs()).containsExactlyInAnyOrder("1", "2"));
+        assertThat(Triage.of(
+                                Map.of(
+                                        "1",
+                                        RunFindings.of(crash("").run()),
+                                        "2",
+                                        RunFindings.of(crash("wal").run())),
+                                Baseline.NONE)
+                        .fresh())
+                .singleElement()
+                .satisfies(item -> assertThat(item.runs()).containsExactlyInAnyOrder("1", "2"));
     }
 
     @Test
@@ -92,18 +106,26 @@ class BaselineTest {
 
     @Test
     void an_accepted_finding_stays_accepted_when_a_profile_learns_its_bug() {
-        var baseline = new Baseline("b", "", Baseline.NONE.missing(
-                RunFindings.of(new Violating().at(12, "watch/unique").run()), "why", ""));
+        var baseline = new Baseline(
+                "b",
+                "",
+                Baseline.NONE.missing(
+                        RunFindings.of(new Violating().at(12, "watch/unique").run()), "why", ""));
 
-        assertThat(triage(baseline, new Violating().like("bug 1", 12, "watch/unique")).counts())
+        assertThat(triage(baseline, new Violating().like("bug 1", 12, "watch/unique"))
+                        .counts())
                 .isEqualTo("0 new, 1 known");
-        assertThat(triage(baseline, new Violating().like("bug 1", 2, "watch/unique")).counts())
-                .as("it was accepted only after a fault").isEqualTo("1 new, 0 known");
+        assertThat(triage(baseline, new Violating().like("bug 1", 2, "watch/unique"))
+                        .counts())
+                .as("it was accepted only after a fault")
+                .isEqualTo("1 new, 0 known");
     }
 
     @Test
     void the_headline_is_of_the_cause_and_not_of_a_consequence() {
-        Judgement run = new Violating().at(12, "api/wrong-kvs", "revision/applied-twice").run();
+        Judgement run = new Violating()
+                .at(12, "api/wrong-kvs", "revision/applied-twice")
+                .run();
 
         assertThat(Headline.of(run).sentence()).startsWith("Duplicate write");
     }
@@ -118,11 +140,15 @@ class BaselineTest {
 
     @Test
     void reports_lead_with_the_new_finding_and_keep_the_verdict() throws Exception {
-        Reports.Files files = Reports.write(directory, LOSS.recordIn(loss().at(20, "auth/unauthorized").run()));
+        Reports.Files files = Reports.write(
+                directory, LOSS.recordIn(loss().at(20, "auth/unauthorized").run()));
 
-        assertThat(Files.readString(files.summary())).startsWith("# INVALID\n\n**1 new, 1 known**\n\n- `auth/unauth")
-                .contains("**Unauthorized access").doesNotContain("<b>why");
-        assertThat(Files.readString(files.html())).contains("1 new, 1 known", "<summary>1 known finding")
+        assertThat(Files.readString(files.summary()))
+                .startsWith("# INVALID\n\n**1 new, 1 known**\n\n- `auth/unauth")
+                .contains("**Unauthorized access")
+                .doesNotContain("<b>why");
+        assertThat(Files.readString(files.html()))
+                .contains("1 new, 1 known", "<summary>1 known finding")
                 .doesNotContain("<b>why");
         assertThat(Files.readString(files.junit())).contains("failures=\"1\"");
 

@@ -37,8 +37,10 @@ final class DeviatingStore {
         }
 
         String fields() {
-            return (f.equals("members") ? "'prefix':'" : "'key':'") + key + "'" + (reads() || f.equals("delete") ? ""
-                    : f.equals("counter-add") ? ",'delta':" + value : ",'value':'" + value + "'")
+            return (f.equals("members") ? "'prefix':'" : "'key':'") + key + "'"
+                    + (reads() || f.equals("delete")
+                            ? ""
+                            : f.equals("counter-add") ? ",'delta':" + value : ",'value':'" + value + "'")
                     + (f.equals("cas") ? ",'expect':" + (expected == null ? "null" : "'" + expected + "'") : "");
         }
     }
@@ -74,7 +76,10 @@ final class DeviatingStore {
         int lagging = deviation.equals("stale-read") ? random.nextInt(4) : -1;
         for (int node = 0; node < 3; node++) {
             for (String prefix : prefixes) {
-                run.call("n" + (node + 1), "final-read", "'prefix':'" + prefix + "'",
+                run.call(
+                        "n" + (node + 1),
+                        "final-read",
+                        "'prefix':'" + prefix + "'",
                         listing(node == lagging ? past() : present(), prefix));
             }
         }
@@ -92,7 +97,11 @@ final class DeviatingStore {
             request.isRepeated = false;
             if (!request.f.equals("cas")) write(request);
         } else {
-            run.event(request.process, "n1", request.outcome, request.f,
+            run.event(
+                    request.process,
+                    "n1",
+                    request.outcome,
+                    request.f,
                     request.fields() + (request.outcome.equals("ok") ? request.response : ""));
             open[client] = null;
         }
@@ -105,8 +114,14 @@ final class DeviatingStore {
         Request request = switch (prefix) {
             case "n/" -> new Request(process, reads ? "counter-read" : "counter-add", "n/0");
             case "s/" -> new Request(process, reads ? "members" : "add", reads ? "s/" : "s/" + (1000 + requests));
-            default -> new Request(process,
-                    reads ? "read" : List.of("write", "write", "cas", "cas", "delete").get(random.nextInt(5)), "r/0");
+            default ->
+                new Request(
+                        process,
+                        reads
+                                ? "read"
+                                : List.of("write", "write", "cas", "cas", "delete")
+                                        .get(random.nextInt(5)),
+                        "r/0");
         };
         request.value = prefix.equals("n/") ? Integer.toString(1 + random.nextInt(5)) : "v" + requests;
         request.expected = (random.nextBoolean() ? present() : past()).get(request.key);
@@ -125,7 +140,8 @@ final class DeviatingStore {
         }
         boolean holds = true;
         if (request.f.equals("cas")) {
-            holds = Objects.equals(present().get(request.key), request.expected) ? !strikes("wrong-refusal")
+            holds = Objects.equals(present().get(request.key), request.expected)
+                    ? !strikes("wrong-refusal")
                     : isFaulty && deviation.equals("lost-update");
             request.response = ",'succeeded':" + holds;
         }
@@ -145,8 +161,11 @@ final class DeviatingStore {
         Map<String, String> next = new TreeMap<>(present());
         switch (request.f) {
             case "delete" -> next.remove(request.key);
-            case "counter-add" -> next.merge(request.key, request.value,
-                    (sum, delta) -> Long.toString(Long.parseLong(sum) + Long.parseLong(delta)));
+            case "counter-add" ->
+                next.merge(
+                        request.key,
+                        request.value,
+                        (sum, delta) -> Long.toString(Long.parseLong(sum) + Long.parseLong(delta)));
             default -> next.put(request.key, request.value);
         }
         states.add(next);
@@ -170,7 +189,8 @@ final class DeviatingStore {
     }
 
     private static String listing(Map<String, String> state, String prefix) {
-        List<String> keys = state.keySet().stream().filter(key -> key.startsWith(prefix)).toList();
+        List<String> keys =
+                state.keySet().stream().filter(key -> key.startsWith(prefix)).toList();
         return ",'count':" + keys.size()
                 + keys.stream().map(key -> kv(key, state.get(key))).collect(Collectors.joining(",", ",'kvs':[", "]"));
     }

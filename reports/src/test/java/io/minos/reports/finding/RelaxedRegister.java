@@ -14,6 +14,7 @@ final class RelaxedRegister {
     static final int MISSING = 0;
     /** A history has so many moments before its first fault, after it, and after its second. */
     static final int PHASE = 10;
+
     static final int END = 3 * PHASE;
 
     /**
@@ -47,7 +48,11 @@ final class RelaxedRegister {
         }
 
         Moment after(int bit, int... written) {
-            return new Moment(time, done | bit, Stream.concat(writes.stream(), IntStream.of(written).boxed()).toList(),
+            return new Moment(
+                    time,
+                    done | bit,
+                    Stream.concat(writes.stream(), IntStream.of(written).boxed())
+                            .toList(),
                     Stream.concat(held.stream(), IntStream.of(written).boxed()).collect(Collectors.toSet()));
         }
     }
@@ -78,8 +83,9 @@ final class RelaxedRegister {
         if (now.time() == END) return true;
         if (!tried.add(now)) return false;
         List<Moment> next = new ArrayList<>();
-        if (IntStream.range(0, requests.size()).allMatch(i -> requests.get(i).end() != now.time() + 1
-                || mayEnd(requests.get(i), (now.done() & (1 << (3 * i))) != 0, now))) {
+        if (IntStream.range(0, requests.size())
+                .allMatch(i -> requests.get(i).end() != now.time() + 1
+                        || mayEnd(requests.get(i), (now.done() & (1 << (3 * i))) != 0, now))) {
             next.add(new Moment(now.time() + 1, now.done(), now.writes(), now.held()));
         }
         for (int i = 0; i < requests.size(); i++) {
@@ -95,22 +101,30 @@ final class RelaxedRegister {
 
     private boolean mayEnd(Request one, boolean isDone, Moment now) {
         boolean hasFitted = now.held().stream().anyMatch(one::fits);
-        return isDone ? hasFitted : one.is("fail", "info") || (one.is("refused") && allows("wrong-refusal", one))
-                || (!one.writes() && hasFitted && allows("stale-read", one));
+        return isDone
+                ? hasFitted
+                : one.is("fail", "info")
+                        || (one.is("refused") && allows("wrong-refusal", one))
+                        || (!one.writes() && hasFitted && allows("stale-read", one));
     }
 
     private void addEffects(Request one, int bit, Moment now, List<Moment> next) {
-        if ((now.done() & bit) == 0 && now.time() < one.end() && !one.is("fail")
+        if ((now.done() & bit) == 0
+                && now.time() < one.end()
+                && !one.is("fail")
                 && (one.fits(now.value()) || (one.writes() && allows("lost-update", one)))) {
             next.add(one.writes() ? now.after(bit, one.written()) : now.after(bit));
         }
         if (one.f().equals("read")) return;
         boolean matches = one.f().equals("write") || one.expected() == now.value();
-        if ((now.done() & (2 * bit)) == 0 && matches && !one.is("fail")
+        if ((now.done() & (2 * bit)) == 0
+                && matches
+                && !one.is("fail")
                 && allows("duplicate-write", one.from(), Math.max(now.time(), one.end()))) {
             next.add(now.after(2 * bit, one.written()));
         }
-        if ((now.done() & (4 * bit)) == 0 && (one.is("refused") || (one.is("fail") && matches))
+        if ((now.done() & (4 * bit)) == 0
+                && (one.is("refused") || (one.is("fail") && matches))
                 && allows("failed-write-applied", one)) {
             next.add(now.after(4 * bit, one.written()));
         }

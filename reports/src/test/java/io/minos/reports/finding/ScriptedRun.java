@@ -31,8 +31,15 @@ final class ScriptedRun {
     }
 
     ScriptedRun event(String process, String node, String type, String f, String value) {
-        lines.add("{'index':%d,'time':%d,'process':'%s',%s'type':'%s','f':'%s','value':{%s}}".formatted(lines.size(),
-                1_000_000 * millis++, process, node.isEmpty() ? "" : "'node':'" + node + "',", type, f, value));
+        lines.add("{'index':%d,'time':%d,'process':'%s',%s'type':'%s','f':'%s','value':{%s}}"
+                .formatted(
+                        lines.size(),
+                        1_000_000 * millis++,
+                        process,
+                        node.isEmpty() ? "" : "'node':'" + node + "',",
+                        type,
+                        f,
+                        value));
         return this;
     }
 
@@ -55,19 +62,24 @@ final class ScriptedRun {
     }
 
     ScriptedRun compareAndSet(String key, int from, int to) {
-        return call("n1", "cas", "'key':'%s','expect':'%d','value':'%d'".formatted(key, from, to),
-                ",'succeeded':true");
+        return call("n1", "cas", "'key':'%s','expect':'%d','value':'%d'".formatted(key, from, to), ",'succeeded':true");
     }
 
     ScriptedRun read(String node, String key, Integer value) {
-        return call(node, "read", "'key':'" + key + "'",
+        return call(
+                node,
+                "read",
+                "'key':'" + key + "'",
                 value == null ? ",'kv':null" : ",'kv':{'key':'%s','value':'%d'}".formatted(key, value));
     }
 
     /** Reads x through each node in turn, which gives these values. */
     ScriptedRun finalReads(boolean serializable, int... values) {
         for (int node = 0; node < values.length; node++) {
-            call("n" + (node + 1), "final-read", "'prefix':'x','serializable':" + serializable,
+            call(
+                    "n" + (node + 1),
+                    "final-read",
+                    "'prefix':'x','serializable':" + serializable,
                     ",'count':1,'kvs':[{'key':'x','value':'" + values[node] + "'}]");
         }
         return this;
@@ -80,12 +92,22 @@ final class ScriptedRun {
 
     /** Reads the set, which has the elements below this one. */
     ScriptedRun members(String node, int count) {
-        return call(node, "members", "'prefix':'s/'", ",'count':" + count + IntStream.range(0, count)
-                .mapToObj("{'key':'s/%03d','value':'v'}"::formatted).collect(Collectors.joining(",", ",'kvs':[", "]")));
+        return call(
+                node,
+                "members",
+                "'prefix':'s/'",
+                ",'count':" + count
+                        + IntStream.range(0, count)
+                                .mapToObj("{'key':'s/%03d','value':'v'}"::formatted)
+                                .collect(Collectors.joining(",", ",'kvs':[", "]")));
     }
 
     ScriptedRun inject(String kind, String node) {
-        return event("nemesis", "", "info", "fault-inject",
+        return event(
+                "nemesis",
+                "",
+                "info",
+                "fault-inject",
                 "'id':'f%d','kind':'%s','target':['%s']".formatted(++faults, kind, node));
     }
 
@@ -99,8 +121,8 @@ final class ScriptedRun {
 
     /** Returns the judgement as it is read from its file. */
     Judgement judged(Path directory) throws IOException {
-        History history = HistoryReader.read(Files.writeString(directory.resolve("history.jsonl"),
-                String.join("\n", lines).replace('\'', '"') + "\n"));
+        History history = HistoryReader.read(Files.writeString(
+                directory.resolve("history.jsonl"), String.join("\n", lines).replace('\'', '"') + "\n"));
         Path file = directory.resolve("result.json");
         JudgementFile.write(new Judge(Runnable::run, Duration.ofMinutes(1)).judgeRun(history, CheckContext.NONE), file);
         return JudgementFile.read(file);

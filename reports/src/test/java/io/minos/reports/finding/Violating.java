@@ -36,8 +36,10 @@ final class Violating {
     }
 
     Violating crashing(String node, String message, String file) {
-        anomalies.computeIfAbsent("node-logs", check -> new ArrayList<>()).add(new Anomaly("panic", node + " logged: " + message, null, List.of(), List.of())
-                .showing(new NodeExcerpt(node, message, List.of(message)), new Crash(message, "", file)));
+        anomalies
+                .computeIfAbsent("node-logs", check -> new ArrayList<>())
+                .add(new Anomaly("panic", node + " logged: " + message, null, List.of(), List.of())
+                        .showing(new NodeExcerpt(node, message, List.of(message)), new Crash(message, "", file)));
         return this;
     }
 
@@ -48,18 +50,27 @@ final class Violating {
 
     private Violating add(int second, String kind, String summary, KnownBug bug) {
         String[] parts = kind.split("/", 2);
-        anomalies.computeIfAbsent(parts[0], check -> new ArrayList<>()).add(new Anomaly(parts[1], summary, null,
-                List.of(), List.of()).after(new Prelude(second * SECOND, List.of())).like(bug));
+        anomalies
+                .computeIfAbsent(parts[0], check -> new ArrayList<>())
+                .add(new Anomaly(parts[1], summary, null, List.of(), List.of())
+                        .after(new Prelude(second * SECOND, List.of()))
+                        .like(bug));
         return this;
     }
 
     Judgement on(String store) {
         List<CheckResult> checks = new ArrayList<>(others);
-        anomalies.forEach((check, found) -> checks.add(new CheckResult(check, "", Verdict.INVALID,
-                found.get(0).summary(), found, found.size(), Map.of(), 0)));
-        var kill = new Judgement.FaultRecord("f1", "kill", List.of("n1"), Map.of(), 10 * SECOND, 11 * SECOND, true,
-                List.of());
-        return new Judgement(1, Verdict.INVALID, "violated", Map.of("target", store), checks, List.of(kill),
+        anomalies.forEach((check, found) -> checks.add(
+                new CheckResult(check, "", Verdict.INVALID, found.get(0).summary(), found, found.size(), Map.of(), 0)));
+        var kill = new Judgement.FaultRecord(
+                "f1", "kill", List.of("n1"), Map.of(), 10 * SECOND, 11 * SECOND, true, List.of());
+        return new Judgement(
+                1,
+                Verdict.INVALID,
+                "violated",
+                Map.of("target", store),
+                checks,
+                List.of(kill),
                 new Judgement.Availability(List.of(), List.of(), List.of()),
                 new Judgement.Counts(1, 1, 0, 0, Map.of()));
     }

@@ -24,13 +24,25 @@ class BrowserTest {
     private Path temporary;
 
     @Test
-    void pages_fit_phones_and_screens_by_day_and_night_work_by_keyboard_and_follow_a_run_to_its_report(Chromium browser) throws Exception {
+    void pages_fit_phones_and_screens_by_day_and_night_work_by_keyboard_and_follow_a_run_to_its_report(Chromium browser)
+            throws Exception {
         SomeRuns runs = new SomeRuns(Files.createDirectories(temporary.resolve("runs")));
         runs.judged("a-directory-with-quite-a-long-name/20261201-120000-smoke-1", "smoke", 1);
-        runs.judged("b", "smoke", 2, SomeRuns.WATCH, "linearizable-register/read/a-very-long-name-of-a-violation-that-must-be-broken");
+        runs.judged(
+                "b",
+                "smoke",
+                2,
+                SomeRuns.WATCH,
+                "linearizable-register/read/a-very-long-name-of-a-violation-that-must-be-broken");
         runs.file("live/history.jsonl", SomeRuns.BEGIN);
         try (ReportServer server = ReportServer.start(runs.root(), 0)) {
-            for (String address : new String[] {"trends", "compare?run=a-directory-with-quite-a-long-name%2F20261201-120000-smoke-1&run=b", "runs/b/", "runs/live/", ""}) {
+            for (String address : new String[] {
+                "trends",
+                "compare?run=a-directory-with-quite-a-long-name%2F20261201-120000-smoke-1&run=b",
+                "runs/b/",
+                "runs/live/",
+                ""
+            }) {
                 browser.open(server.uri().resolve(address));
                 browser.look(1280, false);
                 assertThat(browser.evaluate(FITS)).as(address).isEqualTo("true");
@@ -46,7 +58,14 @@ class BrowserTest {
             assertThat(browser.evaluate("document.activeElement.name")).isEqualTo("q");
 
             browser.open(server.uri().resolve("runs/live/"));
-            runs.file("live/history.jsonl", SomeRuns.BEGIN + SomeRuns.BEGIN.lines().skip(3).map(line -> line + "\n").reduce("", String::concat));
+            runs.file(
+                    "live/history.jsonl",
+                    SomeRuns.BEGIN
+                            + SomeRuns.BEGIN
+                                    .lines()
+                                    .skip(3)
+                                    .map(line -> line + "\n")
+                                    .reduce("", String::concat));
             browser.await("document.querySelector('.figure').innerText === '2'");
             runs.judged("live", "smoke", 3);
             browser.await("document.title === 'The report'");

@@ -51,18 +51,31 @@ class ReportServerTest {
         runs.judged("deep/" + ODD, "<script>alert(1)</script>", 3);
 
         String list = get("/");
-        String report = Pattern.compile("href=\"(/runs/deep/[^\"]*report.html)\"").matcher(list).results().findFirst().orElseThrow().group(1);
+        String report = Pattern.compile("href=\"(/runs/deep/[^\"]*report.html)\"")
+                .matcher(list)
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group(1);
 
         assertThat(list).startsWith("HTTP/1.1 200").contains("&lt;script&gt;").doesNotContain("<script>alert", "<b>ö");
-        assertThat(get(report)).startsWith("HTTP/1.1 200").contains("sandbox allow-scripts", "default-src 'none'", "The report");
-        assertThat(get(report.replace("report.html", ""))).startsWith("HTTP/1.1 200").contains("All files as a zip", "href=\"" + report + "\"");
+        assertThat(get(report))
+                .startsWith("HTTP/1.1 200")
+                .contains("sandbox allow-scripts", "default-src 'none'", "The report");
+        assertThat(get(report.replace("report.html", "")))
+                .startsWith("HTTP/1.1 200")
+                .contains("All files as a zip", "href=\"" + report + "\"");
     }
 
     @Test
     void the_list_leads_with_new_and_known_findings_and_finds_a_bug_by_its_number() throws IOException {
         Path result = runs.judged("named", "smoke", 3, SomeRuns.WATCH).resolve("result.json");
-        Files.writeString(result, Files.readString(result).replace("\"summary\"",
-                "\"looksLike\": {\"name\": \"etcd issue 15220\", \"what\": \"late\", \"link\": \"\"}, \"summary\""));
+        Files.writeString(
+                result,
+                Files.readString(result)
+                        .replace(
+                                "\"summary\"",
+                                "\"looksLike\": {\"name\": \"etcd issue 15220\", \"what\": \"late\", \"link\": \"\"}, \"summary\""));
 
         assertThat(get("/")).containsSubsequence("1 new, 1 known", "Known: etcd issue 15220", "<table");
         assertThat(get("/?q=%2315220")).contains("/runs/named/").doesNotContain("/runs/new/");
@@ -95,27 +108,49 @@ class ReportServerTest {
 
     @Test
     void runs_are_filtered_by_the_address() throws IOException {
-        assertThat(get("/?verdict=invalid&scenario=smoke&store=etcd&from=2026-12-02&to=2026-12-02&q=BACK-in-time")).contains("/runs/new/").doesNotContain("/runs/old/");
+        assertThat(get("/?verdict=invalid&scenario=smoke&store=etcd&from=2026-12-02&to=2026-12-02&q=BACK-in-time"))
+                .contains("/runs/new/")
+                .doesNotContain("/runs/old/");
         assertThat(get("/?to=2026-12-01")).contains("/runs/old/").doesNotContain("/runs/new/");
         assertThat(get("/?from=yesterday")).startsWith("HTTP/1.1 400").contains("yesterday is not a date");
         assertThat(get("/trends")).contains("smoke on etcd", "2 runs: 1 VALID, 1 INVALID");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"/runs/../../secret.txt", "/runs/%2e%2e/secret.txt", "/runs/..%2fsecret.txt", "/runs/%2Fetc/hostname", "/runs/link/secret.txt", "/runs/secret", "/zip/..",
-        "/runs/%00", "/runs/%zz", "/nothing"})
+    @ValueSource(
+            strings = {
+                "/runs/../../secret.txt",
+                "/runs/%2e%2e/secret.txt",
+                "/runs/..%2fsecret.txt",
+                "/runs/%2Fetc/hostname",
+                "/runs/link/secret.txt",
+                "/runs/secret",
+                "/zip/..",
+                "/runs/%00",
+                "/runs/%zz",
+                "/nothing"
+            })
     void nothing_but_the_directory_is_served(String address) throws IOException {
         Files.createSymbolicLink(runs.root().resolve("link"), temporary);
         Files.createSymbolicLink(runs.root().resolve("secret"), temporary.resolve("secret.txt"));
 
-        assertThat(get(address)).matches("(?s)HTTP/1.1 40[04] .*").contains("This does not work", "Back to all runs").doesNotContain("\r\n\r\nsecret");
+        assertThat(get(address))
+                .matches("(?s)HTTP/1.1 40[04] .*")
+                .contains("This does not work", "Back to all runs")
+                .doesNotContain("\r\n\r\nsecret");
     }
 
     @Test
     void it_only_reads_and_answers_to_names_of_this_machine_alone() throws IOException {
-        assertThat(ask("POST / HTTP/1.1\r\nHost: localhost\r\nContent-Length: 0")).startsWith("HTTP/1.1 405").contains("Allow: GET, HEAD");
-        assertThat(ask("GET / HTTP/1.1\r\nHost: evil.example")).startsWith("HTTP/1.1 403").doesNotContain("smoke");
-        assertThat(ask("HEAD /runs/new/report.html HTTP/1.1\r\nHost: 127.0.0.1")).startsWith("HTTP/1.1 200").endsWith("\r\n\r\n");
+        assertThat(ask("POST / HTTP/1.1\r\nHost: localhost\r\nContent-Length: 0"))
+                .startsWith("HTTP/1.1 405")
+                .contains("Allow: GET, HEAD");
+        assertThat(ask("GET / HTTP/1.1\r\nHost: evil.example"))
+                .startsWith("HTTP/1.1 403")
+                .doesNotContain("smoke");
+        assertThat(ask("HEAD /runs/new/report.html HTTP/1.1\r\nHost: 127.0.0.1"))
+                .startsWith("HTTP/1.1 200")
+                .endsWith("\r\n\r\n");
     }
 
     private String get(String address) throws IOException {

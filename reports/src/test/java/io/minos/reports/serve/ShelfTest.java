@@ -83,23 +83,32 @@ class ShelfTest {
 
     @Test
     void a_run_under_way_is_followed_to_its_judgement() throws IOException {
-        Path history = runs.file("live/history.jsonl", SomeRuns.BEGIN + "{\"index\":5,\"time\":3000000000,\"process\":\"0\",\"type\":\"inv");
+        Path history = runs.file(
+                "live/history.jsonl",
+                SomeRuns.BEGIN + "{\"index\":5,\"time\":3000000000,\"process\":\"0\",\"type\":\"inv");
         Shelf shelf = shelf();
 
         Progress first = progress(shelf);
-        Files.writeString(history, "oke\",\"f\":\"read\",\"value\":{\"key\":\"x\"}}\n{\"index\":6,\"time\":3100000000,\"process\":\"0\",\"type\":\"fail\",\"f\":\"read\",\"error\":\"refused\"}\n"
-                + "{\"index\":7,\"time\":3200000000,\"process\":\"nemesis\",\"type\":\"info\",\"f\":\"fault-healed\",\"value\":{\"id\":\"f1\",\"evidence\":[],\"effective\":true}}\n",
+        Files.writeString(
+                history,
+                "oke\",\"f\":\"read\",\"value\":{\"key\":\"x\"}}\n{\"index\":6,\"time\":3100000000,\"process\":\"0\",\"type\":\"fail\",\"f\":\"read\",\"error\":\"refused\"}\n"
+                        + "{\"index\":7,\"time\":3200000000,\"process\":\"nemesis\",\"type\":\"info\",\"f\":\"fault-healed\",\"value\":{\"id\":\"f1\",\"evidence\":[],\"effective\":true}}\n",
                 StandardOpenOption.APPEND);
         Progress second = progress(shelf);
 
         assertThat(first.ok()).isEqualTo(1);
-        assertThat(first.faults()).singleElement().satisfies(fault -> assertThat(fault.says()).isEqualTo("kill of n1"));
+        assertThat(first.faults())
+                .singleElement()
+                .satisfies(fault -> assertThat(fault.says()).isEqualTo("kill of n1"));
         assertThat(second.ok()).isEqualTo(1);
         assertThat(second.fail()).isEqualTo(1);
         assertThat(second.faults()).isEmpty();
 
         runs.judged("live", "smoke", 3, SomeRuns.WATCH);
-        assertThat(shelf.run(runs.root().resolve("live"))).get().isInstanceOfSatisfying(JudgedRun.class, run -> assertThat(run.fingerprints()).containsExactly(SomeRuns.WATCH));
+        assertThat(shelf.run(runs.root().resolve("live")))
+                .get()
+                .isInstanceOfSatisfying(
+                        JudgedRun.class, run -> assertThat(run.fingerprints()).containsExactly(SomeRuns.WATCH));
     }
 
     private Progress progress(Shelf shelf) {

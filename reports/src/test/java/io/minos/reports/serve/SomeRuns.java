@@ -27,12 +27,41 @@ record SomeRuns(Path root) {
 
     /** Began on that day of December. Fingerprints make it INVALID. */
     Path judged(String path, String scenario, int day, String... fingerprints) throws IOException {
-        var facts = Map.<String, Object>of("scenario", scenario, "target", "etcd", "targetVersion", "3.5.36", "seed", day, "durationMillis", 15_000,
-                "started", "2026-12-%02dT10:00:00Z".formatted(day));
-        List<CheckResult> checks = List.of(fingerprints).stream().map(Fingerprint::of).map(each -> new CheckResult(each.promise(), "", Verdict.INVALID, "broken",
-                List.of(new Anomaly(each.what(), "an event came twice", "r/1", List.of(), List.of())), 1, List.of(new Violations(each, 1, 0)), Map.of(), 1)).toList();
-        var judgement = new Judgement(Judgement.FORMAT_VERSION, checks.isEmpty() ? Verdict.VALID : Verdict.INVALID, "made up", facts, checks, List.of(),
-                new Judgement.Availability(List.of(), List.of(), List.of()), new Judgement.Counts(900, 880, 10, 10, Map.of()),
+        var facts = Map.<String, Object>of(
+                "scenario",
+                scenario,
+                "target",
+                "etcd",
+                "targetVersion",
+                "3.5.36",
+                "seed",
+                day,
+                "durationMillis",
+                15_000,
+                "started",
+                "2026-12-%02dT10:00:00Z".formatted(day));
+        List<CheckResult> checks = List.of(fingerprints).stream()
+                .map(Fingerprint::of)
+                .map(each -> new CheckResult(
+                        each.promise(),
+                        "",
+                        Verdict.INVALID,
+                        "broken",
+                        List.of(new Anomaly(each.what(), "an event came twice", "r/1", List.of(), List.of())),
+                        1,
+                        List.of(new Violations(each, 1, 0)),
+                        Map.of(),
+                        1))
+                .toList();
+        var judgement = new Judgement(
+                Judgement.FORMAT_VERSION,
+                checks.isEmpty() ? Verdict.VALID : Verdict.INVALID,
+                "made up",
+                facts,
+                checks,
+                List.of(),
+                new Judgement.Availability(List.of(), List.of(), List.of()),
+                new Judgement.Counts(900, 880, 10, 10, Map.of()),
                 List.of(new Performance("read", 900, 880, 10, 10, 60, 2_000_000, 9_000_000, 30_000_000)));
         Path directory = Files.createDirectories(root.resolve(path));
         Files.writeString(directory.resolve("report.html"), "<!DOCTYPE html><title>The report</title>");

@@ -13,7 +13,8 @@ class AbridgementTest {
 
         assertThat(abridgement.operation("txn [read x, " + OTHERS + "read t/1, write y=v7, delete [a, z), read y]"))
                 .isEqualTo("txn [read x, …, read t/1, write y=v7, delete [a, z), …]");
-        assertThat(abridgement.operation("txn [" + "[r y 1] ".repeat(20) + "[w x 2]]")).isEqualTo("txn [… [w x 2]]");
+        assertThat(abridgement.operation("txn [" + "[r y 1] ".repeat(20) + "[w x 2]]"))
+                .isEqualTo("txn [… [w x 2]]");
     }
 
     @Test

@@ -42,13 +42,17 @@ final class Distribution {
             return Optional.of(said.resolve("minos"));
         }
         Path home = Path.of(System.getProperty("user.home"));
-        return home.isAbsolute() && Files.isDirectory(home) ? Optional.of(home.resolve(".cache").resolve("minos")) : Optional.empty();
+        return home.isAbsolute() && Files.isDirectory(home)
+                ? Optional.of(home.resolve(".cache").resolve("minos"))
+                : Optional.empty();
     }
 
     /** Of the archive, written by the build: another content has another directory. */
     private static String digest() {
         try (InputStream digest = resource(ARCHIVE + ".sha256")) {
-            return new String(digest.readAllBytes(), StandardCharsets.US_ASCII).strip().substring(0, 16);
+            return new String(digest.readAllBytes(), StandardCharsets.US_ASCII)
+                    .strip()
+                    .substring(0, 16);
         } catch (IOException e) {
             throw new MinosException("this library is incomplete: " + e.getMessage(), e);
         }
@@ -106,7 +110,10 @@ final class Distribution {
             unpack(home);
             return home;
         } catch (IOException e) {
-            throw new MinosException("Minos cannot be unpacked to a temporary directory (" + e + "), and " + reason + "; set XDG_CACHE_HOME to a directory that can be written", e);
+            throw new MinosException(
+                    "Minos cannot be unpacked to a temporary directory (" + e + "), and " + reason
+                            + "; set XDG_CACHE_HOME to a directory that can be written",
+                    e);
         }
     }
 

@@ -43,15 +43,23 @@ final class Minos {
 
     /** With classes of its own. */
     static synchronized Harness anotherHarness(ExtensionContext context) {
-        Path unpacked = home == null ? Distribution.cache().map(Distribution::home).orElseGet(() -> Distribution.temporary("the user has no home directory")) : home;
+        Path unpacked = home == null
+                ? Distribution.cache()
+                        .map(Distribution::home)
+                        .orElseGet(() -> Distribution.temporary("the user has no home directory"))
+                : home;
         home = unpacked;
-        return loaded(unpacked, ReportDirectories.of(context).parent(), context.getRequiredTestClass().getClassLoader());
+        return loaded(
+                unpacked,
+                ReportDirectories.of(context).parent(),
+                context.getRequiredTestClass().getClassLoader());
     }
 
     private static Harness loaded(Path home, Path reports, ClassLoader tests) {
         try {
             var loader = new WithoutNativeTransport(classPath(home));
-            return (Harness) loader.loadClass(ENTRANCE).getConstructor(Path.class, Path.class, ClassLoader.class)
+            return (Harness) loader.loadClass(ENTRANCE)
+                    .getConstructor(Path.class, Path.class, ClassLoader.class)
                     .newInstance(home, reports, tests);
         } catch (InvocationTargetException e) {
             throw new MinosException("Minos did not start: " + e.getCause(), e.getCause());

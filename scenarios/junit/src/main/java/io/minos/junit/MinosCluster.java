@@ -32,8 +32,13 @@ import org.junit.jupiter.api.extension.ParameterResolver;
  * {@link Nemesis} and {@link History} can be parameters of test methods. On a system other than Linux, the tests are
  * skipped. Thread-safe.
  */
-public final class MinosCluster implements ExecutionCondition, BeforeAllCallback, BeforeEachCallback,
-        AfterEachCallback, AfterAllCallback, ParameterResolver {
+public final class MinosCluster
+        implements ExecutionCondition,
+                BeforeAllCallback,
+                BeforeEachCallback,
+                AfterEachCallback,
+                AfterAllCallback,
+                ParameterResolver {
     private static final Namespace STORE = Namespace.create(MinosCluster.class);
 
     private final ClusterPlan plan;
@@ -50,7 +55,8 @@ public final class MinosCluster implements ExecutionCondition, BeforeAllCallback
 
     /** So many reference nodes. */
     public static MinosCluster of(int nodes) {
-        return new MinosCluster(new ClusterPlan("", nodes, "reference", Optional.empty(), Map.of(), Optional.empty()), false);
+        return new MinosCluster(
+                new ClusterPlan("", nodes, "reference", Optional.empty(), Map.of(), Optional.empty()), false);
     }
 
     /** Of another store: {@code etcd}, which is found on the PATH, or {@code etcd:PATH}. */
@@ -104,7 +110,8 @@ public final class MinosCluster implements ExecutionCondition, BeforeAllCallback
     /** Of one node: {@code n1}, {@code n2}, … */
     public String endpoint(String node) {
         return Optional.ofNullable(running().endpoints().get(node))
-                .orElseThrow(() -> new IllegalArgumentException("there is no node " + node + "; there are " + String.join(", ", running().endpoints().keySet())));
+                .orElseThrow(() -> new IllegalArgumentException("there is no node " + node + "; there are "
+                        + String.join(", ", running().endpoints().keySet())));
     }
 
     /** A client that goes to whichever node answers. */
@@ -142,14 +149,16 @@ public final class MinosCluster implements ExecutionCondition, BeforeAllCallback
     }
 
     /** The same of {@code cas}, a compare and set, which returns whether the key held {@code expected}. */
-    public <T, E extends Exception> T record(String operation, String key, String expected, String value, OwnCall<T, E> call) throws E {
+    public <T, E extends Exception> T record(
+            String operation, String key, String expected, String value, OwnCall<T, E> call) throws E {
         return recorded(operation, List.of(key, expected, value), call);
     }
 
     /** Records a {@code delete} that returns nothing. */
     public <E extends Exception> void record(String operation, String key, VoidCall<E> call) throws E {
         if (operation.equals("get")) {
-            throw new IllegalArgumentException("a recorded get must return the value that it read, and this call returns nothing");
+            throw new IllegalArgumentException(
+                    "a recorded get must return the value that it read, and this call returns nothing");
         }
         recorded(operation, List.of(key), withoutResult(call));
     }
@@ -197,7 +206,8 @@ public final class MinosCluster implements ExecutionCondition, BeforeAllCallback
 
     private synchronized DrivenCluster running() {
         if (running == null) {
-            throw new IllegalStateException("the cluster does not run: it starts before @BeforeEach, and in a static field before @BeforeAll");
+            throw new IllegalStateException(
+                    "the cluster does not run: it starts before @BeforeEach, and in a static field before @BeforeAll");
         }
         return running;
     }
@@ -225,7 +235,8 @@ public final class MinosCluster implements ExecutionCondition, BeforeAllCallback
         owner = context.getUniqueId();
         verdict = null;
         String test = ReportDirectories.name(context);
-        DrivenCluster started = Minos.harness(context).start(plan.named(test), ReportDirectories.of(context).fresh(test));
+        DrivenCluster started = Minos.harness(context)
+                .start(plan.named(test), ReportDirectories.of(context).fresh(test));
         running = started;
         context.getStore(STORE).put(this, new Ending(started));
     }
@@ -272,7 +283,8 @@ public final class MinosCluster implements ExecutionCondition, BeforeAllCallback
 
     @Override
     public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
-        return List.of(StoreClient.class, Nemesis.class, History.class).contains(parameter.getParameter().getType());
+        return List.of(StoreClient.class, Nemesis.class, History.class)
+                .contains(parameter.getParameter().getType());
     }
 
     @Override

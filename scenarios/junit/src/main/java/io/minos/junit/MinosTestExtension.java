@@ -77,7 +77,8 @@ final class MinosTestExtension
     /** Beside another template, such as {@code @RepeatedTest}, that one says how often. */
     @Override
     public boolean supportsTestTemplate(ExtensionContext context) {
-        return Arrays.stream(context.getRequiredTestMethod().getAnnotations()).map(Annotation::annotationType)
+        return Arrays.stream(context.getRequiredTestMethod().getAnnotations())
+                .map(Annotation::annotationType)
                 .filter(type -> type != MinosTest.class && !AnnotationSupport.isAnnotated(type, MinosTest.class))
                 .noneMatch(type -> AnnotationSupport.isAnnotated(type, TestTemplate.class));
     }
@@ -86,7 +87,8 @@ final class MinosTestExtension
     public Stream<TestTemplateInvocationContext> provideTestTemplateInvocationContexts(ExtensionContext context) {
         MinosTest test = test(context);
         if (test.seeds() < 1) {
-            throw new ExtensionConfigurationException("@MinosTest(seeds = " + test.seeds() + "): it takes one at least");
+            throw new ExtensionConfigurationException(
+                    "@MinosTest(seeds = " + test.seeds() + "): it takes one at least");
         }
         if (test.seeds() == 1 || test.simulated() || !test.hunt().isEmpty()) {
             return Stream.of(new Once(context.getDisplayName()));
@@ -96,7 +98,8 @@ final class MinosTestExtension
     }
 
     private static MinosTest test(ExtensionContext context) {
-        return AnnotationSupport.findAnnotation(context.getRequiredTestMethod(), MinosTest.class).orElseThrow();
+        return AnnotationSupport.findAnnotation(context.getRequiredTestMethod(), MinosTest.class)
+                .orElseThrow();
     }
 
     @Override
@@ -119,7 +122,9 @@ final class MinosTestExtension
     }
 
     @Override
-    public void interceptTestTemplateMethod(Invocation<Void> invocation, ReflectiveInvocationContext<Method> call, ExtensionContext context) throws Throwable {
+    public void interceptTestTemplateMethod(
+            Invocation<Void> invocation, ReflectiveInvocationContext<Method> call, ExtensionContext context)
+            throws Throwable {
         Verdict verdict = verdict(context);
         verdict.settle(run(plan(call, context), test(context).simulated(), context));
         invocation.proceed();
@@ -148,15 +153,24 @@ final class MinosTestExtension
         Parameter[] parameters = call.getExecutable().getParameters();
         for (int i = 0; i < parameters.length; i++) {
             Vary vary = parameters[i].getAnnotation(Vary.class);
-            plan = vary == null ? plan : plan.with(element(vary.value()), Objects.requireNonNull(call.getArguments().get(i)));
+            plan = vary == null
+                    ? plan
+                    : plan.with(
+                            element(vary.value()),
+                            Objects.requireNonNull(call.getArguments().get(i)));
         }
         return plan;
     }
 
     private static String element(String name) {
-        List<String> known = Arrays.stream(MinosTest.class.getDeclaredMethods()).map(Method::getName).filter(each -> !List.of("simulated", "allowUnknown", "seeds").contains(each)).sorted().toList();
+        List<String> known = Arrays.stream(MinosTest.class.getDeclaredMethods())
+                .map(Method::getName)
+                .filter(each -> !List.of("simulated", "allowUnknown", "seeds").contains(each))
+                .sorted()
+                .toList();
         if (!known.contains(name)) {
-            throw new ExtensionConfigurationException("@Vary(\"" + name + "\") names nothing that @MinosTest has; there are " + String.join(", ", known));
+            throw new ExtensionConfigurationException(
+                    "@Vary(\"" + name + "\") names nothing that @MinosTest has; there are " + String.join(", ", known));
         }
         return name;
     }
@@ -167,7 +181,11 @@ final class MinosTestExtension
             Object value = ReflectionSupport.invokeMethod(element, test);
             String separator = element.getName().equals("set") ? "\n" : ","; // A value may have commas.
             if (!Objects.deepEquals(value, element.getDefaultValue())) {
-                said.put(element.getName(), value instanceof String[] list ? String.join(separator, list) : String.valueOf(value).replaceFirst("\\.0$", ""));
+                said.put(
+                        element.getName(),
+                        value instanceof String[] list
+                                ? String.join(separator, list)
+                                : String.valueOf(value).replaceFirst("\\.0$", ""));
             }
         }
         return said;

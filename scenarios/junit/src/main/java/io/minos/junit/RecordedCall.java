@@ -29,7 +29,8 @@ record RecordedCall(OpenCall open) {
             });
         }
         if (result instanceof Future<?> coming && !coming.isDone()) {
-            var unknowable = new IllegalArgumentException("the call returned before it ended, with a " + result.getClass().getSimpleName() + ": end it with get(), or return a CompletableFuture");
+            var unknowable = new IllegalArgumentException("the call returned before it ended, with a "
+                    + result.getClass().getSimpleName() + ": end it with get(), or return a CompletableFuture");
             open.failed(unknowable);
             throw unknowable;
         }

@@ -21,16 +21,20 @@ record ReportDirectories(Path parent) {
     private static final Set<Path> GIVEN = new HashSet<>();
 
     static ReportDirectories of(ExtensionContext context) {
-        return new ReportDirectories(context.getConfigurationParameter(PARAMETER).map(Path::of).orElseGet(() -> Path.of(isGradle() ? "build" : "target", "minos")));
+        return new ReportDirectories(context.getConfigurationParameter(PARAMETER)
+                .map(Path::of)
+                .orElseGet(() -> Path.of(isGradle() ? "build" : "target", "minos")));
     }
 
     private static boolean isGradle() {
-        return !Files.exists(Path.of("pom.xml")) && Stream.of("build.gradle", "build.gradle.kts").anyMatch(name -> Files.exists(Path.of(name)));
+        return !Files.exists(Path.of("pom.xml"))
+                && Stream.of("build.gradle", "build.gradle.kts").anyMatch(name -> Files.exists(Path.of(name)));
     }
 
     /** As directories are called: {@code com.example.StoreTest.survives_kills}. */
     static String name(ExtensionContext context) {
-        String name = context.getRequiredTestClass().getName() + context.getTestMethod().map(method -> "." + method.getName()).orElse("");
+        String name = context.getRequiredTestClass().getName()
+                + context.getTestMethod().map(method -> "." + method.getName()).orElse("");
         String plain = name.replaceAll("[^\\p{L}\\p{N}._$-]", "_");
         return plain.substring(Math.max(0, plain.length() - NAME_MAX)); // the end tells more than the beginning
     }
@@ -47,7 +51,10 @@ record ReportDirectories(Path parent) {
                 delete(directory);
                 Files.createDirectories(parent);
             } catch (IOException e) {
-                throw new MinosException("reports cannot be written to " + parent.toAbsolutePath() + " (" + e + "): set " + PARAMETER + " to a directory that can be written", e);
+                throw new MinosException(
+                        "reports cannot be written to " + parent.toAbsolutePath() + " (" + e + "): set " + PARAMETER
+                                + " to a directory that can be written",
+                        e);
             }
             return directory;
         }
@@ -64,22 +71,31 @@ record ReportDirectories(Path parent) {
         }
         if (files.stream().anyMatch(file -> file.endsWith("result.json") && isInvalid(file))) {
             setAside(directory, ".invalid-");
-        } else if (files.stream().anyMatch(file -> file.endsWith("history.jsonl")
-                && !Files.exists(file.resolveSibling("result.json"))
-                && !Files.exists(file.resolveSibling("failure.txt")))) {
+        } else if (files.stream()
+                .anyMatch(file -> file.endsWith("history.jsonl")
+                        && !Files.exists(file.resolveSibling("result.json"))
+                        && !Files.exists(file.resolveSibling("failure.txt")))) {
             setAside(directory, ".unjudged-");
         }
     }
 
     private static void setAside(Path directory, String suffix) throws IOException {
-        Files.move(directory, Stream.iterate(1, number -> number + 1)
-                .map(number -> directory.resolveSibling(directory.getFileName() + suffix + number))
-                .filter(aside -> !Files.exists(aside)).findFirst().orElseThrow());
+        Files.move(
+                directory,
+                Stream.iterate(1, number -> number + 1)
+                        .map(number -> directory.resolveSibling(directory.getFileName() + suffix + number))
+                        .filter(aside -> !Files.exists(aside))
+                        .findFirst()
+                        .orElseThrow());
     }
 
     private static boolean isInvalid(Path result) {
         try {
-            return new ObjectMapper().readTree(result.toFile()).path("verdict").asText().equalsIgnoreCase("INVALID");
+            return new ObjectMapper()
+                    .readTree(result.toFile())
+                    .path("verdict")
+                    .asText()
+                    .equalsIgnoreCase("INVALID");
         } catch (IOException damaged) {
             return false;
         }

@@ -22,7 +22,8 @@ enum SupportedSystems {
 
     /** Decides before the test's own setup runs. */
     ConditionEvaluationResult condition() {
-        return skipReason().map(ConditionEvaluationResult::disabled)
+        return skipReason()
+                .map(ConditionEvaluationResult::disabled)
                 .orElseGet(() -> ConditionEvaluationResult.enabled("Minos supports this system"));
     }
 

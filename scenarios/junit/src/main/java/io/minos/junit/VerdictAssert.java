@@ -25,8 +25,10 @@ public final class VerdictAssert {
      */
     public VerdictAssert isValid() {
         if (verdict.isInvalid()) {
-            throw new AssertionFailedError(verdict + (verdict.withoutAccepted() == Judged.Outcome.INVALID ? ""
-                    : "\n\nisValid() ignores the baseline; assert hasNothingNew() to apply it."));
+            throw new AssertionFailedError(verdict
+                    + (verdict.withoutAccepted() == Judged.Outcome.INVALID
+                            ? ""
+                            : "\n\nisValid() ignores the baseline; assert hasNothingNew() to apply it."));
         }
         return decided();
     }
@@ -49,7 +51,9 @@ public final class VerdictAssert {
 
     private VerdictAssert decided() {
         if (verdict.withoutAccepted() == Judged.Outcome.UNKNOWN) {
-            throw verdict.unknownAllowed() ? new TestAbortedException(verdict.toString()) : new UndecidedException(verdict.toString());
+            throw verdict.unknownAllowed()
+                    ? new TestAbortedException(verdict.toString())
+                    : new UndecidedException(verdict.toString());
         }
         return this;
     }

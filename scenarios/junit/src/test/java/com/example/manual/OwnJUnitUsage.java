@@ -24,8 +24,17 @@ abstract class OwnJUnitUsage {
     @RegisterExtension
     final MinosCluster cluster = MinosCluster.of(3).target("etcd").faults("kill", "partition");
 
-    @MinosTest(scenario = "kills", target = "own", seed = 1, seeds = 2, nodes = 3, timeLimit = "10s",
-            set = "sync=true", baseline = "baseline.yaml", allowUnknown = true, simulated = false)
+    @MinosTest(
+            scenario = "kills",
+            target = "own",
+            seed = 1,
+            seeds = 2,
+            nodes = 3,
+            timeLimit = "10s",
+            set = "sync=true",
+            baseline = "baseline.yaml",
+            allowUnknown = true,
+            simulated = false)
     void a_run_is_valid(@Vary("seed") long seed, Verdict verdict) {
         VerdictAssert.assertThat(verdict).isValid();
     }
@@ -51,7 +60,9 @@ abstract class OwnJUnitUsage {
         cluster.record("write", "key", "value", () -> put());
         cluster.record("delete", "key", voidCall);
         List<String> endpoints = cluster.endpoints();
-        return List.of(endpoints.get(0), cluster.record("read", "key", () -> get()),
+        return List.of(
+                endpoints.get(0),
+                cluster.record("read", "key", () -> get()),
                 cluster.record("write", "key", "value", call));
     }
 

@@ -45,8 +45,11 @@ public final class OwnSimpleStore extends SimpleStore<Socket>
         InetSocketAddress client = node.client();
         InetSocketAddress peer = node.peer();
         Map<String, InetSocketAddress> peers = node.peers();
-        return List.of(words("own", name, data, client, peer, peers), javaCommand(OwnSimpleStore.class, name),
-                javaCommand(List.of("-Xmx64m"), OwnSimpleStore.class, name)).get(0);
+        return List.of(
+                        words("own", name, data, client, peer, peers),
+                        javaCommand(OwnSimpleStore.class, name),
+                        javaCommand(List.of("-Xmx64m"), OwnSimpleStore.class, name))
+                .get(0);
     }
 
     @Override

@@ -130,7 +130,10 @@ public final class OwnStoreKind implements StoreKind, AttachableStore {
             };
         }
 
-        private void subscribe(String prefix, long revision, boolean withPrevious,
+        private void subscribe(
+                String prefix,
+                long revision,
+                boolean withPrevious,
                 BiConsumer<WatchStream.Message, Event.Facts> responses) {}
 
         @Override

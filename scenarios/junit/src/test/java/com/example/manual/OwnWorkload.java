@@ -33,11 +33,15 @@ public record OwnWorkload(int accounts) implements CustomWorkload {
     @Override
     public OperationGenerator generator() {
         OperationGenerator deposits = Generators.of(OwnWorkload::deposit);
-        OperationGenerator rising = Generators.stateful(1, (amount, context) -> new Deposit(amount),
+        OperationGenerator rising = Generators.stateful(
+                1,
+                (amount, context) -> new Deposit(amount),
                 (amount, completion) -> completion.ok() ? amount + 1 : amount);
         OperationGenerator mixed = Generators.limit(100, Generators.mix(deposits, rising));
-        return Generators.independent(accounts, Generators.phases(Generators.until(OwnWorkload::isAnswered, deposits),
-                Generators.reserve(1, rising, mixed)));
+        return Generators.independent(
+                accounts,
+                Generators.phases(
+                        Generators.until(OwnWorkload::isAnswered, deposits), Generators.reserve(1, rising, mixed)));
     }
 
     private static Deposit deposit(OperationGenerator.Context context) {
@@ -111,7 +115,8 @@ public record OwnWorkload(int accounts) implements CustomWorkload {
             return history.stream()
                     .filter(entry -> entry.type() == Event.Type.OK && entry.request() instanceof Balance)
                     .filter(entry -> entry.result().asInt() < 0)
-                    .map(entry -> new Violation("overdraft", entry.key(), List.of(entry.index()))).toList();
+                    .map(entry -> new Violation("overdraft", entry.key(), List.of(entry.index())))
+                    .toList();
         }
     }
 }

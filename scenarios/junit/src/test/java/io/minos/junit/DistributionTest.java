@@ -18,9 +18,14 @@ class DistributionTest {
     @Test
     void several_at_once_share_one_and_leave_nothing_else() throws IOException {
         Path cache = directory.resolve("cache");
-        List<CompletableFuture<Path>> homes = Stream.generate(() -> CompletableFuture.supplyAsync(() -> Distribution.home(cache), Thread.ofPlatform().daemon()::start)).limit(2).toList();
+        List<CompletableFuture<Path>> homes = Stream.generate(() -> CompletableFuture.supplyAsync(
+                        () -> Distribution.home(cache), Thread.ofPlatform().daemon()::start))
+                .limit(2)
+                .toList();
 
-        assertThat(homes).extracting(CompletableFuture::join).containsOnly(homes.get(0).join());
+        assertThat(homes)
+                .extracting(CompletableFuture::join)
+                .containsOnly(homes.get(0).join());
         assertThat(homes.get(0).join().resolve("minos")).isExecutable();
         try (Stream<Path> left = Files.list(cache)) {
             assertThat(left).containsExactly(homes.get(0).join());

@@ -43,7 +43,8 @@ class ExamplesRun {
     @ResourceLock(DOWNLOADS)
     void an_example_passes_as_it_is(String name) throws Exception {
         assertThat(build(name, "mvn", "-B", "-ntp", "-Dmaven.repo.local=" + installed(), "test"))
-                .contains("Failures: 0, Errors: 0, Skipped: 0").contains("BUILD SUCCESS");
+                .contains("Failures: 0, Errors: 0, Skipped: 0")
+                .contains("BUILD SUCCESS");
     }
 
     @Test
@@ -56,7 +57,8 @@ class ExamplesRun {
         assertThat(execute(project, "mvn", "-B", "-ntp", "-Dmaven.repo.local=" + installed(), "test"))
                 .contains("Tests run: 1, Failures: 0, Errors: 0, Skipped: 0");
         assertThat(project.resolve("target/minos/com.example.StoreTest.the_store_follows_its_model/summary.md"))
-                .content().contains("workload-tally", "--classpath");
+                .content()
+                .contains("workload-tally", "--classpath");
     }
 
     /** Its tests take minutes. */
@@ -71,8 +73,16 @@ class ExamplesRun {
     void the_gradle_example_passes_as_it_is() throws Exception {
         assumeTrue(Executables.missing("gradle", List.of("gradle"), ROOT).isEmpty(), "there is no gradle on the PATH");
 
-        assertThat(build("gradle", "gradle", "--no-daemon", "--offline", "--gradle-user-home", directory.resolve("home").toString(),
-                "-Dmaven.repo.local=" + installed(), "test")).contains("BUILD SUCCESSFUL");
+        assertThat(build(
+                        "gradle",
+                        "gradle",
+                        "--no-daemon",
+                        "--offline",
+                        "--gradle-user-home",
+                        directory.resolve("home").toString(),
+                        "-Dmaven.repo.local=" + installed(),
+                        "test"))
+                .contains("BUILD SUCCESSFUL");
         assertThat(directory.resolve("gradle/build/minos")).isDirectoryRecursivelyContaining("glob:**/report.html");
     }
 
@@ -81,7 +91,8 @@ class ExamplesRun {
         Path ofPackage = installed().resolve("io/minos/minos-junit/" + VERSION + "/minos-junit-" + VERSION + ".jar");
         Map<String, Long> ofCheckout = checksums(Path.of("target/minos-junit-" + VERSION + ".jar"));
 
-        assertThat(ofCheckout).containsKeys("io/minos/junit/MinosTest.class", "lib/version")
+        assertThat(ofCheckout)
+                .containsKeys("io/minos/junit/MinosTest.class", "lib/version")
                 .containsExactlyInAnyOrderEntriesOf(checksums(ofPackage));
     }
 
@@ -114,13 +125,21 @@ class ExamplesRun {
     private static String execute(Path project, String... command) throws Exception {
         String name = project.getFileName().toString();
         Path said = directory.resolve(name + ".log");
-        var builder = new ProcessBuilder(command).directory(project.toFile()).redirectErrorStream(true).redirectOutput(said.toFile());
+        var builder = new ProcessBuilder(command)
+                .directory(project.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(said.toFile());
         // The build tool, the test and the nodes live for seconds. The root pom explains these options.
-        builder.environment().put("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m"
-                + " -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages");
+        builder.environment()
+                .put(
+                        "JAVA_TOOL_OPTIONS",
+                        "-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m"
+                                + " -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages");
         Process tool = builder.start();
         try {
-            assertThat(tool.waitFor(MINUTES_MAX, TimeUnit.MINUTES)).as(name + " ends in time").isTrue();
+            assertThat(tool.waitFor(MINUTES_MAX, TimeUnit.MINUTES))
+                    .as(name + " ends in time")
+                    .isTrue();
         } finally {
             tool.destroy();
         }
@@ -132,7 +151,8 @@ class ExamplesRun {
     private static synchronized Path installed() throws Exception {
         Path repository = directory.resolve("repository");
         if (!Files.exists(repository)) {
-            Path users = Path.of(System.getProperty("minos.repository", System.getProperty("user.home") + "/.m2/repository"));
+            Path users = Path.of(
+                    System.getProperty("minos.repository", System.getProperty("user.home") + "/.m2/repository"));
             link(users, repository, "io");
             link(users.resolve("io"), repository.resolve("io"), "minos");
             assertThat(execute(directory, LAUNCHER.toString(), "install", "-Dmaven.repo.local=" + repository))

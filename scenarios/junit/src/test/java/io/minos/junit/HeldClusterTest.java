@@ -42,7 +42,8 @@ class HeldClusterTest {
         cluster.record("get", "k", () -> Optional.of("old"));
         Path notice = cluster.history().file().resolveSibling("held.txt");
 
-        CompletableFuture<?> heal = CompletableFuture.runAsync(pause::close, Thread.ofPlatform().daemon()::start);
+        CompletableFuture<?> heal =
+                CompletableFuture.runAsync(pause::close, Thread.ofPlatform().daemon()::start);
         await().atMost(Duration.ofSeconds(60)).until(() -> Files.exists(notice));
 
         assertThat(notice).content().contains("still in force: f1 (pause of n1)", "(java, paused)");

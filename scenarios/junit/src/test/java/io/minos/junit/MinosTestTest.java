@@ -62,22 +62,30 @@ class MinosTestTest {
 
     @Test
     void a_broken_promise_fails_with_the_seed_the_command_and_the_report() {
-        assertThat(failure(Failing.class)).isInstanceOf(AssertionError.class)
-                .hasMessageStartingWith("INVALID: ").hasMessageContaining("\nseed    ")
+        assertThat(failure(Failing.class))
+                .isInstanceOf(AssertionError.class)
+                .hasMessageStartingWith("INVALID: ")
+                .hasMessageContaining("\nseed    ")
                 .hasMessageContaining("minos --mutant " + BUG + " sim --seconds-simulated 10")
                 .hasMessageContaining("\nnext    Shrink it")
                 .hasMessageContaining("minos --mutant " + BUG + " sim shrink --seconds-simulated 10")
-                .hasMessageContaining(" --seed ").hasMessageContaining("report.html");
+                .hasMessageContaining(" --seed ")
+                .hasMessageContaining("report.html");
     }
 
     @Test
     void a_mistake_in_the_annotation_is_one_line() {
-        assertThat(failure(Misspelt.class)).isInstanceOf(MinosException.class).hasMessageContaining("did you mean kills?").message().hasLineCount(1);
+        assertThat(failure(Misspelt.class))
+                .isInstanceOf(MinosException.class)
+                .hasMessageContaining("did you mean kills?")
+                .message()
+                .hasLineCount(1);
     }
 
     @Test
     void a_hunt_refuses_what_it_would_ignore() {
-        assertThat(failure(HuntWithRate.class)).isInstanceOf(MinosException.class)
+        assertThat(failure(HuntWithRate.class))
+                .isInstanceOf(MinosException.class)
                 .hasMessageStartingWith("rate does not apply to a hunt");
     }
 
@@ -88,13 +96,15 @@ class MinosTestTest {
         assertThat(failure(Late.class)).isInstanceOf(TimeoutException.class);
 
         assertThat(ProcessHandle.current().descendants().filter(ProcessHandle::isAlive))
-                .filteredOn(process -> !isHelperOfJvm(process)).isSubsetOf(before);
+                .filteredOn(process -> !isHelperOfJvm(process))
+                .isSubsetOf(before);
     }
 
     /** The first run that needs this helper starts it. It belongs to no run, and ends with the JVM. */
     private static boolean isHelperOfJvm(ProcessHandle process) {
         try {
-            return Files.readString(Path.of("/proc/" + process.pid() + "/cmdline")).startsWith("minos-system-calls");
+            return Files.readString(Path.of("/proc/" + process.pid() + "/cmdline"))
+                    .startsWith("minos-system-calls");
         } catch (IOException ended) {
             return false;
         }
@@ -103,14 +113,19 @@ class MinosTestTest {
     /** Of its one test. */
     private static Throwable failure(Class<?> test) {
         List<TestExecutionResult> results = new ArrayList<>();
-        LauncherFactory.create().execute(LauncherDiscoveryRequestBuilder.request().selectors(selectClass(test)).build(), new TestExecutionListener() {
-            @Override
-            public void executionFinished(TestIdentifier each, TestExecutionResult result) {
-                if (each.isTest()) {
-                    results.add(result);
-                }
-            }
-        });
+        LauncherFactory.create()
+                .execute(
+                        LauncherDiscoveryRequestBuilder.request()
+                                .selectors(selectClass(test))
+                                .build(),
+                        new TestExecutionListener() {
+                            @Override
+                            public void executionFinished(TestIdentifier each, TestExecutionResult result) {
+                                if (each.isTest()) {
+                                    results.add(result);
+                                }
+                            }
+                        });
         assertThat(results).hasSize(1);
         return results.get(0).getThrowable().orElseThrow();
     }

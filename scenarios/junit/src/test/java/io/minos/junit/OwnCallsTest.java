@@ -44,7 +44,8 @@ class OwnCallsTest {
         Optional<String> read = cluster.record("get", "k", client::get);
         assertThat(read).contains("old");
         cluster.record("put", "k", "new", () -> client.put("k", "new"));
-        assertThatThrownBy(() -> cluster.record("get", "k", () -> client.delete("k"))).hasMessageContaining("returns nothing");
+        assertThatThrownBy(() -> cluster.record("get", "k", () -> client.delete("k")))
+                .hasMessageContaining("returns nothing");
 
         try (Fault pause = nemesis.inject("pause", "n1")) {
             cluster.record("get", "k", () -> client.get("k"));

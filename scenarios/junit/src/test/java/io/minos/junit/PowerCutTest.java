@@ -29,9 +29,13 @@ class PowerCutTest {
 
         nemesis.inject("power-cut", "n1").close();
 
-        Awaitility.await().atMost(Duration.ofMinutes(1)).pollInSameThread().ignoreException(CallFailedException.class)
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
+                .pollInSameThread()
+                .ignoreException(CallFailedException.class)
                 .untilAsserted(() -> assertThat(client.get("k")).contains("before"));
-        assertThatThrownBy(() -> nemesis.inject("member-add-learner", "n1")).isInstanceOf(MinosException.class)
+        assertThatThrownBy(() -> nemesis.inject("member-add-learner", "n1"))
+                .isInstanceOf(MinosException.class)
                 .hasMessageContaining("add .faults(\"member-add-learner\")");
     }
 }

@@ -41,14 +41,17 @@ class RecordedCallTest {
     @Test
     void what_the_call_throws_reaches_the_test() {
         assertThatThrownBy(() -> recorded.of(() -> {
-            throw new IOException("away");
-        })).isInstanceOf(IOException.class).hasMessage("away");
+                    throw new IOException("away");
+                }))
+                .isInstanceOf(IOException.class)
+                .hasMessage("away");
         assertThat(told).containsExactly(IOException.class);
     }
 
     @Test
     void a_future_that_nobody_can_follow_is_refused() {
-        assertThatThrownBy(() -> recorded.of(() -> new FutureTask<>(() -> "v"))).hasMessageContaining("before it ended");
+        assertThatThrownBy(() -> recorded.of(() -> new FutureTask<>(() -> "v")))
+                .hasMessageContaining("before it ended");
         assertThat(told).containsExactly(IllegalArgumentException.class);
     }
 }

@@ -97,11 +97,15 @@ class SupportedSystemsTest {
     @Test
     void a_simulation_runs_on_a_mac_and_is_skipped_on_windows() {
         // The harness of all tests starts first as on Linux, and keeps its files outside this test's directory.
-        LauncherFactory.create().execute(LauncherDiscoveryRequestBuilder.request()
-                .selectors(selectClass(Simulated.class)).build());
+        LauncherFactory.create()
+                .execute(LauncherDiscoveryRequestBuilder.request()
+                        .selectors(selectClass(Simulated.class))
+                        .build());
 
         assertThat(outcomes(MAC, Simulated.class, "none")).containsExactly("SUCCESSFUL");
-        assertThat(outcomes("Windows 11", Simulated.class, "none")).singleElement().asString()
+        assertThat(outcomes("Windows 11", Simulated.class, "none"))
+                .singleElement()
+                .asString()
                 .startsWith("SKIPPED Minos needs Linux or macOS");
     }
 
@@ -117,16 +121,24 @@ class SupportedSystemsTest {
             @Override
             public void executionFinished(TestIdentifier each, TestExecutionResult result) {
                 if (each.isTest() || result.getThrowable().isPresent()) {
-                    outcomes.add(result.getStatus() + result.getThrowable().map(e -> " " + e.getMessage()).orElse(""));
+                    outcomes.add(result.getStatus()
+                            + result.getThrowable()
+                                    .map(e -> " " + e.getMessage())
+                                    .orElse(""));
                 }
             }
         };
         String real = System.setProperty("os.name", system);
         try {
-            LauncherFactory.create().execute(LauncherDiscoveryRequestBuilder.request().selectors(selectClass(test))
-                    .configurationParameter(ReportDirectories.PARAMETER, reports.toString())
-                    .configurationParameter("junit.jupiter.conditions.deactivate", deactivatedConditions).build(),
-                    listener);
+            LauncherFactory.create()
+                    .execute(
+                            LauncherDiscoveryRequestBuilder.request()
+                                    .selectors(selectClass(test))
+                                    .configurationParameter(ReportDirectories.PARAMETER, reports.toString())
+                                    .configurationParameter(
+                                            "junit.jupiter.conditions.deactivate", deactivatedConditions)
+                                    .build(),
+                            listener);
         } finally {
             System.setProperty("os.name", real);
         }

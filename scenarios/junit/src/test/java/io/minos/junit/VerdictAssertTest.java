@@ -24,15 +24,22 @@ class VerdictAssertTest {
         assertThat(verdict(Outcome.VALID, false)).isValid();
         assertThat(verdict(Outcome.INVALID, false)).isInvalid();
 
-        assertThatThrownBy(() -> assertThat(verdict(Outcome.INVALID, true)).isValid()).isInstanceOf(AssertionFailedError.class).hasMessage(TEXT);
-        assertThatThrownBy(() -> assertThat(verdict(Outcome.VALID, true)).isInvalid()).isInstanceOf(AssertionFailedError.class);
+        assertThatThrownBy(() -> assertThat(verdict(Outcome.INVALID, true)).isValid())
+                .isInstanceOf(AssertionFailedError.class)
+                .hasMessage(TEXT);
+        assertThatThrownBy(() -> assertThat(verdict(Outcome.VALID, true)).isInvalid())
+                .isInstanceOf(AssertionFailedError.class);
     }
 
     @Test
     void what_could_not_be_judged_never_passes_and_is_skipped_where_that_is_allowed() {
-        assertThatThrownBy(() -> assertThat(verdict(Outcome.UNKNOWN, false)).isValid()).isInstanceOf(UndecidedException.class).hasMessage(TEXT);
-        assertThatThrownBy(() -> assertThat(verdict(Outcome.UNKNOWN, false)).isInvalid()).isInstanceOf(UndecidedException.class);
-        assertThatThrownBy(() -> assertThat(verdict(Outcome.UNKNOWN, true)).isValid()).isInstanceOf(TestAbortedException.class);
+        assertThatThrownBy(() -> assertThat(verdict(Outcome.UNKNOWN, false)).isValid())
+                .isInstanceOf(UndecidedException.class)
+                .hasMessage(TEXT);
+        assertThatThrownBy(() -> assertThat(verdict(Outcome.UNKNOWN, false)).isInvalid())
+                .isInstanceOf(UndecidedException.class);
+        assertThatThrownBy(() -> assertThat(verdict(Outcome.UNKNOWN, true)).isValid())
+                .isInstanceOf(TestAbortedException.class);
     }
 
     @Test

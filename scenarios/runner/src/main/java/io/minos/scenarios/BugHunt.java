@@ -140,9 +140,13 @@ public final class BugHunt {
      * @throws HarnessFailure if Minos itself failed
      */
     public Verdict run(Path directory) throws IOException, InterruptedException {
-        HuntLimits limits = DrawnRuns.limits(environment, seed, time, runs, shrink, false)
-                .withKeepHistories(keepHistories);
-        return DrawnRuns.of(environment, file, targets, RunOptions.NONE.with(RunOption.HOSTS, hosts).setting(parameters))
+        HuntLimits limits =
+                DrawnRuns.limits(environment, seed, time, runs, shrink, false).withKeepHistories(keepHistories);
+        return DrawnRuns.of(
+                        environment,
+                        file,
+                        targets,
+                        RunOptions.NONE.with(RunOption.HOSTS, hosts).setting(parameters))
                 .jobs(jobs)
                 .verdict(directory, seed == null ? OptionalLong.empty() : OptionalLong.of(seed), limits, output)
                 .withoutAccepted();

@@ -16,7 +16,9 @@ public final class CheckoutSetup implements LauncherSessionListener {
     @Override
     public void launcherSessionOpened(LauncherSession session) {
         Path home = Stream.iterate(Path.of("").toAbsolutePath(), directory -> directory != null, Path::getParent)
-                .filter(directory -> Files.isRegularFile(directory.resolve("minos"))).findFirst().orElseThrow();
+                .filter(directory -> Files.isRegularFile(directory.resolve("minos")))
+                .findFirst()
+                .orElseThrow();
         System.setProperty(Launcher.HOME_PROPERTY, home.toString());
         // Without this variable, ./minos node would build the checkout again while the tests use its classes.
         if (System.getenv("MINOS_BUILT") == null) System.setProperty("minos.node.command", nodeOnClassPath());
@@ -30,8 +32,17 @@ public final class CheckoutSetup implements LauncherSessionListener {
             Stream.of(directory, arguments).forEach(path -> path.toFile().deleteOnExit());
             Stream<String> modules = ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
                     .filter(flag -> flag.startsWith("--") || flag.startsWith("-Dchronicle."));
-            Files.write(arguments, Stream.concat(modules, Stream.of("-XX:-UsePerfData", "-XX:TieredStopAtLevel=1", "-cp",
-                    '"' + System.getProperty("java.class.path") + '"', "io.minos.node.runtime.Main")).toList());
+            Files.write(
+                    arguments,
+                    Stream.concat(
+                                    modules,
+                                    Stream.of(
+                                            "-XX:-UsePerfData",
+                                            "-XX:TieredStopAtLevel=1",
+                                            "-cp",
+                                            '"' + System.getProperty("java.class.path") + '"',
+                                            "io.minos.node.runtime.Main"))
+                            .toList());
             return JavaCommand.PROGRAM + " @" + arguments;
         } catch (IOException e) {
             throw new UncheckedIOException(e);

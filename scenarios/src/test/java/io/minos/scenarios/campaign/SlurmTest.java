@@ -25,7 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** The example for Slurm in a real Slurm of this test's own, on loopback. In place of Minos a script takes down what it is told. */
 @Tag("programs")
 class SlurmTest {
-    private static final Path EXAMPLE = Path.of("..", "examples", "slurm.sbatch").toAbsolutePath().normalize();
+    private static final Path EXAMPLE =
+            Path.of("..", "examples", "slurm.sbatch").toAbsolutePath().normalize();
     private static final String MINOS = "#!/bin/sh\necho \"$@\" >>words\nenv >env.$SLURM_ARRAY_TASK_ID\n";
 
     @TempDir
@@ -34,7 +35,8 @@ class SlurmTest {
     private final List<Process> daemons = new ArrayList<>();
 
     private static boolean isInstalled(String program) {
-        return Stream.concat(Stream.of(System.getenv("PATH").split(":")), Stream.of("/usr/sbin")).anyMatch(place -> Files.isExecutable(Path.of(place, program)));
+        return Stream.concat(Stream.of(System.getenv("PATH").split(":")), Stream.of("/usr/sbin"))
+                .anyMatch(place -> Files.isExecutable(Path.of(place, program)));
     }
 
     private static int freePort() throws IOException {
@@ -44,7 +46,10 @@ class SlurmTest {
     }
 
     private Process start(String name, String... command) throws IOException {
-        var builder = new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true).redirectOutput(directory.resolve(name + ".out").toFile());
+        var builder = new ProcessBuilder(command)
+                .directory(directory.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(directory.resolve(name + ".out").toFile());
         builder.environment().put("SLURM_CONF", directory.resolve("slurm.conf").toString());
         builder.environment().merge("PATH", ":/usr/sbin", String::concat);
         return builder.start();
@@ -55,7 +60,8 @@ class SlurmTest {
         for (String program : List.of("sbatch", "slurmctld", "slurmd")) {
             assumeTrue(isInstalled(program), "there is no " + program + " on the PATH; Debian has it in slurm-wlm");
         }
-        String host = Files.readString(Path.of("/proc/sys/kernel/hostname")).strip().replaceFirst("\\..*", "");
+        String host =
+                Files.readString(Path.of("/proc/sys/kernel/hostname")).strip().replaceFirst("\\..*", "");
         Files.writeString(directory.resolve("slurm.conf"), """
                 ClusterName=test
                 SlurmctldHost=HOST(127.0.0.1)
@@ -78,7 +84,10 @@ class SlurmTest {
                 SlurmdParameters=config_overrides
                 NodeName=HOST NodeAddr=127.0.0.1 CPUs=16 RealMemory=65536
                 PartitionName=all Nodes=ALL Default=YES MaxTime=INFINITE State=UP
-                """.formatted(freePort(), freePort()).replace("HOST", host).replace("USER", System.getProperty("user.name")).replace("DIR", directory.toString()));
+                """.formatted(freePort(), freePort())
+                .replace("HOST", host)
+                .replace("USER", System.getProperty("user.name"))
+                .replace("DIR", directory.toString()));
         Files.createDirectories(directory.resolve("state"));
         Files.createDirectories(directory.resolve("spool"));
         daemons.add(start("slurmctld", "slurmctld", "-D"));
@@ -101,17 +110,27 @@ class SlurmTest {
         assertThat(minos.toFile().setExecutable(true)).isTrue();
 
         Process submitted = start("sbatch", "sbatch", "--wait", EXAMPLE.toString());
-        assertThat(submitted.waitFor(120, TimeUnit.SECONDS)).as("it ends in time").isTrue();
+        assertThat(submitted.waitFor(120, TimeUnit.SECONDS))
+                .as("it ends in time")
+                .isTrue();
 
-        assertThat(submitted.exitValue()).as(Files.readString(directory.resolve("sbatch.out"))).isZero();
-        assertThat(Files.readAllLines(directory.resolve("words"))).hasSize(8).allMatch(words -> words.startsWith("campaign examples/suite.yaml --shard auto "));
-        assertThat(shards()).containsExactlyElementsOf(IntStream.rangeClosed(1, 8).mapToObj(index -> index + "/8").toList());
+        assertThat(submitted.exitValue())
+                .as(Files.readString(directory.resolve("sbatch.out")))
+                .isZero();
+        assertThat(Files.readAllLines(directory.resolve("words")))
+                .hasSize(8)
+                .allMatch(words -> words.startsWith("campaign examples/suite.yaml --shard auto "));
+        assertThat(shards())
+                .containsExactlyElementsOf(IntStream.rangeClosed(1, 8)
+                        .mapToObj(index -> index + "/8")
+                        .toList());
     }
 
     private TreeSet<String> shards() throws IOException {
         var shards = new TreeSet<String>();
         for (int task = 1; task <= 8; task++) {
-            Map<String, String> environment = Files.readAllLines(directory.resolve("env." + task)).stream().filter(line -> line.startsWith("SLURM_ARRAY_"))
+            Map<String, String> environment = Files.readAllLines(directory.resolve("env." + task)).stream()
+                    .filter(line -> line.startsWith("SLURM_ARRAY_"))
                     .collect(Collectors.toMap(line -> line.split("=")[0], line -> line.split("=", 2)[1]));
             shards.add(Shard.parse("auto", environment).toString());
         }

@@ -29,6 +29,7 @@ import picocli.CommandLine;
 class CiTemplatesTest {
     @TempDir
     Path directory;
+
     private ScratchJob job;
 
     @BeforeEach
@@ -44,16 +45,29 @@ class CiTemplatesTest {
     void the_action_installs_minos_and_fails_with_its_verdict_in_the_summary() throws IOException {
         assertThat(action("run 'my store.yaml'\n --target $(id) *").status()).hasValue(1);
 
-        assertThat(job.calls()).containsExactly("setup", "--prefix",
-                directory.resolve("temp/minos").toString(), "run", "my store.yaml", "--target", "$(id)", "*", "--out", "verdict");
+        assertThat(job.calls())
+                .containsExactly(
+                        "setup",
+                        "--prefix",
+                        directory.resolve("temp/minos").toString(),
+                        "run",
+                        "my store.yaml",
+                        "--target",
+                        "$(id)",
+                        "*",
+                        "--out",
+                        "verdict");
         assertThat(directory.resolve("GITHUB_STEP_SUMMARY")).hasContent("INVALID");
-        assertThat(directory.resolve("GITHUB_PATH")).hasContent(directory.resolve("temp/minos/bin").toString());
+        assertThat(directory.resolve("GITHUB_PATH"))
+                .hasContent(directory.resolve("temp/minos/bin").toString());
         assertThat(directory.resolve("GITHUB_OUTPUT")).content().matches("key=minos-[0-9a-f]{64}\nexit-code=1\n");
     }
 
     /** Leaves no checkout that could be built. */
     private void pack() {
-        assertThat(job.shell("tar -czf minos.tar.gz -C .. minos/minos && rm ../minos/minos").status()).hasValue(0);
+        assertThat(job.shell("tar -czf minos.tar.gz -C .. minos/minos && rm ../minos/minos")
+                        .status())
+                .hasValue(0);
     }
 
     @Test
@@ -61,7 +75,8 @@ class CiTemplatesTest {
         pack();
 
         assertThat(job.action(Map.of("args", "campaign --shard 1/2", "package", "minos.tar.gz", "baseline", "our bugs"))
-                .status()).hasValue(1);
+                        .status())
+                .hasValue(1);
 
         assertThat(job.calls()).containsSequence("--baseline", "our bugs");
         assertThat(directory.resolve("GITHUB_STEP_SUMMARY")).hasContent("INVALID");
@@ -70,9 +85,11 @@ class CiTemplatesTest {
     @Test
     void the_action_summarizes_a_usage_error() throws IOException {
         assertThat(action("run typo").status()).hasValue(Cli.USAGE);
-        assertThat(job.action(Map.of("args", "run", "package", "gone.tar.gz")).status()).hasValue(Cli.USAGE);
+        assertThat(job.action(Map.of("args", "run", "package", "gone.tar.gz")).status())
+                .hasValue(Cli.USAGE);
 
-        assertThat(directory.resolve("GITHUB_STEP_SUMMARY")).content()
+        assertThat(directory.resolve("GITHUB_STEP_SUMMARY"))
+                .content()
                 .contains("exit code 254", "\n    minos: there is no <typo>\n", "the input package must be");
     }
 
@@ -93,14 +110,19 @@ class CiTemplatesTest {
         pack();
         Map<String, CommandLine> commands = new CommandLine(new Main()).getSubcommands();
 
-        job.gitlab("for each in " + String.join(" ", commands.keySet()) + "; do minos $each; done",
-                "MINOS_PACKAGE=minos.tar.gz", "MINOS_BASELINE=ours");
+        job.gitlab(
+                "for each in " + String.join(" ", commands.keySet()) + "; do minos $each; done",
+                "MINOS_PACKAGE=minos.tar.gz",
+                "MINOS_BASELINE=ours");
 
         // The command check refuses a baseline for the history of another tool.
-        assertThat(job.calls()).contains("sweep").isEqualTo(commands.keySet().stream().filter(name -> !name.equals("check"))
-                .filter(name -> commands.get(name).getCommandSpec().options().stream()
-                        .anyMatch(option -> option.longestName().equals("--baseline") && !option.required()))
-                .toList());
+        assertThat(job.calls())
+                .contains("sweep")
+                .isEqualTo(commands.keySet().stream()
+                        .filter(name -> !name.equals("check"))
+                        .filter(name -> commands.get(name).getCommandSpec().options().stream()
+                                .anyMatch(option -> option.longestName().equals("--baseline") && !option.required()))
+                        .toList());
     }
 
     @ParameterizedTest
@@ -116,8 +138,11 @@ class CiTemplatesTest {
     @Test
     void the_gitlab_job_installs_a_missing_python_and_goes_on_if_it_cannot() throws IOException {
         job.program("bin/apt-get", "echo \"$*\" >>\"$CALLS\"; exit \"$APT\"");
-        assertThat(job.shell("ln -s \"$(command -v sh)\" \"$(command -v timeout)\" ../bin").status()).hasValue(0);
-        String script = "PATH=$HOME/bin\n" + yaml(".ci/gitlab.yml").at("/.minos/before_script/1").asText();
+        assertThat(job.shell("ln -s \"$(command -v sh)\" \"$(command -v timeout)\" ../bin")
+                        .status())
+                .hasValue(0);
+        String script = "PATH=$HOME/bin\n"
+                + yaml(".ci/gitlab.yml").at("/.minos/before_script/1").asText();
 
         assertThat(job.shell(script, "APT=0").text()).isEmpty();
         assertThat(job.calls()).last().asString().matches("install .* python3");
@@ -145,14 +170,18 @@ class CiTemplatesTest {
         String git = "git -C ../minos -c user.name=test -c user.email=test@example.com ";
         String script = yaml(".ci/gitlab.yml").at("/.minos/before_script/0").asText() + "rm -rf verdict\n"
                 + yaml("examples/gitlab-ci.yml").at("/verdict/script/0").asText();
-        assertThat(job.shell(git + "init -q; " + git + "add .; " + git + "commit -qm first").status()).hasValue(0);
+        assertThat(job.shell(git + "init -q; " + git + "add .; " + git + "commit -qm first")
+                        .status())
+                .hasValue(0);
 
         for (String change : List.of("", "", git + "commit -q --allow-empty -m second\n")) {
-            Exec.Result ended = job.shell(change + script, "MINOS_URL=" + directory.resolve("minos").toUri());
+            Exec.Result ended = job.shell(
+                    change + script, "MINOS_URL=" + directory.resolve("minos").toUri());
             assertThat(ended.status()).as(ended.text()).hasValue(1);
         }
 
-        assertThat(job.calls()).filteredOn(word -> word.matches("setup|campaign"))
+        assertThat(job.calls())
+                .filteredOn(word -> word.matches("setup|campaign"))
                 .containsExactly("setup", "campaign", "campaign", "setup", "campaign");
         JsonNode artifacts = yaml(".ci/gitlab.yml").at("/.minos/artifacts");
         assertThat(artifacts.at("/paths/0").asText()).isEqualTo("verdict/");
@@ -160,15 +189,23 @@ class CiTemplatesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"examples/github-actions.yaml", "examples/github-verdict.yaml", "examples/github-hunt.yaml",
-        ".github/workflows/tests.yaml", ".github/workflows/deep-tests.yaml", ReleaseWorkflowTest.WORKFLOW})
+    @ValueSource(
+            strings = {
+                "examples/github-actions.yaml",
+                "examples/github-verdict.yaml",
+                "examples/github-hunt.yaml",
+                ".github/workflows/tests.yaml",
+                ".github/workflows/deep-tests.yaml",
+                ReleaseWorkflowTest.WORKFLOW
+            })
     @Tag("programs")
     void a_workflow_passes_actionlint_with_the_inputs_that_the_action_has(String example) throws IOException {
         StoreRuns.assumeInstalled("actionlint");
         String workflow = Files.readString(Manual.ROOT.resolve(example));
         Path minos = directory.resolve("minos");
         Files.createDirectory(minos.resolve(".git"));
-        Files.writeString(Files.createDirectories(minos.resolve(".github/workflows")).resolve("example.yaml"),
+        Files.writeString(
+                Files.createDirectories(minos.resolve(".github/workflows")).resolve("example.yaml"),
                 workflow.replaceAll("OWNER/minos/\\.ci/action@\\S+", "./.ci/action"));
 
         Exec.Result ended = job.shell("cd ../minos && actionlint");

@@ -34,6 +34,7 @@ class ReleaseDownloadTest {
 
     @TempDir
     Path directory;
+
     private ScratchJob job;
     private ReleaseServer forge;
     private ReleaseServer storage;
@@ -65,8 +66,12 @@ class ReleaseDownloadTest {
     }
 
     private Exec.Result gitlab(String... variables) throws IOException {
-        return job.gitlab(RUN, Stream.concat(Stream.of(variables),
-                Stream.of("CI_SERVER_URL=" + forge.url(), "CI_JOB_TOKEN=" + ReleaseServer.TOKEN)).toArray(String[]::new));
+        return job.gitlab(
+                RUN,
+                Stream.concat(
+                                Stream.of(variables),
+                                Stream.of("CI_SERVER_URL=" + forge.url(), "CI_JOB_TOKEN=" + ReleaseServer.TOKEN))
+                        .toArray(String[]::new));
     }
 
     private Exec.Result gitlabRelease(String version, String server) throws IOException {
@@ -75,10 +80,13 @@ class ReleaseDownloadTest {
 
     /** Runs a page's download, and the command after it. */
     private Exec.Result manual(String page, String file) throws IOException {
-        String script = Manual.blocks(Path.of(page)).stream().map(block -> block.stream().skip(1).limit(2)
-                        .collect(Collectors.joining("\n")))
-                .filter(lines -> lines.startsWith("curl ") && lines.contains(file)).findFirst().orElseThrow();
-        return job.shell("sudo() { echo \"$@\" >>\"$CALLS\"; }\n" + script.replaceAll("\\d+\\.\\d+\\.\\d+", VERSION),
+        String script = Manual.blocks(Path.of(page)).stream()
+                .map(block -> block.stream().skip(1).limit(2).collect(Collectors.joining("\n")))
+                .filter(lines -> lines.startsWith("curl ") && lines.contains(file))
+                .findFirst()
+                .orElseThrow();
+        return job.shell(
+                "sudo() { echo \"$@\" >>\"$CALLS\"; }\n" + script.replaceAll("\\d+\\.\\d+\\.\\d+", VERSION),
                 "RELEASES=" + forge.url() + RELEASES);
     }
 
@@ -99,13 +107,15 @@ class ReleaseDownloadTest {
     void the_action_downloads_a_version_from_its_own_repository(String version) throws IOException {
         assertRan(action(version));
 
-        assertThat(directory.resolve("GITHUB_PATH")).hasContent(directory.resolve("temp/minos/bin").toString());
+        assertThat(directory.resolve("GITHUB_PATH"))
+                .hasContent(directory.resolve("temp/minos/bin").toString());
         assertThat(directory.resolve("GITHUB_OUTPUT")).hasContent("exit-code=1");
     }
 
     @Test
     void the_action_downloads_from_a_mirror() throws IOException {
-        assertRan(job.action(Map.of("version", VERSION, "releases", storage.url() + RELEASES + "/", "args", "run"),
+        assertRan(job.action(
+                Map.of("version", VERSION, "releases", storage.url() + RELEASES + "/", "args", "run"),
                 "GITHUB_SERVER_URL=" + forge.url()));
 
         assertThat(forge.headers).isEmpty();
@@ -144,17 +154,26 @@ class ReleaseDownloadTest {
     void the_gitlab_job_builds_a_private_copy() throws IOException {
         StoreRuns.assumeInstalled("git");
         assertThat(job.shell("cd ../sources; git init -q; git add .; "
-                + "git -c user.name=test -c user.email=test@example.com commit -qm first").status()).hasValue(0);
+                                + "git -c user.name=test -c user.email=test@example.com commit -qm first")
+                        .status())
+                .hasValue(0);
 
         assertRan(gitlab("MINOS_URL=" + forge.url() + "/private/sources"));
     }
 
     /** Tar would accept the first three, so only the checksum can refuse them. */
     @ParameterizedTest
-    @ValueSource(strings = {"head -c 512 /dev/zero >>$ARCHIVE", "sed -i /$ARCHIVE/d SHA256SUMS",
-        "echo '<html>Sign in</html>' >SHA256SUMS", "truncate -s -20 $ARCHIVE"})
+    @ValueSource(
+            strings = {
+                "head -c 512 /dev/zero >>$ARCHIVE",
+                "sed -i /$ARCHIVE/d SHA256SUMS",
+                "echo '<html>Sign in</html>' >SHA256SUMS",
+                "truncate -s -20 $ARCHIVE"
+            })
     void a_damaged_download_is_refused(String damage) throws IOException {
-        assertThat(job.shell("cd " + FILES + "; " + damage, "ARCHIVE=" + ARCHIVE).status()).hasValue(0);
+        assertThat(job.shell("cd " + FILES + "; " + damage, "ARCHIVE=" + ARCHIVE)
+                        .status())
+                .hasValue(0);
         String message = ARCHIVE + " does not match the release's SHA256SUMS";
 
         assertRefused(action(VERSION), 255, message);
@@ -173,8 +192,10 @@ class ReleaseDownloadTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"docs/reference/install.md, .tar.gz, setup",
-        "docs/reference/install.md, .deb, apt-get install ./minos_" + VERSION + "_all.deb"})
+    @CsvSource({
+        "docs/reference/install.md, .tar.gz, setup",
+        "docs/reference/install.md, .deb, apt-get install ./minos_" + VERSION + "_all.deb"
+    })
     void the_manual_installs_a_release(String page, String file, String call) throws IOException {
         Exec.Result ended = manual(page, file);
 
@@ -186,8 +207,10 @@ class ReleaseDownloadTest {
     void a_version_that_cannot_be_downloaded_is_refused() throws IOException {
         assertRefused(action("7.8.0"), Cli.USAGE, "cannot download v7.8.0");
         assertRefused(action("latest"), Cli.USAGE, "the input version must be like");
-        assertRefused(job.action(Map.of("version", VERSION, "package", "minos.tar.gz", "releases", forge.url())),
-                Cli.USAGE, "exclude each other");
+        assertRefused(
+                job.action(Map.of("version", VERSION, "package", "minos.tar.gz", "releases", forge.url())),
+                Cli.USAGE,
+                "exclude each other");
         assertRefused(gitlabRelease("7.8.0", forge.url()), Cli.USAGE, "cannot download v7.8.0");
         assertRefused(gitlab("MINOS_VERSION=" + VERSION), Cli.USAGE, "needs MINOS_RELEASES");
         assertRefused(gitlab("MINOS_VERSION=" + VERSION, "MINOS_PACKAGE=a"), Cli.USAGE, "exclude each other");

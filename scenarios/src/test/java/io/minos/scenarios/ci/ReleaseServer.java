@@ -24,6 +24,7 @@ final class ReleaseServer implements AutoCloseable {
 
     /** The headers of each request, as text. */
     final List<String> headers = new CopyOnWriteArrayList<>();
+
     private final Path root;
     private final HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
     private volatile String storage = "";
@@ -70,13 +71,20 @@ final class ReleaseServer implements AutoCloseable {
 
     /** Speaks Git's smart HTTP protocol, which a shallow fetch needs. */
     private static void uploadPack(HttpExchange exchange, Path repository, boolean advertise) throws IOException {
-        Process git = new ProcessBuilder("timeout", "60", "git", "upload-pack", "--stateless-rpc",
-                advertise ? "--advertise-refs" : "--", repository.toString()).start();
+        Process git = new ProcessBuilder(
+                        "timeout",
+                        "60",
+                        "git",
+                        "upload-pack",
+                        "--stateless-rpc",
+                        advertise ? "--advertise-refs" : "--",
+                        repository.toString())
+                .start();
         try (OutputStream request = git.getOutputStream()) {
             exchange.getRequestBody().transferTo(request);
         }
-        exchange.getResponseHeaders().add("Content-Type",
-                "application/x-git-upload-pack-" + (advertise ? "advertisement" : "result"));
+        exchange.getResponseHeaders()
+                .add("Content-Type", "application/x-git-upload-pack-" + (advertise ? "advertisement" : "result"));
         exchange.sendResponseHeaders(200, 0);
         exchange.getResponseBody().write((advertise ? "001e# service=git-upload-pack\n0000" : "").getBytes(UTF_8));
         git.getInputStream().transferTo(exchange.getResponseBody());

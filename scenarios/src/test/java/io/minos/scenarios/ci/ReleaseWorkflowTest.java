@@ -18,6 +18,7 @@ class ReleaseWorkflowTest {
 
     @TempDir
     Path directory;
+
     private ScratchJob job;
 
     @BeforeEach
@@ -46,8 +47,14 @@ class ReleaseWorkflowTest {
                 }
             }
         }
-        return job.shell(script.toString(), "BUILT=" + built, "FAILS=" + failingCommand, "GITHUB_REF_NAME=v7.8.9",
-                "GITHUB_REPOSITORY=Acme/Minos", "GITHUB_ACTOR=owner", "GH_TOKEN=secret");
+        return job.shell(
+                script.toString(),
+                "BUILT=" + built,
+                "FAILS=" + failingCommand,
+                "GITHUB_REF_NAME=v7.8.9",
+                "GITHUB_REPOSITORY=Acme/Minos",
+                "GITHUB_ACTOR=owner",
+                "GH_TOKEN=secret");
     }
 
     @Test
@@ -55,10 +62,16 @@ class ReleaseWorkflowTest {
         Exec.Result ended = release("7.8.9", "");
 
         assertThat(ended.status()).as(ended.text()).hasValue(0);
-        assertThat(job.calls()).noneMatch(call -> call.contains("secret")).containsSubsequence(
-                "docker push " + IMAGE + "-amd64", "docker push " + IMAGE + "-arm64",
-                "docker buildx imagetools create --tag " + IMAGE + " " + IMAGE + "-amd64 " + IMAGE + "-arm64");
-        assertThat(job.calls()).last().asString().startsWith("gh release create v7.8.9 ")
+        assertThat(job.calls())
+                .noneMatch(call -> call.contains("secret"))
+                .containsSubsequence(
+                        "docker push " + IMAGE + "-amd64",
+                        "docker push " + IMAGE + "-arm64",
+                        "docker buildx imagetools create --tag " + IMAGE + " " + IMAGE + "-amd64 " + IMAGE + "-arm64");
+        assertThat(job.calls())
+                .last()
+                .asString()
+                .startsWith("gh release create v7.8.9 ")
                 .contains(" target/release/SHA256SUMS", " target/release/minos-7.8.9.tar.gz");
     }
 

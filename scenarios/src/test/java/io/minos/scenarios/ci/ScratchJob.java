@@ -47,7 +47,8 @@ final class ScratchJob {
 
     void program(String file, String script) throws IOException {
         Files.createDirectories(directory.resolve(file).getParent());
-        Files.setPosixFilePermissions(Files.writeString(directory.resolve(file), "#!/bin/bash\n" + script),
+        Files.setPosixFilePermissions(
+                Files.writeString(directory.resolve(file), "#!/bin/bash\n" + script),
                 PosixFilePermissions.fromString("rwx------"));
     }
 
@@ -57,9 +58,16 @@ final class ScratchJob {
     }
 
     Exec.Result shell(String script, String... variables) {
-        List<String> command = new ArrayList<>(List.of("env", "-C", directory.resolve("store").toString(),
-                "RUNNER_TEMP=" + directory.resolve("temp"), "TMPDIR=" + directory.resolve("temp"), "HOME=" + directory,
-                "GITHUB_ACTION_PATH=" + directory.resolve("minos/.ci/action"), "CI_PROJECT_DIR=.", "no_proxy=*"));
+        List<String> command = new ArrayList<>(List.of(
+                "env",
+                "-C",
+                directory.resolve("store").toString(),
+                "RUNNER_TEMP=" + directory.resolve("temp"),
+                "TMPDIR=" + directory.resolve("temp"),
+                "HOME=" + directory,
+                "GITHUB_ACTION_PATH=" + directory.resolve("minos/.ci/action"),
+                "CI_PROJECT_DIR=.",
+                "no_proxy=*"));
         Stream.of("CALLS", "GITHUB_OUTPUT", "GITHUB_PATH", "GITHUB_STEP_SUMMARY")
                 .forEach(name -> command.add(name + "=" + directory.resolve(name)));
         command.addAll(List.of(variables));
@@ -77,15 +85,26 @@ final class ScratchJob {
         JsonNode action = yaml(".ci/action/action.yml");
         Map<String, String> values = new HashMap<>();
         values.put("github.action_repository || github.repository", "acme/minos");
-        action.path("inputs").properties().forEach(input -> values.put("inputs." + input.getKey(),
-                inputs.getOrDefault(input.getKey(), input.getValue().path("default").asText())));
+        action.path("inputs")
+                .properties()
+                .forEach(input -> values.put(
+                        "inputs." + input.getKey(),
+                        inputs.getOrDefault(
+                                input.getKey(), input.getValue().path("default").asText())));
         var script = new StringBuilder();
         for (JsonNode step : action.at("/runs/steps")) {
-            if (step.has("run") && Stream.of(step.path("if").asText().split(" && "))
-                    .allMatch(term -> values.get(term.split(" ", 2)[0]).isEmpty() == term.endsWith("== ''"))) {
-                step.path("env").properties().forEach(variable -> script.append("%s='%s' ".formatted(variable.getKey(),
-                        Objects.requireNonNull(values.get(variable.getValue().asText().replaceAll("\\$\\{\\{ | }}", "")))
-                                .replace("'", "'\\''"))));
+            if (step.has("run")
+                    && Stream.of(step.path("if").asText().split(" && "))
+                            .allMatch(term -> values.get(term.split(" ", 2)[0]).isEmpty() == term.endsWith("== ''"))) {
+                step.path("env")
+                        .properties()
+                        .forEach(variable -> script.append("%s='%s' "
+                                .formatted(
+                                        variable.getKey(),
+                                        Objects.requireNonNull(values.get(variable.getValue()
+                                                        .asText()
+                                                        .replaceAll("\\$\\{\\{ | }}", "")))
+                                                .replace("'", "'\\''"))));
                 script.append(step.path("run").asText()).append('\n');
             }
         }

@@ -33,29 +33,39 @@ class ScriptLintTest {
     private static final Set<String> NOT_SOURCES = Set.of("target", "runs", ".git", "node_modules");
     private static final Pattern SHELL = Pattern.compile("#!.*[/ ](ba|da)?sh\\b|# shellcheck shell=");
     /** These are older than the lint. The list only shrinks. */
-    private static final Set<String> OLDER = Set.of("examples/http-store/adapter.py", "examples/http-store/store.py",
-            "examples/record/record.py", "node/server/src/test/python/etcd3_smoke.py",
+    private static final Set<String> OLDER = Set.of(
+            "examples/http-store/adapter.py",
+            "examples/http-store/store.py",
+            "examples/record/record.py",
+            "node/server/src/test/python/etcd3_smoke.py",
             "node/server/src/test/python/etcd3gw_smoke.py");
 
     @TempDir
     Path directory;
 
     private static List<String> sources(String suffix) {
-        List<String> sources = files(Manual.ROOT.toFile()).map(file -> Manual.ROOT.relativize(file.toPath()).toString())
-                .filter(file -> file.endsWith(suffix) && !OLDER.contains(file)).sorted().toList();
+        List<String> sources = files(Manual.ROOT.toFile())
+                .map(file -> Manual.ROOT.relativize(file.toPath()).toString())
+                .filter(file -> file.endsWith(suffix) && !OLDER.contains(file))
+                .sorted()
+                .toList();
         assertThat(sources).isNotEmpty();
         return sources;
     }
 
     private static Stream<File> files(File file) {
-        return !file.isDirectory() ? Stream.of(file) : Arrays.stream(Objects.requireNonNull(file.listFiles()))
-                .filter(entry -> !NOT_SOURCES.contains(entry.getName())).flatMap(ScriptLintTest::files);
+        return !file.isDirectory()
+                ? Stream.of(file)
+                : Arrays.stream(Objects.requireNonNull(file.listFiles()))
+                        .filter(entry -> !NOT_SOURCES.contains(entry.getName()))
+                        .flatMap(ScriptLintTest::files);
     }
 
     /** Runs a tool, which must succeed, and returns what it printed. */
     private static String run(Path in, List<String> files, String... tool) {
         List<String> command = Stream.of(Stream.of("env", "-C", in.toString()), Stream.of(tool), files.stream())
-                .flatMap(words -> words).toList();
+                .flatMap(words -> words)
+                .toList();
         Exec.Result ended = Exec.ask(command, Duration.ofMinutes(5));
         assertThat(ended.status()).as("%s%n%s", command, ended.text()).hasValue(0);
         return ended.text();
@@ -66,7 +76,14 @@ class ScriptLintTest {
         assumeTrue(Files.isExecutable(TOOLS.resolve("mypy")), "ruff and mypy are not in " + TOOLS);
         List<String> sources = sources(".py");
 
-        run(Manual.ROOT, sources, TOOLS + "/ruff", "check", "--no-cache", "--target-version=py315", "--line-length=120",
+        run(
+                Manual.ROOT,
+                sources,
+                TOOLS + "/ruff",
+                "check",
+                "--no-cache",
+                "--target-version=py315",
+                "--line-length=120",
                 "--extend-select=E501");
         run(Manual.ROOT, sources, TOOLS + "/mypy", "--strict", "--explicit-package-bases", "--cache-dir=/dev/null");
     }
@@ -75,7 +92,9 @@ class ScriptLintTest {
     void go_passes_gofmt_and_go_vet() {
         assumeTrue(Exec.ask(List.of("go", "version"), Duration.ofSeconds(60)).succeeded(), "there is no go here");
 
-        assertThat(run(Manual.ROOT, sources(".go"), "gofmt", "-l")).as("files that gofmt would change").isEmpty();
+        assertThat(run(Manual.ROOT, sources(".go"), "gofmt", "-l"))
+                .as("files that gofmt would change")
+                .isEmpty();
         for (String module : sources("/go.mod")) {
             run(Manual.ROOT.resolve(module).getParent(), List.of("./..."), "go", "vet");
         }
@@ -85,7 +104,8 @@ class ScriptLintTest {
     @Test
     void shell_scripts_pass_shellcheck() {
         StoreRuns.assumeInstalled("shellcheck");
-        Map<Boolean, List<String>> scripts = sources("").stream().filter(file -> !file.startsWith("scenarios/launcher/"))
+        Map<Boolean, List<String>> scripts = sources("").stream()
+                .filter(file -> !file.startsWith("scenarios/launcher/"))
                 .filter(file -> file.endsWith(".sh") || namesItsShell(file))
                 .collect(Collectors.partitioningBy(ScriptLintTest::namesItsShell));
 
@@ -96,7 +116,8 @@ class ScriptLintTest {
 
     private static boolean namesItsShell(String file) {
         try (InputStream in = Files.newInputStream(Manual.ROOT.resolve(file))) {
-            return SHELL.matcher(new String(in.readNBytes(80), StandardCharsets.ISO_8859_1)).lookingAt();
+            return SHELL.matcher(new String(in.readNBytes(80), StandardCharsets.ISO_8859_1))
+                    .lookingAt();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -104,17 +125,29 @@ class ScriptLintTest {
 
     @Test
     void perl_passes_perlcritic() {
-        assumeTrue(Exec.ask(List.of("perlcritic", "--version"), Duration.ofSeconds(60)).succeeded(), "there is no perlcritic here");
+        assumeTrue(
+                Exec.ask(List.of("perlcritic", "--version"), Duration.ofSeconds(60))
+                        .succeeded(),
+                "there is no perlcritic here");
 
         run(Manual.ROOT, sources(".pl"), "perlcritic", "--noprofile", "--gentle");
     }
 
     @Test
     void the_java_that_init_writes_compiles_without_warnings() {
-        List<String> templates = sources(".java").stream().filter(file -> file.contains("/init/java/")).toList();
+        List<String> templates = sources(".java").stream()
+                .filter(file -> file.contains("/init/java/"))
+                .toList();
 
-        run(Manual.ROOT, templates, Path.of(System.getProperty("java.home"), "bin", "javac").toString(),
-                "-J-XX:TieredStopAtLevel=1", "-Xlint:all", "-Werror", "-d", directory.toString());
+        run(
+                Manual.ROOT,
+                templates,
+                Path.of(System.getProperty("java.home"), "bin", "javac").toString(),
+                "-J-XX:TieredStopAtLevel=1",
+                "-Xlint:all",
+                "-Werror",
+                "-d",
+                directory.toString());
 
         assertThat(directory.resolve("Adapter.class")).exists();
     }

@@ -25,12 +25,14 @@ class BenchCommandTest {
     @Test
     void the_help_starts_with_five_commands_and_leads_to_all_others() {
         assertThat(minos("--help")).isZero();
-        assertThat(printed.toString().lines().filter(line -> line.matches("  [a-z]+ +[A-Z].*"))).hasSize(5);
+        assertThat(printed.toString().lines().filter(line -> line.matches("  [a-z]+ +[A-Z].*")))
+                .hasSize(5);
 
         assertThat(minos("help all")).isZero();
         new CommandLine(new Main()).getSubcommands().forEach((name, command) -> {
             assertThat(printed.toString()).contains(name.equals("help") ? name : "\n  " + name + " ");
-            command.getSubcommands().keySet()
+            command.getSubcommands()
+                    .keySet()
                     .forEach(inner -> assertThat(printed.toString()).contains("\n  " + name + " " + inner + " "));
         });
     }

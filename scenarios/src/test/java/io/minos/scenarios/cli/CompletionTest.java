@@ -36,7 +36,12 @@ class CompletionTest {
     @BeforeAll
     static void write() throws Exception {
         var node = (Invocation.Print) NodeConfig.parse(List.of("--help"), Map.of());
-        Files.writeString(directory.resolve("minos.bash"), Completion.script(node.text(), "  --name 'default'  of this member\n  --skip-hash-check  take any", "  --backup-dir  to be made"));
+        Files.writeString(
+                directory.resolve("minos.bash"),
+                Completion.script(
+                        node.text(),
+                        "  --name 'default'  of this member\n  --skip-hash-check  take any",
+                        "  --backup-dir  to be made"));
         Files.createFile(directory.resolve("snapshot.db"));
     }
 
@@ -56,9 +61,12 @@ class CompletionTest {
         "'minos node backup --b', --backup-dir",
         "'minos bench node --ro', --rounds --round",
         "'minos run --targ', --target",
-        "'minos check sn', snapshot.db"})
+        "'minos check sn', snapshot.db"
+    })
     void what_was_begun_is_completed(String begun, String completed) throws Exception {
-        Process bash = new ProcessBuilder("bash", "-c", ASK, "bash", "minos.bash", begun).directory(directory.toFile()).start();
+        Process bash = new ProcessBuilder("bash", "-c", ASK, "bash", "minos.bash", begun)
+                .directory(directory.toFile())
+                .start();
 
         assertThat(MadeUpCheckout.end(bash)).isEqualTo(new MadeUpCheckout.Ended(0, completed + "\n", ""));
     }

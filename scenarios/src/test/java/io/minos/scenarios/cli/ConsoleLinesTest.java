@@ -23,10 +23,12 @@ class ConsoleLinesTest {
     private static String printed(int exitCode, Object... arguments) {
         var out = new StringWriter();
         String[] words = List.of(arguments).stream().map(String::valueOf).toArray(String[]::new);
-        assertThat(Main.execute(words, new PrintWriter(out), new PrintWriter(out))).as(out::toString)
+        assertThat(Main.execute(words, new PrintWriter(out), new PrintWriter(out)))
+                .as(out::toString)
                 .isEqualTo(exitCode);
         assertThat(out.toString()).contains("FORGED").doesNotContain("\u001b", "##[");
-        assertThat(out.toString().split("\\R", -1)).noneMatch(line -> line.strip().matches("(::|FORGED).*"));
+        assertThat(out.toString().split("\\R", -1))
+                .noneMatch(line -> line.strip().matches("(::|FORGED).*"));
         return out.toString();
     }
 
@@ -48,8 +50,7 @@ class ConsoleLinesTest {
     @Test
     void json_keeps_its_lines_and_its_values() throws IOException {
         String json = printed(1, "check", lostElement("set.edn", ESCAPED), "--model", "set-full", "--json");
-        assertThat(new ObjectMapper().readTree(json).toString())
-                .contains("##[error]x\\nFORGED");
+        assertThat(new ObjectMapper().readTree(json).toString()).contains("##[error]x\\nFORGED");
         assertThat(json).endsWith("\n");
     }
 

@@ -51,6 +51,7 @@ class PlantedSecretsTest {
                 print qq({"src":$f{dest},"dest":$f{src},"body":{$body,"in_reply_to":$f{msg_id}}}\\n);
             }
             """;
+
     private static final String SCENARIO = """
             name: planted
             parameters: {key: Pl4ntedDefault}
@@ -77,14 +78,25 @@ class PlantedSecretsTest {
                 evidence: "test -e {data}/cut && echo secret=Pl4ntedEvidence"
             """;
     private static final Map<String, String> INPUTS = Map.of(
-            "store.pl", STORE, "store.yaml", SCENARIO, "command.yaml", SCENARIO + COMMAND, "policy.yaml", "{}",
-            "profile.yaml", "settings: {draw: [{admin-password: [Pl4ntedDraw1, Pl4ntedDraw2]},"
+            "store.pl",
+            STORE,
+            "store.yaml",
+            SCENARIO,
+            "command.yaml",
+            SCENARIO + COMMAND,
+            "policy.yaml",
+            "{}",
+            "profile.yaml",
+            "settings: {draw: [{admin-password: [Pl4ntedDraw1, Pl4ntedDraw2]},"
                     + " {replica-password: [Pl4ntedDraw3]}],"
                     + " forUsers: {root-password: Pl4ntedProfile}}",
-            "suite.yaml", "{scenarios: [store.yaml], seeds: 1, set: {key: Pl4ntedSuite}}",
-            "other.edn", "{:process 0, :type :invoke, :f :read, :value nil}\n"
+            "suite.yaml",
+            "{scenarios: [store.yaml], seeds: 1, set: {key: Pl4ntedSuite}}",
+            "other.edn",
+            "{:process 0, :type :invoke, :f :read, :value nil}\n"
                     + "{:process 0, :type :fail, :f :read, :value nil, :error \"x://me:Pl4ntedHistory@db is down\"}\n",
-            "job.yaml", """
+            "job.yaml",
+            """
                     name: job
                     cluster:
                       attach: [kv-0.kv:7000]
@@ -92,7 +104,8 @@ class PlantedSecretsTest {
                     workloads: [{kind: register}]
                     faults: [{kind: command, at: 1s, for: 1s, inject: x --token=Pl4ntedCut, heal: y, evidence: z}]
                     """,
-            "key.pem", "Pl4ntedKey");
+            "key.pem",
+            "Pl4ntedKey");
 
     private Path directory;
 
@@ -128,7 +141,9 @@ class PlantedSecretsTest {
     void no_command_puts_out_a_secret(String command, String exitCodes) throws IOException {
         Exec.Result ended = minos(command, Map.of());
 
-        assertThat(exitCodes.split(" ", -1)).as(ended.text()).contains(Integer.toString(ended.status().orElseThrow()));
+        assertThat(exitCodes.split(" ", -1))
+                .as(ended.text())
+                .contains(Integer.toString(ended.status().orElseThrow()));
         assertThat(leaks()).isEmpty();
     }
 
@@ -138,19 +153,28 @@ class PlantedSecretsTest {
         String shrink = "shrink out/run --time-limit 30s --jobs 1 --out out/shrunk";
         assertThat(minos(shrink, given).text()).contains("has a masked secret; give its value in the variable MINOS_");
 
-        Pattern.compile("MINOS_SECRET_\\w+").matcher(text(directory.resolve("out/run/scenario.yaml"))).results()
+        Pattern.compile("MINOS_SECRET_\\w+")
+                .matcher(text(directory.resolve("out/run/scenario.yaml")))
+                .results()
                 .forEach(mask -> given.put(mask.group(), "Pl4ntedAgain" + given.size()));
         assertThat(minos(shrink, given).status()).hasValue(1);
-        assertThat(minos("regression out/shrunk out/regressions", given).status()).hasValue(0);
+        assertThat(minos("regression out/shrunk out/regressions", given).status())
+                .hasValue(0);
         assertThat(leaks()).isEmpty();
     }
 
     private Exec.Result minos(String command, Map<String, String> variables) throws IOException {
-        List<String> words = new ArrayList<>(List.of("env", "-C", directory.toString(),
-                "STORE_URL=redis://app:Pl4ntedVariable@db/0", "STORE_TOKEN=Pl4ntedToken"));
+        List<String> words = new ArrayList<>(List.of(
+                "env",
+                "-C",
+                directory.toString(),
+                "STORE_URL=redis://app:Pl4ntedVariable@db/0",
+                "STORE_TOKEN=Pl4ntedToken"));
         variables.forEach((name, value) -> words.add(name + "=" + value));
         words.add(Manual.ROOT.resolve("minos").toString());
-        Stream.of(command.split(" ", -1)).map(word -> word.replace('_', ' ').replace("n1:", "n1: ")).forEach(words::add);
+        Stream.of(command.split(" ", -1))
+                .map(word -> word.replace('_', ' ').replace("n1:", "n1: "))
+                .forEach(words::add);
         Exec.Result ended = Exec.ask(words, Duration.ofMinutes(2));
         Files.writeString(Files.createTempFile(directory.resolve("out"), "console", ".txt"), ended.text());
         return ended;
@@ -158,8 +182,12 @@ class PlantedSecretsTest {
 
     private List<String> leaks() throws IOException {
         try (Stream<Path> files = Files.walk(directory.resolve("out"))) {
-            return files.filter(Files::isRegularFile).flatMap(file -> PLANTED.matcher(text(file)).results()
-                    .map(found -> found.group() + " in " + directory.relativize(file))).distinct().toList();
+            return files.filter(Files::isRegularFile)
+                    .flatMap(file -> PLANTED.matcher(text(file))
+                            .results()
+                            .map(found -> found.group() + " in " + directory.relativize(file)))
+                    .distinct()
+                    .toList();
         }
     }
 
@@ -167,8 +195,10 @@ class PlantedSecretsTest {
     private static String text(Path file) {
         try {
             var text = new StringBuilder(Files.readString(file, StandardCharsets.ISO_8859_1));
-            for (MatchResult part : Pattern.compile("type=\"text/plain\" id=\"[^\"]+\">([^<]+)<").matcher(text.toString())
-                    .results().toList()) {
+            for (MatchResult part : Pattern.compile("type=\"text/plain\" id=\"[^\"]+\">([^<]+)<")
+                    .matcher(text.toString())
+                    .results()
+                    .toList()) {
                 var deflated = new ByteArrayInputStream(Base64.getDecoder().decode(part.group(1)));
                 text.append(new String(new InflaterInputStream(deflated).readAllBytes(), StandardCharsets.ISO_8859_1));
             }

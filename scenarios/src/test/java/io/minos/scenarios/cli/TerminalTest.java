@@ -36,8 +36,21 @@ final class TerminalTest {
     }
 
     private String onTerminal(String line) {
-        Exec.Result ended = Exec.ask(List.of("env", "-C", directory.toString(), "-u", "CI", "-u", "NO_COLOR",
-                "TERM=xterm", "SHELL=/bin/sh", "script", "-qec", "stty cols 50; " + line, "/dev/null"),
+        Exec.Result ended = Exec.ask(
+                List.of(
+                        "env",
+                        "-C",
+                        directory.toString(),
+                        "-u",
+                        "CI",
+                        "-u",
+                        "NO_COLOR",
+                        "TERM=xterm",
+                        "SHELL=/bin/sh",
+                        "script",
+                        "-qec",
+                        "stty cols 50; " + line,
+                        "/dev/null"),
                 Duration.ofMinutes(2));
         assertThat(ended.status()).as(ended.text()).hasValue(1);
         return ended.text();
@@ -48,11 +61,16 @@ final class TerminalTest {
         String output = onTerminal("./minos recheck run");
         assertThat(output).contains("\u001b[1;31mINVALID:");
 
-        List<String> shown = output.replace("\r\n", "\n").replaceAll("[^\n]*\r|\u001b\\[[?;0-9]*[a-zA-Z]", "").strip()
-                .lines().toList();
+        List<String> shown = output.replace("\r\n", "\n")
+                .replaceAll("[^\n]*\r|\u001b\\[[?;0-9]*[a-zA-Z]", "")
+                .strip()
+                .lines()
+                .toList();
         assertThat(shown.get(0)).startsWith("INVALID: Stale read");
-        assertThat(shown).contains("finding  stale-read", "report   run/report.html")
-                .anyMatch(line -> line.contains("#5 process 1")).allMatch(line -> line.length() <= 50);
+        assertThat(shown)
+                .contains("finding  stale-read", "report   run/report.html")
+                .anyMatch(line -> line.contains("#5 process 1"))
+                .allMatch(line -> line.length() <= 50);
     }
 
     @Test

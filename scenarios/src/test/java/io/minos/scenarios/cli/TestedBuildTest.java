@@ -35,6 +35,7 @@ class TestedBuildTest {
             my $socket = IO::Socket::INET->new(LocalAddr => "127.0.0.1:$ARGV[0]", Listen => 50, ReuseAddr => 1);
             1 while $socket->accept;
             """;
+
     private static final String JAVA_NODE = """
             public class Kv {
                 public static void main(String[] words) throws Exception {
@@ -69,6 +70,7 @@ class TestedBuildTest {
 
     @TempDir
     private Path directory;
+
     private String printed = "";
 
     @BeforeEach
@@ -82,9 +84,12 @@ class TestedBuildTest {
     }
 
     private void describe(String start) throws IOException {
-        write("kv.yaml", "name: kv\ncluster:\n  nodes: 1\n  adapter: perl adapter.pl\n  start: "
-                + start.replace("java", Path.of(System.getProperty("java.home"), "bin", "java") + " -Xshare:auto")
-                + "\nworkloads: [{kind: register, keys: 1}]\nconcurrency: 2\nrate: 400\nduration: 200ms\n");
+        write(
+                "kv.yaml",
+                "name: kv\ncluster:\n  nodes: 1\n  adapter: perl adapter.pl\n  start: "
+                        + start.replace(
+                                "java", Path.of(System.getProperty("java.home"), "bin", "java") + " -Xshare:auto")
+                        + "\nworkloads: [{kind: register, keys: 1}]\nconcurrency: 2\nrate: 400\nduration: 200ms\n");
     }
 
     private void build(String start, String mode) throws IOException {
@@ -93,12 +98,14 @@ class TestedBuildTest {
             tool("javac", "-proc:none", "-d", classes, write("Kv.java", JAVA_NODE.replace("MODE", mode)));
             tool("jar", "-cfe", directory.resolve("kv.jar"), "Kv", "-C", classes, ".");
         } else {
-            assertThat(write("kv", PERL_NODE.replace("MODE", mode)).toFile().setExecutable(true)).isTrue();
+            assertThat(write("kv", PERL_NODE.replace("MODE", mode)).toFile().setExecutable(true))
+                    .isTrue();
         }
     }
 
     private static void tool(String name, Object... words) {
-        assertThat(ToolProvider.findFirst(name).orElseThrow().run(System.out, System.err, texts(words))).isZero();
+        assertThat(ToolProvider.findFirst(name).orElseThrow().run(System.out, System.err, texts(words)))
+                .isZero();
     }
 
     private static String[] texts(Object... words) {
@@ -110,8 +117,11 @@ class TestedBuildTest {
         FileTrees.delete(directory.resolve("state"));
         Files.createDirectory(directory.resolve("state"));
         var out = new StringWriter();
-        int code = Cli.execute(texts(Stream.of(line.split(" "))
-                .map(word -> word.startsWith("/") ? directory + word : word).toArray()), new PrintWriter(out),
+        int code = Cli.execute(
+                texts(Stream.of(line.split(" "))
+                        .map(word -> word.startsWith("/") ? directory + word : word)
+                        .toArray()),
+                new PrintWriter(out),
                 new PrintWriter(out));
         printed = out.toString();
         return code;
@@ -150,7 +160,9 @@ class TestedBuildTest {
         write("engine.name", "memory.pl");
         write("memory.pl", "system 'echo keeps >mode'; 1");
         assertThat(minos("run /kv.yaml --out /runs/good")).as(printed).isZero();
-        assertThat(minos("gate /policy.yaml /runs --candidate /kv.yaml --out /gate")).as(printed).isZero();
+        assertThat(minos("gate /policy.yaml /runs --candidate /kv.yaml --out /gate"))
+                .as(printed)
+                .isZero();
         write("job.log", printed);
         write("policy.yaml", POLICY + "maxAge: 1d");
         assertThat(gate()).as(printed).isZero();

@@ -32,7 +32,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(240)
 @Tag("programs")
 class BypassRestartTest {
-    private static final String EXAMPLE = Manual.ROOT.resolve("examples/http-store").toAbsolutePath().toString();
+    private static final String EXAMPLE =
+            Manual.ROOT.resolve("examples/http-store").toAbsolutePath().toString();
 
     @TempDir
     Path directory;
@@ -45,7 +46,8 @@ class BypassRestartTest {
 
     /** Returns the arguments of a run whose nodes listen at one host and seek n1 at another; $2 is their own. */
     private List<String> run(String listens, String seeksN1) throws IOException {
-        Files.writeString(directory.resolve("node.sh"), """
+        Files.writeString(
+                directory.resolve("node.sh"), """
                 [ "$1" != n1 ] || echo "SEEKS:$4" >n1.address
                 # The file of the first start names another network.
                 until grep -qs "^$(echo SEEKS | cut -d. -f1)" n1.address; do sleep 0.05; done
@@ -70,16 +72,22 @@ class BypassRestartTest {
 
     @Test
     void without_privileges_a_store_that_bypasses_the_proxies_is_cut_in_namespaces() throws Exception {
-        List<String> command = new ArrayList<>(NamespacePrivileges.areHeld()
-                ? List.of("setpriv", "--bounding-set=-net_admin,-sys_admin", "--inh-caps=-all") : List.of());
+        List<String> command = new ArrayList<>(
+                NamespacePrivileges.areHeld()
+                        ? List.of("setpriv", "--bounding-set=-net_admin,-sys_admin", "--inh-caps=-all")
+                        : List.of());
         List<String> trial = new ArrayList<>(command);
         trial.addAll(NamespacePrivileges.granting(List.of("true")));
         assumeTrue(catchThrowable(() -> Exec.of(trial).output()) == null, "needs user namespaces");
-        command.addAll(JavaCommand.of("-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), Main.class.getName()));
+        command.addAll(JavaCommand.of(
+                "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), Main.class.getName()));
         command.addAll(run("$2", "$2"));
         Path said = directory.resolve("said");
 
-        Process minos = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(said.toFile()).start();
+        Process minos = new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(said.toFile())
+                .start();
         try {
             assertThat(minos.waitFor(200, TimeUnit.SECONDS)).isTrue();
         } finally {
@@ -109,8 +117,8 @@ class BypassRestartTest {
     void a_node_that_listens_on_the_loopback_of_its_namespace_is_named() throws IOException {
         var out = new StringWriter();
 
-        int exit = Cli.execute(run("127.0.0.1", "127.0.0.1").toArray(String[]::new), new PrintWriter(out),
-                new PrintWriter(out));
+        int exit = Cli.execute(
+                run("127.0.0.1", "127.0.0.1").toArray(String[]::new), new PrintWriter(out), new PrintWriter(out));
 
         assertThat(exit).as(out.toString()).isEqualTo(Cli.USAGE);
         assertThat(out.toString()).contains("The nodes bypass the proxies", "n1 listens at 127.0.0.1:", "{host}");

@@ -63,8 +63,11 @@ class ConnectionsTest {
     @Test
     void etcd_without_its_gateway_is_judged_over_tls_while_a_member_is_killed() throws IOException {
         assumeEtcd();
-        int exit = run("{target: etcd, tls: true, flags: {enable-grpc-gateway: false, strict-reconfig-check: false}}",
-                "{kind: kill, target: follower, at: 500ms, for: 500ms}", "--out", directory.resolve("run").toString());
+        int exit = run(
+                "{target: etcd, tls: true, flags: {enable-grpc-gateway: false, strict-reconfig-check: false}}",
+                "{kind: kill, target: follower, at: 500ms, for: 500ms}",
+                "--out",
+                directory.resolve("run").toString());
 
         assertThat(exit).as(out + "" + err).isZero();
         assertThat(Files.readAllLines(directory.resolve("run/history.jsonl")).get(0))
@@ -76,8 +79,13 @@ class ConnectionsTest {
     @Test
     void a_share_for_a_gateway_that_is_off_ends_the_run_with_the_cause() throws IOException {
         assumeEtcd();
-        int exit = run("{target: etcd, nodes: 1, flags: {enable-grpc-gateway: false}}", "",
-                "--gateway", "25%", "--out", directory.resolve("run").toString());
+        int exit = run(
+                "{target: etcd, nodes: 1, flags: {enable-grpc-gateway: false}}",
+                "",
+                "--gateway",
+                "25%",
+                "--out",
+                directory.resolve("run").toString());
 
         assertThat(exit).as(out + "" + err).isEqualTo(Cli.HARNESS_FAILED);
         assertThat(err.toString().strip()).hasLineCount(1).contains("serves gRPC and not the JSON gateway");

@@ -36,7 +36,17 @@ class NamespacesTest {
                 duration: 3s
                 faults: [{kind: kill, target: n1, at: 1s, for: 200ms}]
                 """);
-        int exit = Cli.execute(new String[] {"run", scenario.toString(), "--seed", "4", "--out", directory.resolve("run").toString()}, new PrintWriter(out, true), new PrintWriter(out, true));
+        int exit = Cli.execute(
+                new String[] {
+                    "run",
+                    scenario.toString(),
+                    "--seed",
+                    "4",
+                    "--out",
+                    directory.resolve("run").toString()
+                },
+                new PrintWriter(out, true),
+                new PrintWriter(out, true));
 
         assertThat(exit).as(out.toString()).isZero();
         Judgement judgement = JudgementFile.read(directory.resolve("run/result.json"));

@@ -35,7 +35,9 @@ class NewAddressTest {
             faults:
               - {kind: new-address, target: n1, at: 500ms, for: 100ms}
               - {kind: kill, target: "n2,n3", at: 7s, for: 100ms}
-            """.replace("EXAMPLE", Manual.ROOT.resolve("examples/http-store").toAbsolutePath().toString());
+            """.replace(
+                    "EXAMPLE",
+                    Manual.ROOT.resolve("examples/http-store").toAbsolutePath().toString());
 
     @TempDir
     Path directory;

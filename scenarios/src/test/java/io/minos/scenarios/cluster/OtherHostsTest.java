@@ -47,14 +47,21 @@ class OtherHostsTest {
     Path directory;
 
     @Test
-    void a_cluster_behind_ssh_docker_and_kubectl_is_killed_paused_and_started_again_and_leaves_nothing() throws Exception {
+    void a_cluster_behind_ssh_docker_and_kubectl_is_killed_paused_and_started_again_and_leaves_nothing()
+            throws Exception {
         try (var sshd = Sshd.start(directory.resolve("sshd"))) {
-            var hosts = new Hosts(List.of(place(sshd.prefix()), place(standIn("docker") + " exec there"), place(standIn("kubectl") + " exec there --")));
-            try (var cluster = cluster(hosts); var history = HistoryWriter.create(directory.resolve("history"), JsonNodeFactory.instance.objectNode())) {
+            var hosts = new Hosts(List.of(
+                    place(sshd.prefix()),
+                    place(standIn("docker") + " exec there"),
+                    place(standIn("kubectl") + " exec there --")));
+            try (var cluster = cluster(hosts);
+                    var history =
+                            HistoryWriter.create(directory.resolve("history"), JsonNodeFactory.instance.objectNode())) {
                 cluster.start(history, new ProcessIds());
                 Nemesis nemesis = cluster.nemesis(history, new SplittableRandom(1));
                 for (String node : cluster.nodes()) {
-                    assertThat(ProcFs.describe(cluster.capabilities().pid(node).orElseThrow())).startsWith("etcd");
+                    assertThat(ProcFs.describe(cluster.capabilities().pid(node).orElseThrow()))
+                            .startsWith("etcd");
                 }
 
                 heal(nemesis, nemesis.inject(FaultSpec.of(FaultKind.KILL, new Target.Named(List.of("n1", "n2")))));
@@ -75,12 +82,15 @@ class OtherHostsTest {
     }
 
     @Test
-    void a_host_that_passes_no_input_on_or_has_not_the_program_is_complained_of_before_anything_starts() throws Exception {
+    void a_host_that_passes_no_input_on_or_has_not_the_program_is_complained_of_before_anything_starts()
+            throws Exception {
         Path deaf = Files.writeString(directory.resolve("deaf"), "#!/bin/sh\nexec \"$@\" </dev/null\n");
         assertThat(deaf.toFile().setExecutable(true)).isTrue();
 
-        assertThatThrownBy(() -> cluster(new Hosts(List.of(place(deaf.toString()))))).hasMessageStartingWith("n1 (" + deaf + "): it passes no input on");
-        assertThatThrownBy(() -> cluster(new Hosts(List.of(place("env"), place("env PATH=/bin:/nowhere false"))))).hasMessageStartingWith("n2 (env PATH=/bin:/nowhere false): ");
+        assertThatThrownBy(() -> cluster(new Hosts(List.of(place(deaf.toString())))))
+                .hasMessageStartingWith("n1 (" + deaf + "): it passes no input on");
+        assertThatThrownBy(() -> cluster(new Hosts(List.of(place("env"), place("env PATH=/bin:/nowhere false")))))
+                .hasMessageStartingWith("n2 (env PATH=/bin:/nowhere false): ");
     }
 
     @Test
@@ -91,7 +101,10 @@ class OtherHostsTest {
     }
 
     private Hosts.Place place(String prefix) throws IOException {
-        return new Hosts.Place(prefix, Optional.of("127.0.0.1"), Files.createDirectories(directory.resolve("there")).toString());
+        return new Hosts.Place(
+                prefix,
+                Optional.of("127.0.0.1"),
+                Files.createDirectories(directory.resolve("there")).toString());
     }
 
     private Path standIn(String name) throws IOException {
@@ -102,7 +115,15 @@ class OtherHostsTest {
 
     private ManagedCluster cluster(Hosts hosts, FaultKind... faults) throws IOException {
         StoreRuns.assumeInstalled("etcd");
-        var plan = new Scenario.Cluster(StoreTarget.parse("etcd"), hosts.places().size(), Map.of(), 192 << 20, Optional.of(hosts));
-        return new ManagedCluster(new ClusterSpec(Stores.program("etcd"), plan, directory.resolve("nodes"), Optional.empty(), new SplittableRandom(1), Set.of(faults), false));
+        var plan = new Scenario.Cluster(
+                StoreTarget.parse("etcd"), hosts.places().size(), Map.of(), 192 << 20, Optional.of(hosts));
+        return new ManagedCluster(new ClusterSpec(
+                Stores.program("etcd"),
+                plan,
+                directory.resolve("nodes"),
+                Optional.empty(),
+                new SplittableRandom(1),
+                Set.of(faults),
+                false));
     }
 }

@@ -59,6 +59,7 @@ public final class ResourceLevelsTest {
     private static final int CALLS_PER_CLIENT = 10;
     /** Pools may still grow a little. A leak of one for each client would be five times as much. */
     private static final int GROWTH_MAX = 20;
+
     private static final String ADAPTER = """
             $| = 1;
             while (<STDIN>) {
@@ -78,9 +79,14 @@ public final class ResourceLevelsTest {
     public static final class EchoStore extends SimpleStore<Socket> {
         @Override
         public List<String> command(NodePlace node, Map<String, String> flags) {
-            return words("perl", "-MIO::Socket::INET", "-e", "my $server = IO::Socket::INET->new(LocalAddr => shift,"
-                    + " Listen => 99, ReuseAddr => 1); $SIG{CHLD} = 'IGNORE'; while (1) { my $client = $server->accept"
-                    + " or next; next if fork; print $client $_ while <$client>; exit }", node.client());
+            return words(
+                    "perl",
+                    "-MIO::Socket::INET",
+                    "-e",
+                    "my $server = IO::Socket::INET->new(LocalAddr => shift,"
+                            + " Listen => 99, ReuseAddr => 1); $SIG{CHLD} = 'IGNORE'; while (1) { my $client = $server->accept"
+                            + " or next; next if fork; print $client $_ while <$client>; exit }",
+                    node.client());
         }
 
         @Override
@@ -104,7 +110,8 @@ public final class ResourceLevelsTest {
 
     private record Level(int descriptors, int threads) {
         static Level now() {
-            return new Level(Objects.requireNonNull(new File("/proc/self/fd").list()).length,
+            return new Level(
+                    Objects.requireNonNull(new File("/proc/self/fd").list()).length,
                     ManagementFactory.getThreadMXBean().getThreadCount());
         }
 
@@ -122,7 +129,8 @@ public final class ResourceLevelsTest {
             Store client = cluster.connect("n1", Duration.ofSeconds(20));
             for (int i = 0; i < CALLS_PER_CLIENT; i++) {
                 Action request = i == 0 ? new Action.Write("r/" + sent, "v1") : new Action.Read("r/" + sent);
-                assertThat(client.perform(Operation.request(request)).join().problem()).isEmpty();
+                assertThat(client.perform(Operation.request(request)).join().problem())
+                        .isEmpty();
             }
             client.disconnect();
         }
@@ -130,17 +138,25 @@ public final class ResourceLevelsTest {
 
     private Path scenario(String cluster) throws IOException {
         Files.writeString(directory.resolve("adapter.pl"), ADAPTER);
-        return Files.writeString(directory.resolve("store.yaml"), "name: store\nworkloads: [{kind: register}]\n"
-                + "rate: 500\nduration: 500ms\ncluster: {nodes: 1, " + cluster + "}\n");
+        return Files.writeString(
+                directory.resolve("store.yaml"),
+                "name: store\nworkloads: [{kind: register}]\n" + "rate: 500\nduration: 500ms\ncluster: {nodes: 1, "
+                        + cluster + "}\n");
     }
 
     private void assertLevel(String cluster) throws IOException {
         Scenario scenario = ScenarioFile.read(scenario(cluster));
-        var spec = new ClusterSpec(new RunEnvironment() {}.program(scenario.cluster().target()), scenario.cluster(),
-                directory.resolve("run/nodes"), Optional.empty(), new SplittableRandom(1), Set.of(), false);
+        var spec = new ClusterSpec(
+                new RunEnvironment() {}.program(scenario.cluster().target()),
+                scenario.cluster(),
+                directory.resolve("run/nodes"),
+                Optional.empty(),
+                new SplittableRandom(1),
+                Set.of(),
+                false);
         try (var nodes = new ManagedCluster(spec);
-                var run = new DrivenRun(directory.resolve("run"), nodes, JsonNodeFactory.instance.objectNode(),
-                        new Progress())) {
+                var run = new DrivenRun(
+                        directory.resolve("run"), nodes, JsonNodeFactory.instance.objectNode(), new Progress())) {
             send(nodes, CALLS / 10);
             Level before = Level.now();
 
@@ -151,15 +167,26 @@ public final class ResourceLevelsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {"embedded: true, adapter: perl adapter.pl",
-        "target: io.minos.scenarios.cluster.ResourceLevelsTest$EchoStore", "gateway: 0%", "gateway: 100%"})
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "embedded: true, adapter: perl adapter.pl",
+                "target: io.minos.scenarios.cluster.ResourceLevelsTest$EchoStore",
+                "gateway: 0%",
+                "gateway: 100%"
+            })
     void an_adapter_a_simple_store_and_both_clients_of_etcds_api(String cluster) throws IOException {
         assertLevel(cluster);
     }
 
     @ParameterizedTest
-    @CsvSource({"redis, redis-server", "nats, nats-server", "zookeeper, /usr/share/zookeeper/bin/zkServer.sh",
-        "postgres, pg_ctlcluster", "kubernetes, kube-apiserver"})
+    @CsvSource({
+        "redis, redis-server",
+        "nats, nats-server",
+        "zookeeper, /usr/share/zookeeper/bin/zkServer.sh",
+        "postgres, pg_ctlcluster",
+        "kubernetes, kube-apiserver"
+    })
     @Tag("programs")
     void the_clients_of_built_in_stores(String store, String program) throws IOException {
         StoreRuns.assumeInstalled(program);
@@ -171,19 +198,37 @@ public final class ResourceLevelsTest {
     void a_run_with_too_few_descriptors_names_the_limit_and_does_not_blame_the_store() throws Exception {
         Path file = scenario("embedded: true, adapter: perl adapter.pl");
         Path console = directory.resolve("console");
-        Process minos = new ProcessBuilder("sh", "-c", "ulimit -n 300; exec \"$@\"", "-",
-                JavaCommand.PROGRAM, "-XX:-UsePerfData", "-XX:TieredStopAtLevel=1",
-                "-D" + LauncherProcess.PROPERTY + "=" + ProcessHandle.current().pid(),
-                "-cp", System.getProperty("java.class.path"), Main.class.getName(),
-                "run", file.toString(), "--concurrency", "100", "--out", directory + "/run")
-                .redirectErrorStream(true).redirectOutput(console.toFile()).start();
+        Process minos = new ProcessBuilder(
+                        "sh",
+                        "-c",
+                        "ulimit -n 300; exec \"$@\"",
+                        "-",
+                        JavaCommand.PROGRAM,
+                        "-XX:-UsePerfData",
+                        "-XX:TieredStopAtLevel=1",
+                        "-D" + LauncherProcess.PROPERTY + "="
+                                + ProcessHandle.current().pid(),
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        Main.class.getName(),
+                        "run",
+                        file.toString(),
+                        "--concurrency",
+                        "100",
+                        "--out",
+                        directory + "/run")
+                .redirectErrorStream(true)
+                .redirectOutput(console.toFile())
+                .start();
         try {
             assertThat(minos.waitFor()).as(Files.readString(console)).isEqualTo(255);
         } finally {
             minos.destroyForcibly();
         }
 
-        assertThat(console).content().doesNotContain("interrupted", "Exception", "INVALID")
+        assertThat(console)
+                .content()
+                .doesNotContain("interrupted", "Exception", "INVALID")
                 .endsWith("minos: too few file descriptors: the limit on open files (ulimit -n) is 300;"
                         + " raise it, or use fewer clients, nodes or jobs\n");
     }
@@ -226,7 +271,8 @@ public final class ResourceLevelsTest {
     private static void fetch(ReportServer server, int calls) throws IOException {
         List<String> paths = List.of("/", "/runs/0/", "/runs/1/report.html", "/runs/1/history.jsonl");
         for (int call = 0; call < calls; call++) {
-            try (InputStream page = server.uri().resolve(paths.get(call % paths.size())).toURL().openStream()) {
+            try (InputStream page =
+                    server.uri().resolve(paths.get(call % paths.size())).toURL().openStream()) {
                 assertThat(page.readAllBytes()).isNotEmpty();
             }
         }

@@ -37,10 +37,20 @@ final class Sshd implements AutoCloseable {
         assumeTrue(Files.isExecutable(Path.of(PROGRAM)), "needs sshd: apt install openssh-server");
         Files.createDirectories(directory);
         for (String key : List.of("host", "user")) {
-            Exec.of("ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", directory.resolve(key).toString()).output();
+            Exec.of(
+                            "ssh-keygen",
+                            "-q",
+                            "-t",
+                            "ed25519",
+                            "-N",
+                            "",
+                            "-f",
+                            directory.resolve(key).toString())
+                    .output();
         }
         int port = Ports.free();
-        Path configuration = Files.writeString(directory.resolve("configuration"), """
+        Path configuration =
+                Files.writeString(directory.resolve("configuration"), """
                 ListenAddress 127.0.0.1:%d
                 HostKey %s/host
                 AuthorizedKeysFile %s/user.pub
@@ -50,12 +60,16 @@ final class Sshd implements AutoCloseable {
                 PermitRootLogin yes
                 """.formatted(port, directory, directory));
         Host here = new Host(List.of("env", "PORT=" + port), false);
-        return new Sshd(Held.on(here, SERVE, "kill \"$server\"", PROGRAM, "-D", "-e", "-f", configuration.toString()), directory, port);
+        return new Sshd(
+                Held.on(here, SERVE, "kill \"$server\"", PROGRAM, "-D", "-e", "-f", configuration.toString()),
+                directory,
+                port);
     }
 
     /** The prefix that leads there. */
     String prefix() {
-        return "ssh -F none -o StrictHostKeyChecking=no -o UserKnownHostsFile=/dev/null -o LogLevel=ERROR -i " + directory.resolve("user") + " -p " + port + " 127.0.0.1";
+        return "ssh -F none -o StrictHostKeyChecking=no -o UserKnownHostsFile=/dev/null -o LogLevel=ERROR -i "
+                + directory.resolve("user") + " -p " + port + " 127.0.0.1";
     }
 
     @Override

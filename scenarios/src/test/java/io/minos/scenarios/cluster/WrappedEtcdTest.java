@@ -33,14 +33,23 @@ class WrappedEtcdTest {
 
     @Test
     @Tag("programs")
-    void a_cluster_behind_a_script_that_does_not_exec_forms_and_is_killed_started_again_and_stopped_whole() throws Exception {
+    void a_cluster_behind_a_script_that_does_not_exec_forms_and_is_killed_started_again_and_stopped_whole()
+            throws Exception {
         StoreRuns.assumeInstalled("etcd");
         Path wrapper = Files.writeString(directory.resolve("wrapper"), "#!/bin/sh\netcd \"$@\"\nexit $?\n");
         assertThat(wrapper.toFile().setExecutable(true)).isTrue();
-        var plan = new ClusterSpec(new EtcdBinary(wrapper), new Scenario.Cluster(StoreTarget.parse("etcd"), 3, Map.of(), 192 << 20), directory.resolve("nodes"),
-                Optional.empty(), new SplittableRandom(1), Set.of(), false);
+        var plan = new ClusterSpec(
+                new EtcdBinary(wrapper),
+                new Scenario.Cluster(StoreTarget.parse("etcd"), 3, Map.of(), 192 << 20),
+                directory.resolve("nodes"),
+                Optional.empty(),
+                new SplittableRandom(1),
+                Set.of(),
+                false);
 
-        try (var cluster = new ManagedCluster(plan); var history = HistoryWriter.create(directory.resolve("history"), JsonNodeFactory.instance.objectNode())) {
+        try (var cluster = new ManagedCluster(plan);
+                var history =
+                        HistoryWriter.create(directory.resolve("history"), JsonNodeFactory.instance.objectNode())) {
             cluster.start(history, new ProcessIds());
             List<Long> processes = processes(cluster, "n1");
             assertThat(processes).hasSize(2);
@@ -49,7 +58,9 @@ class WrappedEtcdTest {
             assertThat(processes).noneMatch(ProcFs::alive);
             cluster.capabilities().get(Processes.class).start("n1");
 
-            processes = cluster.nodes().stream().flatMap(node -> processes(cluster, node).stream()).toList();
+            processes = cluster.nodes().stream()
+                    .flatMap(node -> processes(cluster, node).stream())
+                    .toList();
             assertThat(processes).hasSize(6);
             cluster.stop();
             assertThat(processes).noneMatch(ProcFs::alive);

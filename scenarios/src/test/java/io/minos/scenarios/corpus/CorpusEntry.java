@@ -36,14 +36,22 @@ final class CorpusEntry {
     CorpusEntry(String name, Path temporary) throws IOException, InterruptedException {
         directory = Files.createDirectory(temporary.resolve(name));
         scratch = Files.createDirectory(temporary.resolve("scratch"));
-        assertThat(start(List.of("tar", "--no-same-owner", "-xzf", CORPUS.resolve(name + ARCHIVE).toString())))
-                .as("the exit code of tar").isZero();
+        assertThat(start(List.of(
+                        "tar",
+                        "--no-same-owner",
+                        "-xzf",
+                        CORPUS.resolve(name + ARCHIVE).toString())))
+                .as("the exit code of tar")
+                .isZero();
     }
 
     static List<String> names() throws IOException {
         try (Stream<Path> files = Files.list(CORPUS)) {
-            return files.map(file -> file.getFileName().toString()).filter(name -> name.endsWith(ARCHIVE))
-                    .map(name -> name.replace(ARCHIVE, "")).sorted().toList();
+            return files.map(file -> file.getFileName().toString())
+                    .filter(name -> name.endsWith(ARCHIVE))
+                    .map(name -> name.replace(ARCHIVE, ""))
+                    .sorted()
+                    .toList();
         }
     }
 
@@ -51,8 +59,10 @@ final class CorpusEntry {
     void pointScenariosHere() throws IOException {
         for (Path run : runs()) {
             Path scenario = run.resolve("scenario.yaml");
-            Files.writeString(scenario, Files.readString(scenario)
-                    .replace("/tmp/minos-corpus/" + directory.getFileName() + "/entry", directory.toString()));
+            Files.writeString(
+                    scenario,
+                    Files.readString(scenario)
+                            .replace("/tmp/minos-corpus/" + directory.getFileName() + "/entry", directory.toString()));
         }
     }
 
@@ -62,8 +72,11 @@ final class CorpusEntry {
      */
     void reservePorts(String run) throws IOException {
         Path ports = path(run).resolve("nodes/ports.txt");
-        Files.write(ports, IntStream.range(0, Files.readAllLines(ports).size()).mapToObj(i -> "" + (12_615 - i))
-                .toList());
+        Files.write(
+                ports,
+                IntStream.range(0, Files.readAllLines(ports).size())
+                        .mapToObj(i -> "" + (12_615 - i))
+                        .toList());
     }
 
     List<String> lines() {
@@ -78,7 +91,10 @@ final class CorpusEntry {
     List<Path> runs() throws IOException {
         try (Stream<Path> files = Files.walk(directory)) {
             return files.filter(file -> file.endsWith("result.json") || file.endsWith("history.jsonl"))
-                    .map(Path::getParent).distinct().sorted().toList();
+                    .map(Path::getParent)
+                    .distinct()
+                    .sorted()
+                    .toList();
         }
     }
 
@@ -95,8 +111,14 @@ final class CorpusEntry {
         stored.stream().filter(line -> !fresh.contains(line)).forEach(line -> lines.add("    - " + line));
         fresh.stream().filter(line -> !stored.contains(line)).forEach(line -> lines.add("    + " + line));
         if (Files.exists(path("baseline.yaml"))) {
-            lines.add("  recheck with the stored baseline exits with " + execute("recheck", run, "--baseline",
-                    path("baseline.yaml"), "--out", Files.createTempDirectory(scratch, "recheck")));
+            lines.add("  recheck with the stored baseline exits with "
+                    + execute(
+                            "recheck",
+                            run,
+                            "--baseline",
+                            path("baseline.yaml"),
+                            "--out",
+                            Files.createTempDirectory(scratch, "recheck")));
         }
     }
 
@@ -119,14 +141,17 @@ final class CorpusEntry {
         int code = execute("accept", run, "--baseline", baseline, "--reason", "pinned");
         if (code != 0) return List.of("unknown, because accept exits with " + code);
         Map<String, List<Map<String, Object>>> file = new Yaml().load(Files.readString(baseline));
-        return Stream.ofNullable(file.get("accepted")).flatMap(List::stream)
+        return Stream.ofNullable(file.get("accepted"))
+                .flatMap(List::stream)
                 .map(entry -> entry.get("finding") + (entry.containsKey("with") ? " with " + entry.get("with") : ""))
                 .toList();
     }
 
     private static int execute(Object... words) {
         var printed = new StringWriter();
-        int code = Cli.execute(Stream.of(words).map(String::valueOf).toArray(String[]::new), new PrintWriter(printed),
+        int code = Cli.execute(
+                Stream.of(words).map(String::valueOf).toArray(String[]::new),
+                new PrintWriter(printed),
                 new PrintWriter(printed));
         if (code > 2) System.out.println(printed);
         return code;
@@ -138,18 +163,27 @@ final class CorpusEntry {
 
     /** Returns the exit code of a command. It runs in a JVM of its own, because stored files name relative paths. */
     int minos(String words) throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>(JavaCommand.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "--add-opens=java.base/java.lang.reflect=ALL-UNNAMED",
+        List<String> command = new ArrayList<>(JavaCommand.of(
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "--add-opens=java.base/java.lang.reflect=ALL-UNNAMED",
                 "--add-exports=java.base/sun.nio.ch=ALL-UNNAMED",
-                "--add-exports=java.base/jdk.internal.ref=ALL-UNNAMED", "-Dminos.home=" + Manual.ROOT,
-                "-cp", System.getProperty("java.class.path"), Main.class.getName()));
+                "--add-exports=java.base/jdk.internal.ref=ALL-UNNAMED",
+                "-Dminos.home=" + Manual.ROOT,
+                "-cp",
+                System.getProperty("java.class.path"),
+                Main.class.getName()));
         command.addAll(List.of(words.split(" ")));
         return start(command);
     }
 
     private int start(List<String> command) throws IOException, InterruptedException {
         Path log = scratch.resolve("command.log");
-        Process process = new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true)
-                .redirectOutput(log.toFile()).start();
+        Process process = new ProcessBuilder(command)
+                .directory(directory.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile())
+                .start();
         try {
             int code = process.waitFor();
             if (code > 1) System.out.println(Files.readString(log));
@@ -167,7 +201,9 @@ final class CorpusEntry {
     void noteFields(String file, String... pointers) throws IOException {
         JsonNode json = json(file);
         for (String pointer : pointers) {
-            assertThat(json.at(pointer).isMissingNode()).as("%s lacks %s", file, pointer).isFalse();
+            assertThat(json.at(pointer).isMissingNode())
+                    .as("%s lacks %s", file, pointer)
+                    .isFalse();
             lines.add("  " + file + " " + pointer + " is " + json.at(pointer));
         }
     }

@@ -38,7 +38,9 @@ class CorpusTest {
     @Test
     void every_pin_has_its_archive() throws IOException {
         assertThat(CorpusEntry.names())
-                .containsAll(Pins.sections().keySet().stream().map(section -> section.split(",")[0]).toList());
+                .containsAll(Pins.sections().keySet().stream()
+                        .map(section -> section.split(",")[0])
+                        .toList());
     }
 
     @Test
@@ -65,8 +67,14 @@ class CorpusTest {
         long limitSeconds = entry.json("out/hunt.json").get("spentMillis").asLong() / 1000 + 8;
 
         entry.noteExit("hunt store.yaml --seed 1 --jobs 1 --shrink 0s --out out --time-limit " + limitSeconds + "s");
-        entry.noteFields("out/hunt.json", "/exitCode", "/firstSeed", "/findings/0/id", "/findings/0/name",
-                "/findings/0/fingerprints", "/findings/0/runs/0");
+        entry.noteFields(
+                "out/hunt.json",
+                "/exitCode",
+                "/firstSeed",
+                "/findings/0/id",
+                "/findings/0/name",
+                "/findings/0/fingerprints",
+                "/findings/0/runs/0");
 
         Pins.require("hunt, resumed", entry.lines());
         assertThat(finished).hasBinaryContent(history);
@@ -79,7 +87,8 @@ class CorpusTest {
     void the_store_starts_on_the_crash_state_that_a_sweep_has_kept() throws Exception {
         CorpusEntry entry = withPython("sweep");
         entry.pointScenariosHere();
-        String state = "out/states/" + entry.json("out/sweep.json").at("/findings/0/states/0").asText();
+        String state = "out/states/"
+                + entry.json("out/sweep.json").at("/findings/0/states/0").asText();
         entry.reservePorts(state);
 
         entry.noteExit("recover " + state + " --for 0s --out recovered");
@@ -95,11 +104,13 @@ class CorpusTest {
     void a_shrunk_finding_becomes_a_regression_scenario_and_is_shrunk_further() throws Exception {
         CorpusEntry entry = withPython("shrink");
         entry.pointScenariosHere();
-        String failing = "out/" + entry.json("out/shrink.json").get("failingRun").asText();
+        String failing =
+                "out/" + entry.json("out/shrink.json").get("failingRun").asText();
 
         entry.noteExit("regression out regressions");
         entry.noteExit("run regressions/lost-write.yaml --dry-run");
-        assertThat(entry.minos("shrink " + failing + " --time-limit 8s --jobs 1 --out further")).isIn(1, 2);
+        assertThat(entry.minos("shrink " + failing + " --time-limit 8s --jobs 1 --out further"))
+                .isIn(1, 2);
         entry.noteFields("further/shrink.json", "/finding", "/fingerprint");
 
         Pins.require("shrink, resumed", entry.lines());
@@ -108,7 +119,9 @@ class CorpusTest {
     /** Unpacks an entry whose store is written in Python, and whose faults need the recorder of disk writes. */
     private CorpusEntry withPython(String name) throws Exception {
         StoreRuns.assumeInstalled("python3");
-        Canary.RECORDER.failure().filter(Canary.Failure::remediable)
+        Canary.RECORDER
+                .failure()
+                .filter(Canary.Failure::remediable)
                 .ifPresent(lack -> Assumptions.abort("recording " + lack.reason()));
         return new CorpusEntry(name, directory);
     }

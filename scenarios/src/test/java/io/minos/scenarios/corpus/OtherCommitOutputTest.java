@@ -32,16 +32,21 @@ class OtherCommitOutputTest {
     @TestFactory
     @Tag("oracle")
     Stream<DynamicTest> the_work_tree_prints_what_another_commit_prints() {
-        return Stream.ofNullable(System.getProperty("minos.against")).map(commit -> dynamicTest(commit, () -> {
-            Path other = OtherCommitTest.built(commit);
-            FileTrees.delete(OUT);
-            Path commands = Files.write(Files.createDirectories(OUT).resolve("commands.txt"), commands());
-            Path theirs = Files.writeString(OUT.resolve("theirs.txt"), transcript(other, commands));
-            Path ours = Files.writeString(OUT.resolve("ours.txt"), transcript(Manual.ROOT, commands));
+        return Stream.ofNullable(System.getProperty("minos.against"))
+                .map(commit -> dynamicTest(commit, () -> {
+                    Path other = OtherCommitTest.built(commit);
+                    FileTrees.delete(OUT);
+                    Path commands = Files.write(Files.createDirectories(OUT).resolve("commands.txt"), commands());
+                    Path theirs = Files.writeString(OUT.resolve("theirs.txt"), transcript(other, commands));
+                    Path ours = Files.writeString(OUT.resolve("ours.txt"), transcript(Manual.ROOT, commands));
 
-            assertThat(Files.readAllLines(ours)).contains("exit code 0", "exit code 1").doesNotContain("exit code 254");
-            assertThat(Files.mismatch(theirs, ours)).as("the first difference of %s and %s", theirs, ours).isNegative();
-        }));
+                    assertThat(Files.readAllLines(ours))
+                            .contains("exit code 0", "exit code 1")
+                            .doesNotContain("exit code 254");
+                    assertThat(Files.mismatch(theirs, ours))
+                            .as("the first difference of %s and %s", theirs, ours)
+                            .isNegative();
+                }));
     }
 
     private static List<String> commands() throws Exception {
@@ -69,16 +74,23 @@ class OtherCommitOutputTest {
         try (InputStream bytes = Transcript.class.getResourceAsStream("/" + file)) {
             Files.write(OUT.resolve("classes").resolve(file), bytes.readAllBytes());
         }
-        var text = new StringBuilder(Exec.of(JavaCommand.of("-Dminos.home=" + checkout,
-                "-cp", "classes:" + checkout.resolve("scenarios/target/lib/*"), Transcript.class.getName(),
-                commands.toString())).in(OUT).within(Duration.ofMinutes(20)).tied().output());
+        var text = new StringBuilder(Exec.of(JavaCommand.of(
+                        "-Dminos.home=" + checkout,
+                        "-cp",
+                        "classes:" + checkout.resolve("scenarios/target/lib/*"),
+                        Transcript.class.getName(),
+                        commands.toString()))
+                .in(OUT)
+                .within(Duration.ofMinutes(20))
+                .tied()
+                .output());
         try (Stream<Path> files = Files.walk(OUT.resolve("again"))) {
-            for (Path result : files.filter(one -> one.endsWith("result.json")).sorted().toList()) {
+            for (Path result :
+                    files.filter(one -> one.endsWith("result.json")).sorted().toList()) {
                 text.append("\n").append(OUT.relativize(result)).append("\n").append(Files.readString(result));
             }
         }
         FileTrees.delete(OUT.resolve("again"));
-        return text.toString().replace(checkout.toString(), "CHECKOUT")
-                .replaceAll("(?i)(millis\" *: *)\\d+", "$1_");
+        return text.toString().replace(checkout.toString(), "CHECKOUT").replaceAll("(?i)(millis\" *: *)\\d+", "$1_");
     }
 }

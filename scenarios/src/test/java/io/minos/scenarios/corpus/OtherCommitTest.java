@@ -54,8 +54,12 @@ class OtherCommitTest {
                 {"files": [{"file": "a", "verdict": "valid", "checks": [{"check": "watch", "verdict": "valid"}]},
                   {"file": "b", "verdict": "unknown", "result": {"check": "bank", "verdict": "unknown"}}]}""";
 
-        assertThat(differences(verdicts(theirs), verdicts(ours))).containsExactly("a set: valid -> absent",
-                "a watch: absent -> valid", "b: valid -> unknown", "b bank: valid -> unknown");
+        assertThat(differences(verdicts(theirs), verdicts(ours)))
+                .containsExactly(
+                        "a set: valid -> absent",
+                        "a watch: absent -> valid",
+                        "b: valid -> unknown",
+                        "b bank: valid -> unknown");
     }
 
     private static void compareWith(String commit) throws IOException, InterruptedException {
@@ -72,10 +76,14 @@ class OtherCommitTest {
             var errors = new StringWriter();
             int code = Cli.execute(check.toArray(String[]::new), new PrintWriter(printed), new PrintWriter(errors));
             // Two versions that both refuse a history would seem to agree.
-            assertThat(code).as("the exit code of check, which printed:%n%s", errors).isBetween(0, 2);
+            assertThat(code)
+                    .as("the exit code of check, which printed:%n%s", errors)
+                    .isBetween(0, 2);
             ours.putAll(verdicts(printed.toString()));
             check.add(0, other.resolve("minos").toString());
-            Process process = new ProcessBuilder(check).redirectError(OUT.resolve("check.log").toFile()).start();
+            Process process = new ProcessBuilder(check)
+                    .redirectError(OUT.resolve("check.log").toFile())
+                    .start();
             theirs.putAll(verdicts(new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8)));
             process.waitFor();
         }
@@ -84,8 +92,13 @@ class OtherCommitTest {
         Path list = Files.write(OUT.resolve("differences.txt"), differences);
         differences.forEach(System.out::println);
         System.out.printf("%d of %d verdicts differ from those of %s.%n", differences.size(), ours.size(), commit);
-        assertThat(ours.values()).as("the work tree's verdicts").contains("valid", "invalid").doesNotContain("error");
-        assertThat(differences.size()).as("verdicts that differ from those of %s; see %s", commit, list).isZero();
+        assertThat(ours.values())
+                .as("the work tree's verdicts")
+                .contains("valid", "invalid")
+                .doesNotContain("error");
+        assertThat(differences.size())
+                .as("verdicts that differ from those of %s; see %s", commit, list)
+                .isZero();
     }
 
     /** Returns a built checkout of the commit. */
@@ -98,22 +111,34 @@ class OtherCommitTest {
 
     /** The copy is kept, so that a second comparison does not build it again. */
     private static Path checkOut(String commit) throws IOException, InterruptedException {
-        String id = run(Manual.ROOT, "git", "rev-parse", "--verify", commit + "^{commit}").strip();
+        String id = run(Manual.ROOT, "git", "rev-parse", "--verify", commit + "^{commit}")
+                .strip();
         Path copy = OUT.resolve(id);
         if (!Files.exists(copy)) {
-            run(Manual.ROOT, "bash", "-eo", "pipefail", "-c",
+            run(
+                    Manual.ROOT,
+                    "bash",
+                    "-eo",
+                    "pipefail",
+                    "-c",
                     "mkdir -p \"$1.new\"; git archive \"$0\" | tar -x -C \"$1.new\"; mv \"$1.new\" \"$1\"",
-                    id, copy.toString());
+                    id,
+                    copy.toString());
         }
         return copy;
     }
 
     /** A generator gets a JVM of its own, because its module's tests register workloads that must not appear here. */
     private static void export(String module, String generator) throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>(JavaCommand.of("-cp",
-                String.join(File.pathSeparator, "target/test-classes", "target/classes",
+        List<String> command = new ArrayList<>(JavaCommand.of(
+                "-cp",
+                String.join(
+                        File.pathSeparator,
+                        "target/test-classes",
+                        "target/classes",
                         System.getProperty("java.class.path"))));
-        Stream.of("minos.seed", "minos.deep", "minos.histories").filter(System.getProperties()::containsKey)
+        Stream.of("minos.seed", "minos.deep", "minos.histories")
+                .filter(System.getProperties()::containsKey)
                 .forEach(name -> command.add("-D" + name + "=" + System.getProperty(name)));
         command.addAll(List.of(generator, HISTORIES.toString()));
         run(Manual.ROOT.resolve(module), command.toArray(String[]::new));
@@ -124,7 +149,9 @@ class OtherCommitTest {
         List<List<String>> commands = new ArrayList<>();
         for (Path group : entries(HISTORIES)) {
             Path options = group.resolve("options");
-            List<String> files = entries(group).stream().filter(file -> !file.equals(options)).map(Path::toString)
+            List<String> files = entries(group).stream()
+                    .filter(file -> !file.equals(options))
+                    .map(Path::toString)
                     .toList();
             for (int from = 0; from < files.size(); from += FILES_PER_COMMAND) {
                 List<String> command = new ArrayList<>(List.of("check", "--json"));
@@ -143,7 +170,9 @@ class OtherCommitTest {
             String name = file.path("file").asText().replace(HISTORIES + File.separator, "");
             verdicts.put(name, file.path("verdict").asText("error"));
             for (JsonNode check : file.has("result") ? List.of(file.get("result")) : file.path("checks")) {
-                verdicts.put(name + " " + check.path("check").asText(), check.path("verdict").asText());
+                verdicts.put(
+                        name + " " + check.path("check").asText(),
+                        check.path("verdict").asText());
             }
         }
         return verdicts;
@@ -168,9 +197,13 @@ class OtherCommitTest {
     }
 
     private static String run(Path directory, String... command) throws IOException, InterruptedException {
-        Process process = new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true).start();
+        Process process = new ProcessBuilder(command)
+                .directory(directory.toFile())
+                .redirectErrorStream(true)
+                .start();
         String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor()).as("%s ... %s printed:%n%s", command[0], command[command.length - 1], printed)
+        assertThat(process.waitFor())
+                .as("%s ... %s printed:%n%s", command[0], command[command.length - 1], printed)
                 .isZero();
         return printed;
     }

@@ -30,7 +30,8 @@ final class Pins {
             sections.forEach((name, own) -> text.append("\n" + HEADING + name + "\n" + String.join("\n", own) + "\n"));
             Files.writeString(FILE, text);
         }
-        assertThat(lines).as("%s in %s; if the change is intended, run this test with -Drewrite=true", section, FILE)
+        assertThat(lines)
+                .as("%s in %s; if the change is intended, run this test with -Drewrite=true", section, FILE)
                 .containsExactlyElementsOf(sections.getOrDefault(section, List.of()));
     }
 

@@ -16,7 +16,10 @@ import java.util.zip.GZIPInputStream;
 record RawHistory(List<JsonNode> lines) {
     static RawHistory read(Path file) throws IOException {
         try (var in = new GZIPInputStream(Files.newInputStream(file))) {
-            return new RawHistory(new ObjectMapper().readerFor(JsonNode.class).<JsonNode>readValues(in).readAll());
+            return new RawHistory(new ObjectMapper()
+                    .readerFor(JsonNode.class)
+                    .<JsonNode>readValues(in)
+                    .readAll());
         }
     }
 
@@ -63,7 +66,8 @@ record RawHistory(List<JsonNode> lines) {
 
     /** Returns the elements of the arrays at a pointer, as lines of their own. */
     RawHistory elements(String pointer) {
-        return new RawHistory(lines.stream().flatMap(line -> line.at(pointer).valueStream()).toList());
+        return new RawHistory(
+                lines.stream().flatMap(line -> line.at(pointer).valueStream()).toList());
     }
 
     Set<String> texts(String pointer) {

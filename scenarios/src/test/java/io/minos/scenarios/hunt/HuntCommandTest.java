@@ -42,7 +42,9 @@ class HuntCommandTest {
 
     private int minos(Object... words) {
         var out = new StringWriter();
-        int code = Cli.execute(Arrays.stream(words).map(String::valueOf).toArray(String[]::new), new PrintWriter(out),
+        int code = Cli.execute(
+                Arrays.stream(words).map(String::valueOf).toArray(String[]::new),
+                new PrintWriter(out),
                 new PrintWriter(out));
         printed = out.toString();
         return code;
@@ -87,10 +89,13 @@ class HuntCommandTest {
 
     private Map<String, String> digests(String start, String adapterSource) throws IOException {
         Files.writeString(directory.resolve("adapter.sh"), adapterSource);
-        Path file = Files.writeString(directory.resolve("store.yaml"),
-                "name: mine\ncluster:\n  start: " + start + "\n  adapter: sh adapter.sh\nworkloads: [{kind: register}]\n");
-        HuntSubject described = DrawnRuns.of(CommandLineEnvironment.INSTANCE, Optional.of(file.toString()), List.of(),
-                RunOptions.NONE).described();
+        Path file = Files.writeString(
+                directory.resolve("store.yaml"),
+                "name: mine\ncluster:\n  start: " + start
+                        + "\n  adapter: sh adapter.sh\nworkloads: [{kind: register}]\n");
+        HuntSubject described = DrawnRuns.of(
+                        CommandLineEnvironment.INSTANCE, Optional.of(file.toString()), List.of(), RunOptions.NONE)
+                .described();
         Map<String, String> digests = new HashMap<>(described.digests());
         digests.put("all", described.sha256());
         return digests;
@@ -101,10 +106,14 @@ class HuntCommandTest {
         Map<String, String> first = digests("sleep 1", "true");
 
         assertThat(digests("sleep 1 # a comment", "true")).isEqualTo(first);
-        assertThat(digests("sleep 2", "true").entrySet()).filteredOn(entry -> !first.entrySet().contains(entry))
-                .map(Map.Entry::getKey).containsOnly("all", "the store's commands");
-        assertThat(digests("sleep 1", "false").entrySet()).filteredOn(entry -> !first.entrySet().contains(entry))
-                .map(Map.Entry::getKey).containsOnly("all", "the adapter");
+        assertThat(digests("sleep 2", "true").entrySet())
+                .filteredOn(entry -> !first.entrySet().contains(entry))
+                .map(Map.Entry::getKey)
+                .containsOnly("all", "the store's commands");
+        assertThat(digests("sleep 1", "false").entrySet())
+                .filteredOn(entry -> !first.entrySet().contains(entry))
+                .map(Map.Entry::getKey)
+                .containsOnly("all", "the adapter");
     }
 
     @Test
@@ -112,14 +121,18 @@ class HuntCommandTest {
     void a_drawn_run_is_an_ordinary_run_that_can_be_replayed_and_merged() throws IOException {
         Path out = directory.resolve("hunt");
 
-        Path oneNode = Files.writeString(directory.resolve("one.yaml"),
+        Path oneNode = Files.writeString(
+                directory.resolve("one.yaml"),
                 "name: one\ncluster: {nodes: 1}\nworkloads: [{kind: register}]\nduration: 1s\n"
                         + "faults: [{kind: pause, target: n1, at: 200ms, for: 200ms}]\n");
 
         // This theme has the shortest load.
-        DrawnRuns runs = DrawnRuns.of(CommandLineEnvironment.INSTANCE, Optional.of(oneNode.toString()), List.of(),
-                RunOptions.NONE);
-        long seed = LongStream.range(1, 100).filter(one -> runs.theme(one).equals("contention")).findFirst().orElseThrow();
+        DrawnRuns runs = DrawnRuns.of(
+                CommandLineEnvironment.INSTANCE, Optional.of(oneNode.toString()), List.of(), RunOptions.NONE);
+        long seed = LongStream.range(1, 100)
+                .filter(one -> runs.theme(one).equals("contention"))
+                .findFirst()
+                .orElseThrow();
         Path scenario = out.resolve("runs/hunt-" + seed + "/scenario.yaml");
         int exit = minos("hunt", oneNode, "--runs", 1, "--seed", seed, "--shrink", "0s", "--out", out);
 
@@ -127,13 +140,18 @@ class HuntCommandTest {
         assertThat(printed).contains("seed " + seed + "  ", "Not tested: ").doesNotContain("node-logs  ");
         assertThat(scenario.resolveSibling(DrawnRuns.TRANSCRIPT)).content().contains("node-logs  ");
         if (FaultKind.IO_POINT.missing().isEmpty()) {
-            assertThat(IoPoints.read(out.resolve(IoPointLearning.FILE)).points()).extracting(IoPoints.Point::activity)
+            assertThat(IoPoints.read(out.resolve(IoPointLearning.FILE)).points())
+                    .extracting(IoPoints.Point::activity)
                     .contains(IoActivity.LOAD, IoActivity.START);
         }
         Judgement judgement = JudgementFile.read(scenario.resolveSibling("result.json"));
         assertThat(judgement.run().get("command")).asString().endsWith(" run " + scenario + " --seed " + seed);
-        assertThat(minos("run", scenario, "--seed", seed, "--dry-run")).as(printed).isZero();
-        assertThat(minos("merge", out, "--out", directory.resolve("whole"))).as(printed).isEqualTo(exit);
+        assertThat(minos("run", scenario, "--seed", seed, "--dry-run"))
+                .as(printed)
+                .isZero();
+        assertThat(minos("merge", out, "--out", directory.resolve("whole")))
+                .as(printed)
+                .isEqualTo(exit);
         assertThat(directory.resolve("whole/hunt.html")).content().contains("Never reached");
     }
 }

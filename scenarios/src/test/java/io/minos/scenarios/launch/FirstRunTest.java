@@ -31,7 +31,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Timeout(120)
 @Tag("programs")
 class FirstRunTest {
-    private static final Path EXAMPLE = Path.of("..", "examples", "mistakes").toAbsolutePath().normalize();
+    private static final Path EXAMPLE =
+            Path.of("..", "examples", "mistakes").toAbsolutePath().normalize();
 
     @Test
     void measurements_are_read_back_unless_no_run_can_have_made_them(@TempDir Path directory) throws IOException {
@@ -46,11 +47,17 @@ class FirstRunTest {
     /** The start script puts a directory where the hunt writes its measurements, and the adapter loses every write. */
     @Test
     void a_violation_counts_although_the_measurements_cannot_be_written(@TempDir Path directory) throws IOException {
-        Files.writeString(directory.resolve("start.sh"), "mkdir -p hunt/" + FirstRun.FILE + "/obstacle\nexec python3 '"
-                + EXAMPLE + "/store.py' \"$@\" atomic-write true\n");
-        Files.writeString(directory.resolve("adapter.py"), Files.readString(EXAMPLE.resolve("adapter.py"))
-                .replace("request[\"type\"] != \"init\"", "request[\"type\"] != \"init\" and not"
-                        + " (request[\"type\"] == \"write\" and request[\"key\"].startswith(\"r/\"))"));
+        Files.writeString(
+                directory.resolve("start.sh"),
+                "mkdir -p hunt/" + FirstRun.FILE + "/obstacle\nexec python3 '" + EXAMPLE
+                        + "/store.py' \"$@\" atomic-write true\n");
+        Files.writeString(
+                directory.resolve("adapter.py"),
+                Files.readString(EXAMPLE.resolve("adapter.py"))
+                        .replace(
+                                "request[\"type\"] != \"init\"",
+                                "request[\"type\"] != \"init\" and not"
+                                        + " (request[\"type\"] == \"write\" and request[\"key\"].startswith(\"r/\"))"));
         Path file = Files.writeString(directory.resolve("store.yaml"), """
                 name: forgetful
                 cluster: {nodes: 1, start: "sh start.sh {host} {port} {data}", adapter: "python3 adapter.py {host} {port}"}
@@ -58,8 +65,18 @@ class FirstRunTest {
                 """);
         var out = new StringWriter();
 
-        int code = Cli.execute(new String[] {"hunt", file.toString(), "--fail-fast", "--shrink", "0s", "--out",
-            directory.resolve("hunt").toString()}, new PrintWriter(out), new PrintWriter(out));
+        int code = Cli.execute(
+                new String[] {
+                    "hunt",
+                    file.toString(),
+                    "--fail-fast",
+                    "--shrink",
+                    "0s",
+                    "--out",
+                    directory.resolve("hunt").toString()
+                },
+                new PrintWriter(out),
+                new PrintWriter(out));
 
         assertThat(code).as(out.toString()).isEqualTo(1);
         assertThat(out.toString()).contains(FirstRun.FILE, "seed 0  INVALID");
@@ -78,15 +95,18 @@ class FirstRunTest {
             echo $$ > node.pid                                                                       | .* writes .*/node.pid
             python3 -c "import socket, time; s = socket.create_server(('127.0.0.1', 0)); time.sleep(60)" & | .* listens on 127.*
             """)
-    void a_store_is_measured_and_may_share_the_machine_only_if_it_keeps_to_its_ports_and_files(String further,
-            String objection, @TempDir Path directory) throws IOException {
+    void a_store_is_measured_and_may_share_the_machine_only_if_it_keeps_to_its_ports_and_files(
+            String further, String objection, @TempDir Path directory) throws IOException {
         measure("", further, objection, directory);
     }
 
     private static void measure(String hosts, String further, String objection, Path directory) throws IOException {
-        Canary.RECORDER.failure().filter(Canary.Failure::remediable)
+        Canary.RECORDER
+                .failure()
+                .filter(Canary.Failure::remediable)
                 .ifPresent(lack -> Assumptions.abort("recording " + lack.reason()));
-        Files.writeString(directory.resolve("start.sh"),
+        Files.writeString(
+                directory.resolve("start.sh"),
                 further + "\nexec python3 '" + EXAMPLE + "/store.py' \"$@\" atomic-write true\n");
         Path file = Files.writeString(directory.resolve("store.yaml"), """
                 name: small
@@ -99,7 +119,10 @@ class FirstRunTest {
         Path run = directory.resolve("run");
 
         try (var footprint = new ClusterFootprint(run)) {
-            IoPointLearning.perform(CommandLineEnvironment.INSTANCE, Catalogue.find(file.toString(), RunOptions.NONE), run,
+            IoPointLearning.perform(
+                    CommandLineEnvironment.INSTANCE,
+                    Catalogue.find(file.toString(), RunOptions.NONE),
+                    run,
                     Optional.of(footprint));
 
             assertThat(footprint.objection().orElse("")).matches(objection);

@@ -23,7 +23,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class IoPointLearningTest {
-    private static final Scenario ETCD = ScenarioFile.parse("etcd.yaml",
+    private static final Scenario ETCD = ScenarioFile.parse(
+            "etcd.yaml",
             "name: etcd\ncluster: {target: etcd, nodes: 1}\nworkloads: [{kind: register}]\nduration: 10s\n");
     private static final Offer WITHOUT_OPERATORS = new Offer() {
         @Override
@@ -47,25 +48,29 @@ final class IoPointLearningTest {
     @Tag("programs")
     void the_run_is_checked_only_for_what_the_store_guarantees() {
         StoreRuns.assumeInstalled("redis-server");
-        Scenario redis = ScenarioFile.parse("redis.yaml",
-                "name: redis\ncluster: {target: redis}\nworkloads: [{kind: register}]\nduration: 10s\n");
+        Scenario redis = ScenarioFile.parse(
+                "redis.yaml", "name: redis\ncluster: {target: redis}\nworkloads: [{kind: register}]\nduration: 10s\n");
 
-        assertThat(IoPointLearning.scenario(IoPointLearning.configured(redis), "n1", WITHOUT_OPERATORS).promises())
+        assertThat(IoPointLearning.scenario(IoPointLearning.configured(redis), "n1", WITHOUT_OPERATORS)
+                        .promises())
                 .matches(promises -> promises.stated() && !promises.durable());
     }
 
     @Test
     void only_the_activities_that_a_store_has_are_recorded() {
         assertThat(IoPointLearning.scenario(ETCD, "n1", WITHOUT_OPERATORS).faults())
-                .extracting(fault -> fault.parameters().get("during")).containsExactly("load", "start");
+                .extracting(fault -> fault.parameters().get("during"))
+                .containsExactly("load", "start");
     }
 
     @Test
     void a_point_in_an_activity_that_the_store_lacks_is_refused() {
         Scenario scenario = ETCD.withFaults(IoPointLearning.scenario(ETCD, "n1", WITHOUT_OPERATORS).faults().stream()
-                .map(fault -> fault.with("during", "compaction")).toList());
+                .map(fault -> fault.with("during", "compaction"))
+                .toList());
 
-        assertThatThrownBy(() -> Plan.of(scenario, WITHOUT_OPERATORS)).isInstanceOf(ScenarioException.class)
+        assertThatThrownBy(() -> Plan.of(scenario, WITHOUT_OPERATORS))
+                .isInstanceOf(ScenarioException.class)
                 .hasMessageContaining("this io-point includes compact, which needs etcd's maintenance API");
     }
 }

@@ -71,7 +71,9 @@ class LauncherBuildTest {
         String archive = "-XX:SharedArchiveFile=" + checkout.home().resolve("target/scenarios.jsa");
         assertThat(checkout.javaWords()).contains(archive);
 
-        setTimes(checkout.home().resolve("scenarios/target/lib"), FileTime.from(Instant.now().plusSeconds(5)));
+        setTimes(
+                checkout.home().resolve("scenarios/target/lib"),
+                FileTime.from(Instant.now().plusSeconds(5)));
         checkout.run("exit 100", "run");
         assertThat(checkout.javaWords()).doesNotContain(archive);
     }
@@ -103,7 +105,8 @@ class LauncherBuildTest {
     void a_user_without_a_home_in_the_password_file_builds_in_HOME() throws Exception {
         Path maven = checkout.home().resolve("bin/mvn");
         Path options = directory.resolve("options");
-        Files.writeString(maven, Files.readString(maven).replaceFirst("\n", "\necho \\$MAVEN_OPTS >'" + options + "'\n"));
+        Files.writeString(
+                maven, Files.readString(maven).replaceFirst("\n", "\necho \\$MAVEN_OPTS >'" + options + "'\n"));
         Path getent = Files.writeString(checkout.home().resolve("bin/getent"), "#!/bin/sh\nexit 2\n");
         assertThat(getent.toFile().setExecutable(true)).isTrue();
         Files.writeString(checkout.home().resolve("pom.xml"), MadeUpCheckout.POM + "changed");
@@ -174,29 +177,40 @@ class LauncherBuildTest {
     @Test
     void a_long_build_shows_its_progress_and_a_failed_one_its_errors() throws Exception {
         Files.writeString(checkout.home().resolve("pom.xml"), MadeUpCheckout.POM + "changed");
-        ProcessBuilder launcher = checkout.launcher("exit 100", "run").redirectError(checkout.home().resolve("console").toFile());
-        launcher.environment().put("MAVEN_DOES", "echo '[INFO] Building Minos checker 7.8  [2/16]'; echo '[ERROR] no such class';"
-                + " timeout 20 sh -c 'until grep -q checker console; do sleep 0.1; done'; exit 1");
+        ProcessBuilder launcher = checkout.launcher("exit 100", "run")
+                .redirectError(checkout.home().resolve("console").toFile());
+        launcher.environment()
+                .put(
+                        "MAVEN_DOES",
+                        "echo '[INFO] Building Minos checker 7.8  [2/16]'; echo '[ERROR] no such class';"
+                                + " timeout 20 sh -c 'until grep -q checker console; do sleep 0.1; done'; exit 1");
 
         assertThat(MadeUpCheckout.end(launcher.start()).code()).isEqualTo(Cli.HARNESS_FAILED);
 
-        assertThat(checkout.home().resolve("console")).content()
-                .contains("minos: module 2 of 16: Minos checker\n[ERROR] no such class\n").doesNotContain("[INFO]");
+        assertThat(checkout.home().resolve("console"))
+                .content()
+                .contains("minos: module 2 of 16: Minos checker\n[ERROR] no such class\n")
+                .doesNotContain("[INFO]");
     }
 
     @Test
     void the_lint_runs_once_and_at_the_lowest_priority() throws Exception {
-        assertThat(test("case $* in *-o?-q?-pl*) nice >niceness ;; esac").code()).isZero();
+        assertThat(test("case $* in *-o?-q?-pl*) nice >niceness ;; esac").code())
+                .isZero();
 
         assertThat(checkout.home().resolve("niceness")).hasContent("19");
-        assertThat(checkout.builds()).endsWith("-B -ntp -T2 -DskipTests -Pqueue package",
-                "-B -ntp -pl .,.ci/lint verify -Dlint.skip", "-B -o -q -pl .,.ci/lint verify");
+        assertThat(checkout.builds())
+                .endsWith(
+                        "-B -ntp -T2 -DskipTests -Pqueue package",
+                        "-B -ntp -pl .,.ci/lint verify -Dlint.skip",
+                        "-B -o -q -pl .,.ci/lint verify");
     }
 
     @Test
     void a_lint_that_fails_after_the_tests_have_passed_fails_the_command() throws Exception {
-        Ended ended = test("case $* in *-o?-q*) timeout 20 sh -c 'until grep -qs TestQueue java.log; do sleep 0.1; done';"
-                + " echo a finding; exit 1 ;; esac");
+        Ended ended =
+                test("case $* in *-o?-q*) timeout 20 sh -c 'until grep -qs TestQueue java.log; do sleep 0.1; done';"
+                        + " echo a finding; exit 1 ;; esac");
 
         assertThat(ended.code()).isEqualTo(255);
         assertThat(ended.err()).contains("a finding", "the tests passed, but the lint failed");
@@ -204,13 +218,18 @@ class LauncherBuildTest {
 
     /** Runs {@code ./minos test --all} as an ordinary user, for whom it installs nothing. */
     private Ended test(String mavenDoes) throws Exception {
-        Files.writeString(checkout.home().resolve("bin/id"), "#!/bin/sh\necho 1000\n").toFile().setExecutable(true);
+        Files.writeString(checkout.home().resolve("bin/id"), "#!/bin/sh\necho 1000\n")
+                .toFile()
+                .setExecutable(true);
         for (String installer : List.of("micromamba", "go", "npm")) {
-            Files.writeString(checkout.home().resolve("bin").resolve(installer), "#!/bin/sh\nexit 1\n").toFile().setExecutable(true);
+            Files.writeString(checkout.home().resolve("bin").resolve(installer), "#!/bin/sh\nexit 1\n")
+                    .toFile()
+                    .setExecutable(true);
         }
         // Python's packages count as installed, because making their environment takes seconds.
         for (String place : List.of("target/python", "scenarios/src/test/python")) {
-            Files.writeString(Files.createDirectories(checkout.home().resolve(place)).resolve("requirements.txt"), "");
+            Files.writeString(
+                    Files.createDirectories(checkout.home().resolve(place)).resolve("requirements.txt"), "");
         }
         ProcessBuilder launcher = checkout.launcher("", "test", "--all");
         launcher.environment().put("MAVEN_DOES", mavenDoes);

@@ -37,8 +37,15 @@ class LauncherProcessTest {
 
     @Test
     void a_verdict_has_a_code_of_its_own_for_the_launcher_and_the_usual_one_without() throws Exception {
-        String file = Files.writeString(directory.resolve("history.edn"), CONTRADICTION).toString();
-        Process translated = main(List.of("-Dminos.launcher=" + ProcessHandle.current().pid()), "check", file, "--model", "register").start();
+        String file = Files.writeString(directory.resolve("history.edn"), CONTRADICTION)
+                .toString();
+        Process translated = main(
+                        List.of("-Dminos.launcher=" + ProcessHandle.current().pid()),
+                        "check",
+                        file,
+                        "--model",
+                        "register")
+                .start();
         Process direct = main(List.of(), "check", file, "--model", "register").start();
 
         assertThat(MadeUpCheckout.end(translated).code()).isEqualTo(101);
@@ -47,7 +54,13 @@ class LauncherProcessTest {
 
     @Test
     void who_serves_pages_is_ended_by_a_signal_and_that_is_success() throws Exception {
-        Process server = main(List.of("-Dminos.launcher=" + ProcessHandle.current().pid()), "serve", directory.toString(), "--port", "0").start();
+        Process server = main(
+                        List.of("-Dminos.launcher=" + ProcessHandle.current().pid()),
+                        "serve",
+                        directory.toString(),
+                        "--port",
+                        "0")
+                .start();
         try (var said = server.inputReader()) {
             assertThat(said.readLine()).matches("http://127\\.0\\.0\\.1:\\d+/");
             assertThat(said.readLine()).startsWith("0 checked runs in ");
@@ -64,7 +77,16 @@ class LauncherProcessTest {
     @Test
     void the_command_line_ends_in_order_after_its_launcher() throws Exception {
         Process launcher = new ProcessBuilder("sleep", "60").start();
-        Process orphan = main(List.of("-Dminos.launcher=" + launcher.pid()), "sim", "smoke", "--until-failure", "--jobs", "1", "--seconds-simulated", "2").start();
+        Process orphan = main(
+                        List.of("-Dminos.launcher=" + launcher.pid()),
+                        "sim",
+                        "smoke",
+                        "--until-failure",
+                        "--jobs",
+                        "1",
+                        "--seconds-simulated",
+                        "2")
+                .start();
         try (var said = orphan.inputReader()) {
             assertThat(said.readLine()).startsWith("SEEDS=");
             assertThat(orphan.isAlive()).isTrue();

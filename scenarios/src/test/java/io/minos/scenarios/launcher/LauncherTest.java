@@ -33,12 +33,21 @@ class LauncherTest {
 
     @ParameterizedTest
     @CsvSource({"100, 0", "101, 1", "102, 2", "254, 254", "255, 255"})
-    void what_the_command_line_means_is_how_the_launcher_ends_and_it_adds_no_word(int java, int launcher) throws Exception {
+    void what_the_command_line_means_is_how_the_launcher_ends_and_it_adds_no_word(int java, int launcher)
+            throws Exception {
         assertThat(checkout.run("exit " + java, "run")).isEqualTo(new Ended(launcher, "", ""));
     }
 
     @ParameterizedTest
-    @CsvSource({"0, without a verdict", "1, Java did not start", "2, without a verdict", "3, out of memory: give Java more", "134, without a verdict", "137, Java was killed", "143, ended by SIGTERM"})
+    @CsvSource({
+        "0, without a verdict",
+        "1, Java did not start",
+        "2, without a verdict",
+        "3, out of memory: give Java more",
+        "134, without a verdict",
+        "137, Java was killed",
+        "143, ended by SIGTERM"
+    })
     void what_a_jvm_ends_with_by_itself_is_no_verdict(int java, String reason) throws Exception {
         Ended ended = checkout.run("exit " + java, "check", "history.edn");
 
@@ -49,15 +58,20 @@ class LauncherTest {
     @ParameterizedTest
     @ValueSource(strings = {"INT", "TERM", "HUP"})
     void a_signal_is_handed_on_and_what_java_then_means_still_counts(String signal) throws Exception {
-        assertThat(signalled(signal, "trap 'exit 102' " + signal + "; echo ready; read -r _")).isEqualTo(new Ended(2, "", ""));
-        assertThat(signalled(signal, "echo ready; exec sleep 20")).isEqualTo(new Ended(Cli.HARNESS_FAILED, "", "minos: ended by SIG" + signal + "\n"));
+        assertThat(signalled(signal, "trap 'exit 102' " + signal + "; echo ready; read -r _"))
+                .isEqualTo(new Ended(2, "", ""));
+        assertThat(signalled(signal, "echo ready; exec sleep 20"))
+                .isEqualTo(new Ended(Cli.HARNESS_FAILED, "", "minos: ended by SIG" + signal + "\n"));
     }
 
     private static Ended signalled(String signal, String javaDoes) throws Exception {
         Process launcher = checkout.launcher(javaDoes, "run").start();
         BufferedReader said = launcher.inputReader();
         assertThat(said.readLine()).isEqualTo("ready");
-        assertThat(new ProcessBuilder("sh", "-c", "kill -" + signal + " " + launcher.pid()).start().waitFor(20, TimeUnit.SECONDS)).isTrue();
+        assertThat(new ProcessBuilder("sh", "-c", "kill -" + signal + " " + launcher.pid())
+                        .start()
+                        .waitFor(20, TimeUnit.SECONDS))
+                .isTrue();
         return MadeUpCheckout.end(launcher);
     }
 
@@ -72,14 +86,18 @@ class LauncherTest {
         ProcessBuilder launcher = checkout.launcher("exit 100", "run");
         launcher.command().addAll(0, List.of("sh", "-c", "ulimit -n 64; exec \"$@\"", "-"));
 
-        assertThat(MadeUpCheckout.end(launcher.start())).isEqualTo(new Ended(Cli.HARNESS_FAILED, "",
-                "minos: too few file descriptors: the limit on open files (ulimit -n) is 64;"
-                        + " raise it to 1024 or more\n"));
+        assertThat(MadeUpCheckout.end(launcher.start()))
+                .isEqualTo(new Ended(
+                        Cli.HARNESS_FAILED,
+                        "",
+                        "minos: too few file descriptors: the limit on open files (ulimit -n) is 64;"
+                                + " raise it to 1024 or more\n"));
     }
 
     @Test
     void java_has_the_launchers_input() throws Exception {
-        Process launcher = checkout.launcher("read -r line; echo \"$line\"; exit 100", "check", "/dev/stdin").start();
+        Process launcher = checkout.launcher("read -r line; echo \"$line\"; exit 100", "check", "/dev/stdin")
+                .start();
         try (var input = launcher.outputWriter()) {
             input.write("a history\n");
         }
@@ -97,7 +115,12 @@ class LauncherTest {
     @Test
     void a_working_directory_that_was_deleted_is_no_verdict() throws Exception {
         Process launcher = checkout.launcher("exit 101")
-                .command("bash", "-c", "mkdir gone && cd gone && rmdir ../gone && exec \"$0\" run", checkout.home().resolve("minos").toString()).start();
+                .command(
+                        "bash",
+                        "-c",
+                        "mkdir gone && cd gone && rmdir ../gone && exec \"$0\" run",
+                        checkout.home().resolve("minos").toString())
+                .start();
         Ended ended = MadeUpCheckout.end(launcher);
 
         assertThat(ended.code()).isEqualTo(Cli.HARNESS_FAILED);
@@ -110,7 +133,9 @@ class LauncherTest {
         Files.writeString(unwritable.home().resolve("target"), "where the build wants to write");
         Ended ended = unwritable.run("exit 101", "run");
         assertThat(ended.code()).isEqualTo(Cli.HARNESS_FAILED);
-        assertThat(ended.err()).contains("nothing can be written to " + unwritable.home().resolve("target") + " (File exists)").hasLineCount(1);
+        assertThat(ended.err())
+                .contains("nothing can be written to " + unwritable.home().resolve("target") + " (File exists)")
+                .hasLineCount(1);
 
         MadeUpCheckout broken = MadeUpCheckout.in(directory.resolve("broken"));
         Files.writeString(broken.home().resolve("bin/mvn"), "#!/bin/sh\nexit 1\n");
@@ -130,7 +155,9 @@ class LauncherTest {
 
     @Test
     void what_fails_in_the_launcher_itself_is_no_verdict() throws Exception {
-        Process launcher = checkout.launcher("").command("bash", "-c", "exec ./minos --version >/dev/full").start();
+        Process launcher = checkout.launcher("")
+                .command("bash", "-c", "exec ./minos --version >/dev/full")
+                .start();
 
         assertThat(MadeUpCheckout.end(launcher).code()).isEqualTo(Cli.HARNESS_FAILED);
     }

@@ -20,6 +20,7 @@ class LauncherTestCommandTest {
 
     @TempDir
     Path directory;
+
     private MadeUpCheckout checkout;
 
     @BeforeEach
@@ -29,8 +30,13 @@ class LauncherTestCommandTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0, 0, ''", "10, 255, target/test.log", "11, 255, expected-skips.txt", "12, 254, no test was selected",
-        "1, 255, a test failed"})
+    @CsvSource({
+        "0, 0, ''",
+        "10, 255, target/test.log",
+        "11, 255, expected-skips.txt",
+        "12, 254, no test was selected",
+        "1, 255, a test failed"
+    })
     void only_a_queue_that_passes_is_a_pass(int queue, int launcher, String reason) throws Exception {
         Ended ended = checkout.run("exit " + queue, "test");
 
@@ -41,7 +47,8 @@ class LauncherTestCommandTest {
 
     @Test
     void a_named_test_runs_whatever_its_tags() throws Exception {
-        assertThat(checkout.run("exit 0", "test", SOME_TEST, "-Drewrite=true").code()).isZero();
+        assertThat(checkout.run("exit 0", "test", SOME_TEST, "-Drewrite=true").code())
+                .isZero();
 
         assertThat(checkout.javaWords()).endsWith("all", SOME_TEST, "-Drewrite=true");
     }
@@ -49,14 +56,21 @@ class LauncherTestCommandTest {
     @Test
     @Tag("long")
     void deep_tests_get_a_fresh_seed_which_the_printed_command_repeats() throws Exception {
-        String first = checkout.run("", "test", "--deep", SOME_TEST).out().lines().findFirst().orElseThrow();
+        String first = checkout.run("", "test", "--deep", SOME_TEST)
+                .out()
+                .lines()
+                .findFirst()
+                .orElseThrow();
         String seed = first.replaceFirst("The seed is (\\d+); .*", "$1");
 
-        assertThat(first).endsWith("./minos test --deep " + SOME_TEST + " -Dminos.seed=" + seed
-                + " repeats this run.");
+        assertThat(first).endsWith("./minos test --deep " + SOME_TEST + " -Dminos.seed=" + seed + " repeats this run.");
         assertThat(checkout.javaWords()).contains("deep", "--strict", "-Dminos.deep=true", "-Dminos.seed=" + seed);
-        assertThat(checkout.run("", "test", "--deep", SOME_TEST).out()).startsWith("The seed is ").doesNotContain(seed);
-        assertThat(checkout.run("", "test", "--deep", SOME_TEST, "-Dminos.seed=" + seed).out()).startsWith(first);
+        assertThat(checkout.run("", "test", "--deep", SOME_TEST).out())
+                .startsWith("The seed is ")
+                .doesNotContain(seed);
+        assertThat(checkout.run("", "test", "--deep", SOME_TEST, "-Dminos.seed=" + seed)
+                        .out())
+                .startsWith(first);
     }
 
     @ParameterizedTest

@@ -40,7 +40,9 @@ class LineEndingsTest {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 String content = Files.readString(file, StandardCharsets.ISO_8859_1);
                 boolean isBinary = content.contains("\0");
-                assertThat(isBinary || !content.contains("\r\n")).as("%s has only LF", file).isTrue();
+                assertThat(isBinary || !content.contains("\r\n"))
+                        .as("%s has only LF", file)
+                        .isTrue();
             }
         }
     }

@@ -19,6 +19,7 @@ public record MadeUpCheckout(Path home) {
     private static final long SECONDS_MAX = 30;
     /** The launcher reads the version from it. */
     static final String POM = "<version>7.8</version>";
+
     private static final String MAVEN = """
             #!/bin/bash
             echo "$*" >>mvn.log
@@ -43,7 +44,12 @@ public record MadeUpCheckout(Path home) {
     public record Ended(int code, String out, String err) {}
 
     static MadeUpCheckout in(Path home) throws IOException {
-        for (String module : List.of("checker/verifier", "node/server", "node/mutants", "scenarios", "scenarios/runner",
+        for (String module : List.of(
+                "checker/verifier",
+                "node/server",
+                "node/mutants",
+                "scenarios",
+                "scenarios/runner",
                 "scenarios/junit")) {
             Files.createDirectories(home.resolve(module).resolve("src/main"));
             Files.writeString(home.resolve(module).resolve("pom.xml"), module);
@@ -51,8 +57,11 @@ public record MadeUpCheckout(Path home) {
         }
         Files.writeString(home.resolve("pom.xml"), POM);
         Files.writeString(home.resolve("version"), "1");
-        for (String file : List.of("scenarios/launcher/build.sh", "scenarios/launcher/package.sh",
-                "scenarios/launcher/test.sh", "scenarios/launcher/test-programs.sh")) {
+        for (String file : List.of(
+                "scenarios/launcher/build.sh",
+                "scenarios/launcher/package.sh",
+                "scenarios/launcher/test.sh",
+                "scenarios/launcher/test-programs.sh")) {
             Files.createDirectories(home.resolve(file).getParent());
             Files.copy(Path.of("..", file), home.resolve(file));
         }
@@ -66,7 +75,8 @@ public record MadeUpCheckout(Path home) {
         Files.writeString(lib.resolve("node.classes"), "some/Class\n");
         Files.writeString(lib.resolve("node.classpath"), "node-7.8.jar\nsome-1.jar\n");
         Files.writeString(lib.resolve("scenarios.classpath"), "scenarios-7.8.jar\nsome-1.jar\nother-2.jar\n");
-        for (String jar : List.of("node-7.8.jar", "scenarios-7.8.jar", "some-1.jar", "other-2.jar", "byte-buddy-agent-3.jar")) {
+        for (String jar :
+                List.of("node-7.8.jar", "scenarios-7.8.jar", "some-1.jar", "other-2.jar", "byte-buddy-agent-3.jar")) {
             Files.createFile(lib.resolve(jar));
         }
         return programs(home);
@@ -74,9 +84,12 @@ public record MadeUpCheckout(Path home) {
 
     private static MadeUpCheckout programs(Path home) throws IOException {
         Files.copy(Path.of("..", "minos"), home.resolve("minos"));
-        for (var program : Map.of("bin/mvn", MAVEN, "jdk/bin/java", JAVA, "jdk/bin/javac", JAVA).entrySet()) {
+        for (var program : Map.of("bin/mvn", MAVEN, "jdk/bin/java", JAVA, "jdk/bin/javac", JAVA)
+                .entrySet()) {
             Files.createDirectories(home.resolve(program.getKey()).getParent());
-            Files.writeString(home.resolve(program.getKey()), program.getValue()).toFile().setExecutable(true);
+            Files.writeString(home.resolve(program.getKey()), program.getValue())
+                    .toFile()
+                    .setExecutable(true);
         }
         return new MadeUpCheckout(home);
     }
@@ -94,7 +107,8 @@ public record MadeUpCheckout(Path home) {
     /** @param javaDoes in bash */
     ProcessBuilder launcher(String javaDoes, String... arguments) {
         // where tests run in the background of a script, Ctrl-C is switched off, and would stay so
-        List<String> words = new ArrayList<>(List.of("env", "--default-signal", home.resolve("minos").toString()));
+        List<String> words = new ArrayList<>(
+                List.of("env", "--default-signal", home.resolve("minos").toString()));
         words.addAll(List.of(arguments));
         var builder = new ProcessBuilder(words).directory(home.toFile());
         builder.environment().keySet().removeIf(name -> name.startsWith("MINOS_"));

@@ -29,14 +29,18 @@ class NodeClassListTest {
         assertThat(built.status()).as(built.text()).hasValue(0);
         List<String> recorded = Files.readAllLines(Manual.ROOT.resolve("target/node.classes")).stream()
                 // A line with @cp has indexes into a constant pool, which any change to its class shifts.
-                .filter(line -> !line.startsWith("#") && !line.startsWith("@cp ")).map(line -> line.replaceFirst(" id: \\d+$", ""))
-                .distinct().sorted().toList();
+                .filter(line -> !line.startsWith("#") && !line.startsWith("@cp "))
+                .map(line -> line.replaceFirst(" id: \\d+$", ""))
+                .distinct()
+                .sorted()
+                .toList();
         if (Boolean.getBoolean("rewrite")) {
             Files.write(SHIPPED, recorded);
         }
 
         Set<String> shipped = Set.copyOf(Files.readAllLines(SHIPPED));
-        List<String> loaded = recorded.stream().filter(line -> !line.matches(OF_THE_JDK)).toList();
+        List<String> loaded =
+                recorded.stream().filter(line -> !line.matches(OF_THE_JDK)).toList();
         assertThat(loaded.stream().filter(name -> !shipped.contains(name)).count())
                 .as("classes that %s lacks; run this test on JDK 25 with -Drewrite=true", SHIPPED)
                 .isLessThan(loaded.size() / 10);

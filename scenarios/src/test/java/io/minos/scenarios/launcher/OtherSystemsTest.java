@@ -27,7 +27,9 @@ class OtherSystemsTest {
     private Path busyBox() throws IOException {
         StoreRuns.assumeInstalled("busybox");
         Path bin = Files.createDirectory(directory.resolve("busybox"));
-        assertThat(Exec.ask(List.of("busybox", "--install", "-s", bin.toString()), Duration.ofMinutes(1)).status()).hasValue(0);
+        assertThat(Exec.ask(List.of("busybox", "--install", "-s", bin.toString()), Duration.ofMinutes(1))
+                        .status())
+                .hasValue(0);
         return bin;
     }
 
@@ -43,7 +45,8 @@ class OtherSystemsTest {
         Path bin = busyBox();
         MadeUpCheckout checkout = MadeUpCheckout.in(directory.resolve("checkout"));
         assertThat(run(checkout, bin.toString(), "check"))
-                .isEqualTo(new Ended(255, "", "minos: there is no bash on the PATH: please install it (Alpine: apk add bash)\n"));
+                .isEqualTo(new Ended(
+                        255, "", "minos: there is no bash on the PATH: please install it (Alpine: apk add bash)\n"));
         Files.createSymbolicLink(bin.resolve("bash"), Path.of("/bin/bash"));
 
         assertThat(run(checkout, bin.toString(), "check")).returns(0, Ended::code);
@@ -54,14 +57,28 @@ class OtherSystemsTest {
 
         MadeUpCheckout unpacked = SetupTest.installable(directory.resolve("unpacked"));
         for (int time = 0; time < 2; time++) {
-            Ended setup = run(unpacked, bin.toString(), "setup", "--prefix", directory.resolve("prefix").toString());
+            Ended setup = run(
+                    unpacked,
+                    bin.toString(),
+                    "setup",
+                    "--prefix",
+                    directory.resolve("prefix").toString());
             assertThat(setup.err()).isEmpty();
             assertThat(setup.out()).contains("Installed minos 7.8");
         }
     }
 
     @ParameterizedTest
-    @CsvSource({"run, 255", "hunt, 255", "'compare --targets a,b', 255", "run --help, 0", "check, 0", "gate, 0", "compare a b, 0", "serve, 0"})
+    @CsvSource({
+        "run, 255",
+        "hunt, 255",
+        "'compare --targets a,b', 255",
+        "run --help, 0",
+        "check, 0",
+        "gate, 0",
+        "compare a b, 0",
+        "serve, 0"
+    })
     void without_linux_only_the_commands_that_start_nodes_are_refused(String command, int code) throws Exception {
         ProcessBuilder launcher = MadeUpCheckout.packaged(directory).launcher("exit 100", command.split(" "));
         launcher.environment().put("OSTYPE", "darwin23");

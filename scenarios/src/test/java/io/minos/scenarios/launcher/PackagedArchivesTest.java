@@ -38,7 +38,10 @@ class PackagedArchivesTest {
 
     private void program(String name, String does) throws IOException {
         Path program = Files.createDirectories(minos.home().resolve("bin")).resolve(name);
-        assertThat(Files.writeString(program, "#!/bin/bash\n" + does + "\n").toFile().setExecutable(true)).isTrue();
+        assertThat(Files.writeString(program, "#!/bin/bash\n" + does + "\n")
+                        .toFile()
+                        .setExecutable(true))
+                .isTrue();
     }
 
     /** Runs a command, and returns when all that it left in the background has ended too: as long as it lives, it holds the lock. */
@@ -48,20 +51,32 @@ class PackagedArchivesTest {
         launcher.environment().put("XDG_CACHE_HOME", cache.getParent().toString());
         launcher.environment().put("JAVA_RECORDS", javaRecords);
         Ended ended = MadeUpCheckout.end(launcher.start());
-        assertThat(MadeUpCheckout.end(new ProcessBuilder("flock", "--timeout", "20", cache.resolve("lock").toString(), "true").start())).isEqualTo(WELL);
+        assertThat(MadeUpCheckout.end(new ProcessBuilder(
+                                "flock",
+                                "--timeout",
+                                "20",
+                                cache.resolve("lock").toString(),
+                                "true")
+                        .start()))
+                .isEqualTo(WELL);
         return ended;
     }
 
     /** The directories of archives, and what is in them. */
     private List<String> kept() throws IOException {
         try (Stream<Path> files = Files.walk(cache)) {
-            return files.filter(file -> !file.equals(cache) && !file.endsWith("lock")).map(file -> cache.relativize(file).toString().replaceFirst("-\\p{XDigit}+(/|$)", "$1")).sorted().toList();
+            return files.filter(file -> !file.equals(cache) && !file.endsWith("lock"))
+                    .map(file -> cache.relativize(file).toString().replaceFirst("-\\p{XDigit}+(/|$)", "$1"))
+                    .sorted()
+                    .toList();
         }
     }
 
     private Path archives() throws IOException {
         try (Stream<Path> files = Files.list(cache)) {
-            return files.filter(file -> file.getFileName().toString().startsWith("classes-7.8-")).findFirst().orElseThrow();
+            return files.filter(file -> file.getFileName().toString().startsWith("classes-7.8-"))
+                    .findFirst()
+                    .orElseThrow();
         }
     }
 
@@ -72,7 +87,8 @@ class PackagedArchivesTest {
         assertThat(kept()).containsExactly("classes-7.8-0123abcd", "classes-7.8-0123abcd/scenarios.jsa");
 
         assertThat(run("exit 1")).isEqualTo(WELL);
-        assertThat(minos.javaWords()).contains("-XX:SharedArchiveFile=" + archives().resolve("scenarios.jsa"));
+        assertThat(minos.javaWords())
+                .contains("-XX:SharedArchiveFile=" + archives().resolve("scenarios.jsa"));
         assertThat(archives().resolve("scenarios.jsa")).hasContent("archive");
     }
 
@@ -80,12 +96,19 @@ class PackagedArchivesTest {
     void the_first_node_makes_its_archive_before_it_starts_even_in_ci() throws Exception {
         Path asked = directory.resolve("asked");
         ProcessBuilder node = minos.launcher("exit 0", "node");
-        node.environment().putAll(Map.of("CI", "true", "XDG_CACHE_HOME", cache.getParent().toString(),
-                "JAVA_RECORDS", "echo >>'" + asked + "'"));
+        node.environment()
+                .putAll(Map.of(
+                        "CI",
+                        "true",
+                        "XDG_CACHE_HOME",
+                        cache.getParent().toString(),
+                        "JAVA_RECORDS",
+                        "echo >>'" + asked + "'"));
 
         for (int start = 0; start < 2; start++) {
             assertThat(MadeUpCheckout.end(node.start())).isEqualTo(WELL);
-            assertThat(minos.javaWords()).contains("-XX:SharedArchiveFile=" + archives().resolve("node.jsa"));
+            assertThat(minos.javaWords())
+                    .contains("-XX:SharedArchiveFile=" + archives().resolve("node.jsa"));
         }
         assertThat(asked).hasContent("\n");
     }
@@ -93,7 +116,9 @@ class PackagedArchivesTest {
     @Test
     void what_a_crash_left_and_old_ones_are_removed() throws Exception {
         for (int day = 5; day < 8; day++) {
-            Files.setLastModifiedTime(Files.createDirectories(cache.resolve("classes-7." + day + "-1")), FileTime.from(day, TimeUnit.DAYS));
+            Files.setLastModifiedTime(
+                    Files.createDirectories(cache.resolve("classes-7." + day + "-1")),
+                    FileTime.from(day, TimeUnit.DAYS));
         }
         Files.createDirectory(cache.resolve("junit-1"));
         run("");
@@ -101,14 +126,17 @@ class PackagedArchivesTest {
         Files.createDirectories(archives().resolve("making/run"));
         run("");
 
-        assertThat(kept()).containsExactly("classes-7.7", "classes-7.8-0123abcd", "classes-7.8-0123abcd/scenarios.jsa", "junit");
+        assertThat(kept())
+                .containsExactly("classes-7.7", "classes-7.8-0123abcd", "classes-7.8-0123abcd/scenarios.jsa", "junit");
     }
 
     @Test
     void another_command_goes_first() throws Exception {
         Path begun = directory.resolve("begun");
         // It reads its input as grep does, or a long list of processes would break the pipe.
-        program("grep", "cat >/dev/null; [ -e '" + begun + "' ]"); // Minos is at work as soon as an archive is being made
+        program(
+                "grep",
+                "cat >/dev/null; [ -e '" + begun + "' ]"); // Minos is at work as soon as an archive is being made
         assertThat(run("touch '" + begun + "'; exec /bin/sleep 60")).isEqualTo(WELL);
 
         assertThat(begun).exists();
@@ -151,7 +179,10 @@ class PackagedArchivesTest {
     void no_place_for_them_is_no_error() throws Exception {
         ProcessBuilder launcher = minos.launcher("exit 100", "scenarios");
         launcher.environment().remove("CI");
-        launcher.environment().put("XDG_CACHE_HOME", Files.createFile(directory.resolve("no directory")).toString());
+        launcher.environment()
+                .put(
+                        "XDG_CACHE_HOME",
+                        Files.createFile(directory.resolve("no directory")).toString());
 
         assertThat(MadeUpCheckout.end(launcher.start())).isEqualTo(WELL);
     }

@@ -34,7 +34,8 @@ class PackagedLauncherTest {
 
         List<String> words = minos.javaWords();
         String lib = minos.home().resolve("lib") + "/";
-        assertThat(words.get(words.indexOf("-cp") + 1)).isEqualTo(lib + "scenarios-7.8.jar:" + lib + "some-1.jar:" + lib + "other-2.jar");
+        assertThat(words.get(words.indexOf("-cp") + 1))
+                .isEqualTo(lib + "scenarios-7.8.jar:" + lib + "some-1.jar:" + lib + "other-2.jar");
         assertThat(words).contains("-Dminos.commit=4567ef", "-Dminos.home=" + minos.home());
         assertThat(minos.builds()).isEmpty();
         assertThat(minos.home().resolve("target")).doesNotExist();
@@ -43,7 +44,8 @@ class PackagedLauncherTest {
     @Test
     void bugs_to_plant_come_out_of_the_same_directory_and_take_no_jdk() throws Exception {
         assertThat(minos.run("exit 0", "--mutant", "some-bug", "node").code()).isZero();
-        assertThat(minos.javaWords()).contains("-javaagent:" + minos.home().resolve("lib/node-mutants-7.8.jar") + "=some-bug");
+        assertThat(minos.javaWords())
+                .contains("-javaagent:" + minos.home().resolve("lib/node-mutants-7.8.jar") + "=some-bug");
 
         assertThat(minos.run("exit 100", "sim", "mutants").code()).isZero();
         assertThat(minos.javaWords()).contains("-javaagent:" + minos.home().resolve("lib/byte-buddy-agent-3.jar"));
@@ -52,7 +54,11 @@ class PackagedLauncherTest {
     @ParameterizedTest
     @ValueSource(strings = {"build", "test", "package", "release"})
     void what_needs_sources_says_so_in_one_line(String command) throws Exception {
-        assertThat(minos.run("exit 100", command)).isEqualTo(new Ended(Cli.USAGE, "", "minos: \"" + command + "\" needs a checkout of Minos, and this is a package\n"));
+        assertThat(minos.run("exit 100", command))
+                .isEqualTo(new Ended(
+                        Cli.USAGE,
+                        "",
+                        "minos: \"" + command + "\" needs a checkout of Minos, and this is a package\n"));
     }
 
     @Test
@@ -68,11 +74,14 @@ class PackagedLauncherTest {
     void it_is_known_by_the_name_it_was_called_by() throws Exception {
         assertThat(minos.run("exit 100", "--version").out()).isEqualTo("minos 7.8 (4567ef)\n");
 
-        Path linked = Files.createSymbolicLink(Files.createDirectory(directory.resolve("bin")).resolve("minos"), minos.home().resolve("minos"));
+        Path linked = Files.createSymbolicLink(
+                Files.createDirectory(directory.resolve("bin")).resolve("minos"),
+                minos.home().resolve("minos"));
         ProcessBuilder onPath = minos.launcher("exit 100").command("env", "minos", "bench");
         onPath.environment().merge("PATH", linked.getParent() + ":", (path, ours) -> ours + path);
         assertThat(MadeUpCheckout.end(onPath.start()).code()).isZero();
-        assertThat(minos.javaWords()).contains("-Dminos.command=minos")
+        assertThat(minos.javaWords())
+                .contains("-Dminos.command=minos")
                 .anyMatch(word -> word.endsWith(":" + minos.home().resolve("lib/minos-7.8-bench.jar")));
     }
 }

@@ -25,6 +25,7 @@ class ReleaseCommandTest {
 
     @TempDir
     Path directory;
+
     private MadeUpCheckout checkout;
     private Path release;
 
@@ -39,7 +40,8 @@ class ReleaseCommandTest {
 
     private void shell(String script) throws Exception {
         String git = "git() { command git -c user.name=test -c user.email=test@example.com \"$@\"; }; ";
-        var builder = new ProcessBuilder("bash", "-ec", git + script).directory(checkout.home().toFile());
+        var builder = new ProcessBuilder("bash", "-ec", git + script)
+                .directory(checkout.home().toFile());
         builder.environment().put("GIT_CONFIG_GLOBAL", "/dev/null");
         Ended ended = MadeUpCheckout.end(builder.start());
         assertThat(ended.code()).as(ended.err()).isZero();

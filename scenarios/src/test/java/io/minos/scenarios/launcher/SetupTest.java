@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SetupTest {
     @TempDir
     Path directory;
+
     private MadeUpCheckout unpacked;
     private Path prefix;
 
@@ -51,8 +52,10 @@ class SetupTest {
         Ended ended = setup();
 
         assertThat(ended.code()).as(ended.err()).isZero();
-        assertThat(ended.out()).contains("Installed minos 7.8 (4567ef) as " + prefix.resolve("bin/minos"), "export PATH=");
-        assertThat(prefix.resolve("bin/minos").toRealPath()).isEqualTo(prefix.toRealPath().resolve("share/minos/minos"));
+        assertThat(ended.out())
+                .contains("Installed minos 7.8 (4567ef) as " + prefix.resolve("bin/minos"), "export PATH=");
+        assertThat(prefix.resolve("bin/minos").toRealPath())
+                .isEqualTo(prefix.toRealPath().resolve("share/minos/minos"));
         assertThat(prefix.resolve("share/minos/README.md")).hasContent("the manual");
     }
 

@@ -33,7 +33,8 @@ class ClusterPageTest {
     @Test
     void the_tables_of_cluster_are_generated() throws IOException {
         Section<?> general = Section.of("general");
-        List<String> ofProgram = ProgramKeys.SECTION.keys().stream().map(Key::name).toList();
+        List<String> ofProgram =
+                ProgramKeys.SECTION.keys().stream().map(Key::name).toList();
         CLUSTER.keys().stream().filter(key -> !ofProgram.contains(key.name())).forEach(general::key);
         Section<?> operators = inner(CLUSTER, "operators");
         Set<Section<?>> apart = FormatTables.sections(CLUSTER);
@@ -49,8 +50,11 @@ class ClusterPageTest {
         assertGenerated(PAGE, "compose", FormatTables.of("compose.", inner(CLUSTER, "compose"), apart));
         assertGenerated(PAGE, "maelstrom", FormatTables.of("maelstrom.", inner(CLUSTER, "maelstrom"), apart));
 
-        assertThat(Files.readString(PAGE)).contains(FormatTables.sections(CLUSTER).stream()
-                .flatMap(section -> section.keys().stream()).map(FormatTables::row).toList());
+        assertThat(Files.readString(PAGE))
+                .contains(FormatTables.sections(CLUSTER).stream()
+                        .flatMap(section -> section.keys().stream())
+                        .map(FormatTables::row)
+                        .toList());
     }
 
     @Test
@@ -60,11 +64,14 @@ class ClusterPageTest {
 
     @Test
     void every_example_can_be_read() throws IOException {
-        assertThat(examples(PAGE, "cluster")).isNotEmpty().allSatisfy(example ->
-                assertThat(ScenarioFile.parse("cluster.md", SMALL + example).cluster())
+        assertThat(examples(PAGE, "cluster"))
+                .isNotEmpty()
+                .allSatisfy(example -> assertThat(ScenarioFile.parse("cluster.md", SMALL + example)
+                                .cluster())
                         .isNotEqualTo(ScenarioFile.parse("small", SMALL).cluster()));
-        assertThat(examples(SIMULATOR, "simulation")).isNotEmpty().allSatisfy(example ->
-                assertThat(SimulatedScenarioFile.parse("simulator.md", SMALL + example))
+        assertThat(examples(SIMULATOR, "simulation"))
+                .isNotEmpty()
+                .allSatisfy(example -> assertThat(SimulatedScenarioFile.parse("simulator.md", SMALL + example))
                         .isNotEqualTo(SimulatedScenarioFile.parse("small", SMALL)));
     }
 
@@ -72,16 +79,27 @@ class ClusterPageTest {
     void a_file_can_name_exactly_the_workloads_and_topologies_of_maelstrom() {
         assertThat(MaelstromSection.WORKLOADS).isEqualTo(Workloads.names());
         assertThat(MaelstromSection.TOPOLOGIES)
-                .isEqualTo(Stream.of(Topology.values()).map(each -> each.name().toLowerCase(Locale.ROOT)).toList());
+                .isEqualTo(Stream.of(Topology.values())
+                        .map(each -> each.name().toLowerCase(Locale.ROOT))
+                        .toList());
     }
 
     private static List<String> examples(Path page, String section) throws IOException {
-        return Pattern.compile("(?s)```yaml\n(" + section + ":.*?)```").matcher(Files.readString(page)).results()
-                .map(found -> found.group(1)).toList();
+        return Pattern.compile("(?s)```yaml\n(" + section + ":.*?)```")
+                .matcher(Files.readString(page))
+                .results()
+                .map(found -> found.group(1))
+                .toList();
     }
 
     private static Section<?> inner(Section<?> outer, String name) {
-        return outer.keys().stream().filter(key -> key.name().equals(name)).findFirst().orElseThrow()
-                .type().nested().get(0).section();
+        return outer.keys().stream()
+                .filter(key -> key.name().equals(name))
+                .findFirst()
+                .orElseThrow()
+                .type()
+                .nested()
+                .get(0)
+                .section();
     }
 }

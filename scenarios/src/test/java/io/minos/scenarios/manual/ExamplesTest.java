@@ -28,7 +28,8 @@ import picocli.CommandLine;
 class ExamplesTest {
     private static final Path EXAMPLES = Manual.ROOT.resolve("examples");
     private static final CommandLine PARSER = new CommandLine(new Main());
-    private static final Pattern COMMAND = Pattern.compile("(?:(?<![\\w/])(?:\\./)?minos|args:) ((?:campaign|hunt|merge|run|gate) [^\"|\n]*)");
+    private static final Pattern COMMAND =
+            Pattern.compile("(?:(?<![\\w/])(?:\\./)?minos|args:) ((?:campaign|hunt|merge|run|gate) [^\"|\n]*)");
 
     private static JsonNode yaml(String file) throws Exception {
         return new YAMLMapper().readTree(EXAMPLES.resolve(file).toFile());
@@ -37,7 +38,8 @@ class ExamplesTest {
     @Test
     void the_suite_is_one() {
         assertThat(SuiteFile.read(EXAMPLES.resolve("suite.yaml")).runs()).hasSize(40);
-        assertThat(SuiteFile.read(EXAMPLES.resolve("ci/pull-request.yaml")).runs()).hasSize(2);
+        assertThat(SuiteFile.read(EXAMPLES.resolve("ci/pull-request.yaml")).runs())
+                .hasSize(2);
     }
 
     @Test
@@ -46,17 +48,31 @@ class ExamplesTest {
                 .collect(Collectors.toMap(run -> run.scenario().name(), run -> 1, Integer::sum));
 
         String policy = ScenarioFile.text(EXAMPLES.resolve("policy.yaml"));
-        assertThat(PolicyFile.parse("policy.yaml", policy, check -> false).scenarios()).isEqualTo(planned);
+        assertThat(PolicyFile.parse("policy.yaml", policy, check -> false).scenarios())
+                .isEqualTo(planned);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"github-actions.yaml", "github-verdict.yaml", "github-hunt.yaml",
-            "gitlab-ci.yml", "kubernetes-job.yaml", "slurm.sbatch"})
+    @ValueSource(
+            strings = {
+                "github-actions.yaml",
+                "github-verdict.yaml",
+                "github-hunt.yaml",
+                "gitlab-ci.yml",
+                "kubernetes-job.yaml",
+                "slurm.sbatch"
+            })
     void the_commands_are_understood(String file) throws Exception {
-        List<String> commands = COMMAND.matcher(Files.readString(EXAMPLES.resolve(file))).results()
-                .map(found -> found.group(1).strip() + (found.group().startsWith("args:") ? " --out verdict" : "")).toList();
+        List<String> commands = COMMAND.matcher(Files.readString(EXAMPLES.resolve(file)))
+                .results()
+                .map(found -> found.group(1).strip() + (found.group().startsWith("args:") ? " --out verdict" : ""))
+                .toList();
 
-        assertThat(commands).isNotEmpty().allSatisfy(command -> assertThat(PARSER.parseArgs(command.split(" ")).hasSubcommand()).isTrue());
+        assertThat(commands)
+                .isNotEmpty()
+                .allSatisfy(command -> assertThat(
+                                PARSER.parseArgs(command.split(" ")).hasSubcommand())
+                        .isTrue());
     }
 
     @ParameterizedTest
@@ -66,7 +82,9 @@ class ExamplesTest {
 
         assertThat(ScenarioFile.read(scenario).faults()).isNotEmpty();
         assertThat(scenario.getParent().toFile().list()).containsExactlyInAnyOrder(store + ".yaml", "adapter.py");
-        assertThat(Files.readAllLines(scenario).size() + Files.readAllLines(scenario.resolveSibling("adapter.py")).size())
+        assertThat(Files.readAllLines(scenario).size()
+                        + Files.readAllLines(scenario.resolveSibling("adapter.py"))
+                                .size())
                 .isLessThanOrEqualTo(60);
     }
 
@@ -76,7 +94,9 @@ class ExamplesTest {
 
         assertThat(job.path("completionMode").asText()).isEqualTo("Indexed");
         assertThat(job.at("/template/spec/containers/0/env/0/name").asText()).isEqualTo("JOB_COMPLETIONS");
-        assertThat(job.at("/template/spec/containers/0/env/0/value").asInt()).isEqualTo(job.path("completions").asInt()).isPositive();
+        assertThat(job.at("/template/spec/containers/0/env/0/value").asInt())
+                .isEqualTo(job.path("completions").asInt())
+                .isPositive();
     }
 
     @Test
@@ -88,9 +108,22 @@ class ExamplesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"io-points.yaml", "crash-before-wal.yaml", "crash-in-compaction.yaml", "crash-in-defragmentation.yaml",
-        "faults.yaml", "files.yaml", "links.yaml", "packets.yaml", "operators.yaml", "disks.yaml", "failpoints.yaml",
-            "experiment.yaml", "episodes.yaml"})
+    @ValueSource(
+            strings = {
+                "io-points.yaml",
+                "crash-before-wal.yaml",
+                "crash-in-compaction.yaml",
+                "crash-in-defragmentation.yaml",
+                "faults.yaml",
+                "files.yaml",
+                "links.yaml",
+                "packets.yaml",
+                "operators.yaml",
+                "disks.yaml",
+                "failpoints.yaml",
+                "experiment.yaml",
+                "episodes.yaml"
+            })
     void a_scenario_is_fit_for_real_nodes_and_is_read_as_it_is_written(String file) {
         Scenario scenario = ScenarioFile.read(EXAMPLES.resolve(file));
         ScenarioValidator.checked(scenario, file);

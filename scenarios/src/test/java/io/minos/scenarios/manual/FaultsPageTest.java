@@ -28,26 +28,36 @@ class FaultsPageTest {
         assertThat(code).as(out.toString()).isZero();
         assertThat(out.toString()).as("the help in its definition").containsOnlyOnce("\nEvidence: ");
         String example = out.toString().substring(out.toString().indexOf("\nfaults:"));
-        assertThat(ScenarioFile.parse("pasted", "name: pasted\nworkloads: [{kind: register}]" + example).faults()).containsExactly(kind.example());
+        assertThat(ScenarioFile.parse("pasted", "name: pasted\nworkloads: [{kind: register}]" + example)
+                        .faults())
+                .containsExactly(kind.example());
     }
 
     /** A change of what a store or a place offers shows in this golden file. */
     @Test
     void the_matrix_is_the_one_that_the_declarations_give() throws IOException {
         Path page = Manual.ROOT.resolve("scenarios/src/test/testdata/fault-matrix.txt");
-        String expected = FaultMatrix.of(Stores.all().stream().filter(kind -> !kind.name().equals("toy")).toList());
+        String expected = FaultMatrix.of(
+                Stores.all().stream().filter(kind -> !kind.name().equals("toy")).toList());
         if (Boolean.getBoolean("rewrite")) {
             Files.writeString(page, expected);
         }
-        assertThat(Files.readString(page)).as("run this test with -Drewrite=true").isEqualTo(expected);
+        assertThat(Files.readString(page))
+                .as("run this test with -Drewrite=true")
+                .isEqualTo(expected);
     }
 
     @Test
     void the_command_lists_every_kind_and_knows_no_others() {
         var out = new StringWriter();
-        assertThat(Cli.execute(new String[] {"faults"}, new PrintWriter(out), new PrintWriter(out))).isZero();
-        assertThat(FaultKind.values()).allSatisfy(kind -> assertThat(out.toString()).contains("\n  " + kind.text() + " ").contains(kind.deed().substring(0, kind.deed().indexOf(' '))));
-        assertThat(Cli.execute(new String[] {"faults", "earthquake"}, new PrintWriter(out), new PrintWriter(out))).isEqualTo(Cli.USAGE);
+        assertThat(Cli.execute(new String[] {"faults"}, new PrintWriter(out), new PrintWriter(out)))
+                .isZero();
+        assertThat(FaultKind.values())
+                .allSatisfy(kind -> assertThat(out.toString())
+                        .contains("\n  " + kind.text() + " ")
+                        .contains(kind.deed().substring(0, kind.deed().indexOf(' '))));
+        assertThat(Cli.execute(new String[] {"faults", "earthquake"}, new PrintWriter(out), new PrintWriter(out)))
+                .isEqualTo(Cli.USAGE);
     }
 
     @ParameterizedTest

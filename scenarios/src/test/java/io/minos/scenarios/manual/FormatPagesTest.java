@@ -20,9 +20,30 @@ class FormatPagesTest {
 
     @Test
     void the_keys_of_a_profile_are_those_of_the_code() throws IOException {
-        assertTables("profile.md", FileFormat.PROFILE, Map.of("guarantees", "guarantees.", "time", "time.",
-                "settings", "settings.", "logs", "logs.", "state", "", "knownBug", "", "circumstance", "",
-                "resources", "resources.", "query", "", "terms", "terms."));
+        assertTables(
+                "profile.md",
+                FileFormat.PROFILE,
+                Map.of(
+                        "guarantees",
+                        "guarantees.",
+                        "time",
+                        "time.",
+                        "settings",
+                        "settings.",
+                        "logs",
+                        "logs.",
+                        "state",
+                        "",
+                        "knownBug",
+                        "",
+                        "circumstance",
+                        "",
+                        "resources",
+                        "resources.",
+                        "query",
+                        "",
+                        "terms",
+                        "terms."));
     }
 
     @Test
@@ -39,19 +60,28 @@ class FormatPagesTest {
     @ParameterizedTest
     @EnumSource(FileFormat.class)
     void the_reference_has_a_row_for_every_key(FileFormat format) {
-        String reference = Manual.pages().stream().filter(page -> page.startsWith("docs/reference")).map(Manual::text)
+        String reference = Manual.pages().stream()
+                .filter(page -> page.startsWith("docs/reference"))
+                .map(Manual::text)
                 .collect(Collectors.joining());
 
-        assertThat(FormatTables.sections(format.keys()).stream().flatMap(section -> section.keys().stream())
-                .map(FormatTables::row).distinct().filter(row -> !reference.contains(row))).isEmpty();
+        assertThat(FormatTables.sections(format.keys()).stream()
+                        .flatMap(section -> section.keys().stream())
+                        .map(FormatTables::row)
+                        .distinct()
+                        .filter(row -> !reference.contains(row)))
+                .isEmpty();
     }
 
     /** @param prefixes names the sections that have tables of their own, with what stands before their keys there */
     private static void assertTables(String page, FileFormat format, Map<String, String> prefixes) throws IOException {
         List<Section<?>> apart = FormatTables.sections(format.keys()).stream()
-                .filter(section -> section.equals(format.keys()) || prefixes.containsKey(section.name())).toList();
+                .filter(section -> section.equals(format.keys()) || prefixes.containsKey(section.name()))
+                .toList();
         for (Section<?> section : apart) {
-            GeneratedPart.assertGenerated(REFERENCE.resolve(page), section.name(),
+            GeneratedPart.assertGenerated(
+                    REFERENCE.resolve(page),
+                    section.name(),
                     FormatTables.of(prefixes.getOrDefault(section.name(), ""), section, apart));
         }
     }

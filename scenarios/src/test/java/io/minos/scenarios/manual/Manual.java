@@ -20,6 +20,7 @@ public final class Manual {
     private static final Set<String> OTHERS_DIRECTORIES = Set.of("target", "runs", ".git", "node_modules");
     /** A summary that a test expects is no page. */
     private static final String SUMMARY = ".summary.md";
+
     private static final Pattern COMMENT = Pattern.compile("\\s+# .*");
     private static final Pattern CONTINUED = Pattern.compile("\\s*\\\\$");
 
@@ -35,7 +36,9 @@ public final class Manual {
 
     /** By their paths within the project. */
     static List<Path> pages() {
-        return files().stream().filter(file -> file.toString().endsWith(".md") && !file.toString().endsWith(SUMMARY))
+        return files().stream()
+                .filter(file ->
+                        file.toString().endsWith(".md") && !file.toString().endsWith(SUMMARY))
                 .toList();
     }
 
@@ -76,15 +79,20 @@ public final class Manual {
 
     /** What the pages tell people to type. A block that begins with {@code #!} is a script, and none of these. */
     static List<Command> commands() {
-        return pages().stream().flatMap(page -> blocks(page).stream().filter(block -> block.get(0).equals(SHELL) && !block.get(1).startsWith("#!"))
-                .flatMap(block -> commands(page, block.subList(1, block.size())).stream())).toList();
+        return pages().stream()
+                .flatMap(page -> blocks(page).stream()
+                        .filter(block ->
+                                block.get(0).equals(SHELL) && !block.get(1).startsWith("#!"))
+                        .flatMap(block -> commands(page, block.subList(1, block.size())).stream()))
+                .toList();
     }
 
     private static List<Command> commands(Path page, List<String> block) {
         List<Command> commands = new ArrayList<>();
         StringBuilder begun = new StringBuilder();
         for (String line : block) {
-            begun.append(COMMENT.matcher(CONTINUED.matcher(line).replaceFirst(" ")).replaceFirst(""));
+            begun.append(
+                    COMMENT.matcher(CONTINUED.matcher(line).replaceFirst(" ")).replaceFirst(""));
             if (!CONTINUED.matcher(line).find()) {
                 commands.add(new Command(page, begun.toString().strip().replaceAll("\\s+", " ")));
                 begun.setLength(0);

@@ -65,7 +65,8 @@ class ManualCommandsTest {
             "(python3|go|java) ", "records a history; RecordTest",
             "./minos sim mutants(?! --list)", "hunts for minutes; MutantSearchTest",
             "./minos sim shrink ", "needs a seed that fails; ScenarioShrinkerTest",
-            "./minos check history.edn --model cas-register --cross-check knossos", "Knossos is not part of the build; KnossosTest",
+            "./minos check history.edn --model cas-register --cross-check knossos",
+                    "Knossos is not part of the build; KnossosTest",
             "./minos compare --targets ", "runs stores for minutes; CompareCommandTest",
             "./minos serve", "waits for a browser; LauncherProcessTest",
             "./minos bench", "measures for minutes; RealEtcdTest, LinearBenchTest, TxnBenchTest, WitnessBenchTest",
@@ -119,7 +120,8 @@ class ManualCommandsTest {
             "--out gate", "--out DIR/gate");
 
     private static final Map<String, String> FILES = Map.of(
-            "small.yaml", "name: small\nduration: 2s\nseed: 7\nworkloads: [{kind: register}]\nfaults: [{kind: kill, at: 500ms, for: 500ms}]\n",
+            "small.yaml",
+                    "name: small\nduration: 2s\nseed: 7\nworkloads: [{kind: register}]\nfaults: [{kind: kill, at: 500ms, for: 500ms}]\n",
             "baseline.yaml", "accepted: []\n",
             "bin/etcd", "a build",
             "policy.yaml", """
@@ -128,15 +130,19 @@ class ManualCommandsTest {
                       - {doubt: older-minos, reason: the run is made up, owner: test, until: 2999-01-01}
                       - {doubt: missing-history, reason: the run is made up, owner: test, until: 2999-01-01}
                     """,
-            "judged/run/result.json", "{\"formatVersion\": 1, \"verdict\": \"valid\", \"reason\": \"\", \"run\": {\"scenario\": \"small\", "
-                    + "\"target\": \"etcd\", \"targetVersion\": \"3.6.17\", "
-                    + "\"targetSha256\": \"" + Sha256.ofText("a build") + "\"}, "
-                    + "\"faults\": [{\"id\": \"f1\", \"kind\": \"kill\", \"effective\": true}], "
-                    + "\"checks\": [{\"check\": \"set\", \"promise\": \"\", \"verdict\": \"valid\", \"reason\": \"\"}], \"availability\": {}, \"counts\": {}}",
-            "registers.edn", "{:process 0, :type :invoke, :f :write, :value 1}\n{:process 0, :type :ok, :f :write, :value 1}\n",
-            "lists.edn", "{:process 0, :type :ok, :f :txn, :value [[:append :x 1]]}\n{:process 1, :type :ok, :f :txn, :value [[:r :x [1]]]}\n",
-            "registers.json", "[{\"process\": 0, \"type\": \"ok\", \"f\": \"txn\", \"value\": [[\"w\", \"x\", 1]]},"
-                    + " {\"process\": 1, \"type\": \"ok\", \"f\": \"txn\", \"value\": [[\"r\", \"x\", 1]]}]\n",
+            "judged/run/result.json",
+                    "{\"formatVersion\": 1, \"verdict\": \"valid\", \"reason\": \"\", \"run\": {\"scenario\": \"small\", "
+                            + "\"target\": \"etcd\", \"targetVersion\": \"3.6.17\", "
+                            + "\"targetSha256\": \"" + Sha256.ofText("a build") + "\"}, "
+                            + "\"faults\": [{\"id\": \"f1\", \"kind\": \"kill\", \"effective\": true}], "
+                            + "\"checks\": [{\"check\": \"set\", \"promise\": \"\", \"verdict\": \"valid\", \"reason\": \"\"}], \"availability\": {}, \"counts\": {}}",
+            "registers.edn",
+                    "{:process 0, :type :invoke, :f :write, :value 1}\n{:process 0, :type :ok, :f :write, :value 1}\n",
+            "lists.edn",
+                    "{:process 0, :type :ok, :f :txn, :value [[:append :x 1]]}\n{:process 1, :type :ok, :f :txn, :value [[:r :x [1]]]}\n",
+            "registers.json",
+                    "[{\"process\": 0, \"type\": \"ok\", \"f\": \"txn\", \"value\": [[\"w\", \"x\", 1]]},"
+                            + " {\"process\": 1, \"type\": \"ok\", \"f\": \"txn\", \"value\": [[\"r\", \"x\", 1]]}]\n",
             "jepsen.log", "INFO  jepsen.util - 0 :invoke :read nil\nINFO  jepsen.util - 0 :ok :read 0\n",
             "run/history.jsonl", """
                     {"index":0,"time":0,"process":"runner","type":"info","f":"run","value":{"historyVersion":1}}
@@ -151,8 +157,22 @@ class ManualCommandsTest {
                     """);
 
     /** By a word of a command, the program without which Minos refuses that command. */
-    private static final Map<String, String> PROGRAMS = table("consul", "consul", "mongodb", "mongod", "kine", "kine", "kubernetes/", "kube-apiserver",
-            "nats", "nats-server", "redis|overload", "redis-server", "etcd|attach(?! jdbc)", "etcd");
+    private static final Map<String, String> PROGRAMS = table(
+            "consul",
+            "consul",
+            "mongodb",
+            "mongod",
+            "kine",
+            "kine",
+            "kubernetes/",
+            "kube-apiserver",
+            "nats",
+            "nats-server",
+            "redis|overload",
+            "redis-server",
+            "etcd|attach(?! jdbc)",
+            "etcd");
+
     private static final CommandLine PARSER = new CommandLine(new Main()).setCaseInsensitiveEnumValuesAllowed(true);
     private static final Pattern MUTANT = Pattern.compile("--mutant (\\S+) ");
     private static final Pattern TEST = Pattern.compile("\\b\\w+Test\\b");
@@ -178,11 +198,15 @@ class ManualCommandsTest {
     }
 
     private static Optional<String> notRun(Command command) {
-        return NOT_RUN.keySet().stream().filter(beginning -> Pattern.compile(beginning).matcher(command.text()).lookingAt()).findFirst();
+        return NOT_RUN.keySet().stream()
+                .filter(beginning ->
+                        Pattern.compile(beginning).matcher(command.text()).lookingAt())
+                .findFirst();
     }
 
     static Stream<Command> run() {
-        return Manual.commands().stream().filter(command -> notRun(command).isEmpty() && !command.page().equals(TutorialTest.PAGE));
+        return Manual.commands().stream()
+                .filter(command -> notRun(command).isEmpty() && !command.page().equals(TutorialTest.PAGE));
     }
 
     @ParameterizedTest
@@ -190,7 +214,8 @@ class ManualCommandsTest {
     @Tag("programs")
     void it_runs(Command command) {
         assertThat(command.text()).startsWith(Manual.LAUNCHER);
-        PROGRAMS.entrySet().stream().filter(need -> command.text().matches("\\./minos run .*(" + need.getKey() + ").*"))
+        PROGRAMS.entrySet().stream()
+                .filter(need -> command.text().matches("\\./minos run .*(" + need.getKey() + ").*"))
                 .forEach(need -> StoreRuns.assumeInstalled(need.getValue()));
         String line = command.text().substring(Manual.LAUNCHER.length()).replaceFirst(" > \\S+$", "");
         for (Map.Entry<String, String> standIn : STAND_INS.entrySet()) {
@@ -199,7 +224,8 @@ class ManualCommandsTest {
         var out = new StringWriter();
         var err = new StringWriter();
 
-        int code = Cli.execute(words(line.replace("DIR/", directory + "/")), new PrintWriter(out), new PrintWriter(err));
+        int code =
+                Cli.execute(words(line.replace("DIR/", directory + "/")), new PrintWriter(out), new PrintWriter(err));
 
         assertThat(code).as(line + "\n" + out + err).isZero();
         assertThat(out.toString()).isNotBlank();
@@ -212,20 +238,45 @@ class ManualCommandsTest {
 
     @Test
     void what_is_not_run_is_in_the_manual_and_the_tests_in_its_place_exist() throws IOException {
-        Set<String> needed = Manual.commands().stream().flatMap(command -> notRun(command).stream()).collect(Collectors.toSet());
+        Set<String> needed = Manual.commands().stream()
+                .flatMap(command -> notRun(command).stream())
+                .collect(Collectors.toSet());
         assertThat(needed).isEqualTo(NOT_RUN.keySet());
 
-        Stream<String> ofMaven = Manual.commands().stream().map(Command::text).filter(text -> text.startsWith("mvn ")).map(text -> text.replaceAll("'\\*\\w+\\*Test,|-D[a-z]+\\.\\S+", ""));
-        Set<String> named = Stream.concat(NOT_RUN.values().stream(), ofMaven).flatMap(text -> TEST.matcher(text).results().map(MatchResult::group)).collect(Collectors.toSet());
+        Stream<String> ofMaven = Manual.commands().stream()
+                .map(Command::text)
+                .filter(text -> text.startsWith("mvn "))
+                .map(text -> text.replaceAll("'\\*\\w+\\*Test,|-D[a-z]+\\.\\S+", ""));
+        Set<String> named = Stream.concat(NOT_RUN.values().stream(), ofMaven)
+                .flatMap(text -> TEST.matcher(text).results().map(MatchResult::group))
+                .collect(Collectors.toSet());
         named.removeAll(tests());
         assertThat(named).isEmpty();
     }
 
     private static Set<String> tests() throws IOException {
-        try (Stream<Path> files = Stream.of("checker", "client", "nemesis", "node/core", "node/sim", "node/server", "node/mutants", "reports", "scenarios",
-                "scenarios/store-api", "scenarios/stores", "scenarios/runner", "scenarios/sim", "scenarios/bench", "scenarios/cli")
-                .map(module -> Manual.ROOT.resolve(module).resolve("src/test/java")).flatMap(ManualCommandsTest::walk)) {
-            return files.map(file -> file.getFileName().toString()).filter(name -> name.endsWith("Test.java")).map(name -> name.replace(".java", "")).collect(Collectors.toSet());
+        try (Stream<Path> files = Stream.of(
+                        "checker",
+                        "client",
+                        "nemesis",
+                        "node/core",
+                        "node/sim",
+                        "node/server",
+                        "node/mutants",
+                        "reports",
+                        "scenarios",
+                        "scenarios/store-api",
+                        "scenarios/stores",
+                        "scenarios/runner",
+                        "scenarios/sim",
+                        "scenarios/bench",
+                        "scenarios/cli")
+                .map(module -> Manual.ROOT.resolve(module).resolve("src/test/java"))
+                .flatMap(ManualCommandsTest::walk)) {
+            return files.map(file -> file.getFileName().toString())
+                    .filter(name -> name.endsWith("Test.java"))
+                    .map(name -> name.replace(".java", ""))
+                    .collect(Collectors.toSet());
         }
     }
 
@@ -239,13 +290,20 @@ class ManualCommandsTest {
 
     @Test
     void no_command_stands_in_a_block_that_is_not_marked_as_shell() {
-        assertThat(Manual.pages()).allSatisfy(page -> assertThat(Manual.blocks(page)).filteredOn(block -> !block.get(0).equals("```sh"))
-                .allSatisfy(block -> assertThat(block).noneMatch(line -> line.matches("(\\./minos|mvn|curl|git) .*"))));
+        assertThat(Manual.pages())
+                .allSatisfy(page -> assertThat(Manual.blocks(page))
+                        .filteredOn(block -> !block.get(0).equals("```sh"))
+                        .allSatisfy(block ->
+                                assertThat(block).noneMatch(line -> line.matches("(\\./minos|mvn|curl|git) .*"))));
     }
 
     static Stream<String> understood() {
-        return Manual.commands().stream().filter(command -> notRun(command).isPresent()).map(Command::text).filter(text -> text.contains(Manual.LAUNCHER))
-                .map(text -> text.substring(text.indexOf(Manual.LAUNCHER) + Manual.LAUNCHER.length()).replaceFirst(" (&|> \\S+)$", ""));
+        return Manual.commands().stream()
+                .filter(command -> notRun(command).isPresent())
+                .map(Command::text)
+                .filter(text -> text.contains(Manual.LAUNCHER))
+                .map(text -> text.substring(text.indexOf(Manual.LAUNCHER) + Manual.LAUNCHER.length())
+                        .replaceFirst(" (&|> \\S+)$", ""));
     }
 
     /** What is not run is at least known, with all its flags. */
@@ -253,12 +311,19 @@ class ManualCommandsTest {
     @MethodSource("understood")
     void it_is_understood(String command) throws Exception {
         String line = MUTANT.matcher(command).replaceFirst("");
-        assertThat(MUTANT.matcher(command).results().map(found -> found.group(1))).isSubsetOf(MutantSearch.catalogue().stream().map(MutantSearch.KnownBug::id).toList());
-        String verbs = Arrays.stream(words(line)).takeWhile(word -> word.matches("[a-z]+")).collect(Collectors.joining(" "));
+        assertThat(MUTANT.matcher(command).results().map(found -> found.group(1)))
+                .isSubsetOf(MutantSearch.catalogue().stream()
+                        .map(MutantSearch.KnownBug::id)
+                        .toList());
+        String verbs = Arrays.stream(words(line))
+                .takeWhile(word -> word.matches("[a-z]+"))
+                .collect(Collectors.joining(" "));
 
         if (verbs.equals("node")) {
-            assertThat(NodeConfig.parse(List.of(words(line)).subList(1, words(line).length), Map.of())).isInstanceOf(Invocation.Run.class);
-        } else if (verbs.startsWith("node") || Set.of("build", "test", "package", "install").contains(verbs)) {
+            assertThat(NodeConfig.parse(List.of(words(line)).subList(1, words(line).length), Map.of()))
+                    .isInstanceOf(Invocation.Run.class);
+        } else if (verbs.startsWith("node")
+                || Set.of("build", "test", "package", "install").contains(verbs)) {
             assertThat(launcherUsage()).anyMatch(usage -> usage.startsWith("  " + verbs + " "));
         } else {
             assertThat(PARSER.parseArgs(words(line)).hasSubcommand()).isTrue();
@@ -267,7 +332,8 @@ class ManualCommandsTest {
 
     private static List<String> launcherUsage() {
         var printed = new StringWriter();
-        assertThat(Cli.execute(new String[] {"help", "all"}, new PrintWriter(printed), new PrintWriter(printed))).isZero();
+        assertThat(Cli.execute(new String[] {"help", "all"}, new PrintWriter(printed), new PrintWriter(printed)))
+                .isZero();
         return printed.toString().lines().toList();
     }
 }

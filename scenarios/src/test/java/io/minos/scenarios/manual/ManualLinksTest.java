@@ -25,6 +25,7 @@ class ManualLinksTest {
     /** A path from the top of the project, which is not the end of a URL. */
     private static final Pattern MENTION = Pattern.compile(
             "(?<![\\w/.-])(docs/|(checker|client|nemesis|node|reports|scenarios)/)[\\w/-]+\\.md(#[\\w-]+)?");
+
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
     private static final Pattern FOR_USERS = Pattern.compile("README\\.md|(docs|examples)/.*");
     private static final Set<String> MODULES = Set.of("checker", "client", "nemesis", "node", "reports", "scenarios");
@@ -34,7 +35,8 @@ class ManualLinksTest {
 
     @BeforeAll
     static void listThePackage() throws IOException {
-        String script = Manual.ROOT.resolve("scenarios/distribution/manual-files").toString();
+        String script =
+                Manual.ROOT.resolve("scenarios/distribution/manual-files").toString();
         Exec.Result ended = Exec.ask(List.of("bash", script), Duration.ofMinutes(1));
         assertThat(ended.status()).as(ended.text()).hasValue(0);
         for (String line : ended.text().lines().toList()) {
@@ -46,8 +48,12 @@ class ManualLinksTest {
 
     @Test
     void the_links_of_every_page_work() {
-        List<String> broken = Manual.pages().stream().flatMap(page -> LINK.matcher(Manual.prose(page)).results()
-                .map(found -> found.group(1)).filter(link -> !works(page, link)).map(link -> page + ": " + link))
+        List<String> broken = Manual.pages().stream()
+                .flatMap(page -> LINK.matcher(Manual.prose(page))
+                        .results()
+                        .map(found -> found.group(1))
+                        .filter(link -> !works(page, link))
+                        .map(link -> page + ": " + link))
                 .toList();
 
         assertThat(broken).isEmpty();
@@ -57,8 +63,11 @@ class ManualLinksTest {
     void no_page_for_users_links_into_a_module() {
         List<String> links = Manual.pages().stream()
                 .filter(page -> FOR_USERS.matcher(page.toString()).matches() && !page.endsWith("ARCHITECTURE.md"))
-                .flatMap(page -> LINK.matcher(Manual.prose(page)).results().map(found -> found.group(1))
-                        .filter(link -> leadsIntoModule(page, link)).map(link -> page + ": " + link))
+                .flatMap(page -> LINK.matcher(Manual.prose(page))
+                        .results()
+                        .map(found -> found.group(1))
+                        .filter(link -> leadsIntoModule(page, link))
+                        .map(link -> page + ": " + link))
                 .toList();
 
         assertThat(links).as("move what a user needs to docs/").isEmpty();
@@ -89,14 +98,18 @@ class ManualLinksTest {
     private boolean works(Path page, String link) {
         String[] parts = link.split("#", 2);
         Path target = parts[0].isEmpty() ? page : page.resolveSibling(parts[0]).normalize();
-        return SHIPPED.contains(target) && (parts.length == 1
-                || anchors.computeIfAbsent(target, ManualLinksTest::anchorsOf).contains(parts[1]));
+        return SHIPPED.contains(target)
+                && (parts.length == 1
+                        || anchors.computeIfAbsent(target, ManualLinksTest::anchorsOf)
+                                .contains(parts[1]));
     }
 
     /** Returns the anchors that GitHub makes of a page's headings. */
     private static List<String> anchorsOf(Path page) {
-        return HEADING.matcher(Manual.text(page).replaceAll("(?ms)^```.*?^```$", "")).results()
+        return HEADING.matcher(Manual.text(page).replaceAll("(?ms)^```.*?^```$", ""))
+                .results()
                 .map(heading -> heading.group(1).toLowerCase(Locale.ROOT))
-                .map(heading -> heading.replaceAll("[^\\p{L}\\p{N} _-]", "").replace(' ', '-')).toList();
+                .map(heading -> heading.replaceAll("[^\\p{L}\\p{N} _-]", "").replace(' ', '-'))
+                .toList();
     }
 }

@@ -30,7 +30,8 @@ class OverloadExampleTest {
 
     private static List<String> linesButRetry(String name) throws IOException {
         return Files.readAllLines(EXAMPLE.resolve(name + ".yaml")).stream()
-                .filter(line -> !line.matches("(#|name:|description:|retry:).*")).toList();
+                .filter(line -> !line.matches("(#|name:|description:|retry:).*"))
+                .toList();
     }
 
     /** Both servers mostly sleep, so the two runs can share the machine. */
@@ -51,16 +52,25 @@ class OverloadExampleTest {
         }
 
         assertThat(budget).endsWith("exit code 0").containsPattern(" VALID +availability +measured");
-        assertThat(storm.get()).endsWith("exit code 1").contains("Findings: 1 new", "availability/lasting-errors")
-                .containsPattern(" VALID +faults +measured").containsPattern(" VALID +linearizable-register +proved");
-        assertThat(directory.resolve("retry-storm/history.jsonl")).content().contains("\"attempt\":4")
+        assertThat(storm.get())
+                .endsWith("exit code 1")
+                .contains("Findings: 1 new", "availability/lasting-errors")
+                .containsPattern(" VALID +faults +measured")
+                .containsPattern(" VALID +linearizable-register +proved");
+        assertThat(directory.resolve("retry-storm/history.jsonl"))
+                .content()
+                .contains("\"attempt\":4")
                 .doesNotContain("\"attempt\":5");
     }
 
     private String run(String name) {
         var console = new StringWriter();
-        String[] command = {"run", EXAMPLE.resolve(name + ".yaml").toString(), "--out",
-            directory.resolve(name).toString()};
+        String[] command = {
+            "run",
+            EXAMPLE.resolve(name + ".yaml").toString(),
+            "--out",
+            directory.resolve(name).toString()
+        };
         int code = Cli.execute(command, new PrintWriter(console), new PrintWriter(console));
         return console + "exit code " + code;
     }

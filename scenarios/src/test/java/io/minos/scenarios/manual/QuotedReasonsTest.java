@@ -17,14 +17,20 @@ class QuotedReasonsTest {
     @Test
     void every_reason_in_the_table_occurs_in_the_sources() throws IOException {
         List<String> reasons = Files.readAllLines(Manual.ROOT.resolve("docs/reference/results.md")).stream()
-                .dropWhile(line -> !line.equals("## Reasons for UNKNOWN")).skip(1)
+                .dropWhile(line -> !line.equals("## Reasons for UNKNOWN"))
+                .skip(1)
                 .takeWhile(line -> !line.startsWith("## "))
                 .filter(line -> line.startsWith("| `"))
                 .flatMap(row -> QUOTED.matcher(row.split("\\|")[1]).results())
-                .flatMap(quoted -> Stream.of(quoted.group(1).split("…"))).map(String::strip).toList();
+                .flatMap(quoted -> Stream.of(quoted.group(1).split("…")))
+                .map(String::strip)
+                .toList();
         String sources = sourcesOf("checker/src/main/java") + sourcesOf("scenarios/runner/src/main/java");
 
-        assertThat(reasons).hasSizeGreaterThan(30).filteredOn(reason -> !sources.contains(reason)).isEmpty();
+        assertThat(reasons)
+                .hasSizeGreaterThan(30)
+                .filteredOn(reason -> !sources.contains(reason))
+                .isEmpty();
     }
 
     /** Returns the text of the files, with adjacent string literals joined. */

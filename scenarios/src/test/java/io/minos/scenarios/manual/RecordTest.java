@@ -39,15 +39,23 @@ class RecordTest {
         record(command, history);
         var out = new StringWriter();
 
-        int exit = Cli.execute(new String[] {"check", history.toString(), "--out", report.toString()}, new PrintWriter(out), new PrintWriter(out));
+        int exit = Cli.execute(
+                new String[] {"check", history.toString(), "--out", report.toString()},
+                new PrintWriter(out),
+                new PrintWriter(out));
 
         assertThat(out.toString()).contains("linearizable-register");
-        assertThat(report).isDirectoryContaining(file -> file.endsWith(Reports.HTML)).isDirectoryContaining(file -> file.endsWith(Reports.JUNIT));
+        assertThat(report)
+                .isDirectoryContaining(file -> file.endsWith(Reports.HTML))
+                .isDirectoryContaining(file -> file.endsWith(Reports.JUNIT));
         return exit;
     }
 
     private static void record(String command, Path history) throws InterruptedException {
-        Process process = started(new ProcessBuilder(command.split(" ")).directory(EXAMPLES.toFile()).redirectOutput(history.toFile()).redirectError(ProcessBuilder.Redirect.INHERIT));
+        Process process = started(new ProcessBuilder(command.split(" "))
+                .directory(EXAMPLES.toFile())
+                .redirectOutput(history.toFile())
+                .redirectError(ProcessBuilder.Redirect.INHERIT));
         try {
             assertThat(process.waitFor(120, TimeUnit.SECONDS)).isTrue();
             assertThat(process.exitValue()).isZero();

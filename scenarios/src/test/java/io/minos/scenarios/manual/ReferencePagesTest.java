@@ -29,7 +29,8 @@ class ReferencePagesTest {
         StringBuilder text = new StringBuilder();
         Stream.of(FaultKind.values())
                 .collect(Collectors.groupingBy(FaultKind::heading, LinkedHashMap::new, Collectors.toList()))
-                .forEach((heading, kinds) -> text.append("\n### ").append(heading)
+                .forEach((heading, kinds) -> text.append("\n### ")
+                        .append(heading)
                         .append("\n\n| kind | effect | parameters | [traits](history.md#events-of-the-nemesis) |\n")
                         .append("|---|---|---|---|\n")
                         .append(kinds.stream().map(ReferencePagesTest::faultRow).collect(Collectors.joining())));
@@ -41,9 +42,11 @@ class ReferencePagesTest {
     void every_schedule_in_the_guide_can_be_read() throws IOException {
         String guide = Files.readString(Manual.ROOT.resolve("docs/faults.md"));
         assertThat(Pattern.compile("(?s)```yaml\n(.*?)```").matcher(guide).results())
-                .isNotEmpty().allSatisfy(block -> assertThat(ScenarioFile.parse("faults.md",
-                        "name: example\nworkloads: [{kind: register}]\n" + block.group(1)))
-                        .matches(scenario -> !scenario.faults().isEmpty() || !scenario.episodes().isEmpty()));
+                .isNotEmpty()
+                .allSatisfy(block -> assertThat(ScenarioFile.parse(
+                                "faults.md", "name: example\nworkloads: [{kind: register}]\n" + block.group(1)))
+                        .matches(scenario -> !scenario.faults().isEmpty()
+                                || !scenario.episodes().isEmpty()));
     }
 
     /** The sentence about each workload is written in the page, and is kept. */
@@ -52,9 +55,14 @@ class ReferencePagesTest {
         List<String> page = Files.readAllLines(WORKLOADS);
         StringBuilder text = new StringBuilder("\n| kind | what happens | needs |\n|---|---|---|\n");
         for (WorkloadDefinition workload : ScenarioFile.workloads()) {
-            String sentence = page.stream().filter(line -> line.startsWith("| `" + workload.kind() + "` |"))
-                    .map(line -> line.split("\\|", -1)[2].strip()).findFirst().orElse("");
-            assertThat(sentence).as("the sentence about %s in %s", workload.kind(), WORKLOADS).endsWith(".");
+            String sentence = page.stream()
+                    .filter(line -> line.startsWith("| `" + workload.kind() + "` |"))
+                    .map(line -> line.split("\\|", -1)[2].strip())
+                    .findFirst()
+                    .orElse("");
+            assertThat(sentence)
+                    .as("the sentence about %s in %s", workload.kind(), WORKLOADS)
+                    .endsWith(".");
             text.append(row(workload.kind(), sentence, workload.asks().stream()));
         }
 
@@ -68,7 +76,9 @@ class ReferencePagesTest {
             yaml.append("  - {kind: ").append(workload.kind());
             for (RecordComponent parameter : workload.getClass().getRecordComponents()) {
                 Object value = parameter.getAccessor().invoke(workload);
-                yaml.append(", ").append(parameter.getName()).append(": ")
+                yaml.append(", ")
+                        .append(parameter.getName())
+                        .append(": ")
                         .append(value instanceof Duration time ? time.toSeconds() + "s" : value);
             }
             yaml.append("}\n");
@@ -81,9 +91,16 @@ class ReferencePagesTest {
 
     private static String faultRow(FaultKind kind) {
         // In the manual, a target is always the store under test.
-        return row(kind.text(), kind.deed().replace("target", "chosen node"), kind.parameters().stream()
-                .map(each -> each.name() + (each.otherwise().isEmpty() ? "" : ": " + each.otherwise()))).stripTrailing()
-                + Stream.of(FaultTrait.values()).filter(kind.definition()::has).map(trait -> "`" + trait.text() + "`")
+        return row(
+                                kind.text(),
+                                kind.deed().replace("target", "chosen node"),
+                                kind.parameters().stream()
+                                        .map(each -> each.name()
+                                                + (each.otherwise().isEmpty() ? "" : ": " + each.otherwise())))
+                        .stripTrailing()
+                + Stream.of(FaultTrait.values())
+                        .filter(kind.definition()::has)
+                        .map(trait -> "`" + trait.text() + "`")
                         .collect(Collectors.joining(", ", " ", " |\n"));
     }
 

@@ -38,39 +38,62 @@ class ScenarioReferenceTest {
     private static final Set<Section<?>> SECTIONS = FormatTables.sections(TOP);
 
     @ParameterizedTest
-    @CsvSource({"scenario.md, retry, retry.,", "scenario.md, sweepAt, sweepAt., inRecovery",
-        "scenario.md, limits, limits., after", "scenario.md, abort, abort.,", "faults.md, fault, '',",
-        "faults.md, when, when.,", "faults.md, storm, storm., storm-fault", "faults.md, episode, '',",
-        "guarantees.md, promises, '', detects replicas", "scenario.md, scenario, '', blastRadius repeatRate"})
+    @CsvSource({
+        "scenario.md, retry, retry.,",
+        "scenario.md, sweepAt, sweepAt., inRecovery",
+        "scenario.md, limits, limits., after",
+        "scenario.md, abort, abort.,",
+        "faults.md, fault, '',",
+        "faults.md, when, when.,",
+        "faults.md, storm, storm., storm-fault",
+        "faults.md, episode, '',",
+        "guarantees.md, promises, '', detects replicas",
+        "scenario.md, scenario, '', blastRadius repeatRate"
+    })
     void a_table_has_the_keys_of_its_section(String page, String name, String prefix, @Nullable String inner)
             throws IOException {
         List<String> within = inner == null ? List.of() : List.of(inner.split(" ", -1));
-        List<Section<?>> apart = SECTIONS.stream().filter(section -> !within.contains(section.name())).toList();
+        List<Section<?>> apart = SECTIONS.stream()
+                .filter(section -> !within.contains(section.name()))
+                .toList();
 
         assertGenerated(REFERENCE.resolve(page), name, FormatTables.of(prefix, named(name), apart));
     }
 
     @Test
     void the_steps_are_those_of_the_code() throws IOException {
-        assertGenerated(REFERENCE.resolve("faults.md"), "steps", table("step", inner(named("episode")).toList(),
-                step -> step.keys().get(0).name()));
+        assertGenerated(
+                REFERENCE.resolve("faults.md"),
+                "steps",
+                table(
+                        "step",
+                        inner(named("episode")).toList(),
+                        step -> step.keys().get(0).name()));
     }
 
     @Test
     void the_parameters_of_the_faults_are_those_of_the_code() throws IOException {
-        List<Section<?>> kinds = Stream.of(FaultKind.values()).<Section<?>>map(ScenarioFile::parameters).toList();
+        List<Section<?>> kinds = Stream.of(FaultKind.values())
+                .<Section<?>>map(ScenarioFile::parameters)
+                .toList();
 
-        assertGenerated(REFERENCE.resolve("faults.md"), "parameters",
+        assertGenerated(
+                REFERENCE.resolve("faults.md"),
+                "parameters",
                 table("kind", kinds, kind -> kind.name().replace("parameters-of-", "")));
     }
 
     @Test
     void the_parameters_of_the_workloads_are_those_of_the_code() throws IOException {
-        List<Section<?>> kinds = inner(TOP).filter(section -> section.name().startsWith("workload-")).toList();
+        List<Section<?>> kinds = inner(TOP)
+                .filter(section -> section.name().startsWith("workload-"))
+                .toList();
         StringBuilder text = new StringBuilder();
         for (Section<?> kind : kinds) {
-            text.append("\n### Keys of ").append(kind.name().replace("workload-", "").replace("adapter-defined",
-                    "your own workload")).append('\n').append(FormatTables.of("", kind, List.of()));
+            text.append("\n### Keys of ")
+                    .append(kind.name().replace("workload-", "").replace("adapter-defined", "your own workload"))
+                    .append('\n')
+                    .append(FormatTables.of("", kind, List.of()));
         }
 
         assertGenerated(REFERENCE.resolve("workloads.md"), "parameters", text.toString());
@@ -78,9 +101,12 @@ class ScenarioReferenceTest {
 
     @Test
     void every_key_has_a_sentence() {
-        assertThat(Stream.concat(SECTIONS.stream(), Stream.of(FaultKind.values()).map(ScenarioFile::parameters))
-                .flatMap(section -> section.keys().stream().filter(key -> !key.meaning().endsWith("."))
-                        .map(key -> section.name() + "." + key.name()))).isEmpty();
+        assertThat(Stream.concat(
+                                SECTIONS.stream(), Stream.of(FaultKind.values()).map(ScenarioFile::parameters))
+                        .flatMap(section -> section.keys().stream()
+                                .filter(key -> !key.meaning().endsWith("."))
+                                .map(key -> section.name() + "." + key.name())))
+                .isEmpty();
     }
 
     @Test
@@ -104,20 +130,28 @@ class ScenarioReferenceTest {
     }
 
     private static Section<?> named(String name) {
-        return SECTIONS.stream().filter(section -> section.name().equals(name)).findFirst().orElseThrow();
+        return SECTIONS.stream()
+                .filter(section -> section.name().equals(name))
+                .findFirst()
+                .orElseThrow();
     }
 
     private static Stream<Section<?>> inner(Section<?> outer) {
-        return outer.keys().stream().flatMap(key -> key.type().nested().stream()).map(ValueType.NestedSection::section);
+        return outer.keys().stream()
+                .flatMap(key -> key.type().nested().stream())
+                .map(ValueType.NestedSection::section);
     }
 
     /** Returns one table for several variants. A row that several of them share names them all. */
     private static String table(String heading, List<Section<?>> variants, Function<Section<?>, String> name) {
         Map<String, StringJoiner> owners = new LinkedHashMap<>();
-        variants.forEach(variant -> variant.keys().forEach(key -> owners
-                .computeIfAbsent(FormatTables.row(key), row -> new StringJoiner("`, `", "| `", "` | `"))
-                .add(name.apply(variant))));
+        variants.forEach(variant -> variant.keys()
+                .forEach(key -> owners.computeIfAbsent(
+                                FormatTables.row(key), row -> new StringJoiner("`, `", "| `", "` | `"))
+                        .add(name.apply(variant))));
         return "\n| " + heading + " | key | type | default | meaning |\n|---|---|---|---|---|\n"
-                + owners.entrySet().stream().map(row -> row.getValue() + row.getKey()).collect(Collectors.joining());
+                + owners.entrySet().stream()
+                        .map(row -> row.getValue() + row.getKey())
+                        .collect(Collectors.joining());
     }
 }

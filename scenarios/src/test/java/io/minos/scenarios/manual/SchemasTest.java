@@ -51,15 +51,19 @@ class SchemasTest {
             + "|scenarios/(stores|sql)/src/main|checker/src/main)/.*\\.ya?ml");
     /** These keys mark the files of Compose, Kubernetes, GitHub, GitLab and Chaos Mesh, and SQL dialects. */
     private static final List<String> FOREIGN = List.of("services", "apiVersion", "jobs", "variables", "levels");
+
     private static final Pattern ALLOWED = Pattern.compile("zzz is not a field; there are ([\\w, -]+?)( \\(|$)");
 
     @TempDir
     Path directory;
 
     private static List<String> errors(FileFormat format, JsonNode file) {
-        return SCHEMAS.computeIfAbsent(format, absent -> VALIDATOR.getSchema(format.schema()))
-                .validate(file.toString(), InputFormat.JSON).stream()
-                .map(String::valueOf).toList();
+        return SCHEMAS
+                .computeIfAbsent(format, absent -> VALIDATOR.getSchema(format.schema()))
+                .validate(file.toString(), InputFormat.JSON)
+                .stream()
+                .map(String::valueOf)
+                .toList();
     }
 
     private static Optional<FileFormat> formatOf(Path file, JsonNode top) {
@@ -68,12 +72,15 @@ class SchemasTest {
         if (top.has("accepted")) return Optional.of(FileFormat.BASELINE);
         if (top.has("seeds")) return Optional.of(FileFormat.SUITE);
         return Optional.of(FileFormat.SCENARIO)
-                .filter(any -> FOREIGN.stream().noneMatch(top::has) && !file.toString().contains("dialect"));
+                .filter(any ->
+                        FOREIGN.stream().noneMatch(top::has) && !file.toString().contains("dialect"));
     }
 
     private static Map<Path, JsonNode> filesOf(FileFormat format) throws IOException {
         Map<Path, JsonNode> files = new TreeMap<>();
-        for (Path file : Manual.files().stream().filter(file -> OURS.matcher(file.toString()).matches()).toList()) {
+        for (Path file : Manual.files().stream()
+                .filter(file -> OURS.matcher(file.toString()).matches())
+                .toList()) {
             JsonNode top = YAML.readTree(Manual.text(file));
             if (formatOf(file, top).equals(Optional.of(format))) files.put(file, top);
         }
@@ -98,27 +105,38 @@ class SchemasTest {
         Path shipped = Manual.ROOT.resolve(FileFormat.SHIPPED).resolve(format.schemaName());
         if (Boolean.getBoolean("rewrite")) Files.writeString(shipped, format.schema());
 
-        assertThat(Files.readString(shipped).equals(format.schema())).as("run this test with -Drewrite=true").isTrue();
+        assertThat(Files.readString(shipped).equals(format.schema()))
+                .as("run this test with -Drewrite=true")
+                .isTrue();
         // The validator has the schema of schemas among its resources.
-        assertThat(VALIDATOR.getSchema(SchemaLocation.of(SpecificationVersion.DRAFT_7.getDialectId()))
-                .validate(Files.readString(shipped), InputFormat.JSON)).isEmpty();
+        assertThat(VALIDATOR
+                        .getSchema(SchemaLocation.of(SpecificationVersion.DRAFT_7.getDialectId()))
+                        .validate(Files.readString(shipped), InputFormat.JSON))
+                .isEmpty();
     }
 
     @ParameterizedTest
     @EnumSource(FileFormat.class)
     void the_validator_accepts_every_example_and_every_built_in_file(FileFormat format) throws IOException {
-        assertThat(filesOf(format).entrySet().stream().flatMap(file -> errors(format, file.getValue()).stream().limit(3)
-                .map(error -> file.getKey() + ": " + error))).isEmpty();
+        assertThat(filesOf(format).entrySet().stream()
+                        .flatMap(file -> errors(format, file.getValue()).stream()
+                                .limit(3)
+                                .map(error -> file.getKey() + ": " + error)))
+                .isEmpty();
     }
 
     @ParameterizedTest
-    @EnumSource(value = FileFormat.class, names = {"PROFILE", "POLICY"})
+    @EnumSource(
+            value = FileFormat.class,
+            names = {"PROFILE", "POLICY"})
     void the_validator_accepts_the_examples_of_the_reference(FileFormat format) {
-        assertThat(Manual.blocks(Path.of("docs/reference", format + ".md"))).isNotEmpty().allSatisfy(block -> {
-            String yaml = String.join("\n", block.subList(1, block.size()));
-            read(format, yaml);
-            assertThat(errors(format, YAML.readTree(yaml))).isEmpty();
-        });
+        assertThat(Manual.blocks(Path.of("docs/reference", format + ".md")))
+                .isNotEmpty()
+                .allSatisfy(block -> {
+                    String yaml = String.join("\n", block.subList(1, block.size()));
+                    read(format, yaml);
+                    assertThat(errors(format, YAML.readTree(yaml))).isEmpty();
+                });
     }
 
     @Test
@@ -133,8 +151,10 @@ class SchemasTest {
     @EnumSource(FileFormat.class)
     void the_schema_has_every_key_that_the_reader_accepts(FileFormat format) throws IOException {
         JsonNode schema = new ObjectMapper().readTree(format.schema());
-        List<Set<String>> declared = descendants(schema).map(part -> keysOf(part, schema).collect(Collectors.toSet()))
-                .filter(keys -> !keys.isEmpty()).toList();
+        List<Set<String>> declared = descendants(schema)
+                .map(part -> keysOf(part, schema).collect(Collectors.toSet()))
+                .filter(keys -> !keys.isEmpty())
+                .toList();
         Map<String, List<String>> accepted = new TreeMap<>();
         for (JsonNode top : filesOf(format).values()) {
             for (Map.Entry<String, ObjectNode> mapping : mappings("", top).toList()) {
@@ -143,12 +163,17 @@ class SchemasTest {
                 Throwable refusal = catchThrowable(() -> read(format, top.toString()));
                 mapping.getValue().remove("zzz");
                 Matcher allowed = ALLOWED.matcher(refusal == null ? "" : String.valueOf(refusal.getMessage()));
-                if (allowed.find()) accepted.put(mapping.getKey(), List.of(allowed.group(1).split(", ", -1)));
+                if (allowed.find()) {
+                    accepted.put(mapping.getKey(), List.of(allowed.group(1).split(", ", -1)));
+                }
             }
         }
 
-        assertThat(accepted).containsKey("").allSatisfy((place, keys) -> assertThat(declared.stream()
-                .anyMatch(known -> known.containsAll(keys))).as("the schema has %s at %s", keys, place).isTrue());
+        assertThat(accepted)
+                .containsKey("")
+                .allSatisfy((place, keys) -> assertThat(declared.stream().anyMatch(known -> known.containsAll(keys)))
+                        .as("the schema has %s at %s", keys, place)
+                        .isTrue());
     }
 
     private static Stream<JsonNode> descendants(JsonNode value) {
@@ -158,16 +183,21 @@ class SchemasTest {
     /** Returns the keys that a part of a schema allows, in any of its variants. */
     private static Stream<String> keysOf(JsonNode part, JsonNode schema) {
         JsonNode own = part.has("$ref") ? schema.at(part.path("$ref").asText().substring(1)) : part;
-        return Stream.concat(own.path("properties").propertyStream().map(Map.Entry::getKey),
+        return Stream.concat(
+                own.path("properties").propertyStream().map(Map.Entry::getKey),
                 own.path("anyOf").valueStream().flatMap(variant -> keysOf(variant, schema)));
     }
 
     /** Returns all mappings in a value by their paths, in which an element of a list is known by its kind. */
     private static Stream<Map.Entry<String, ObjectNode>> mappings(String path, JsonNode value) {
         return value instanceof ObjectNode mapping
-                ? Stream.concat(Stream.of(Map.entry(path, mapping)), mapping.propertyStream()
-                        .flatMap(entry -> mappings(path + "/" + entry.getKey(), entry.getValue())))
-                : value.valueStream().flatMap(element -> mappings(path + "/" + element.path("kind").asText(), element));
+                ? Stream.concat(
+                        Stream.of(Map.entry(path, mapping)),
+                        mapping.propertyStream()
+                                .flatMap(entry -> mappings(path + "/" + entry.getKey(), entry.getValue())))
+                : value.valueStream()
+                        .flatMap(element ->
+                                mappings(path + "/" + element.path("kind").asText(), element));
     }
 
     @ParameterizedTest(name = "{0} with {3}")
@@ -203,13 +233,15 @@ class SchemasTest {
             BASELINE | {accepted: [{finding: a, %s: b}]}                                  | reason   | store
             BASELINE | {accepted: [{finding: a, reason: b, with: %s}]}                    | [c]      | c
             """)
-    void the_validator_and_the_reader_refuse_the_same_mistake(FileFormat format, String file, String right,
-            String wrong) throws IOException {
+    void the_validator_and_the_reader_refuse_the_same_mistake(
+            FileFormat format, String file, String right, String wrong) throws IOException {
         read(format, file.replace("%s", right));
         assertThat(errors(format, YAML.readTree(file.replace("%s", right)))).isEmpty();
 
         assertThatThrownBy(() -> read(format, file.replace("%s", wrong)), wrong)
                 .isInstanceOfAny(ScenarioException.class, ProfileException.class);
-        assertThat(errors(format, YAML.readTree(file.replace("%s", wrong)))).as(wrong).isNotEmpty();
+        assertThat(errors(format, YAML.readTree(file.replace("%s", wrong))))
+                .as(wrong)
+                .isNotEmpty();
     }
 }

@@ -41,13 +41,15 @@ class TutorialTest {
 
         assertThat(type(line -> !line.contains(ON_ETCD))).contains("DO NOT SHIP");
         assertThat(List.of("first/report.html", "first/timeline.html", "small/issue.md"))
-                .allSatisfy(file -> assertThat(checkout.resolve("runs").resolve(file)).isNotEmptyFile());
+                .allSatisfy(file ->
+                        assertThat(checkout.resolve("runs").resolve(file)).isNotEmptyFile());
     }
 
     @Test
     void the_last_step_finds_a_real_bug_of_etcd() throws IOException {
         StoreRuns.assumeInstalled("etcd");
-        String version = Exec.ask(List.of("etcd", "--version"), Duration.ofMinutes(1)).text();
+        String version =
+                Exec.ask(List.of("etcd", "--version"), Duration.ofMinutes(1)).text();
         assumeTrue(version.matches("(?s).*etcd Version: 3\\.[456]\\..*"), "there is no etcd before 3.7 on the PATH");
 
         assertThat(type(line -> line.contains(ON_ETCD))).contains("known  etcd issue 18667");
@@ -55,14 +57,26 @@ class TutorialTest {
 
     /** Runs the chosen commands, checks their exit codes, and returns the output of the last. */
     private String type(Predicate<String> chosen) throws IOException {
-        List<String> lines = Manual.blocks(PAGE).stream().filter(block -> block.get(0).equals("```sh"))
-                .flatMap(block -> block.stream().skip(1)).filter(chosen).toList();
+        List<String> lines = Manual.blocks(PAGE).stream()
+                .filter(block -> block.get(0).equals("```sh"))
+                .flatMap(block -> block.stream().skip(1))
+                .filter(chosen)
+                .toList();
         String output = "";
         for (String line : lines) {
-            Exec.Result ended = Exec.ask(List.of("env", "-C", checkout.toString(), "MINOS_JAVA_OPTS=-XX:TieredStopAtLevel=1",
-                    "bash", "-c", line), Duration.ofMinutes(4));
+            Exec.Result ended = Exec.ask(
+                    List.of(
+                            "env",
+                            "-C",
+                            checkout.toString(),
+                            "MINOS_JAVA_OPTS=-XX:TieredStopAtLevel=1",
+                            "bash",
+                            "-c",
+                            line),
+                    Duration.ofMinutes(4));
             Matcher expected = EXIT_CODE.matcher(line);
-            assertThat(ended.status()).as("%s%n%s", line, ended.text())
+            assertThat(ended.status())
+                    .as("%s%n%s", line, ended.text())
                     .hasValue(expected.find() ? Integer.parseInt(expected.group(1)) : 0);
             output = ended.text();
         }

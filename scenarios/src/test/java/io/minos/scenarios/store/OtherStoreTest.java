@@ -36,13 +36,26 @@ class OtherStoreTest {
         Files.writeString(services.resolve(StoreKind.class.getName()), ToyKind.class.getName());
         var out = new StringWriter();
 
-        int exit = Cli.execute(new String[] {"run", scenario.toString(), "--target", "toy",
-                "--classpath", directory.resolve("toys").toString(), "--out", directory.resolve("run").toString()},
-                new PrintWriter(out), new PrintWriter(out));
+        int exit = Cli.execute(
+                new String[] {
+                    "run",
+                    scenario.toString(),
+                    "--target",
+                    "toy",
+                    "--classpath",
+                    directory.resolve("toys").toString(),
+                    "--out",
+                    directory.resolve("run").toString()
+                },
+                new PrintWriter(out),
+                new PrintWriter(out));
 
-        assertThat(out.toString()).contains("Skipped workloads: txn (needs txn, ", "; lease (needs ", "; watch (needs watch, ");
+        assertThat(out.toString())
+                .contains("Skipped workloads: txn (needs txn, ", "; lease (needs ", "; watch (needs watch, ");
         Judgement judgement = JudgementFile.read(directory.resolve("run/result.json"));
-        assertThat(judgement.checks()).extracting(CheckResult::check).contains("linearizable-register", "set", "convergence", "faults")
+        assertThat(judgement.checks())
+                .extracting(CheckResult::check)
+                .contains("linearizable-register", "set", "convergence", "faults")
                 .doesNotContain("revision", "serializable-reads", "watch", "lease", "linearizable-txn");
         assertThat(exit).as(out.toString()).isEqualTo(Verdict.VALID.exitCode());
     }

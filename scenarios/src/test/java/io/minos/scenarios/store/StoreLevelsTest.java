@@ -23,18 +23,22 @@ import org.junit.jupiter.params.provider.CsvSource;
 class StoreLevelsTest {
     @TempDir
     Path directory;
+
     private final StringWriter out = new StringWriter();
 
     /** A client that is interrupted in a cycle of locks spins inside H2 for as long as the database is open. */
     @AfterEach
     void closeTheDatabase() throws SQLException {
-        try (var database = DriverManager.getConnection("jdbc:h2:mem:levels"); var statement = database.createStatement()) {
+        try (var database = DriverManager.getConnection("jdbc:h2:mem:levels");
+                var statement = database.createStatement()) {
             statement.execute("SHUTDOWN IMMEDIATELY");
         }
     }
 
     private int levels(String line) {
-        return Cli.execute(("levels " + line.replace("@", directory + "/")).split(" "), new PrintWriter(out),
+        return Cli.execute(
+                ("levels " + line.replace("@", directory + "/")).split(" "),
+                new PrintWriter(out),
                 new PrintWriter(out));
     }
 
@@ -50,10 +54,14 @@ class StoreLevelsTest {
                 + " --set rollback-percent=30 --time-limit 2s --seed 1 --out @runs");
 
         assertThat(exit).as(out.toString()).isEqualTo(Verdict.INVALID.exitCode());
-        assertThat(out.toString()).containsPattern("isolation +G0 +G1a ").containsPattern("read-uncommitted +- +seen ")
+        assertThat(out.toString())
+                .containsPattern("isolation +G0 +G1a ")
+                .containsPattern("read-uncommitted +- +seen ")
                 .containsPattern("read-uncommitted +read-uncommitted +read-committed +INVALID +[1-9]")
                 .contains("\n  read-committed ", "read-uncommitted is INVALID: ", "no proof");
-        assertThat(directory.resolve("runs/read-committed/result.json")).content().contains("isolation=read-committed");
+        assertThat(directory.resolve("runs/read-committed/result.json"))
+                .content()
+                .contains("isolation=read-committed");
     }
 
     @ParameterizedTest

@@ -20,11 +20,13 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("programs")
 @Timeout(300)
 class AsyncIoTest {
-    private static final Path EXAMPLE = Path.of("..", "examples", "mistakes").toAbsolutePath().normalize();
+    private static final Path EXAMPLE =
+            Path.of("..", "examples", "mistakes").toAbsolutePath().normalize();
     private static final int IO_SETUP = System.getProperty("os.arch").equals("amd64") ? 206 : 0;
 
     @TempDir
     Path directory;
+
     private String printed = "";
 
     @BeforeEach
@@ -50,7 +52,8 @@ class AsyncIoTest {
                 concurrency: 2
                 duration: 2s
                 faults: [{kind: power-cut, at: 500ms, for: 50ms}]
-                """.formatted(EXAMPLE.resolve("adapter.py"))).toString();
+                """.formatted(EXAMPLE.resolve("adapter.py")))
+                .toString();
     }
 
     private int minos(String... arguments) {
@@ -62,13 +65,17 @@ class AsyncIoTest {
 
     @Test
     void a_node_that_the_recorder_stops_gets_the_advice() throws IOException {
-        assertThat(minos("run", store(false), "--out", directory + "/run")).as(printed).isEqualTo(255);
+        assertThat(minos("run", store(false), "--out", directory + "/run"))
+                .as(printed)
+                .isEqualTo(255);
         assertThat(printed).contains("write asyncIo: true in its profile");
     }
 
     @Test
     void a_declared_store_loses_power_on_ext4() throws IOException {
-        assertThat(minos("run", store(true), "--out", directory + "/run")).as(printed).isZero();
+        assertThat(minos("run", store(true), "--out", directory + "/run"))
+                .as(printed)
+                .isZero();
         assertThat(directory.resolve("run/result.json")).content().contains("what was only written is gone");
     }
 
@@ -77,7 +84,9 @@ class AsyncIoTest {
         String store = store(true);
         var drawn = new StringBuilder();
         for (int seed = 1; seed <= 30; seed++) {
-            assertThat(minos("hunt", store, "--dry-run", "--seed", String.valueOf(seed))).as(printed).isZero();
+            assertThat(minos("hunt", store, "--dry-run", "--seed", String.valueOf(seed)))
+                    .as(printed)
+                    .isZero();
             drawn.append(printed);
         }
         assertThat(drawn).contains("kind: power-cut").doesNotContain("sweep", "disk-error", "state:", "posix");

@@ -32,18 +32,23 @@ class SweepCommandTest {
 
     @TempDir
     Path directory;
+
     private String printed = "";
 
     private int minos(Object... words) {
         var out = new StringWriter();
-        int code = Cli.execute(Arrays.stream(words).map(String::valueOf).toArray(String[]::new),
-                new PrintWriter(out), new PrintWriter(out));
+        int code = Cli.execute(
+                Arrays.stream(words).map(String::valueOf).toArray(String[]::new),
+                new PrintWriter(out),
+                new PrintWriter(out));
         printed = out.toString();
         return code;
     }
 
     private static void assumeRecorder() {
-        Canary.RECORDER.failure().filter(Canary.Failure::remediable)
+        Canary.RECORDER
+                .failure()
+                .filter(Canary.Failure::remediable)
                 .ifPresent(lack -> Assumptions.abort("recording " + lack.reason()));
     }
 
@@ -52,11 +57,24 @@ class SweepCommandTest {
     void a_mistake_is_reported_with_the_dropped_write_and_can_be_checked_again() throws IOException {
         assumeRecorder();
 
-        assertThat(minos("sweep", STORE, "--set", "mistake=rename-before-sync", "--fail-fast", "--seed", 1,
-                "--out", directory)).as(printed).isEqualTo(1);
+        assertThat(minos(
+                        "sweep",
+                        STORE,
+                        "--set",
+                        "mistake=rename-before-sync",
+                        "--fail-fast",
+                        "--seed",
+                        1,
+                        "--out",
+                        directory))
+                .as(printed)
+                .isEqualTo(1);
 
-        JsonNode result = new ObjectMapper().readTree(directory.resolve("sweep.json").toFile());
-        Path state = directory.resolve("states").resolve(result.at("/findings/0/states/0").asText());
+        JsonNode result =
+                new ObjectMapper().readTree(directory.resolve("sweep.json").toFile());
+        Path state = directory
+                .resolve("states")
+                .resolve(result.at("/findings/0/states/0").asText());
         assertThat(state.resolve("report.html")).content().contains("the write to table.tmp (bytes ");
         assertThat(state.resolve("nodes/n1.crashed/table")).exists();
         assertThat(printed).contains(" recover " + state);
@@ -68,7 +86,9 @@ class SweepCommandTest {
         assertThat(directory.resolve("recording/nodes/n1.log")).exists();
         assertThat(minos("recheck", state)).as(printed).isEqualTo(1);
         Path baseline = directory.resolve("baseline.yaml");
-        assertThat(minos("accept", directory, "--baseline", baseline, "--reason", "planted")).as(printed).isZero();
+        assertThat(minos("accept", directory, "--baseline", baseline, "--reason", "planted"))
+                .as(printed)
+                .isZero();
         assertThat(printed).contains(result.at("/triage/new/0/id").textValue());
         assertThat(minos("recheck", state, "--baseline", baseline)).as(printed).isZero();
     }
@@ -97,7 +117,9 @@ class SweepCommandTest {
                 sweep: 1s
                 """);
 
-        assertThat(minos("run", file, "--out", directory.resolve("run"))).as(printed).isEqualTo(2);
+        assertThat(minos("run", file, "--out", directory.resolve("run")))
+                .as(printed)
+                .isEqualTo(2);
 
         assertThat(directory.resolve("run/states/1/n1.log")).content().contains("a lock was left");
     }
@@ -120,10 +142,16 @@ class SweepCommandTest {
                 concurrency: 2
                 duration: 1s
                 sweep: 3m
-                """.formatted(STORE.toAbsolutePath().getParent()));
-        assertThat(minos("run", file, "--out", directory.resolve("run"))).as(printed).isEqualTo(1);
-        assertThat(printed).containsSubsequence("stuck?", "stuck?", "1  INVALID").doesNotContain("2  INVALID");
-        assertThat(directory.resolve("run/result.json")).content()
+                """.formatted(
+                        STORE.toAbsolutePath().getParent()));
+        assertThat(minos("run", file, "--out", directory.resolve("run")))
+                .as(printed)
+                .isEqualTo(1);
+        assertThat(printed)
+                .containsSubsequence("stuck?", "stuck?", "1  INVALID")
+                .doesNotContain("2  INVALID");
+        assertThat(directory.resolve("run/result.json"))
+                .content()
                 .contains("exited whenever it was started", "that seemed stuck like one of these");
     }
 
@@ -146,16 +174,32 @@ class SweepCommandTest {
                 timeout: 1s
                 duration: 1s
                 sweep: 100ms
-                """.formatted(STORE.toAbsolutePath().getParent()));
-        assertThat(minos("run", file, "--out", directory.resolve("run"))).as(printed).isEqualTo(2);
+                """.formatted(
+                        STORE.toAbsolutePath().getParent()));
+        assertThat(minos("run", file, "--out", directory.resolve("run")))
+                .as(printed)
+                .isEqualTo(2);
         assertThat(printed).containsSubsequence("stuck?", "1  VALID", "2  UNKNOWN");
     }
 
     private int sweepInRun(String mistake, boolean correct, String fields, String out) throws IOException {
-        Path file = Files.writeString(directory.resolve(out + ".yaml"),
-                "name: swept\nconcurrency: 3\nduration: 1s\n" + fields + "\n");
-        return minos("run", file, "--target", "program:" + STORE, "--nodes", 1, "--set", "mistake=" + mistake,
-                "--set", "correct=" + correct, "--seed", 1, "--out", directory.resolve(out));
+        Path file = Files.writeString(
+                directory.resolve(out + ".yaml"), "name: swept\nconcurrency: 3\nduration: 1s\n" + fields + "\n");
+        return minos(
+                "run",
+                file,
+                "--target",
+                "program:" + STORE,
+                "--nodes",
+                1,
+                "--set",
+                "mistake=" + mistake,
+                "--set",
+                "correct=" + correct,
+                "--seed",
+                1,
+                "--out",
+                directory.resolve(out));
     }
 
     @Test
@@ -164,16 +208,23 @@ class SweepCommandTest {
             throws IOException {
         assumeRecorder();
         String load = "workloads: [{kind: set}]\n";
-        assertThat(sweepInRun("repair-in-place", false, load + "sweep: 3m", "found")).as(printed).isEqualTo(1);
+        assertThat(sweepInRun("repair-in-place", false, load + "sweep: 3m", "found"))
+                .as(printed)
+                .isEqualTo(1);
         assertThat(printed).containsPattern("INVALID +power cut of n1 .*, and in the recovery a ");
-        ObjectNode aim = (ObjectNode) new ObjectMapper().readTree(directory.resolve("found/result.json").toFile())
+        ObjectNode aim = (ObjectNode) new ObjectMapper()
+                .readTree(directory.resolve("found/result.json").toFile())
                 .at("/run/crashPoint");
         assertThat(aim.has("inRecovery")).isTrue();
         assertThat(minos("recheck", directory.resolve("found"))).as(printed).isEqualTo(1);
 
         String aimed = load + "sweepAt: " + aim.without("nanos");
-        assertThat(sweepInRun("repair-in-place", false, aimed + "\nsweep: 3m", "again")).as(printed).isEqualTo(1);
-        assertThat(sweepInRun("repair-in-place", true, load + "sweep: 4s", "twin")).as(printed).isZero();
+        assertThat(sweepInRun("repair-in-place", false, aimed + "\nsweep: 3m", "again"))
+                .as(printed)
+                .isEqualTo(1);
+        assertThat(sweepInRun("repair-in-place", true, load + "sweep: 4s", "twin"))
+                .as(printed)
+                .isZero();
     }
 
     @Test
@@ -192,13 +243,17 @@ class SweepCommandTest {
                   start: sh start.sh '%1$s/store.py' {host} {port} {data}
                   adapter: python3 '%1$s/adapter.py' {host} {port}
                 workloads: [{kind: register}]
-                """.formatted(STORE.toAbsolutePath().getParent()));
+                """.formatted(
+                        STORE.toAbsolutePath().getParent()));
         Path out = directory.resolve("out");
 
-        assertThat(minos("sweep", file, "--jobs", 2, "--fail-fast", "--out", out)).as(printed).isEqualTo(1);
+        assertThat(minos("sweep", file, "--jobs", 2, "--fail-fast", "--out", out))
+                .as(printed)
+                .isEqualTo(1);
 
         JsonNode result = new ObjectMapper().readTree(out.resolve("sweep.json").toFile());
-        assertThat(out.resolve("states/" + result.at("/findings/0/states/0") + "/nodes/n1.crashed")).exists();
+        assertThat(out.resolve("states/" + result.at("/findings/0/states/0") + "/nodes/n1.crashed"))
+                .exists();
         assertThat(out.resolve("jobs")).doesNotExist();
     }
 
@@ -206,20 +261,35 @@ class SweepCommandTest {
     @Tag("programs")
     void a_scenario_sweeps_its_own_run_and_the_correct_twin_passes() throws IOException {
         assumeRecorder();
-        Path file = Files.writeString(directory.resolve("swept.yaml"),
+        Path file = Files.writeString(
+                directory.resolve("swept.yaml"),
                 "name: swept\nworkloads: [{kind: set}]\nconcurrency: 3\nduration: 2s\nsweep: 2s\n");
 
-        assertThat(minos("run", file, "--target", "program:" + STORE, "--nodes", 1, "--set", "correct=true",
-                "--out", directory.resolve("run"))).as(printed).isZero();
+        assertThat(minos(
+                        "run",
+                        file,
+                        "--target",
+                        "program:" + STORE,
+                        "--nodes",
+                        1,
+                        "--set",
+                        "correct=true",
+                        "--out",
+                        directory.resolve("run")))
+                .as(printed)
+                .isZero();
 
-        assertThat(directory.resolve("run/result.json")).content().containsPattern("recovered from (\\d+) of \\1 crash");
+        assertThat(directory.resolve("run/result.json"))
+                .content()
+                .containsPattern("recovered from (\\d+) of \\1 crash");
         assertThat(directory.resolve("run/sweep")).doesNotExist();
 
         assertThat(minos("recheck", directory.resolve("run"))).as(printed).isZero();
         assertThat(printed).containsPattern("VALID +sweep");
         Files.delete(directory.resolve("run/result.json"));
         assertThat(minos("recheck", directory.resolve("run"))).as(printed).isEqualTo(2);
-        assertThat(minos("recheck", directory.resolve("run"), "--out", directory.resolve("beside"))).isEqualTo(2);
+        assertThat(minos("recheck", directory.resolve("run"), "--out", directory.resolve("beside")))
+                .isEqualTo(2);
     }
 
     @Test
@@ -228,7 +298,8 @@ class SweepCommandTest {
         assumeRecorder();
 
         assertThat(minos("run", STORE, "--set", "mistake=retried-sync", "--time-limit", "2s", "--out", directory))
-                .as(printed).isEqualTo(1);
+                .as(printed)
+                .isEqualTo(1);
 
         assertThat(directory.resolve("result.json")).content().contains("whose sync failed");
     }
@@ -237,10 +308,21 @@ class SweepCommandTest {
     @Tag("programs")
     void a_pass_says_that_the_guarantees_allow_lost_writes() throws IOException {
         assumeRecorder();
-        Path file = Files.writeString(directory.resolve("lossy.yaml"), "name: lossy\nworkloads: [{kind: set}]\n"
-                + "concurrency: 3\nduration: 2s\nsweep: 1s\npromises: {durable: false}\n");
-        assertThat(minos("run", file, "--target", "program:src/test/testdata/sweep/store.yaml", "--nodes", 1,
-                "--out", directory.resolve("run"))).as(printed).isZero();
+        Path file = Files.writeString(
+                directory.resolve("lossy.yaml"),
+                "name: lossy\nworkloads: [{kind: set}]\n"
+                        + "concurrency: 3\nduration: 2s\nsweep: 1s\npromises: {durable: false}\n");
+        assertThat(minos(
+                        "run",
+                        file,
+                        "--target",
+                        "program:src/test/testdata/sweep/store.yaml",
+                        "--nodes",
+                        1,
+                        "--out",
+                        directory.resolve("run")))
+                .as(printed)
+                .isZero();
         assertThat(printed).contains("Lost writes were not checked");
     }
 
@@ -248,7 +330,8 @@ class SweepCommandTest {
     @Tag("programs")
     void a_sweep_goes_on_beside_a_violation_of_its_recorded_run_only_if_that_is_known() throws IOException {
         assumeRecorder();
-        Files.writeString(directory.resolve("start.sh"), "echo 'panic: planted'\nexec python3 \"$@\" atomic-write true\n");
+        Files.writeString(
+                directory.resolve("start.sh"), "echo 'panic: planted'\nexec python3 \"$@\" atomic-write true\n");
         Path file = Files.writeString(directory.resolve("noisy.yaml"), """
                 name: noisy
                 cluster:
@@ -259,14 +342,19 @@ class SweepCommandTest {
                 concurrency: 2
                 duration: 1s
                 sweep: 100ms
-                """.formatted(STORE.toAbsolutePath().getParent()));
+                """.formatted(
+                        STORE.toAbsolutePath().getParent()));
         Path baseline = directory.resolve("baseline.yaml");
 
-        assertThat(minos("run", file, "--out", directory.resolve("new"))).as(printed).isEqualTo(1);
+        assertThat(minos("run", file, "--out", directory.resolve("new")))
+                .as(printed)
+                .isEqualTo(1);
         assertThat(printed).doesNotContain("crash point");
         minos("accept", directory.resolve("new"), "--baseline", baseline, "--reason", "planted");
 
-        assertThat(minos("run", file, "--baseline", baseline, "--out", directory.resolve("known"))).as(printed).isZero();
+        assertThat(minos("run", file, "--baseline", baseline, "--out", directory.resolve("known")))
+                .as(printed)
+                .isZero();
         assertThat(printed).contains("crash point");
     }
 
@@ -274,24 +362,50 @@ class SweepCommandTest {
     @Tag("programs")
     void a_clock_fault_sends_the_correct_twin_nothing_that_it_cannot_parse() throws IOException {
         assumeTrue(FaultKind.CLOCK_JUMP.missing().isEmpty(), "this machine cannot skew clocks");
-        Path file = Files.writeString(directory.resolve("skewed.yaml"), "name: skewed\nworkloads: [{kind: set}]\n"
-                + "concurrency: 3\nduration: 2s\nfaults: [{kind: clock-jump, at: 500ms, for: 500ms}]\n");
+        Path file = Files.writeString(
+                directory.resolve("skewed.yaml"),
+                "name: skewed\nworkloads: [{kind: set}]\n"
+                        + "concurrency: 3\nduration: 2s\nfaults: [{kind: clock-jump, at: 500ms, for: 500ms}]\n");
 
-        assertThat(minos("run", file, "--target", "program:" + STORE, "--nodes", 1, "--set", "correct=true",
-                "--out", directory.resolve("run"))).as(printed).isZero();
+        assertThat(minos(
+                        "run",
+                        file,
+                        "--target",
+                        "program:" + STORE,
+                        "--nodes",
+                        1,
+                        "--set",
+                        "correct=true",
+                        "--out",
+                        directory.resolve("run")))
+                .as(printed)
+                .isZero();
     }
 
     private int loggingStore(String command, String order, String log, Object... more) {
         assumeRecorder();
-        return minos(Stream.concat(Stream.of(command, "src/test/testdata/sweep/store.yaml", "--set", "order=" + order,
-                "--set", "log=" + log, "--seed", 1, "--out", directory), Stream.of(more)).toArray());
+        return minos(Stream.concat(
+                        Stream.of(
+                                command,
+                                "src/test/testdata/sweep/store.yaml",
+                                "--set",
+                                "order=" + order,
+                                "--set",
+                                "log=" + log,
+                                "--seed",
+                                1,
+                                "--out",
+                                directory),
+                        Stream.of(more))
+                .toArray());
     }
 
     @ParameterizedTest
     @Tag("programs")
     @CsvSource({"respond-first, 100, 1", "count-after-sync, 100, 1", "correct, 6, 0"})
     void a_response_that_does_not_wait_for_its_own_sync_is_found(String order, int states, int exitCode) {
-        assertThat(loggingStore("sweep", order, "log", "--fail-fast", "--states", states)).as(printed)
+        assertThat(loggingStore("sweep", order, "log", "--fail-fast", "--states", states))
+                .as(printed)
                 .isEqualTo(exitCode);
     }
 
@@ -311,7 +425,8 @@ class SweepCommandTest {
             --time-limit | soon | "soon" is not a duration
             """)
     void wrong_usage_is_one_line_and_leaves_no_directory(String option, String value, String says) {
-        assertThat(minos("sweep", option, value, "--out", directory.resolve("out"))).isEqualTo(Cli.USAGE);
+        assertThat(minos("sweep", option, value, "--out", directory.resolve("out")))
+                .isEqualTo(Cli.USAGE);
         assertThat(printed).contains(says).hasLineCount(1);
         assertThat(directory).isEmptyDirectory();
     }

@@ -59,11 +59,14 @@ final class UnseenWritesTest {
                 """.formatted(temporary));
         var out = new StringWriter();
 
-        int code = Cli.execute(new String[] {"run", file.toString(), "--seed", "1", "--out", directory + "/run"},
-                new PrintWriter(out), new PrintWriter(out));
+        int code = Cli.execute(
+                new String[] {"run", file.toString(), "--seed", "1", "--out", directory + "/run"},
+                new PrintWriter(out),
+                new PrintWriter(out));
 
         assertThat(code).as(out::toString).isEqualTo(exitCode);
-        assertThat(directory.resolve("run/result.json")).content().satisfies(result ->
-                assertThat(result.contains(text)).as(text).isTrue());
+        assertThat(directory.resolve("run/result.json"))
+                .content()
+                .satisfies(result -> assertThat(result.contains(text)).as(text).isTrue());
     }
 }

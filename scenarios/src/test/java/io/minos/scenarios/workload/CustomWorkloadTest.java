@@ -65,7 +65,8 @@ public class CustomWorkloadTest {
         var out = new StringWriter();
         var printer = new PrintWriter(out, true);
         assertThat(Cli.execute(Stream.of(arguments).map(Object::toString).toArray(String[]::new), printer, printer))
-                .as("%s", out).isEqualTo(exitCode);
+                .as("%s", out)
+                .isEqualTo(exitCode);
         return out.toString();
     }
 
@@ -86,7 +87,9 @@ public class CustomWorkloadTest {
             kind: java.lang.String                                     | is not a CustomWorkload
             kind: stock, writes: [add], model: set                     | which the store does not support""")
     void a_wrong_workload_is_refused_in_one_line(String workload, String words) throws IOException {
-        assertThat(minos(254, "run", scenario(workload), "--dry-run")).contains(words).hasLineCount(1);
+        assertThat(minos(254, "run", scenario(workload), "--dry-run"))
+                .contains(words)
+                .hasLineCount(1);
     }
 
     @Test
@@ -96,7 +99,8 @@ public class CustomWorkloadTest {
         Scenario here = ScenarioFile.parse("here/own.yaml", yaml);
         Scenario there = ScenarioFile.parse("there/own.yaml", yaml);
 
-        assertThat(ScenarioFile.parse("run/scenario.yaml", ScenarioText.full(here))).isEqualTo(here)
+        assertThat(ScenarioFile.parse("run/scenario.yaml", ScenarioText.full(here)))
+                .isEqualTo(here)
                 .isNotEqualTo(there);
         assertThat(ScenarioContent.of(here, here)).isEqualTo(ScenarioContent.of(there, there));
     }
@@ -115,8 +119,7 @@ public class CustomWorkloadTest {
 
     @Test
     void an_exception_in_a_generator_names_the_workload_and_the_line() {
-        assertThatThrownBy(() -> Generator.of(new Tally(), f -> true)
-                .next(new SplittableRandom(1)))
+        assertThatThrownBy(() -> Generator.of(new Tally(), f -> true).next(new SplittableRandom(1)))
                 .hasMessageContainingAll("the generator of the workload tally threw", "at CustomWorkloadTest.java:");
     }
 
@@ -129,14 +132,24 @@ public class CustomWorkloadTest {
                 {:process 1 :type :invoke :f :count-up :value [:a 3]} {:process 1 :type :ok :f :count-up :value [:a %d]}
                 """.formatted(second));
 
-        assertThat(minos(exitCode, "check", history, "--model", Tally.class.getName(), "--out",
-                directory.resolve("report")))
+        assertThat(minos(
+                        exitCode,
+                        "check",
+                        history,
+                        "--model",
+                        Tally.class.getName(),
+                        "--out",
+                        directory.resolve("report")))
                 .contains(words);
     }
 
     private String recheck(int exitCode, String field, String python) throws IOException {
         Files.writeString(directory.resolve("judge.py"), "import json, sys\n" + python);
-        return minos(exitCode, "recheck", directory.resolve("run"), "--scenario",
+        return minos(
+                exitCode,
+                "recheck",
+                directory.resolve("run"),
+                "--scenario",
                 scenario("kind: stock, writes: [reserve], " + field + ": python3 judge.py"));
     }
 
@@ -146,17 +159,26 @@ public class CustomWorkloadTest {
         StoreRuns.assumeInstalled("python3");
         Path run = directory.resolve("run");
 
-        assertThat(minos(0, "run", Manual.ROOT.resolve("examples/inventory/inventory.yaml"), "--time-limit", "4s",
-                "--out", run))
-                .containsPattern("VALID +workload-stock +demonstrated").doesNotContain("skipped");
+        assertThat(minos(
+                        0,
+                        "run",
+                        Manual.ROOT.resolve("examples/inventory/inventory.yaml"),
+                        "--time-limit",
+                        "4s",
+                        "--out",
+                        run))
+                .containsPattern("VALID +workload-stock +demonstrated")
+                .doesNotContain("skipped");
         assertThat(run.resolve("report.html")).content().contains("Commonest texts");
         assertThat(minos(254, "recheck", run)).contains("--scenario FILE");
         assertThat(recheck(2, "model", "print('{\"state\": 0}')\njson.loads(input())['amount']"))
                 .contains("the model failed on", "KeyError: 'amount'");
         assertThat(recheck(2, "model", "print('{\"state\": 0}')\nfor line in sys.stdin: print('{\"states\": [0]}')"))
                 .contains("the model accepts everything");
-        assertThat(recheck(2, "model",
-                "print('{\"state\": 0}')\nfor line in sys.stdin: print('{\"state\": 0, \"reslt\": 0}')"))
+        assertThat(recheck(
+                        2,
+                        "model",
+                        "print('{\"state\": 0}')\nfor line in sys.stdin: print('{\"state\": 0, \"reslt\": 0}')"))
                 .contains("is not a JSON object with just state and result");
         assertThat(recheck(2, "checker", "print('fine')")).contains("printed \"fine\", which is not a JSON object");
         assertThat(recheck(1, "checker", """

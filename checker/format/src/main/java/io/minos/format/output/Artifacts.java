@@ -79,7 +79,8 @@ public final class Artifacts {
     }
 
     private static Optional<byte[]> withStars(Path file) throws IOException {
-        if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS) || !Files.isReadable(file)
+        if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)
+                || !Files.isReadable(file)
                 || Files.size(file) > SETTINGS_BYTES_MAX) {
             return Optional.empty();
         }

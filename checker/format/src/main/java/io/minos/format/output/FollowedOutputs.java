@@ -18,6 +18,7 @@ final class FollowedOutputs {
     private static final int CHUNK_BYTES = 1 << 20;
     /** A line without an end is read again from at most this far back. */
     private static final int OPEN_LINE_BYTES = 4 << 10;
+
     private static final Map<Path, Output> FOLLOWED = new ConcurrentHashMap<>();
 
     private static final class Output {
@@ -62,11 +63,15 @@ final class FollowedOutputs {
 
     static {
         Executors.newSingleThreadScheduledExecutor(task -> {
-            var thread = new Thread(task, "output-masker");
-            thread.setDaemon(true);
-            return thread;
-        }).scheduleWithFixedDelay(() -> FOLLOWED.values().forEach(Output::catchUp), POLL_MILLIS, POLL_MILLIS,
-                TimeUnit.MILLISECONDS);
+                    var thread = new Thread(task, "output-masker");
+                    thread.setDaemon(true);
+                    return thread;
+                })
+                .scheduleWithFixedDelay(
+                        () -> FOLLOWED.values().forEach(Output::catchUp),
+                        POLL_MILLIS,
+                        POLL_MILLIS,
+                        TimeUnit.MILLISECONDS);
     }
 
     private FollowedOutputs() {}

@@ -26,12 +26,19 @@ record KnownSecret(String name, boolean isWord, String anchor, Pattern spellings
 
     static KnownSecret of(String name, String value) {
         boolean isWord = WORD.matcher(value).matches();
-        String spellings = TRIVIAL.matcher(value).matches() ? "(?!)"
+        String spellings = TRIVIAL.matcher(value).matches()
+                ? "(?!)"
                 : value.codePoints().mapToObj(KnownSecret::spellings).collect(Collectors.joining());
-        return new KnownSecret(name, isWord,
-                Stream.of(value.split("\\P{Alnum}+")).max(Comparator.comparingInt(String::length)).orElse(""),
-                Pattern.compile(isWord || value.length() < WITHIN_WORDS_MIN
-                        ? "(?<!\\p{Alnum})" + spellings + "(?!\\p{Alnum})" : spellings));
+        return new KnownSecret(
+                name,
+                isWord,
+                Stream.of(value.split("\\P{Alnum}+"))
+                        .max(Comparator.comparingInt(String::length))
+                        .orElse(""),
+                Pattern.compile(
+                        isWord || value.length() < WITHIN_WORDS_MIN
+                                ? "(?<!\\p{Alnum})" + spellings + "(?!\\p{Alnum})"
+                                : spellings));
     }
 
     /** Files are read byte by byte, so a letter beyond ASCII has a second spelling. */

@@ -21,9 +21,11 @@ final class SecretPlaces {
     private static final Pattern SECRET_NAME = Pattern.compile("(?i)(?!.*(?:initial.cluster.token|pull.secret)$)"
             + "(?:.*(?:" + PASSWORD + "|secret|token|credentials?|(?:api|access|secret|private|account|encryption"
             + "|licen[cs]e|signing|master|auth)[-_.]?key)|(?:.*[-_.])?(?:pass|pwd?)|bearer|authorization)\\d?");
+
     private static final Pattern PASSWORD_NAME = Pattern.compile("(?i).*(?:" + PASSWORD + ")\\d?|x-.*|authorization");
     /** A word may be followed by its value without a sign between them. */
     private static final Pattern DIRECTIVE = Pattern.compile("(?i)-.*|requirepass|masterauth|bearer");
+
     private static final List<String> PARTS_OF_NAMES =
             List.of("pass", "pw", "secret", "token", "credential", "key", "auth", "bearer");
 
@@ -34,8 +36,9 @@ final class SecretPlaces {
     private static final String VALUE = "(?:'(?![\\s,:}\\]])(?<single>(?:[^'\"\\\\\\n]|\\\\.){1,500}+)'"
             + "|\\\\?\"(?![\\s,:}\\]])(?<double>(?:[^\"\\\\\\n]|\\\\[^\"\\n]){1,500}+)\\\\?\""
             + "|(?<bare>(?:(?![&;,](?:amp;)?[\\w.-]+=|[;,)}\\]]++(?:[\\s\"'<`]|$))[^\\s\"'<>`\\\\]|\\\\\\\\){1,500}+))";
-    private static final Pattern AFTER_NAME = Pattern.compile("(?:(?<sign>\\\\?[\"']? ?[:=] ?)|[\"']?,? ++(?!-))"
-            + "(?:[\"']?(?i:bearer|basic|token) ++)?" + VALUE);
+
+    private static final Pattern AFTER_NAME = Pattern.compile(
+            "(?:(?<sign>\\\\?[\"']? ?[:=] ?)|[\"']?,? ++(?!-))" + "(?:[\"']?(?i:bearer|basic|token) ++)?" + VALUE);
     /** By the word with which each begins. */
     private static final Map<String, Pattern> OPTIONS = Map.of(
             "-u", Pattern.compile("(?<![\\w-])-u[ =]['\"]?(?!\\d+:)[^\\s:\"']{0,200}+:" + VALUE),
@@ -49,16 +52,19 @@ final class SecretPlaces {
     private static final List<Pattern> IN_URL = List.of(
             Pattern.compile("://(?<user>[^\\s:/@]{0,200}+):(?!\\d++[/,])(?<bare>(?:(?!://).){1,500})@"),
             Pattern.compile("://(?<user>)(?<bare>[\\w%-]{20,500}+)@"));
+
     private static final Pattern IN_ADDRESS = Pattern.compile("(?<![^=,])(?<user>[\\w.-]{1,200}+):(?<bare>.{1,500})@"
             + "(?=tcp\\(|(?!sha256:)[\\w\\[][\\w.:\\]-]{0,300}:\\d)");
     /** These stand for a secret, or are the value of a setting. */
     private static final Pattern NO_SECRET = Pattern.compile("(?s)\\P{Alnum}*|\\$[{(A-Z_].*|\\$[a-z_]+|\\{[\\w-]+}?"
             + "|[\\[{]\\w+:.*|&(?:quot|#39);.*|" + Secrets.PREFIX + "\\w+\\W?|true|false|null|none|simple|jwt(?:,.*)?");
+
     private static final int LETTER_BITS = 7;
     private static final int CASE_BIT = 'a' - 'A';
     private static final int PAIRS = 1 << (2 * LETTER_BITS);
     /** The parts of names and the words of options, by their first two letters. */
     private static final String[][] WORDS_BY_PAIR = wordsByPair();
+
     private static final int WORD_MAX = 800;
     private static final String ENDS_OF_WORD = " \t\r\n\"'<>`";
 
@@ -90,7 +96,8 @@ final class SecretPlaces {
                 if (!text.regionMatches(true, at, word, 0, word.length())) continue;
                 Pattern option = OPTIONS.get(word);
                 if (option != null) {
-                    Matcher found = option.matcher(text).useTransparentBounds(true).region(at, text.length());
+                    Matcher found =
+                            option.matcher(text).useTransparentBounds(true).region(at, text.length());
                     if (found.lookingAt()) add(found, "password", true, places);
                 } else if (at >= nameEnd) {
                     nameEnd = afterName(text, at, places);
@@ -126,12 +133,15 @@ final class SecretPlaces {
         String sign = found.group("sign");
         boolean isPassword = PASSWORD_NAME.matcher(name).matches();
         // After a name in quotes, a value without them is a number or a part of the JSON around it.
-        if (found.group("bare") != null && text.substring(end, found.start("bare")).matches("\\\\?\"[ :,]*")) return end;
+        if (found.group("bare") != null
+                && text.substring(end, found.start("bare")).matches("\\\\?\"[ :,]*")) return end;
         if (sign != null) {
             // A number is a fencing token, and "a pass" is a verdict.
             boolean isSetting = (sign.equals("=") || (sign.matches(".?[\"'].*") && name.length() > "pass".length()))
                     && !value(found).matches("\\d+\\W?");
-            boolean isProse = sign.equals(": ") && start > 1 && text.charAt(start - 1) == ' '
+            boolean isProse = sign.equals(": ")
+                    && start > 1
+                    && text.charAt(start - 1) == ' '
                     && Character.isLetter(text.charAt(start - 2));
             add(found, name, (isPassword && !isProse) || isSetting, places);
         } else if (DIRECTIVE.matcher(name).matches() || (isPassword && found.group("single") != null)) {

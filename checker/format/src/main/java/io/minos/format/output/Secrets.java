@@ -31,11 +31,12 @@ public final class Secrets {
 
     private static final Pattern MASK = Pattern.compile(PREFIX + "[A-Z0-9_]+");
     /** Variables are named more freely than flags. */
-    private static final Pattern VARIABLE = Pattern.compile(
-            "(?i)(?!.*_(FILE|PATH|DIR|METHOD|SOCK|INITIAL_CLUSTER_TOKEN)$|(OLD)?PWD$)"
-            + ".*(PASS|PWD|SECRET|TOKEN|CREDENTIAL|COOKIE|DSN|SALT|LICENSE|(KEYS?|AUTH)(_|$)).*");
+    private static final Pattern VARIABLE =
+            Pattern.compile("(?i)(?!.*_(FILE|PATH|DIR|METHOD|SOCK|INITIAL_CLUSTER_TOKEN)$|(OLD)?PWD$)"
+                    + ".*(PASS|PWD|SECRET|TOKEN|CREDENTIAL|COOKIE|DSN|SALT|LICENSE|(KEYS?|AUTH)(_|$)).*");
     /** These keys of a scenario have prose or patterns, whose words must stay in the logs. */
     private static final Set<String> PROSE = Set.of("description", "hypothesis", "logLine", "await", "name");
+
     private static final Map<String, KnownSecret> BY_VALUE = new ConcurrentHashMap<>();
     private static final Map<String, String> BY_NAME = new ConcurrentHashMap<>();
 
@@ -64,7 +65,8 @@ public final class Secrets {
     /** Learns a secret, and each line of one that has several. */
     public static synchronized void add(String name, String value) {
         if (BY_VALUE.containsKey(value) || !SecretPlaces.mayBeSecret(value)) return;
-        String wanted = PREFIX + name.toUpperCase(Locale.ROOT).replaceAll("[^A-Z0-9]+", "_").replaceAll("^_|_$", "");
+        String wanted = PREFIX
+                + name.toUpperCase(Locale.ROOT).replaceAll("[^A-Z0-9]+", "_").replaceAll("^_|_$", "");
         String free = wanted;
         for (int twin = 2; BY_NAME.containsKey(free); twin++) free = wanted + "_" + twin;
         register(free, value);
@@ -87,7 +89,9 @@ public final class Secrets {
             String[] setting = words.get(i).split("=", 2);
             if (setting.length == 2) {
                 learn(setting[0], setting[1]);
-            } else if (i + 1 < words.size() && setting[0].startsWith("-") && !words.get(i + 1).startsWith("-")) {
+            } else if (i + 1 < words.size()
+                    && setting[0].startsWith("-")
+                    && !words.get(i + 1).startsWith("-")) {
                 learn(setting[0], words.get(i + 1));
             }
         }
@@ -125,7 +129,8 @@ public final class Secrets {
     public static boolean wouldMask(String template, String placeholder) {
         String probe = "minosProbe1";
         String text = template.replace(placeholder, probe);
-        return SecretPlaces.in(text).stream().anyMatch(place -> text.substring(place.start(), place.end()).contains(probe));
+        return SecretPlaces.in(text).stream()
+                .anyMatch(place -> text.substring(place.start(), place.end()).contains(probe));
     }
 
     /**
@@ -134,17 +139,21 @@ public final class Secrets {
      * @param refusal creates the exception for a sentence that says which variable is missing
      */
     public static String restored(String text, Function<String, RuntimeException> refusal) {
-        return MASK.matcher(text).replaceAll(mask -> Matcher.quoteReplacement(
-                Optional.ofNullable(BY_NAME.get(mask.group())).orElseThrow(() -> refusal.apply(
-                        "has a masked secret; give its value in the variable " + mask.group()))));
+        return MASK.matcher(text)
+                .replaceAll(mask -> Matcher.quoteReplacement(Optional.ofNullable(BY_NAME.get(mask.group()))
+                        .orElseThrow(() ->
+                                refusal.apply("has a masked secret; give its value in the variable " + mask.group()))));
     }
 
     /** Does the same to each text of a tree, which it leaves as it is. */
     public static JsonNode restored(JsonNode node, Function<String, RuntimeException> refusal) {
         if (node.isTextual()) return TextNode.valueOf(restored(node.asText(), refusal));
         if (node.isArray()) {
-            return JsonNodeFactory.instance.arrayNode()
-                    .addAll(node.valueStream().map(element -> restored(element, refusal)).toList());
+            return JsonNodeFactory.instance
+                    .arrayNode()
+                    .addAll(node.valueStream()
+                            .map(element -> restored(element, refusal))
+                            .toList());
         }
         if (!node.isObject()) return node;
         ObjectNode copy = JsonNodeFactory.instance.objectNode();

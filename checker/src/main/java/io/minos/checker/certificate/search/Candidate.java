@@ -10,9 +10,11 @@ import org.jspecify.annotations.Nullable;
 final class Candidate {
     /** Of a deviation, the step without its fault, which depends on the time. */
     final CertificateStep step;
+
     final @Nullable RecordedOperation operation;
     /** Whether the certificate must have it, because it has a response. */
     final boolean isDue;
+
     Footprint footprint;
     /** The revision at which it must take effect; 0 if that is open. */
     long revision;
@@ -22,6 +24,7 @@ final class Candidate {
     boolean isHarmless;
     /** Whether a mismatch in one of its cells can also be cured in another. */
     boolean blamesAllCells;
+
     boolean deletes;
     List<ValueNeeds.Need> needs = List.of();
     List<ValueNeeds.Need> supplies = List.of();
@@ -44,7 +47,8 @@ final class Candidate {
         return operation == null ? Long.MAX_VALUE : operation.completed().index();
     }
 
-    @Nullable Deviation deviation() {
+    @Nullable
+    Deviation deviation() {
         return step instanceof CertificateStep.Deviate deviate ? deviate.deviation() : null;
     }
 }

@@ -31,6 +31,7 @@ final class Candidates {
     final List<Candidate> due = new ArrayList<>();
     /** The operations without a response, in the order of their invocations. */
     final List<Candidate> indeterminate = new ArrayList<>();
+
     final ValueNeeds needs;
     final @Nullable RevisionHints hints;
 
@@ -51,8 +52,8 @@ final class Candidates {
             if (scope.allowances().allows(deviation)) allowed.add(deviation);
         }
         Set<String> written = new HashSet<>();
-        scope.operations().forEach(operation -> operation.instruction()
-                .visit(part -> register(operation, part, written)));
+        scope.operations()
+                .forEach(operation -> operation.instruction().visit(part -> register(operation, part, written)));
         needs = new ValueNeeds(store, contract, rewrittenKeys);
         grants.keySet().forEach(this::addExpiries);
         Map<Long, Candidate> beginnings = new HashMap<>();
@@ -73,7 +74,8 @@ final class Candidates {
         return optionalWriters.getOrDefault(cell, List.of());
     }
 
-    @Nullable Candidate expiry(long lease) {
+    @Nullable
+    Candidate expiry(long lease) {
         return expiries.get(lease);
     }
 
@@ -96,13 +98,19 @@ final class Candidates {
 
     private void addExpiries(long lease) {
         List<Cell> ofLease = List.of(new Cell.OfLease(lease));
-        List<Cell> keys = keysOfLeases.getOrDefault(lease, Set.of()).stream().<Cell>map(Cell.OfKey::new).toList();
+        List<Cell> keys = keysOfLeases.getOrDefault(lease, Set.of()).stream()
+                .<Cell>map(Cell.OfKey::new)
+                .toList();
         Footprint whole = Footprint.NONE.changing(ofLease);
-        expiries.put(lease, addExpiry(new CertificateStep.Expire(lease, null), contract.behindAdapter() ? whole
-                : whole.changing(keys)));
+        expiries.put(
+                lease,
+                addExpiry(
+                        new CertificateStep.Expire(lease, null),
+                        contract.behindAdapter() ? whole : whole.changing(keys)));
         if (!contract.behindAdapter()) return;
         for (Cell key : keys) {
-            addExpiry(new CertificateStep.Expire(lease, key.toString()),
+            addExpiry(
+                    new CertificateStep.Expire(lease, key.toString()),
                     new Footprint(List.of(), ofLease, List.of()).changing(List.of(key)));
         }
     }
@@ -119,18 +127,22 @@ final class Candidates {
         Footprint.visitPerformed(operation.instruction(), parts::add);
         boolean isDue = operation.outcome() == Outcome.ANSWERED;
         boolean isRefused = operation.refusal() != null;
-        var candidate = new Candidate(new CertificateStep.Perform(operation.id()), operation, isDue,
+        var candidate = new Candidate(
+                new CertificateStep.Perform(operation.id()),
+                operation,
+                isDue,
                 Footprint.of(parts, isRefused, store, keysOfLeases));
         candidate.revision = contract.revisions() && !operation.serializable() ? operation.revision() : 0;
         candidate.isHarmless = isDue && candidate.footprint.writes().isEmpty();
         candidate.blamesAllCells = isRefused || !isDue;
-        candidate.makesRevision = isDue && !isRefused && CertificateSearch.certainlyChangesKeys(operation.instruction());
+        candidate.makesRevision =
+                isDue && !isRefused && CertificateSearch.certainlyChangesKeys(operation.instruction());
         Candidate reader = candidate;
         for (Instruction part : parts) {
             candidate.blamesAllCells |= isAboutSeveralKeys(part);
             // A renewal that comes early only postpones an expiry that must follow it anyway.
-            candidate.isHarmless |= part instanceof LeaseInstructions.Renew
-                    && grants.getOrDefault(part.lease(), 0) == 1;
+            candidate.isHarmless |=
+                    part instanceof LeaseInstructions.Renew && grants.getOrDefault(part.lease(), 0) == 1;
             if (part instanceof Instruction.Begin) beginnings.put(operation.id(), candidate);
             // A read that is not atomic needs its values only until it has begun.
             if (part instanceof KeyInstructions.Listing listing && listing.since() != null) {
@@ -143,12 +155,17 @@ final class Candidates {
     }
 
     private static boolean isAboutSeveralKeys(Instruction part) {
-        return part instanceof RangeQuery || part instanceof QueueInstructions.Owner
-                || part instanceof QueueInstructions.Leader || part instanceof QueueInstructions.Acquired
+        return part instanceof RangeQuery
+                || part instanceof QueueInstructions.Owner
+                || part instanceof QueueInstructions.Leader
+                || part instanceof QueueInstructions.Acquired
                 || part instanceof ObjectInstructions.Transfer
-                || (part instanceof KeyInstructions.Delete delete && !delete.keys().isSingleKey())
-                || (part instanceof Branch branch && (!Boolean.TRUE.equals(branch.succeeded())
-                        || branch.comparisons().stream().anyMatch(one -> !one.keys().isSingleKey())));
+                || (part instanceof KeyInstructions.Delete delete
+                        && !delete.keys().isSingleKey())
+                || (part instanceof Branch branch
+                        && (!Boolean.TRUE.equals(branch.succeeded())
+                                || branch.comparisons().stream()
+                                        .anyMatch(one -> !one.keys().isSingleKey())));
     }
 
     private void addEffectsThatDeviate(RecordedOperation operation) {
@@ -158,12 +175,19 @@ final class Candidates {
         if (!mayRepeat && !mayApply) return;
         List<Instruction> parts = new ArrayList<>();
         // What the response says about the first effect says nothing about this one.
-        operation.instruction().visit(part -> parts.add(part instanceof KeyInstructions.Delete delete
-                ? new KeyInstructions.Delete(delete.keys(), KeyInstructions.UNSTATED) : part));
+        operation
+                .instruction()
+                .visit(part -> parts.add(
+                        part instanceof KeyInstructions.Delete delete
+                                ? new KeyInstructions.Delete(delete.keys(), KeyInstructions.UNSTATED)
+                                : part));
         if (parts.stream().noneMatch(part -> part.writes() && part.keys() != null)) return;
         for (Deviation deviation : List.of(Deviation.FAILED_WRITE_APPLIED, Deviation.DUPLICATE_WRITE)) {
             if (deviation == Deviation.DUPLICATE_WRITE ? !mayRepeat : !mayApply) continue;
-            var effect = new Candidate(new CertificateStep.Deviate(deviation, operation.id(), 0, 0), operation, false,
+            var effect = new Candidate(
+                    new CertificateStep.Deviate(deviation, operation.id(), 0, 0),
+                    operation,
+                    false,
                     Footprint.of(parts, false, store, keysOfLeases));
             effect.blamesAllCells = true;
             add(effect, parts);
@@ -182,8 +206,12 @@ final class Candidates {
             due.add(candidate);
             return;
         }
-        candidate.footprint.writes()
-                .forEach(cell -> optionalWriters.computeIfAbsent(cell, absent -> new ArrayList<>()).add(candidate));
+        candidate
+                .footprint
+                .writes()
+                .forEach(cell -> optionalWriters
+                        .computeIfAbsent(cell, absent -> new ArrayList<>())
+                        .add(candidate));
     }
 
     /**
@@ -195,22 +223,31 @@ final class Candidates {
         Set<Object> seen = new HashSet<>();
         for (Candidate reader : due) {
             RecordedOperation operation = reader.operation;
-            boolean isAtomic = operation != null && !operation.isFinalRead() && !operation.f().equals("watch-response")
+            boolean isAtomic = operation != null
+                    && !operation.isFinalRead()
+                    && !operation.f().equals("watch-response")
                     && !(operation.instruction() instanceof KeyInstructions.Listing listing && listing.since() != null);
             if (!isAtomic || !seen.add(List.of(reader.footprint.cells(), reader.footprint.spans()))) continue;
-            List<Cell> keys = reader.footprint.allCells(store).stream().filter(Cell.OfKey.class::isInstance).toList();
+            List<Cell> keys = reader.footprint.allCells(store).stream()
+                    .filter(Cell.OfKey.class::isInstance)
+                    .toList();
             if (keys.size() < 2) continue;
-            keys.forEach(key -> representatives.computeIfAbsent(key, absent -> new HashSet<>()).add(keys.get(0)));
+            keys.forEach(key -> representatives
+                    .computeIfAbsent(key, absent -> new HashSet<>())
+                    .add(keys.get(0)));
         }
         for (Candidate writer : all) {
             List<Cell> more = writer.footprint.writes().stream()
                     .flatMap(cell -> representatives.getOrDefault(cell, Set.of()).stream())
-                    .distinct().toList();
+                    .distinct()
+                    .toList();
             if (more.isEmpty()) continue;
             if (!writer.isDue) {
-                more.stream().filter(cell -> !writer.footprint.writes().contains(cell))
-                        .forEach(cell -> optionalWriters.computeIfAbsent(cell, absent -> new ArrayList<>())
-                        .add(writer));
+                more.stream()
+                        .filter(cell -> !writer.footprint.writes().contains(cell))
+                        .forEach(cell -> optionalWriters
+                                .computeIfAbsent(cell, absent -> new ArrayList<>())
+                                .add(writer));
             }
             writer.footprint = writer.footprint.changing(more);
         }

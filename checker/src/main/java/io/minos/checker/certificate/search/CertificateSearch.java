@@ -49,13 +49,17 @@ public final class CertificateSearch {
         final Place place;
         /** The moves that were not tried yet, the likeliest last. */
         List<Move> untried = List.of();
+
         Collection<Cell> cells;
         /** The cells on which the failures of the moves so far depend. */
         Set<Cell> conflict = Set.of();
         /** Null unless an optional write may take the place of a gap; then the cells whose writers were tried. */
-        @Nullable Set<Cell> gapFilledFor;
+        @Nullable
+        Set<Cell> gapFilledFor;
         /** If the moves only fill a revision, the last of them. The choice concerns no other key than that move's. */
-        @Nullable Move filler;
+        @Nullable
+        Move filler;
+
         boolean isIncomplete;
         boolean isUnsure;
         /** Whether its untried moves were dropped, because they could not cure a conflict. */
@@ -85,6 +89,7 @@ public final class CertificateSearch {
     private final Map<Place, Move> corrections = new HashMap<>();
     /** How often the search has taken back the cause of a revision that no response shows. */
     private int refills;
+
     private boolean isThorough;
     private boolean hasLeftOut;
     private boolean isUnsure;
@@ -119,9 +124,11 @@ public final class CertificateSearch {
     /** Returns whether a request that was answered and not refused has changed a key. */
     public static boolean certainlyChangesKeys(Instruction part) {
         return switch (part) {
-            case Instruction.Sequence(List<Instruction> parts) -> parts.stream().anyMatch(CertificateSearch::certainlyChangesKeys);
-            case Branch branch -> (Boolean.FALSE.equals(branch.succeeded()) || certainlyChangesKeys(branch.success()))
-                    && (Boolean.TRUE.equals(branch.succeeded()) || certainlyChangesKeys(branch.failure()));
+            case Instruction.Sequence(List<Instruction> parts) ->
+                parts.stream().anyMatch(CertificateSearch::certainlyChangesKeys);
+            case Branch branch ->
+                (Boolean.FALSE.equals(branch.succeeded()) || certainlyChangesKeys(branch.success()))
+                        && (Boolean.TRUE.equals(branch.succeeded()) || certainlyChangesKeys(branch.failure()));
             case ObjectInstructions.Transfer transfer -> Boolean.TRUE.equals(transfer.succeeded());
             case KeyInstructions.Delete delete -> delete.deleted() > 0;
             case QueueInstructions.Refuse _ -> true;
@@ -132,10 +139,10 @@ public final class CertificateSearch {
     private SearchResult failed(boolean isExhausted) {
         Obstacle last = obstacle;
         if (last == null) {
-            RecordedOperation next = Objects.requireNonNullElse(state.mostUrgent(), state.candidates.due.get(0))
-                    .operation;
-            last = new Obstacle(Objects.requireNonNull(next),
-                    new Mismatch(Cell.REVISION, () -> "the search has not come further"));
+            RecordedOperation next =
+                    Objects.requireNonNullElse(state.mostUrgent(), state.candidates.due.get(0)).operation;
+            last = new Obstacle(
+                    Objects.requireNonNull(next), new Mismatch(Cell.REVISION, () -> "the search has not come further"));
         }
         return new SearchResult.Failed(isExhausted, last, Set.copyOf(conflict));
     }
@@ -178,7 +185,10 @@ public final class CertificateSearch {
         long next = state.store.revision() + 1;
         Candidate maker = state.candidates.hints == null ? null : state.candidates.hints.maker(next);
         Candidate lowest = state.lowestRevision();
-        if (maker == null || lowest == null || lowest.revision != next || urgent.revision < next
+        if (maker == null
+                || lowest == null
+                || lowest.revision != next
+                || urgent.revision < next
                 || !state.isOpen(maker)) {
             return false;
         }
@@ -201,25 +211,30 @@ public final class CertificateSearch {
             return false;
         }
         NextMoves next = new NextMoves(state, urgent, isThorough, hasWatches).aroundUrgent();
-        var choice = new Choice(state.journal.mark(), state.hash(), place(), next.cells.size() > 8 ? next.cells
-                : List.copyOf(next.cells));
+        var choice = new Choice(
+                state.journal.mark(),
+                state.hash(),
+                place(),
+                next.cells.size() > 8 ? next.cells : List.copyOf(next.cells));
         choice.isIncomplete = next.isIncomplete;
         choice.isUnsure = next.isUnsure;
         choice.gapFilledFor = next.hasGap ? Set.of() : null;
         Move correction = corrections.get(choice.place);
         if (correction != null && next.hasGap) {
             next.moves.addAll(new NextMoves(state, urgent, isThorough, hasWatches)
-                    .fillingGap(correction.candidate().footprint.writes()).moves
-                    .stream().filter(move -> move.step().equals(correction.step())).toList());
+                    .fillingGap(correction.candidate().footprint.writes()).moves.stream()
+                            .filter(move -> move.step().equals(correction.step()))
+                            .toList());
             choice.cells = union(choice.cells, correction.candidate().footprint.cells());
         }
         if (correction != null) {
-            next.moves.sort((one, other) -> Boolean.compare(!one.step().equals(correction.step()),
-                    !other.step().equals(correction.step())));
+            next.moves.sort((one, other) -> Boolean.compare(
+                    !one.step().equals(correction.step()), !other.step().equals(correction.step())));
         }
         choices.push(choice);
         if (next.moves.isEmpty()) {
-            if (state.deadline().index() >= obstaclePosition && next.obstacle != null
+            if (state.deadline().index() >= obstaclePosition
+                    && next.obstacle != null
                     && (state.deadline().index() > obstaclePosition || obstacle == null || obstacle.isOfRevision())) {
                 obstacle = next.obstacle;
                 obstaclePosition = state.deadline().index();

@@ -43,8 +43,11 @@ final class Deviations {
      * operation began in the step's window, or if since then only refused conditions have depended on the cell.
      */
     static boolean mayFitEarlier(SearchState state, Candidate urgent, Deviate step, Cell cell) {
-        long end = state.scope.allowances().windows(step.deviation()).stream().filter(one -> one.fault() == step.fault())
-                .mapToLong(Window::toNanos).max().orElse(Long.MIN_VALUE);
+        long end = state.scope.allowances().windows(step.deviation()).stream()
+                .filter(one -> one.fault() == step.fault())
+                .mapToLong(Window::toNanos)
+                .max()
+                .orElse(Long.MIN_VALUE);
         if (Objects.requireNonNull(urgent.operation).invoked().nanos() <= end) return true;
         boolean hasRefusal = false;
         for (int i = state.taken.size() - 1; i >= 0; i--) {
@@ -105,7 +108,8 @@ final class Deviations {
     static List<Candidate> losses(SearchState state, Cell cell, Candidate blocked) {
         if (!state.candidates.mayLose()) return List.of();
         if (cell instanceof Cell.OfKey(String key)) return losses(state, key, blocked);
-        SequentialStore.LeaseVersion last = cell instanceof Cell.OfLease(long id) ? state.store.leaseVersion(id, 0) : null;
+        SequentialStore.LeaseVersion last =
+                cell instanceof Cell.OfLease(long id) ? state.store.leaseVersion(id, 0) : null;
         return last == null ? List.of() : loss(state, last.operation(), last.position(), List.of());
     }
 
@@ -114,25 +118,32 @@ final class Deviations {
         if (top == null) return List.of();
         if (blocked.step instanceof Deviate loss && loss.deviation().undoes()) {
             // A deletion that was read after the window can still be lost, if the puts before it are lost first.
-            return state.store.versions(key).stream().filter(version -> version.position() == loss.step()
-                    && version.entry() == null)
-                    .map(state.store::beneath).filter(Objects::nonNull)
-                    .flatMap(version -> loss(state, version.operation(), version.position(), List.of()).stream()).toList();
+            return state.store.versions(key).stream()
+                    .filter(version -> version.position() == loss.step() && version.entry() == null)
+                    .map(state.store::beneath)
+                    .filter(Objects::nonNull)
+                    .flatMap(version -> loss(state, version.operation(), version.position(), List.of()).stream())
+                    .toList();
         }
-        List<ValueNeeds.Need> needs = blocked.needs.stream().filter(need -> need.cell.equals(new Cell.OfKey(key)))
-                .limit(1).toList();
+        List<ValueNeeds.Need> needs = blocked.needs.stream()
+                .filter(need -> need.cell.equals(new Cell.OfKey(key)))
+                .limit(1)
+                .toList();
         return needs.isEmpty() || liesBeneath(state.store, top, needs.get(0).value)
-                ? loss(state, top.operation(), top.position(), needs) : List.of();
+                ? loss(state, top.operation(), top.position(), needs)
+                : List.of();
     }
 
     private static boolean liesBeneath(SequentialStore store, KeyVersion top, @Nullable String value) {
-        return value == null || store.versions(top.key()).stream()
-                .anyMatch(version -> value.equals(ValueNeeds.value(version.entry()))
-                && !store.isLost(version, View.PRESENT));
+        return value == null
+                || store.versions(top.key()).stream()
+                        .anyMatch(version -> value.equals(ValueNeeds.value(version.entry()))
+                                && !store.isLost(version, View.PRESENT));
     }
 
     /** Where both kinds of loss are allowed, the milder one names the step. */
-    private static List<Candidate> loss(SearchState state, long operation, int position, List<ValueNeeds.Need> restored) {
+    private static List<Candidate> loss(
+            SearchState state, long operation, int position, List<ValueNeeds.Need> restored) {
         Deviate step = new Deviate(Deviation.DIRTY_READ, operation, 0, position);
         if (withFault(state, step) == null) step = new Deviate(Deviation.LOST_WRITE, operation, 0, position);
         var loss = new Candidate(step, null, false, state.taken.get(position - 1).footprint);

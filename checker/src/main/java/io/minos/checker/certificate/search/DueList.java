@@ -33,12 +33,14 @@ final class DueList {
         previous[after] = before;
     }
 
-    @Nullable Candidate first() {
+    @Nullable
+    Candidate first() {
         return at(next[head]);
     }
 
     /** This also works for a candidate that has just been removed. */
-    @Nullable Candidate after(Candidate candidate) {
+    @Nullable
+    Candidate after(Candidate candidate) {
         return at(next[candidate.number]);
     }
 

@@ -54,8 +54,8 @@ record Footprint(List<Cell> writes, List<Cell> cells, List<KeySpan> spans) {
      * @param isRefused whether the request changes nothing, whatever its instructions are
      * @param keysOfLeases every key that may be attached to each lease
      */
-    static Footprint of(List<Instruction> parts, boolean isRefused, SequentialStore store, Map<Long,
-            Set<String>> keysOfLeases) {
+    static Footprint of(
+            List<Instruction> parts, boolean isRefused, SequentialStore store, Map<Long, Set<String>> keysOfLeases) {
         List<Cell> writes = new ArrayList<>(2);
         List<Cell> cells = new ArrayList<>(2);
         List<KeySpan> spans = new ArrayList<>(0);
@@ -80,9 +80,12 @@ record Footprint(List<Cell> writes, List<Cell> cells, List<KeySpan> spans) {
     }
 
     private static boolean dependsOnCompaction(Instruction part) {
-        return part instanceof RevisionInstructions.Compact || part instanceof RevisionInstructions.AfterCompaction
-                || part instanceof RevisionInstructions.NegativeRevision || part instanceof KeyInstructions.GetAt
-                || part instanceof WatchDelivery || (part instanceof RangeQuery query && query.revision() > 0);
+        return part instanceof RevisionInstructions.Compact
+                || part instanceof RevisionInstructions.AfterCompaction
+                || part instanceof RevisionInstructions.NegativeRevision
+                || part instanceof KeyInstructions.GetAt
+                || part instanceof WatchDelivery
+                || (part instanceof RangeQuery query && query.revision() > 0);
     }
 
     boolean touchesAny(Collection<Cell> others) {

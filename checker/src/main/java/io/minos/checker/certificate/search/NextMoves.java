@@ -31,7 +31,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class NextMoves {
     /** How likely a move is to be right, the likeliest first. */
-    enum Rank { UNOBSERVED, DUE, NEEDED, DEVIATION, OTHER_DUE, OTHER }
+    enum Rank {
+        UNOBSERVED,
+        DUE,
+        NEEDED,
+        DEVIATION,
+        OTHER_DUE,
+        OTHER
+    }
 
     /** @param isDoomed whether it removes a value that only a deviation can bring back */
     record Move(Candidate candidate, CertificateStep step, boolean isDoomed, Rank rank, long tieBreak) {
@@ -50,6 +57,7 @@ final class NextMoves {
     boolean isIncomplete;
     /** Whether a deviation came too late, perhaps only because a read was taken for harmless. */
     boolean isUnsure;
+
     SearchResult.@Nullable Obstacle obstacle;
 
     private final SearchState state;
@@ -124,13 +132,15 @@ final class NextMoves {
         if (hasWatches) return candidate;
         boolean isUnreadPut = (operation.f().equals("write") || operation.f().equals("add"))
                 && !candidate.supplies.isEmpty()
-                && !isWanted(candidate) && state.scope.isExact();
+                && !isWanted(candidate)
+                && state.scope.isExact();
         return isUnreadPut ? candidate.footprint.writes() : operation.instruction();
     }
 
     /** Returns whether a later response may need what a candidate writes. */
     private boolean isWanted(Candidate candidate) {
-        return candidate.supplies.isEmpty() || candidate.deletes
+        return candidate.supplies.isEmpty()
+                || candidate.deletes
                 || candidate.supplies.stream().anyMatch(need -> need.readers > 0 || need.isCompared);
     }
 
@@ -138,12 +148,19 @@ final class NextMoves {
         long revision = state.store.revision();
         RevisionHints hints = state.candidates.hints;
         if (hints != null && candidate.revision > revision && !mayMakeNext(candidate, hints)) {
-            blocked(candidate, new Mismatch(Cell.REVISION, hints.keyChangedAt(revision + 1) == null ? Mismatch.Field.GAP : Mismatch.Field.UNMADE_CHANGE,
-                    () -> "no change brings the store from revision " + revision + " to its revision " + candidate.revision));
+            blocked(
+                    candidate,
+                    new Mismatch(
+                            Cell.REVISION,
+                            hints.keyChangedAt(revision + 1) == null
+                                    ? Mismatch.Field.GAP
+                                    : Mismatch.Field.UNMADE_CHANGE,
+                            () -> "no change brings the store from revision " + revision + " to its revision "
+                                    + candidate.revision));
             return;
         }
-        CertificateStep step = candidate.deviation() == null ? candidate.step
-                : Deviations.withFault(state, candidate.step);
+        CertificateStep step =
+                candidate.deviation() == null ? candidate.step : Deviations.withFault(state, candidate.step);
         if (step == null) return;
         int mark = state.journal.mark();
         Mismatch mismatch = state.take(candidate, step);
@@ -156,8 +173,7 @@ final class NextMoves {
         }
         boolean hasMadeRevision = hints != null && state.store.revision() > revision;
         boolean isDoomed = isDoomed(candidate);
-        Move move = hasMadeRevision ? rankRevision(candidate, step, isDoomed, hints)
-                : rank(candidate, step, isDoomed);
+        Move move = hasMadeRevision ? rankRevision(candidate, step, isDoomed, hints) : rank(candidate, step, isDoomed);
         state.journal.undoTo(mark);
         cells.addAll(candidate.footprint.allCells(state.store));
         if (move != null) moves.add(move);
@@ -173,7 +189,8 @@ final class NextMoves {
 
     private boolean mayMakeNext(Candidate candidate, RevisionHints hints) {
         Candidate maker = hints.maker(candidate.revision);
-        return candidate.revision == state.store.revision() + 1 && !candidate.isHarmless
+        return candidate.revision == state.store.revision() + 1
+                && !candidate.isHarmless
                 && (maker == null || maker == candidate || candidate.makesRevision);
     }
 
@@ -201,7 +218,8 @@ final class NextMoves {
     /** The operation that has to wait for a revision is seldom the one that is wrong. */
     private void report(RecordedOperation operation, Mismatch mismatch) {
         var found = new SearchResult.Obstacle(operation, mismatch);
-        if (obstacle == null || (obstacle.isOfRevision() && !found.isOfRevision())
+        if (obstacle == null
+                || (obstacle.isOfRevision() && !found.isOfRevision())
                 || (obstacle.awaitsChange() && mismatch.field() == Mismatch.Field.REVISION)) {
             obstacle = found;
         }
@@ -215,8 +233,12 @@ final class NextMoves {
         }
         CertificateStep step = Deviations.ofResponse(state, candidate);
         if (step == null) return;
-        moves.add(new Move(candidate, step, false, candidate == urgent ? Rank.DEVIATION : candidate.isDue
-                ? Rank.OTHER_DUE : Rank.OTHER, 0));
+        moves.add(new Move(
+                candidate,
+                step,
+                false,
+                candidate == urgent ? Rank.DEVIATION : candidate.isDue ? Rank.OTHER_DUE : Rank.OTHER,
+                0));
         if (candidate.isHarmless) return;
         cells.addAll(cells(candidate));
         considerConflicting(candidate);
@@ -226,8 +248,9 @@ final class NextMoves {
         if (!cell.equals(Cell.REVISION)) cells.add(cell);
         if (state.contract.revisions() && (cell instanceof Cell.OfKey || cell.equals(Cell.REVISION))) {
             // A key changes only with the revision, which does not help an operation that must be at this one.
-            boolean canWait = blocked.revision == 0 || (blocked.revision > state.store.revision()
-                    && !(blocked.makesRevision && blocked.revision == state.store.revision() + 1));
+            boolean canWait = blocked.revision == 0
+                    || (blocked.revision > state.store.revision()
+                            && !(blocked.makesRevision && blocked.revision == state.store.revision() + 1));
             if (canWait && blocked.isDue) considerRevisionMoves();
             return;
         }
@@ -255,17 +278,25 @@ final class NextMoves {
                 if (other.invoked() >= deadline.index()) break;
                 boolean isFutile = isOverwrittenWithoutTrace(other, cell, candidate);
                 if (other.isTaken || (isFutile && state.scope.isExact())) continue;
-                if (isThorough || (!isFutile && other.deviation() == null && other.operation != null && isWanted(other))) consider(other);
-                else isIncomplete = true;
+                if (isThorough
+                        || (!isFutile && other.deviation() == null && other.operation != null && isWanted(other))) {
+                    consider(other);
+                } else {
+                    isIncomplete = true;
+                }
             }
         }
     }
 
     /** An optional change of one plain key is of use before a write of that key only if some response sees it there. */
     private boolean isOverwrittenWithoutTrace(Candidate optional, Cell cell, Candidate write) {
-        return !hasWatches && cell instanceof Cell.OfKey && optional.footprint.writes().size() == 1
+        return !hasWatches
+                && cell instanceof Cell.OfKey
+                && optional.footprint.writes().size() == 1
                 && !optional.supplies.isEmpty()
-                && write.isDue && write.footprint.writes().contains(cell) && !write.blamesAllCells;
+                && write.isDue
+                && write.footprint.writes().contains(cell)
+                && !write.blamesAllCells;
     }
 
     /** Returns whether an operation must still be taken at the present revision, and considers that operation. */
@@ -281,9 +312,13 @@ final class NextMoves {
         if (due.isTaken || state.isOpen(due)) {
             consider(due);
         } else if (urgent.revision != 0) {
-            report(Objects.requireNonNull(due.operation), new Mismatch(Cell.REVISION, Mismatch.Field.REVISION,
-                    () -> "it has the revision " + due.revision + ", but " + urgent.operation + " had been answered with revision "
-                            + urgent.revision + " before it was sent"));
+            report(
+                    Objects.requireNonNull(due.operation),
+                    new Mismatch(
+                            Cell.REVISION,
+                            Mismatch.Field.REVISION,
+                            () -> "it has the revision " + due.revision + ", but " + urgent.operation
+                                    + " had been answered with revision " + urgent.revision + " before it was sent"));
         }
     }
 
@@ -329,17 +364,21 @@ final class NextMoves {
     }
 
     /** Ranks the step that has just been taken, and that has made a revision. Returns null if it is a dead end. */
-    private @Nullable Move rankRevision(Candidate candidate, CertificateStep step, boolean isDoomed,
-            RevisionHints hints) {
+    private @Nullable Move rankRevision(
+            Candidate candidate, CertificateStep step, boolean isDoomed, RevisionHints hints) {
         long revision = state.store.revision();
         Candidate lowest = state.lowestRevision();
         Candidate maker = hints.maker(revision);
-        Candidate passed = lowest != null && lowest.revision < revision ? lowest : maker != null && !maker.isTaken
-                ? maker : null;
+        Candidate passed =
+                lowest != null && lowest.revision < revision ? lowest : maker != null && !maker.isTaken ? maker : null;
         if (passed != null && candidate.isDue) {
-            report(Objects.requireNonNull(passed.operation), new Mismatch(Cell.REVISION, Mismatch.Field.REVISION,
-                    () -> "it has the revision " + passed.revision + ", but " + candidate.operation
-                    + " has made revision " + revision + " before it"));
+            report(
+                    Objects.requireNonNull(passed.operation),
+                    new Mismatch(
+                            Cell.REVISION,
+                            Mismatch.Field.REVISION,
+                            () -> "it has the revision " + passed.revision + ", but " + candidate.operation
+                                    + " has made revision " + revision + " before it"));
         }
         if (passed != null || isDoomed) return null;
         if (candidate.revision != 0) return new Move(candidate, step, false, Rank.DUE, 0);
@@ -361,9 +400,14 @@ final class NextMoves {
         if (state.schedule != null) return state.schedule.rank(candidate, step, urgency);
         if (urgency == RevisionHints.UNLIKELY) return new Move(candidate, step, false, Rank.OTHER, Long.MAX_VALUE);
         // A request that has timed out has mostly taken effect soon after it was sent.
-        return urgency != RevisionHints.UNNEEDED ? new Move(candidate, step, false, Rank.NEEDED, urgency)
-                : new Move(candidate, step, false, Rank.OTHER, candidate.operation == null ? Long.MIN_VALUE
-                : -candidate.invoked());
+        return urgency != RevisionHints.UNNEEDED
+                ? new Move(candidate, step, false, Rank.NEEDED, urgency)
+                : new Move(
+                        candidate,
+                        step,
+                        false,
+                        Rank.OTHER,
+                        candidate.operation == null ? Long.MIN_VALUE : -candidate.invoked());
     }
 
     /** Ranks the step that has just been taken. Returns null if it is a dead end, or of no use. */
@@ -372,13 +416,20 @@ final class NextMoves {
         boolean isLoss = candidate.operation == null && candidate.deviation() != null;
         if (!candidate.isDue && isOfKeysOnly && !isLoss && state.lastChanges().isEmpty()) return null;
         if (isDoomed && state.scope.isExact()) return null;
-        long lastRead = candidate.supplies.stream().map(need -> need.readers == 0 ? null : need.lastReader)
-                .mapToLong(reader -> reader == null ? -1 : reader.invoked()).max().orElse(-1);
+        long lastRead = candidate.supplies.stream()
+                .map(need -> need.readers == 0 ? null : need.lastReader)
+                .mapToLong(reader -> reader == null ? -1 : reader.invoked())
+                .max()
+                .orElse(-1);
         if (candidate == urgent) return new Move(candidate, step, isDoomed, Rank.DUE, 0);
         boolean unblocks = isUrgentBlocked && state.take(urgent, urgent.step) == null;
         if (candidate.isDue) {
-            boolean isUnobserved = state.contract.revisions() || (!candidate.deletes && lastRead < deadline.index()
-                    && !Objects.requireNonNull(candidate.operation).family().isOfObjects());
+            boolean isUnobserved = state.contract.revisions()
+                    || (!candidate.deletes
+                            && lastRead < deadline.index()
+                            && !Objects.requireNonNull(candidate.operation)
+                                    .family()
+                                    .isOfObjects());
             Rank rank = unblocks ? Rank.DUE : isUnobserved ? Rank.UNOBSERVED : Rank.OTHER_DUE;
             return new Move(candidate, step, isDoomed, rank, lastRead);
         }
@@ -387,9 +438,14 @@ final class NextMoves {
             return null;
         }
         boolean isLikely = unblocks || (isLoss && !candidate.supplies.isEmpty());
-        return new Move(candidate, step, isDoomed && !isLoss, isLikely ? Rank.NEEDED : Rank.OTHER,
-                candidate.deviation() != null ? Long.MAX_VALUE - (isLoss ? 1 : 0) : candidate.operation == null
-                ? Long.MIN_VALUE : -candidate.invoked());
+        return new Move(
+                candidate,
+                step,
+                isDoomed && !isLoss,
+                isLikely ? Rank.NEEDED : Rank.OTHER,
+                candidate.deviation() != null
+                        ? Long.MAX_VALUE - (isLoss ? 1 : 0)
+                        : candidate.operation == null ? Long.MIN_VALUE : -candidate.invoked());
     }
 
     /** Returns whether the last step has removed a value or a lease that a response needs, and nothing can restore. */
@@ -398,13 +454,15 @@ final class NextMoves {
         for (KeyVersion change : state.contract.revisions() ? List.<KeyVersion>of() : state.lastChanges()) {
             String before = ValueNeeds.value(change.previous());
             String now = ValueNeeds.value(state.store.get(change.key(), View.PRESENT));
-            Need need = Objects.equals(before, now) ? null
+            Need need = Objects.equals(before, now)
+                    ? null
                     : state.candidates.needs.of(new Cell.OfKey(change.key()), before);
             if (need != null) removed.add(need);
         }
         for (Cell cell : candidate.footprint.writes()) {
             Need need = cell instanceof Cell.OfLease lease && state.store.lease(lease.id()) == null
-                    ? state.candidates.needs.of(cell, null) : null;
+                    ? state.candidates.needs.of(cell, null)
+                    : null;
             if (need != null) removed.add(need);
         }
         Need unmet = removed.stream().filter(Need::isUnmet).findFirst().orElse(null);
@@ -412,10 +470,15 @@ final class NextMoves {
         RecordedOperation reader = Objects.requireNonNull(unmet.lastReader).operation;
         RecordedOperation cause = candidate.operation;
         if (reader != null && cause != null && candidate.isDue && state.scope.isExact()) {
-            obstacle = new SearchResult.Obstacle(reader, new Mismatch(unmet.cell, () -> "it needs " + unmet.cell
-                    + (unmet.cell instanceof Cell.OfLease ? " to exist" : unmet.value == null ? " to be absent"
-                    : " to be \"" + unmet.value + '"')
-                    + ", which " + cause + " has changed for good"));
+            obstacle = new SearchResult.Obstacle(
+                    reader,
+                    new Mismatch(
+                            unmet.cell,
+                            () -> "it needs " + unmet.cell
+                                    + (unmet.cell instanceof Cell.OfLease
+                                            ? " to exist"
+                                            : unmet.value == null ? " to be absent" : " to be \"" + unmet.value + '"')
+                                    + ", which " + cause + " has changed for good"));
         }
         return true;
     }

@@ -63,6 +63,7 @@ final class RevisionHints {
     private final Set<Long> possiblyMade = new HashSet<>();
     /** For a revision without a certain maker, a key that a response shows to have changed at it. */
     private final Map<Long, String> changedKeys = new HashMap<>();
+
     private final Map<Value, Long> revisionsOfValues = new HashMap<>();
     private final Map<Change, String> valuesAtRevisions = new HashMap<>();
     private final Map<Value, Integer> writersOfValues = new HashMap<>();
@@ -74,10 +75,12 @@ final class RevisionHints {
     private final Map<String, NavigableMap<Long, Sighting>> sightings = new HashMap<>();
     /** The revisions at which a key has changed or may have, each with whether that change may be a deletion. */
     private final Map<String, NavigableMap<Long, Boolean>> knownChanges = new HashMap<>();
+
     private final Map<String, NavigableMap<Long, Condition>> conditions = new HashMap<>();
     private final List<Listed> listings = new ArrayList<>();
     /** The places in {@link #listings} that cover a key. The schedule asks for every uncertain key at every step. */
     private final Map<String, List<Integer>> listingsOfKeys = new HashMap<>();
+
     private final LongStream.Builder mentioned = LongStream.builder();
     private final List<Long> milestones;
     private long first = Long.MAX_VALUE;
@@ -120,10 +123,13 @@ final class RevisionHints {
                     revisionsOfValues.put(new Value(put.key(), put.value()), revision);
                 }
             }
-            if (part instanceof Comparison guard && sightings.containsKey(guard.keys().first())) {
-                mentionedValues.add(new Value(guard.keys().first(), guard.operand().value()));
+            if (part instanceof Comparison guard
+                    && sightings.containsKey(guard.keys().first())) {
+                mentionedValues.add(
+                        new Value(guard.keys().first(), guard.operand().value()));
                 if (guard.field() == EntryField.MOD || guard.field() == EntryField.CREATE) {
-                    comparedChanges.add(new Change(guard.keys().first(), guard.operand().mod()));
+                    comparedChanges.add(
+                            new Change(guard.keys().first(), guard.operand().mod()));
                 }
             }
             if (candidate.isDue && operation.refusal() == null) read(candidate, revision, part, written);
@@ -137,12 +143,17 @@ final class RevisionHints {
             shown(get.shown());
             // Within a write, a read shows the state before that write, unless the read follows the write's own change.
             boolean isWritten = candidate.footprint.writes().contains(new Cell.OfKey(get.key()));
-            if (!isWritten) sighted(get.key(), revision, get.shown());
-            else if (candidate.makesRevision && written.stream().noneMatch(keys -> keys.contains(get.key()))) sighted(get.key(), revision - 1, get.shown());
-        } else if (part instanceof Branch branch && Boolean.TRUE.equals(branch.succeeded())
+            if (!isWritten) {
+                sighted(get.key(), revision, get.shown());
+            } else if (candidate.makesRevision && written.stream().noneMatch(keys -> keys.contains(get.key()))) {
+                sighted(get.key(), revision - 1, get.shown());
+            }
+        } else if (part instanceof Branch branch
+                && Boolean.TRUE.equals(branch.succeeded())
                 && candidate.makesRevision) {
             branch.comparisons().forEach(comparison -> held(comparison, revision - 1));
-        } else if (part instanceof Branch branch && Boolean.FALSE.equals(branch.succeeded())
+        } else if (part instanceof Branch branch
+                && Boolean.FALSE.equals(branch.succeeded())
                 && branch.comparisons().size() == 1) {
             refused(branch.comparisons().get(0), revision);
         } else if (part instanceof KeyInstructions.Delete delete && delete.deleted() != KeyInstructions.UNSTATED) {
@@ -167,7 +178,8 @@ final class RevisionHints {
                 changed(entry.key(), entry.create());
                 if (query.options().keysOnly()) changed(entry.key(), entry.mod());
                 else shown(entry);
-                long at = query.revision() > 0 ? query.revision()
+                long at = query.revision() > 0
+                        ? query.revision()
                         : revision - (candidate.footprint.writes().isEmpty() ? 0 : 1);
                 if (at >= entry.mod()) sighted(entry.key(), at, entry);
             }
@@ -185,7 +197,9 @@ final class RevisionHints {
         NavigableMap<Long, Sighting> ofKey = sightings.get(key);
         if (ofKey == null || !guard.keys().isSingleKey() || guard.relation() != Comparison.Relation.EQUAL) return;
         if (guard.field() == EntryField.VALUE) {
-            ofKey.putIfAbsent(revision, new Sighting(revision, new KeyEntry(key, guard.operand().value(), 0, 0, 0, 0)));
+            ofKey.putIfAbsent(
+                    revision,
+                    new Sighting(revision, new KeyEntry(key, guard.operand().value(), 0, 0, 0, 0)));
         }
         if (guard.equals(Comparison.isAbsent(key))) sighted(key, revision, null);
     }
@@ -201,7 +215,8 @@ final class RevisionHints {
 
     private void required(KeySpan keys, long revision, Predicate<@Nullable KeyEntry> holds) {
         if (!keys.isSingleKey() || !sightings.containsKey(keys.first()) || revision == 0) return;
-        conditions.computeIfAbsent(keys.first(), absent -> new TreeMap<>())
+        conditions
+                .computeIfAbsent(keys.first(), absent -> new TreeMap<>())
                 .putIfAbsent(revision, new Condition(revision, holds));
     }
 
@@ -217,7 +232,9 @@ final class RevisionHints {
     }
 
     private void shown(@Nullable KeyEntry entry) {
-        if (entry == null || !sightings.containsKey(entry.key()) || !contract.isListed().test(entry.key())) return;
+        if (entry == null
+                || !sightings.containsKey(entry.key())
+                || !contract.isListed().test(entry.key())) return;
         changed(entry.key(), entry.create());
         changed(entry.key(), entry.mod());
         mentionedValues.add(new Value(entry.key(), entry.value()));
@@ -267,11 +284,13 @@ final class RevisionHints {
     }
 
     /** Returns the operation whose response shows that it has made a revision. */
-    @Nullable Candidate maker(long revision) {
+    @Nullable
+    Candidate maker(long revision) {
         return makers.get(revision);
     }
 
-    @Nullable String keyChangedAt(long revision) {
+    @Nullable
+    String keyChangedAt(long revision) {
         return changedKeys.get(revision);
     }
 
@@ -281,18 +300,24 @@ final class RevisionHints {
         if (next == milestones.size()) return revision;
         long stop = milestones.get(next);
         return changedKeys.containsKey(stop)
-                || (possiblyMade.contains(stop) && (stop - 1 > revision || makers.containsKey(stop)))
-                ? stop - 1 : stop;
+                        || (possiblyMade.contains(stop) && (stop - 1 > revision || makers.containsKey(stop)))
+                ? stop - 1
+                : stop;
     }
 
     /** Returns the revision of the first response that needs a change, or one of the three constants. */
     long urgency(KeyVersion change) {
         long bySightings = urgencyBySightings(change);
         Condition next = Optional.ofNullable(conditions.get(change.key()))
-                .map(all -> all.ceilingEntry(change.revision())).map(Map.Entry::getValue).orElse(null);
-        if (bySightings == CONTRADICTED || next == null
+                .map(all -> all.ceilingEntry(change.revision()))
+                .map(Map.Entry::getValue)
+                .orElse(null);
+        if (bySightings == CONTRADICTED
+                || next == null
                 || next.holds.test(change.previous()) == next.holds.test(change.entry())
-                || !known(change.key()).subMap(change.revision(), false, next.revision, false).isEmpty()) {
+                || !known(change.key())
+                        .subMap(change.revision(), false, next.revision, false)
+                        .isEmpty()) {
             return bySightings;
         }
         long sighted = nextSightingAt(change.key(), change.revision());
@@ -316,7 +341,9 @@ final class RevisionHints {
             return CONTRADICTED;
         }
         int puts = 0;
-        for (boolean mayDelete : known(change.key()).subMap(change.revision(), false, until, true).values()) {
+        for (boolean mayDelete : known(change.key())
+                .subMap(change.revision(), false, until, true)
+                .values()) {
             if (mayDelete) return UNNEEDED;
             puts++;
         }
@@ -332,7 +359,8 @@ final class RevisionHints {
             return made.version() + puts > seen.version() ? UNLIKELY : until;
         }
         if (seen.create() == 0 || seen.version() == 0) return until == change.revision() ? until : UNNEEDED;
-        return made == null || made.create() != seen.create() || made.version() + puts > seen.version() ? CONTRADICTED
+        return made == null || made.create() != seen.create() || made.version() + puts > seen.version()
+                ? CONTRADICTED
                 : until;
     }
 
@@ -364,24 +392,35 @@ final class RevisionHints {
         return isUnique ? revisionsOfValues.getOrDefault(value, 0L) : 0;
     }
 
-    @Nullable Sighting nextSighting(String key, long revision) {
-        Sighting single = Optional.ofNullable(sightings.get(key)).map(all -> all.ceilingEntry(revision))
-                .map(Map.Entry::getValue).orElse(null);
+    @Nullable
+    Sighting nextSighting(String key, long revision) {
+        Sighting single = Optional.ofNullable(sightings.get(key))
+                .map(all -> all.ceilingEntry(revision))
+                .map(Map.Entry::getValue)
+                .orElse(null);
         int from = SequentialStore.countWhile(listings, one -> one.revision < revision);
         List<Integer> places = listingsOfKeys.computeIfAbsent(key, this::listingsOf);
         int next = SequentialStore.countWhile(places, place -> place < from);
         if (next < places.size() && places.get(next) < from + LISTINGS_AHEAD_MAX) {
             Listed listed = listings.get(places.get(next));
             if (single == null || single.revision > listed.revision) {
-                return new Sighting(listed.revision, listed.listing.shown().stream()
-                        .filter(entry -> entry.key().equals(key)).findFirst().orElse(null));
+                return new Sighting(
+                        listed.revision,
+                        listed.listing.shown().stream()
+                                .filter(entry -> entry.key().equals(key))
+                                .findFirst()
+                                .orElse(null));
             }
         }
         return single;
     }
 
     private List<Integer> listingsOf(String key) {
-        return !contract.isListed().test(key) ? List.of() : IntStream.range(0, listings.size())
-                .filter(place -> listings.get(place).listing.keys().contains(key)).boxed().toList();
+        return !contract.isListed().test(key)
+                ? List.of()
+                : IntStream.range(0, listings.size())
+                        .filter(place -> listings.get(place).listing.keys().contains(key))
+                        .boxed()
+                        .toList();
     }
 }

@@ -54,11 +54,14 @@ final class RevisionSchedule {
         this.candidates = candidates;
         this.hints = hints;
         this.store = store;
-        unshown = LongStream.rangeClosed(hints.firstRevision() + 1, hints.lastRevision()).filter(hints::isUnshown)
-                .boxed().toList();
+        unshown = LongStream.rangeClosed(hints.firstRevision() + 1, hints.lastRevision())
+                .filter(hints::isUnshown)
+                .boxed()
+                .toList();
         for (String key : hints.uncertainKeys()) {
             List<Demand> demands = new ArrayList<>();
-            for (Sighting from = hints.nextSighting(key, 1); from != null;
+            for (Sighting from = hints.nextSighting(key, 1);
+                    from != null;
                     from = hints.nextSighting(key, from.revision() + 1)) {
                 addDemands(key, from.entry(), from.revision(), demands);
             }
@@ -73,14 +76,20 @@ final class RevisionSchedule {
      *
      * @param urgency as {@link RevisionHints#urgency} returns it
      */
-    @Nullable Move rank(Candidate candidate, CertificateStep step, long urgency) {
+    @Nullable
+    Move rank(Candidate candidate, CertificateStep step, long urgency) {
         if (shortfall() > firstShortfall) return null;
         if (policy == Policy.AS_SENT) return new Move(candidate, step, false, Rank.NEEDED, candidate.invoked());
-        Rank rank = urgency == RevisionHints.UNNEEDED ? Rank.UNOBSERVED
+        Rank rank = urgency == RevisionHints.UNNEEDED
+                ? Rank.UNOBSERVED
                 : urgency == RevisionHints.UNLIKELY ? Rank.OTHER : Rank.NEEDED;
         // A conditional write may never have another chance.
         boolean isConditional = candidate.operation != null && candidate.operation.instruction() instanceof Branch;
-        return new Move(candidate, step, false, rank,
+        return new Move(
+                candidate,
+                step,
+                false,
+                rank,
                 isConditional ? Long.MIN_VALUE : rank == Rank.NEEDED ? urgency : -candidate.invoked());
     }
 
@@ -97,7 +106,9 @@ final class RevisionSchedule {
             addDemands(key, store.get(key, View.PRESENT), now, demands);
             List<Demand> later = betweenSightings.getOrDefault(key, List.of());
             Sighting next = later.isEmpty() ? null : hints.nextSighting(key, now + 1);
-            if (next != null) later.stream().filter(demand -> demand.after >= next.revision()).forEach(demands::add);
+            if (next != null) {
+                later.stream().filter(demand -> demand.after >= next.revision()).forEach(demands::add);
+            }
             unmet += lackOfWriters(key, demands.subList(others, demands.size()));
         }
         demands.removeIf(demand -> demand.until > horizon);
@@ -111,8 +122,9 @@ final class RevisionSchedule {
             Demand served = released.poll();
             if (served == null) continue;
             unmet--;
-            if (served.changes > 1) released.add(new Demand(served.after, served.until, served.changes - 1,
-                    served.isDeletion));
+            if (served.changes > 1) {
+                released.add(new Demand(served.after, served.until, served.changes - 1, served.isDeletion));
+            }
         }
         return unmet;
     }
@@ -120,12 +132,16 @@ final class RevisionSchedule {
     /** Returns for how many of a key's demands no request is left. A conditional write may have lost its chance. */
     private long lackOfWriters(String key, List<Demand> demands) {
         if (demands.isEmpty()) return 0;
-        long puts = demands.stream().filter(demand -> !demand.isDeletion).mapToLong(Demand::changes).sum();
+        long puts = demands.stream()
+                .filter(demand -> !demand.isDeletion)
+                .mapToLong(Demand::changes)
+                .sum();
         long deletions = demands.stream().filter(Demand::isDeletion).count();
         for (Candidate writer : candidates.optionalWriters(new Cell.OfKey(key))) {
             if (writer.isTaken) continue;
             if (writer.deletes) deletions--;
-            else if (writer.operation != null && writer.operation.instruction() instanceof KeyInstructions.Put put
+            else if (writer.operation != null
+                    && writer.operation.instruction() instanceof KeyInstructions.Put put
                     && !hints.isMentioned(key, String.valueOf(put.value()))) puts--;
         }
         return Math.max(0, puts) + Math.max(0, deletions);
@@ -141,7 +157,8 @@ final class RevisionSchedule {
         long version = entry == null ? 0 : entry.version();
         if (seen == null || seen.create() > revision) {
             long deletedBy = seen == null ? next.revision() : seen.create() - 1;
-            Map.Entry<Long, Boolean> last = known.subMap(revision, false, deletedBy, true).lastEntry();
+            Map.Entry<Long, Boolean> last =
+                    known.subMap(revision, false, deletedBy, true).lastEntry();
             if (last == null ? entry != null : !last.getValue()) {
                 demands.add(new Demand(last == null ? revision : last.getKey(), deletedBy, 1, true));
             }
@@ -149,7 +166,9 @@ final class RevisionSchedule {
             version = 1;
         }
         if (seen == null || seen.mod() <= since || version == 0) return;
-        long puts = seen.version() - version - known.subMap(since, false, seen.mod(), true).size();
+        long puts = seen.version()
+                - version
+                - known.subMap(since, false, seen.mod(), true).size();
         if (puts > 0) demands.add(new Demand(since, seen.mod(), puts, false));
     }
 }

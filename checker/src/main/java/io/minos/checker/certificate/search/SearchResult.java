@@ -29,7 +29,9 @@ public sealed interface SearchResult {
 
         /** Returns whether the operation may only be waiting for a revision, so that another one is likelier to be wrong. */
         boolean isOfRevision() {
-            return cause.cell().equals(Cell.REVISION) && cause.field() != Mismatch.Field.SHAPE && operation.refusal() == null;
+            return cause.cell().equals(Cell.REVISION)
+                    && cause.field() != Mismatch.Field.SHAPE
+                    && operation.refusal() == null;
         }
     }
 }

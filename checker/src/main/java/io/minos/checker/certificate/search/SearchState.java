@@ -50,7 +50,8 @@ final class SearchState {
     final Map<Long, Candidate> liveLeases = new TreeMap<>();
 
     /** Null except in the pass that follows the schedule. */
-    @Nullable RevisionSchedule schedule;
+    @Nullable
+    RevisionSchedule schedule;
 
     private final Replay replay;
     private final Budget budget;
@@ -59,6 +60,7 @@ final class SearchState {
     private final DueList byRevision;
     /** Whether no later step can depend on the earlier values of a key, so that only its present value counts. */
     private final boolean forgetsPast;
+
     private final Map<Object, Long> hashParts = new HashMap<>();
     private long hash;
     private long attemptsLeft;
@@ -74,12 +76,15 @@ final class SearchState {
         candidates = new Candidates(scope, store);
         byInvocation = new DueList(candidates.due, any -> true, Comparator.comparingLong(Candidate::invoked));
         byCompletion = new DueList(candidates.due, any -> true, Comparator.comparingLong(Candidate::completed));
-        byRevision = new DueList(candidates.due, one -> one.revision != 0,
-                Comparator.comparingLong(one -> one.revision));
-        forgetsPast = !contract.revisions() && !candidates.allows(Deviation.STALE_READ)
+        byRevision =
+                new DueList(candidates.due, one -> one.revision != 0, Comparator.comparingLong(one -> one.revision));
+        forgetsPast = !contract.revisions()
+                && !candidates.allows(Deviation.STALE_READ)
                 && !candidates.allows(Deviation.LOST_UPDATE)
-                && !candidates.allows(Deviation.DUPLICATE_WRITE) && !candidates.allows(Deviation.FAILED_WRITE_APPLIED)
-                && !candidates.mayLose() && !has(OperationFamily.WATCHES)
+                && !candidates.allows(Deviation.DUPLICATE_WRITE)
+                && !candidates.allows(Deviation.FAILED_WRITE_APPLIED)
+                && !candidates.mayLose()
+                && !has(OperationFamily.WATCHES)
                 && !has(OperationFamily.LOCKS);
     }
 
@@ -88,18 +93,22 @@ final class SearchState {
     }
 
     /** Returns the operation that is due and that completed first; null when the certificate is complete. */
-    @Nullable Candidate mostUrgent() {
+    @Nullable
+    Candidate mostUrgent() {
         return byCompletion.first();
     }
 
     /** Returns the moment before which the next step must begin. */
     Moment deadline() {
         Candidate urgent = mostUrgent();
-        return urgent == null ? Moment.NEVER : Objects.requireNonNull(urgent.operation).completed();
+        return urgent == null
+                ? Moment.NEVER
+                : Objects.requireNonNull(urgent.operation).completed();
     }
 
     /** Returns the operation that is due at the lowest revision. */
-    @Nullable Candidate lowestRevision() {
+    @Nullable
+    Candidate lowestRevision() {
         return byRevision.first();
     }
 
@@ -118,8 +127,9 @@ final class SearchState {
     }
 
     long hash() {
-        return mix(hash, store.revision() * (contract.revisions() ? 1 : 0)
-                + store.compactRevision() * 0x9e3779b97f4a7c15L);
+        return mix(
+                hash,
+                store.revision() * (contract.revisions() ? 1 : 0) + store.compactRevision() * 0x9e3779b97f4a7c15L);
     }
 
     int position() {
@@ -146,15 +156,18 @@ final class SearchState {
             // At the present revision, an operation can only be one that changes no key.
             boolean isHarmless = one.isHarmless
                     || (one.revision != 0 && one.footprint.writes().stream().allMatch(Cell.OfKey.class::isInstance));
-            if (isHarmless && (changed == null || one.invoked() >= triedBefore
-                    || one.footprint.touchesAny(changed.writes()))) {
+            if (isHarmless
+                    && (changed == null
+                            || one.invoked() >= triedBefore
+                            || one.footprint.touchesAny(changed.writes()))) {
                 take(one, one.step);
             }
         }
     }
 
     /** Takes a step, or else changes nothing and returns why the step is impossible. */
-    @Nullable Mismatch take(Candidate candidate, CertificateStep step) {
+    @Nullable
+    Mismatch take(Candidate candidate, CertificateStep step) {
         if (attemptsLeft-- <= 0 || !budget.spend(0)) throw new OutOfBudget();
         int mark = journal.mark();
         Moment deadline = deadline();
@@ -213,8 +226,9 @@ final class SearchState {
                 KeyEntry entry = store.get(key.key(), SequentialStore.View.PRESENT);
                 setHashPart(cell, entry == null ? 0 : mix(digest(entry.value()), entry.lease()));
             } else {
-                long cause = operation != null ? operation.id() : step instanceof CertificateStep.Deviate loss
-                        ? -loss.operation() : step.hashCode();
+                long cause = operation != null
+                        ? operation.id()
+                        : step instanceof CertificateStep.Deviate loss ? -loss.operation() : step.hashCode();
                 setHashPart(cell, mix(hashParts.getOrDefault(cell, 0L), mix(cause, revisionAsSeen(candidate, cell))));
             }
         }
@@ -225,10 +239,12 @@ final class SearchState {
         RevisionHints hints = candidates.hints;
         if (hints == null) return 0;
         RecordedOperation operation = candidate.operation;
-        boolean isShown = candidate.isDue || hints.keyChangedAt(store.revision()) != null
+        boolean isShown = candidate.isDue
+                || hints.keyChangedAt(store.revision()) != null
                 || (operation != null && operation.family() == OperationFamily.API);
         return !isShown && cell instanceof Cell.OfKey key && !hints.isCompared(key.key(), store.revision())
-                ? -hints.nextSightingAt(key.key(), store.revision()) : store.revision();
+                ? -hints.nextSightingAt(key.key(), store.revision())
+                : store.revision();
     }
 
     private void setHashPart(Object name, long part) {
@@ -247,8 +263,8 @@ final class SearchState {
 
     /** SplitMix64's finalizer over both numbers. */
     private static long mix(long one, long other) {
-        long mixed = (one + 0x632be59bd9b4e019L) * 0x9e3779b97f4a7c15L
-                + Long.rotateLeft(other * 0xc2b2ae3d27d4eb4fL, 29);
+        long mixed =
+                (one + 0x632be59bd9b4e019L) * 0x9e3779b97f4a7c15L + Long.rotateLeft(other * 0xc2b2ae3d27d4eb4fL, 29);
         mixed = (mixed ^ (mixed >>> 30)) * 0xbf58476d1ce4e5b9L;
         mixed = (mixed ^ (mixed >>> 27)) * 0x94d049bb133111ebL;
         return mixed ^ (mixed >>> 31);

@@ -34,7 +34,8 @@ public final class StepSearch {
     private final Function<ReplayScope, SearchResult> search;
     private final List<CertificateStep> periods = new ArrayList<>();
 
-    private StepSearch(ParsedHistory history, Claim claim, Allowances allowances, Function<ReplayScope, SearchResult> search) {
+    private StepSearch(
+            ParsedHistory history, Claim claim, Allowances allowances, Function<ReplayScope, SearchResult> search) {
         this.history = history;
         this.claim = claim;
         this.allowances = allowances;
@@ -42,11 +43,12 @@ public final class StepSearch {
     }
 
     /** @param search finds one order of the operations in a scope */
-    public static SearchResult search(ParsedHistory history, Claim claim, Allowances allowances,
-            Function<ReplayScope, SearchResult> search) {
+    public static SearchResult search(
+            ParsedHistory history, Claim claim, Allowances allowances, Function<ReplayScope, SearchResult> search) {
         SearchResult exact = search.apply(new ReplayScope(history, claim, Allowances.NONE));
         return exact instanceof Failed failed && !allowances.isEmpty()
-                ? new StepSearch(history, claim, allowances, search).withSteps(failed) : exact;
+                ? new StepSearch(history, claim, allowances, search).withSteps(failed)
+                : exact;
     }
 
     private SearchResult withSteps(Failed exact) {
@@ -60,8 +62,12 @@ public final class StepSearch {
         }
         // Only what a replay with steps passes over is wrong. A loss that no other response shows may be the cause.
         RecordedOperation obstacle = exact.obstacle().operation();
-        boolean mayBeLoss = allowances.windows().stream().anyMatch(window -> window.fromNanos() <= obstacle.completed().nanos())
-                && scope.contract().isLosable().test(exact.obstacle().cause().cell().toString());
+        boolean mayBeLoss = allowances.windows().stream()
+                        .anyMatch(window ->
+                                window.fromNanos() <= obstacle.completed().nanos())
+                && scope.contract()
+                        .isLosable()
+                        .test(exact.obstacle().cause().cell().toString());
         return mayBeLoss ? new Failed(false, exact.obstacle(), exact.cells()) : exact;
     }
 
@@ -99,12 +105,16 @@ public final class StepSearch {
         Cut(long from, Failed deadEnd) {
             this.from = from;
             this.deadEnd = deadEnd;
-            windows = allowances.windows().stream().map(window -> allowances.windowOf(window.fault())).distinct()
-                    .filter(window -> window.toNanos() > from).toList();
+            windows = allowances.windows().stream()
+                    .map(window -> allowances.windowOf(window.fault()))
+                    .distinct()
+                    .filter(window -> window.toNanos() > from)
+                    .toList();
         }
 
         /** The search looks ahead, so its dead end only hints at the first response that has no order. */
-        @Nullable Window find() {
+        @Nullable
+        Window find() {
             long hint = deadEnd.obstacle().operation().completed().nanos();
             int begun = SequentialStore.countWhile(windows, window -> window.fromNanos() <= hint);
             int hinted = begun;
@@ -112,7 +122,10 @@ public final class StepSearch {
             if (begun == hinted) {
                 while (begun > 0 && !hasOrder(windows.get(begun - 1).fromNanos())) begun--;
             }
-            return windows.stream().limit(begun).max(Comparator.comparingLong(Window::toNanos)).filter(this::mayExplain)
+            return windows.stream()
+                    .limit(begun)
+                    .max(Comparator.comparingLong(Window::toNanos))
+                    .filter(this::mayExplain)
                     .orElse(null);
         }
 
@@ -126,12 +139,18 @@ public final class StepSearch {
         private boolean mayExplain(Window window) {
             Failed later = deadEnd;
             long confirmed = history.operations().stream()
-                    .filter(one -> one.invoked().nanos() > window.toNanos() && one.revision() != 0 && !one.serializable())
-                    .mapToLong(one -> one.completed().nanos() + 1).min().orElse(Long.MAX_VALUE);
+                    .filter(one ->
+                            one.invoked().nanos() > window.toNanos() && one.revision() != 0 && !one.serializable())
+                    .mapToLong(one -> one.completed().nanos() + 1)
+                    .min()
+                    .orElse(Long.MAX_VALUE);
             boolean isOld = new ReplayScope(history, claim, Allowances.NONE)
                     .wasWrittenBy(later.obstacle().cause().cell(), window.toNanos());
-            return !later.isExhausted() || isOld || later.obstacle().operation().beganNanos() <= window.toNanos()
-                    || confirmed == Long.MAX_VALUE || !hasOrder(confirmed);
+            return !later.isExhausted()
+                    || isOld
+                    || later.obstacle().operation().beganNanos() <= window.toNanos()
+                    || confirmed == Long.MAX_VALUE
+                    || !hasOrder(confirmed);
         }
     }
 }

@@ -29,11 +29,14 @@ final class ValueNeeds {
         final Cell cell;
         /** Null for a key that is absent, and for a lease. */
         final @Nullable String value;
+
         int readers;
         int suppliers;
         /** Whether an indeterminate request compares a key with this value, which no response says. */
         boolean isCompared;
-        @Nullable Candidate lastReader;
+
+        @Nullable
+        Candidate lastReader;
 
         private Need(Cell cell, @Nullable String value) {
             this.cell = cell;
@@ -59,7 +62,8 @@ final class ValueNeeds {
         this.rewrittenKeys = rewrittenKeys;
     }
 
-    @Nullable Need of(Cell cell, @Nullable String value) {
+    @Nullable
+    Need of(Cell cell, @Nullable String value) {
         return all.get(new Name(cell, value));
     }
 
@@ -81,13 +85,17 @@ final class ValueNeeds {
                 addListed(needs, listing, operation);
             }
             if (part instanceof Branch branch && Boolean.TRUE.equals(branch.succeeded())) {
-                branch.comparisons().stream().filter(one -> one.field() == EntryField.VALUE && one.keys().isSingleKey()
-                        && one.relation() == Comparison.Relation.EQUAL)
-                        .forEach(one -> add(needs, one.keys().first(), one.operand().value()));
+                branch.comparisons().stream()
+                        .filter(one -> one.field() == EntryField.VALUE
+                                && one.keys().isSingleKey()
+                                && one.relation() == Comparison.Relation.EQUAL)
+                        .forEach(one ->
+                                add(needs, one.keys().first(), one.operand().value()));
             }
             // Without a revision, the response to a lock does not say whether the request has put its key.
-            boolean needsLease = (part instanceof KeyInstructions.Put && part.lease() != 0
-                    && !operation.f().equals("lock-try"))
+            boolean needsLease = (part instanceof KeyInstructions.Put
+                            && part.lease() != 0
+                            && !operation.f().equals("lock-try"))
                     || (part instanceof LeaseInstructions.Renew && part.writes())
                     || (part instanceof LeaseInstructions.Revoke revoke && revoke.mustExist());
             if (needsLease) needs.add(named(new Cell.OfLease(part.lease()), null));
@@ -116,9 +124,14 @@ final class ValueNeeds {
         List<Need> supplies = new ArrayList<>(1);
         for (Instruction part : parts) {
             if (part instanceof KeyInstructions.Put put) add(supplies, put.key(), put.value());
-            if (part instanceof Comparison comparison && comparison.field() == EntryField.VALUE && !supplier.isDue
+            if (part instanceof Comparison comparison
+                    && comparison.field() == EntryField.VALUE
+                    && !supplier.isDue
                     && !contract.revisions()) {
-                named(new Cell.OfKey(comparison.keys().first()), comparison.operand().value()).isCompared = true;
+                named(
+                                new Cell.OfKey(comparison.keys().first()),
+                                comparison.operand().value())
+                        .isCompared = true;
             }
             if (part instanceof LeaseInstructions.Grant) supplies.add(named(new Cell.OfLease(part.lease()), null));
         }

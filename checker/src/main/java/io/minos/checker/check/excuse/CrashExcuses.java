@@ -15,7 +15,11 @@ public final class CrashExcuses {
 
     private static final int LINE_KEPT_MAX = 300;
 
-    public enum Outcome { EXCUSED, UNDECIDED, NOT_EXCUSED }
+    public enum Outcome {
+        EXCUSED,
+        UNDECIDED,
+        NOT_EXCUSED
+    }
 
     /**
      * @param why a clause that says why there is no excuse; empty if there is one, or if no fault comes into question
@@ -32,7 +36,10 @@ public final class CrashExcuses {
         EventIndex events = EventIndex.of(history);
         this.node = node;
         this.engine = new ExcuseEngine(history);
-        events.exits(node).stream().filter(exit -> !exit.isRequested()).map(NodeExit::nanos).forEach(exits::add);
+        events.exits(node).stream()
+                .filter(exit -> !exit.isRequested())
+                .map(NodeExit::nanos)
+                .forEach(exits::add);
     }
 
     /** Returns whether the line has a message that some fault on this node causes, whenever that fault was. */
@@ -55,18 +62,28 @@ public final class CrashExcuses {
             return decide(line, periods, stamp, previous, clockIsOurs);
         }
         Decision byHint = decide(line, hinted, stamp, previous, clockIsOurs);
-        return byHint.excuse().isEmpty() ? byHint : new Decision(Outcome.UNDECIDED, "that is no known error for "
-                + hinted.all().get(0).fault().describe(), byHint.nanos(), Optional.empty());
+        return byHint.excuse().isEmpty()
+                ? byHint
+                : new Decision(
+                        Outcome.UNDECIDED,
+                        "that is no known error for "
+                                + hinted.all().get(0).fault().describe(),
+                        byHint.nanos(),
+                        Optional.empty());
     }
 
     /** Returns how to excuse an undecided crash with this line; empty if its words are not the obstacle. */
     public String advice(String line) {
-        return mayExplain(line) ? "" : engine.forHint(node, line).all().stream().findFirst()
-                .map(period -> engine.howToExcuse(node, line, period.fault())).orElse("");
+        return mayExplain(line)
+                ? ""
+                : engine.forHint(node, line).all().stream()
+                        .findFirst()
+                        .map(period -> engine.howToExcuse(node, line, period.fault()))
+                        .orElse("");
     }
 
-    private Decision decide(String line, ExcusePeriods periods, OptionalLong stamp, OptionalLong previous,
-            boolean clockIsOurs) {
+    private Decision decide(
+            String line, ExcusePeriods periods, OptionalLong stamp, OptionalLong previous, boolean clockIsOurs) {
         Optional<Long> exitThen = exits.stream()
                 .filter(exit -> stamp.isPresent() && Math.abs(exit - stamp.getAsLong()) <= CLOCK_ERROR_NANOS)
                 .findFirst();
@@ -78,12 +95,20 @@ public final class CrashExcuses {
             return new Decision(Outcome.NOT_EXCUSED, "", OptionalLong.empty(), Optional.empty());
         }
         List<Long> possible = clockIsOurs && previous.isPresent()
-                ? exits.stream().filter(exit -> exit >= previous.getAsLong() - CLOCK_ERROR_NANOS).limit(1).toList()
+                ? exits.stream()
+                        .filter(exit -> exit >= previous.getAsLong() - CLOCK_ERROR_NANOS)
+                        .limit(1)
+                        .toList()
                 : List.copyOf(exits);
-        List<Decision> decisions = possible.stream().map(exit -> dated(line, periods, exit, 0)).toList();
+        List<Decision> decisions =
+                possible.stream().map(exit -> dated(line, periods, exit, 0)).toList();
         if (decisions.stream().map(Decision::outcome).distinct().count() != 1) {
-            return new Decision(Outcome.UNDECIDED, "neither its log nor its exits show whether that was during "
-                    + periods.all().get(0).fault().describe(), OptionalLong.empty(), Optional.empty());
+            return new Decision(
+                    Outcome.UNDECIDED,
+                    "neither its log nor its exits show whether that was during "
+                            + periods.all().get(0).fault().describe(),
+                    OptionalLong.empty(),
+                    Optional.empty());
         }
         exits.remove(possible.get(0));
         return decisions.get(0);
@@ -91,12 +116,14 @@ public final class CrashExcuses {
 
     private Decision dated(String line, ExcusePeriods periods, long nanos, long errorNanos) {
         String what = line.substring(0, Math.min(line.length(), LINE_KEPT_MAX));
-        Optional<Excuse> excuse = periods.last(nanos + errorNanos, nanos)
-                .map(period -> period.grant(node, what, nanos));
-        String why = excuse.isPresent() || periods.all().isEmpty() ? "" : "no " + periods.all().get(0).fault().kind()
-                + " of " + node + " was in force at " + Excuse.seconds(nanos) + " or in the "
-                + ExcuseEngine.GRACE_NANOS / 1_000_000_000 + " s before";
-        return new Decision(excuse.isPresent() ? Outcome.EXCUSED : Outcome.NOT_EXCUSED, why, OptionalLong.of(nanos),
-                excuse);
+        Optional<Excuse> excuse =
+                periods.last(nanos + errorNanos, nanos).map(period -> period.grant(node, what, nanos));
+        String why = excuse.isPresent() || periods.all().isEmpty()
+                ? ""
+                : "no " + periods.all().get(0).fault().kind()
+                        + " of " + node + " was in force at " + Excuse.seconds(nanos) + " or in the "
+                        + ExcuseEngine.GRACE_NANOS / 1_000_000_000 + " s before";
+        return new Decision(
+                excuse.isPresent() ? Outcome.EXCUSED : Outcome.NOT_EXCUSED, why, OptionalLong.of(nanos), excuse);
     }
 }

@@ -17,8 +17,15 @@ import java.util.Map;
  * @param toNanos when it ends; {@link Long#MAX_VALUE} if it lasts
  * @param because the reason of the rule that granted it
  */
-public record Excuse(Subject subject, String node, String what, long nanos, FaultRecord fault, long fromNanos,
-        long toNanos, String because) {
+public record Excuse(
+        Subject subject,
+        String node,
+        String what,
+        long nanos,
+        FaultRecord fault,
+        long fromNanos,
+        long toNanos,
+        String because) {
 
     /** The fact of a check's result that lists its excuses as data. */
     public static final String FACT = "excuses";
@@ -45,7 +52,9 @@ public record Excuse(Subject subject, String node, String what, long nanos, Faul
 
     /** Adds the excuses to a result, if there are any. */
     public static void record(List<Excuse> excuses, Ruling ruling) {
-        if (!excuses.isEmpty()) ruling.fact(FACT, excuses.stream().map(Excuse::fields).toList());
+        if (!excuses.isEmpty()) {
+            ruling.fact(FACT, excuses.stream().map(Excuse::fields).toList());
+        }
     }
 
     private Map<String, Object> fields() {

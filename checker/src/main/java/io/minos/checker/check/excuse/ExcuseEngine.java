@@ -45,6 +45,7 @@ public final class ExcuseEngine {
     static final long GRACE_NANOS = 5_000_000_000L;
     /** Logs use the wall clock, some in whole seconds, and a history uses a monotonic clock. */
     static final long CLOCK_ERROR_NANOS = 2_000_000_000L;
+
     static final String NOT_COVERED = "the guarantees do not cover the fault";
 
     private static final long FOR_EVER = Long.MAX_VALUE;
@@ -55,8 +56,8 @@ public final class ExcuseEngine {
     /** The statuses for SIGHUP, SIGINT and SIGKILL, with which a command ends a process. */
     private static final Set<Integer> KILLED_FROM_OUTSIDE = Set.of(129, 130, 137);
     /** How runtimes name an exception that nothing has caught, and how Rust reports a panic. */
-    private static final Pattern UNCAUGHT = Pattern.compile(
-            "^[\\w.$]*(\\wError|Exception)\\b|^Error: |\\(\\w+Error\\)$| panicked at ");
+    private static final Pattern UNCAUGHT =
+            Pattern.compile("^[\\w.$]*(\\wError|Exception)\\b|^Error: |\\(\\w+Error\\)$| panicked at ");
     /** The faults to which a node may respond by stopping, if it says why. */
     private static final Set<FaultTrait> STOPPING =
             Set.of(FILLS_DISK, FAILS_DISK, WRITE_PROTECTS_DISK, DAMAGES_FILES, CHANGES_MEMBERS, RUNS_COMMAND);
@@ -83,9 +84,10 @@ public final class ExcuseEngine {
             reasons.excuse(line, had(fault, node))
                     .ifPresent(because -> periods.add(period(fault, GRACE_NANOS, Subject.CRASH, because)));
         }
-        faults.stream().filter(fault -> fault.has(DAMAGES_CHOSEN_FILES, LEAVES_DAMAGE) && !isCovered(fault))
-                .forEach(fault -> periods.add(period(fault, GRACE_NANOS, Subject.CRASH,
-                        "the store does not guarantee to detect such damage")));
+        faults.stream()
+                .filter(fault -> fault.has(DAMAGES_CHOSEN_FILES, LEAVES_DAMAGE) && !isCovered(fault))
+                .forEach(fault -> periods.add(period(
+                        fault, GRACE_NANOS, Subject.CRASH, "the store does not guarantee to detect such damage")));
         periods.addAll(forLostServer(node, fault -> reasons.reportsLostServer(line, fault::mayHave)));
         return new ExcusePeriods(periods);
     }
@@ -93,15 +95,19 @@ public final class ExcuseEngine {
     /** Returns the periods of the faults at which this line only hints. They leave its crash undecided. */
     ExcusePeriods forHint(String node, String line) {
         List<Period> periods = new ArrayList<>(forLostServer(node, any -> StopReasons.hintsAtLostServer(line)));
-        events.faultsOf(node).stream().filter(fault -> reasons.hintsAt(line, had(fault, node)))
+        events.faultsOf(node).stream()
+                .filter(fault -> reasons.hintsAt(line, had(fault, node)))
                 .forEach(fault -> periods.add(period(fault, GRACE_NANOS, Subject.CRASH, "")));
         return new ExcusePeriods(periods);
     }
 
     /** Returns the periods in which the node may crash because it misses a service on which it depends. */
     private List<Period> forLostServer(String node, Predicate<RecordedFault> isCause) {
-        return events.exits(node).stream().filter(exit -> exit.restart().isPresent()).findFirst()
-                .map(exit -> restartPeriods(exit, Subject.CRASH, isCause).all()).orElse(List.of());
+        return events.exits(node).stream()
+                .filter(exit -> exit.restart().isPresent())
+                .findFirst()
+                .map(exit -> restartPeriods(exit, Subject.CRASH, isCause).all())
+                .orElse(List.of());
     }
 
     /**
@@ -127,10 +133,16 @@ public final class ExcuseEngine {
         List<String> servers = exit.restart().map(RestartFacts::dependsOn).orElse(List.of());
         return new ExcusePeriods(events.faults().stream()
                 .filter(fault -> fault.targets().stream().anyMatch(servers::contains)
-                        || (!servers.isEmpty() && fault.has(CUTS_LINKS) && fault.targets().contains(exit.node())))
+                        || (!servers.isEmpty()
+                                && fault.has(CUTS_LINKS)
+                                && fault.targets().contains(exit.node())))
                 .filter(isCause)
-                .map(fault -> period(fault, GRACE_NANOS, subject, "it depends on " + String.join(", ", servers)
-                        + ", and its restart policy " + exit.restart().orElseThrow().policy() + " starts it again"))
+                .map(fault -> period(
+                        fault,
+                        GRACE_NANOS,
+                        subject,
+                        "it depends on " + String.join(", ", servers) + ", and its restart policy "
+                                + exit.restart().orElseThrow().policy() + " starts it again"))
                 .toList());
     }
 
@@ -138,10 +150,11 @@ public final class ExcuseEngine {
     Optional<FaultRecord> lostServer(NodeExit exit) {
         boolean mayRelyOnRestart =
                 !isCrash(exit) && (!isUncaught(exit) || StopReasons.hintsAtLostServer(exit.logged()));
-        return restartPeriods(exit, Subject.EXIT, any -> mayRelyOnRestart).all().stream().filter(period ->
-                period.fromNanos() <= exit.nanos()
-                && (exit.nanos() <= period.toNanos() || exit.startNanos() < period.toNanos() - GRACE_NANOS))
-                .map(Period::fault).reduce((earlier, later) -> later);
+        return restartPeriods(exit, Subject.EXIT, any -> mayRelyOnRestart).all().stream()
+                .filter(period -> period.fromNanos() <= exit.nanos()
+                        && (exit.nanos() <= period.toNanos() || exit.startNanos() < period.toNanos() - GRACE_NANOS))
+                .map(Period::fault)
+                .reduce((earlier, later) -> later);
     }
 
     /**
@@ -151,12 +164,17 @@ public final class ExcuseEngine {
      */
     Optional<FaultRecord> suspectFor(NodeExit exit, Supplier<List<String>> lastWords, boolean mayBeExplained) {
         return exitPeriod(exit, fault -> {
-            if (fault.has(RUNS_COMMAND)) return true;
-            if (!hadAny(fault, exit.node(), STOPPING) || (isCrash(exit) && !isAbort(exit))) return false;
-            boolean hints = lastWords.get().stream().anyMatch(line -> reasons.hintsAt(line, had(fault, exit.node())));
-            return hints || ((!isAbort(exit) || hadAny(fault, exit.node(), BREAKING_DISK))
-                    && (mayBeExplained || !isUncaught(exit) || fault.hadOn(exit.node(), DAMAGES_FILES)));
-        }).map(Period::fault);
+                    if (fault.has(RUNS_COMMAND)) return true;
+                    if (!hadAny(fault, exit.node(), STOPPING) || (isCrash(exit) && !isAbort(exit))) return false;
+                    boolean hints =
+                            lastWords.get().stream().anyMatch(line -> reasons.hintsAt(line, had(fault, exit.node())));
+                    return hints
+                            || ((!isAbort(exit) || hadAny(fault, exit.node(), BREAKING_DISK))
+                                    && (mayBeExplained
+                                            || !isUncaught(exit)
+                                            || fault.hadOn(exit.node(), DAMAGES_FILES)));
+                })
+                .map(Period::fault);
     }
 
     /** Returns the last fault to which the node may have responded by this exit, had it said so. */
@@ -167,13 +185,15 @@ public final class ExcuseEngine {
 
     /** Returns the lines of a profile that would excuse the exit, as one line of YAML; nothing if none can. */
     public Optional<String> entryToExcuse(NodeExit exit) {
-        return stoppingFault(exit).filter(fault -> mayBeDeliberate(fault, exit))
+        return stoppingFault(exit)
+                .filter(fault -> mayBeDeliberate(fault, exit))
                 .flatMap(fault -> StopReasons.entry(exit.logged(), stoppingTraits(fault, exit.node())));
     }
 
     /** Returns advice, which begins with a semicolon, for a node that has stopped with this line under a fault. */
     String howToExcuse(String node, String line, FaultRecord suspect) {
-        return events.fault(suspect.id()).flatMap(fault -> StopReasons.entry(line, stoppingTraits(fault, node)))
+        return events.fault(suspect.id())
+                .flatMap(fault -> StopReasons.entry(line, stoppingTraits(fault, node)))
                 .map(entry -> "; if it is right to stop, add this to the store's profile: " + entry)
                 .orElse("; if it is right to stop, have it log why, and list that message under logs.excused in the"
                         + " store's profile");
@@ -198,22 +218,36 @@ public final class ExcuseEngine {
      * @param nanos the time of the start in the node's log; {@link Long#MAX_VALUE} if it is not known
      */
     public Optional<Excuse> forVotes(String node, String what, long nanos) {
-        return new ExcusePeriods(events.faults().stream().filter(fault -> fault.targets().contains(node)
-                        && fault.has(DAMAGES_FILES, RUNS_COMMAND) && !fault.has(LEAVES_DAMAGE))
-                .map(fault -> new Period(fault.record(), fault.injectedNanos(),
-                        nanos == Long.MAX_VALUE ? FOR_EVER : recoveredNanos(node, fault), Subject.VOTES,
-                        "that fault may have damaged its files")).toList())
-                .last(plus(nanos, CLOCK_ERROR_NANOS), nanos).map(period -> period.grant(node, what, nanos));
+        return new ExcusePeriods(events.faults().stream()
+                        .filter(fault -> fault.targets().contains(node)
+                                && fault.has(DAMAGES_FILES, RUNS_COMMAND)
+                                && !fault.has(LEAVES_DAMAGE))
+                        .map(fault -> new Period(
+                                fault.record(),
+                                fault.injectedNanos(),
+                                nanos == Long.MAX_VALUE ? FOR_EVER : recoveredNanos(node, fault),
+                                Subject.VOTES,
+                                "that fault may have damaged its files"))
+                        .toList())
+                .last(plus(nanos, CLOCK_ERROR_NANOS), nanos)
+                .map(period -> period.grant(node, what, nanos));
     }
 
     /** Returns by when a process that started after the heal had served, and so had read what the fault left. */
     private long recoveredNanos(String node, RecordedFault fault) {
-        long exited = events.exits(node).stream().mapToLong(NodeExit::nanos)
-                .filter(nanos -> nanos > fault.healedNanos()).min().orElse(FOR_EVER);
+        long exited = events.exits(node).stream()
+                .mapToLong(NodeExit::nanos)
+                .filter(nanos -> nanos > fault.healedNanos())
+                .min()
+                .orElse(FOR_EVER);
         boolean isSkewed = events.faultsOf(node).stream().anyMatch(other -> other.has(FaultTrait.SKEWS_CLOCK));
-        return isSkewed ? FOR_EVER : history.operations().stream()
-                .filter(one -> one.ok() && node.equals(one.answeredBy()) && one.invokedNanos() > exited)
-                .mapToLong(one -> one.completedNanos() + CLOCK_ERROR_NANOS).findFirst().orElse(FOR_EVER);
+        return isSkewed
+                ? FOR_EVER
+                : history.operations().stream()
+                        .filter(one -> one.ok() && node.equals(one.answeredBy()) && one.invokedNanos() > exited)
+                        .mapToLong(one -> one.completedNanos() + CLOCK_ERROR_NANOS)
+                        .findFirst()
+                        .orElse(FOR_EVER);
     }
 
     /** Returns the periods in which faults may violate a guarantee, each until the store had to settle. */
@@ -223,7 +257,8 @@ public final class ExcuseEngine {
                 .filter(fault -> LossWindows.mayLose(fault, history))
                 .map(fault -> isCovered(fault)
                         ? period(fault, settle, Subject.LOSS, "writes are not guaranteed to be durable")
-                        : period(fault, settle, Subject.VIOLATION, NOT_COVERED)).toList());
+                        : period(fault, settle, Subject.VIOLATION, NOT_COVERED))
+                .toList());
     }
 
     public static boolean isCrash(NodeExit exit) {
@@ -244,8 +279,11 @@ public final class ExcuseEngine {
         // A store that does not guarantee to survive damage may crash on what it reads.
         if (fault.has(DAMAGES_FILES) && !isCovered(fault)) return true;
         if (fault.has(RUNS_COMMAND)) {
-            return exit.isOrderly() || exit.facts().map(ExitFacts::status).filter(KILLED_FROM_OUTSIDE::contains)
-                    .isPresent();
+            return exit.isOrderly()
+                    || exit.facts()
+                            .map(ExitFacts::status)
+                            .filter(KILLED_FROM_OUTSIDE::contains)
+                            .isPresent();
         }
         if (isCrash(exit) && !FAIL_STOP_SIGNALS.contains(exit.signal())) return false;
         if (fault.hadOn(exit.node(), SETS_FAILPOINT)) return true;
@@ -255,22 +293,27 @@ public final class ExcuseEngine {
             return exit.isOrderly() || (fault.has(ENDS_PROCESS) && exit.signal().equals("SIGKILL"));
         }
         // A process that a fault has started must recover, and only a power cut takes the disk from a running one.
-        return fault.has(ENDS_PROCESS) && (!isCrash(exit) || fault.has(FaultTrait.LOSES_UNSYNCED_DATA))
+        return fault.has(ENDS_PROCESS)
+                && (!isCrash(exit) || fault.has(FaultTrait.LOSES_UNSYNCED_DATA))
                 && (exit.startNanos() < fault.injectedNanos() || mayLackBackend(exit));
     }
 
     /** Returns whether the fault has such evidence of the node, and the process that exited was the one that it hit. */
     private static boolean hitProcess(RecordedFault fault, EvidenceKind kind, NodeExit exit) {
         return exit.startNanos() < fault.inForceNanos()
-                && fault.evidence(kind).stream().anyMatch(seen -> seen.facts().node().equals(exit.node()));
+                && fault.evidence(kind).stream()
+                        .anyMatch(seen -> seen.facts().node().equals(exit.node()));
     }
 
     /** Returns whether the way in which the process ended shows that the fault stopped it. */
     private boolean explains(RecordedFault fault, NodeExit exit, Supplier<List<String>> lastWords) {
         boolean breaksDisk = hadAny(fault, exit.node(), BREAKING_DISK);
         if (exit.signal().equals("SIGBUS")) return breaksDisk || fault.hadOn(exit.node(), FILLS_DISK);
-        return hadAny(fault, exit.node(), STOPPING) && mayBeDeliberate(fault, exit)
-                && lastWords.get().stream().anyMatch(line -> reasons.excuse(line, had(fault, exit.node())).isPresent());
+        return hadAny(fault, exit.node(), STOPPING)
+                && mayBeDeliberate(fault, exit)
+                && lastWords.get().stream()
+                        .anyMatch(line ->
+                                reasons.excuse(line, had(fault, exit.node())).isPresent());
     }
 
     /** Returns whether a node that stops on purpose under this fault may end in this way. */
@@ -288,25 +331,39 @@ public final class ExcuseEngine {
      * their backend or their clock, and some when a peer is missing at their start.
      */
     boolean mayHaveGivenUp(NodeExit exit) {
-        return exitPeriods(events.faults(), fault -> fault.has(CUTS_LINKS, RUNS_COMMAND, FaultTrait.SKEWS_CLOCK,
-                FaultTrait.STALLS) || hitProcess(fault, EvidenceKind.MEMORY_RECLAIM, exit)
-                || fault.targets().stream().anyMatch(other -> !other.equals(exit.node())
-                        && (fault.injectedNanos() < exit.startNanos() || events.header().backends().contains(other))))
-                .last(exit.nanos(), exit.nanos()).isPresent();
+        return exitPeriods(
+                        events.faults(),
+                        fault -> fault.has(CUTS_LINKS, RUNS_COMMAND, FaultTrait.SKEWS_CLOCK, FaultTrait.STALLS)
+                                || hitProcess(fault, EvidenceKind.MEMORY_RECLAIM, exit)
+                                || fault.targets().stream()
+                                        .anyMatch(other -> !other.equals(exit.node())
+                                                && (fault.injectedNanos() < exit.startNanos()
+                                                        || events.header()
+                                                                .backends()
+                                                                .contains(other))))
+                .last(exit.nanos(), exit.nanos())
+                .isPresent();
     }
 
     /** A node that cannot reach its backend when it starts may give up, and leave it to a supervisor to try again. */
     private boolean mayLackBackend(NodeExit exit) {
         List<String> backends = events.header().backends();
-        return !isCrash(exit) && !backends.isEmpty() && !backends.contains(exit.node())
-                && exitPeriods(events.faults(), fault -> fault.has(CUTS_LINKS, RUNS_COMMAND)
-                        || fault.targets().stream().anyMatch(backends::contains))
-                        .last(exit.nanos(), exit.nanos()).isPresent();
+        return !isCrash(exit)
+                && !backends.isEmpty()
+                && !backends.contains(exit.node())
+                && exitPeriods(
+                                events.faults(),
+                                fault -> fault.has(CUTS_LINKS, RUNS_COMMAND)
+                                        || fault.targets().stream().anyMatch(backends::contains))
+                        .last(exit.nanos(), exit.nanos())
+                        .isPresent();
     }
 
     private static ExcusePeriods exitPeriods(List<RecordedFault> faults, Predicate<RecordedFault> isCause) {
-        return new ExcusePeriods(faults.stream().filter(isCause)
-                .map(fault -> period(fault, GRACE_NANOS, Subject.EXIT, "that fault may end it")).toList());
+        return new ExcusePeriods(faults.stream()
+                .filter(isCause)
+                .map(fault -> period(fault, GRACE_NANOS, Subject.EXIT, "that fault may end it"))
+                .toList());
     }
 
     private static boolean hadAny(RecordedFault fault, String node, Set<FaultTrait> traits) {
@@ -318,8 +375,12 @@ public final class ExcuseEngine {
     }
 
     private static Period period(RecordedFault fault, long graceNanos, Subject subject, String because) {
-        return new Period(fault.record(), fault.injectedNanos(),
-                fault.leftDamage() ? FOR_EVER : plus(fault.healedNanos(), graceNanos), subject, because);
+        return new Period(
+                fault.record(),
+                fault.injectedNanos(),
+                fault.leftDamage() ? FOR_EVER : plus(fault.healedNanos(), graceNanos),
+                subject,
+                because);
     }
 
     private static long plus(long nanos, long moreNanos) {

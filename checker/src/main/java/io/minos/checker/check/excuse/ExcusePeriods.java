@@ -17,7 +17,8 @@ record ExcusePeriods(List<Period> all) {
 
     /** Returns the last period that had begun by the first time, and had not ended before the second. */
     Optional<Period> last(long begunByNanos, long untilNanos) {
-        return all.stream().filter(period -> period.fromNanos() <= begunByNanos && untilNanos <= period.toNanos())
+        return all.stream()
+                .filter(period -> period.fromNanos() <= begunByNanos && untilNanos <= period.toNanos())
                 .reduce((earlier, later) -> later);
     }
 }

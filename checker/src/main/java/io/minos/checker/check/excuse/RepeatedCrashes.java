@@ -55,8 +55,12 @@ public final class RepeatedCrashes {
     public void addTo(Ruling ruling) {
         doubts.keySet().removeAll(violations);
         for (Doubt doubt : doubts.values()) {
-            String text = doubt.sentence + (doubt.count == 1 ? "" : " (" + Quantity.of(doubt.count, "time") + " in all"
-                    + (doubt.nodes.size() == 1 ? ")" : ", on " + String.join(", ", doubt.nodes) + ")")) + doubt.advice;
+            String text = doubt.sentence
+                    + (doubt.count == 1
+                            ? ""
+                            : " (" + Quantity.of(doubt.count, "time") + " in all"
+                                    + (doubt.nodes.size() == 1 ? ")" : ", on " + String.join(", ", doubt.nodes) + ")"))
+                    + doubt.advice;
             if (doubt.mayBeBug) ruling.suspect(text);
             else ruling.doubt(text);
         }

@@ -28,11 +28,16 @@ public final class RepeatedSums {
 
     /** Takes the additions in the order of their invocations. */
     public void add(Operation request, long amount) {
-        Prefix before = prefixes.isEmpty() ? new Prefix(request, 0, BigInteger.ZERO, BigInteger.ZERO, BigInteger.ZERO)
+        Prefix before = prefixes.isEmpty()
+                ? new Prefix(request, 0, BigInteger.ZERO, BigInteger.ZERO, BigInteger.ZERO)
                 : prefixes.get(prefixes.size() - 1);
         BigInteger delta = BigInteger.valueOf(amount);
-        prefixes.add(new Prefix(request, amount, before.decrease().add(delta.min(BigInteger.ZERO)),
-                before.increase().add(delta.max(BigInteger.ZERO)), before.divisor().gcd(delta)));
+        prefixes.add(new Prefix(
+                request,
+                amount,
+                before.decrease().add(delta.min(BigInteger.ZERO)),
+                before.increase().add(delta.max(BigInteger.ZERO)),
+                before.divisor().gcd(delta)));
     }
 
     /** Returns a clause that says why the read cannot show this value; empty if it can. */
@@ -40,11 +45,13 @@ public final class RepeatedSums {
         if (value == 0) {
             return Optional.empty();
         }
-        int sent = Sorted.firstNotBelow(read.completed(), prefixes, prefix -> prefix.last().index());
+        int sent = Sorted.firstNotBelow(
+                read.completed(), prefixes, prefix -> prefix.last().index());
         if (sent == 0) {
             return Optional.of("before any addition was sent");
         }
-        return isPossible(sent, read, value) ? Optional.empty()
+        return isPossible(sent, read, value)
+                ? Optional.empty()
                 : Optional.of("which no loss or repetition of the additions sent by then gives");
     }
 
@@ -59,8 +66,11 @@ public final class RepeatedSums {
         if (bound.signum() == 0 || sum.mod(all.divisor()).signum() != 0) {
             return false;
         }
-        if (exceeds(sum, bound, Repetitions.EACH) && exceeds(sum, bound,
-                Repetitions.between(history, prefixes.get(0).last().invokedNanos(), read.completedNanos()))) {
+        if (exceeds(sum, bound, Repetitions.EACH)
+                && exceeds(
+                        sum,
+                        bound,
+                        Repetitions.between(history, prefixes.get(0).last().invokedNanos(), read.completedNanos()))) {
             return false;
         }
         long divisor = all.divisor().longValue();

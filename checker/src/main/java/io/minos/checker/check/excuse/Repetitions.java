@@ -17,8 +17,10 @@ public final class Repetitions {
     public static long between(History history, long fromNanos, long toNanos) {
         EventIndex events = EventIndex.of(history);
         long faults = events.faults().stream()
-                .filter(fault -> fault.injectedNanos() <= toNanos && fromNanos <= fault.healedNanos()).count();
-        long exits = events.exits().stream().filter(exit -> fromNanos <= exit.nanos() && exit.nanos() <= toNanos)
+                .filter(fault -> fault.injectedNanos() <= toNanos && fromNanos <= fault.healedNanos())
+                .count();
+        long exits = events.exits().stream()
+                .filter(exit -> fromNanos <= exit.nanos() && exit.nanos() <= toNanos)
                 .count();
         return EACH * (1 + faults + exits);
     }

@@ -35,33 +35,42 @@ final class StopReasons {
     private static final String FULL_DISK = "it could not write to its full disk";
 
     /** A runtime raises these for a mistake in the program, and quotes the program's identifiers in them. */
-    private static final Pattern PROGRAMMING_ERROR = Pattern.compile(
-            "\\b(Attribute|Index|Key|Name|NoMethod|Reference|Type|UnboundLocal)Error\\b"
-            + "|(ClassCast|IndexOutOfBounds|NullPointer|NullReference)Exception\\b"
-            + "|panic: (runtime error|interface conversion):|entered unreachable code");
+    private static final Pattern PROGRAMMING_ERROR =
+            Pattern.compile("\\b(Attribute|Index|Key|Name|NoMethod|Reference|Type|UnboundLocal)Error\\b"
+                    + "|(ClassCast|IndexOutOfBounds|NullPointer|NullReference)Exception\\b"
+                    + "|panic: (runtime error|interface conversion):|entered unreachable code");
     /**
      * The names of a thread and of a source file say where an error happened, and not why. In JSON, no space parts a
      * file's name from the fields before it.
      */
-    private static final Pattern PLACE = Pattern.compile("thread (\"[^\"]*\"|'[^']*')"
-            + "|(?<![^\\s\"])[^\\s\"]+\\.(go|rb|rs):\\d+");
+    private static final Pattern PLACE =
+            Pattern.compile("thread (\"[^\"]*\"|'[^']*')" + "|(?<![^\\s\"])[^\\s\"]+\\.(go|rb|rs):\\d+");
 
     /** Linux has no error for damaged data or for a removal, so those rows have the usual phrases of storage code. */
     private static final List<Reason> OF_SYSTEM = List.of(
-            new Reason(Set.of(FILLS_DISK), error("(?i:no space left on device|database or disk is full)|ENOSPC"),
+            new Reason(
+                    Set.of(FILLS_DISK),
+                    error("(?i:no space left on device|database or disk is full)|ENOSPC"),
                     FULL_DISK),
-            new Reason(Set.of(FAILS_DISK), error("(?i:input/output error|disk I/O error)|EIO"),
+            new Reason(
+                    Set.of(FAILS_DISK),
+                    error("(?i:input/output error|disk I/O error)|EIO"),
                     "a node must stop when its disk fails"),
             // Some kernels, such as Linux 6.12, answer a write to such a disk with EIO.
-            new Reason(Set.of(WRITE_PROTECTS_DISK), error("(?i:read-only file system|input/output error)|EROFS|EIO"),
+            new Reason(
+                    Set.of(WRITE_PROTECTS_DISK),
+                    error("(?i:read-only file system|input/output error)|EROFS|EIO"),
                     "a node must stop when its disk turns read-only"),
             new Reason(Set.of(SETS_FAILPOINT), error("failpoint panic"), "the failpoint was set to panic"),
-            new Reason(Set.of(DAMAGES_FILES), error("(?i)(checksum|crc(32c?)?) (mismatch|error|check failed)"
-                    + "|(bad|invalid|wrong) (checksum|crc)|Corruption: \\w+|disk image is malformed"
-                    + "|corrupt(ed)? (block|file|log|page|record|segment|snapshot|wal)"
-                    + "|(block|file|log|page|record|segment|snapshot|wal)( \\S+)? is corrupt(ed)?"),
+            new Reason(
+                    Set.of(DAMAGES_FILES),
+                    error("(?i)(checksum|crc(32c?)?) (mismatch|error|check failed)"
+                            + "|(bad|invalid|wrong) (checksum|crc)|Corruption: \\w+|disk image is malformed"
+                            + "|corrupt(ed)? (block|file|log|page|record|segment|snapshot|wal)"
+                            + "|(block|file|log|page|record|segment|snapshot|wal)( \\S+)? is corrupt(ed)?"),
                     "a node must stop when it finds its files damaged"),
-            new Reason(Set.of(CHANGES_MEMBERS),
+            new Reason(
+                    Set.of(CHANGES_MEMBERS),
                     error("(?i)removed from (the )?(cluster|group)|no longer a (member|voter)"),
                     "a node may stop when it learns of its removal"));
     /** The errors of Linux and its resolver, as runtimes name them, and those of gRPC, PostgreSQL, MySQL and hiredis. */
@@ -76,15 +85,18 @@ final class StopReasons {
     private static final List<Reason> HINTS = List.of(
             new Reason(Set.of(FILLS_DISK), hint("no.space|space exceeded|disk (is )?full|quota exceeded"), ""),
             new Reason(Set.of(DAMAGES_FILES), hint("corrupt|checksum|\\bcrc|damage"), ""));
-    private static final Predicate<String> HINTS_AT_LOST_SERVER = hint("connect|socket|broken pipe|\\bEOF|timed? ?out"
-            + "|no such host|unknownhost|not known|resolv|resolution|unreachable|unavailable|shutting down|starting up");
+    private static final Predicate<String> HINTS_AT_LOST_SERVER = hint(
+            "connect|socket|broken pipe|\\bEOF|timed? ?out"
+                    + "|no such host|unknownhost|not known|resolv|resolution|unreachable|unavailable|shutting down|starting up");
 
     private final List<Reason> declared = new ArrayList<>();
 
     /** An older run of a built-in store also gets the patterns that this version of Minos has for the store. */
     StopReasons(History history) {
         declare(StoreProfile.of(history).logs());
-        StoreProfile.bundled(history.run().path("target").asText()).map(StoreProfile::logs).ifPresent(this::declare);
+        StoreProfile.bundled(history.run().path("target").asText())
+                .map(StoreProfile::logs)
+                .ifPresent(this::declare);
     }
 
     private void declare(LogFormat logs) {
@@ -103,7 +115,8 @@ final class StopReasons {
     }
 
     private static Predicate<String> outsideBugs(Pattern words) {
-        return line -> words.matcher(line).find() && words.matcher(PLACE.matcher(line).replaceAll("")).find()
+        return line -> words.matcher(line).find()
+                && words.matcher(PLACE.matcher(line).replaceAll("")).find()
                 && !PROGRAMMING_ERROR.matcher(line).find();
     }
 
@@ -136,9 +149,13 @@ final class StopReasons {
      */
     static Optional<String> entry(String line, List<FaultTrait> traits) {
         if (traits.isEmpty() || PROGRAMMING_ERROR.matcher(line).find()) return Optional.empty();
-        return WORDS.matcher(line).results().map(MatchResult::group).max(Comparator.comparingInt(String::length))
+        return WORDS.matcher(line)
+                .results()
+                .map(MatchResult::group)
+                .max(Comparator.comparingInt(String::length))
                 .map(words -> "logs: {excused: [{message: '" + words + "', under: ["
-                        + String.join(", ", traits.stream().map(FaultTrait::text).toList())
+                        + String.join(
+                                ", ", traits.stream().map(FaultTrait::text).toList())
                         + "], why: it cannot go on safely}]}");
     }
 
@@ -147,7 +164,10 @@ final class StopReasons {
     }
 
     private static Optional<String> first(List<Reason> reasons, String line, Predicate<FaultTrait> had) {
-        return reasons.stream().filter(reason -> reason.traits().stream().anyMatch(had) && reason.isIn().test(line))
-                .map(Reason::because).findFirst();
+        return reasons.stream()
+                .filter(reason ->
+                        reason.traits().stream().anyMatch(had) && reason.isIn().test(line))
+                .map(Reason::because)
+                .findFirst();
     }
 }

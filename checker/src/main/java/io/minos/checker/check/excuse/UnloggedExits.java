@@ -24,8 +24,9 @@ public final class UnloggedExits {
 
     /** A success, a command that a shell cannot run, and SIGHUP, SIGINT, SIGQUIT, SIGKILL and SIGTERM from outside. */
     private static final Set<Integer> NO_FAILURE = Set.of(0, 126, 127, 129, 130, 131, 137, 143);
-    private static final Pattern OF_MACHINE = Pattern.compile(
-            "(?i)address (already )?in use|no space left on device|cannot allocate memory");
+
+    private static final Pattern OF_MACHINE =
+            Pattern.compile("(?i)address (already )?in use|no space left on device|cannot allocate memory");
     /** A node that stops on purpose may log these as it closes its files and connections. */
     private static final Pattern OF_SHUTDOWN = Pattern.compile(
             "^(java\\.(io|net|nio)\\.|java\\.lang\\.InterruptedException|(OS|IO|Connection\\w*|BrokenPipe)Error)");
@@ -58,8 +59,8 @@ public final class UnloggedExits {
      * @param repeats receives the exits that stay undecided
      * @param logs returns a node's log
      */
-    public UnloggedExits(History history, Ruling ruling, RepeatedCrashes repeats,
-            Function<String, ? extends NodeLog> logs) {
+    public UnloggedExits(
+            History history, Ruling ruling, RepeatedCrashes repeats, Function<String, ? extends NodeLog> logs) {
         this.history = history;
         this.engine = new ExcuseEngine(history);
         this.ruling = ruling;
@@ -79,23 +80,29 @@ public final class UnloggedExits {
         for (NodeExit exit : EventIndex.of(history).exits()) {
             boolean crashed = ExcuseEngine.isCrash(exit);
             if (reported.contains(exit.node()) || !(crashed || exit.isUnexpected())) continue;
-            Supplier<List<String>> lastWords = () -> lastWords(exit, logs.apply(exit.node()).lastLines(exit));
+            Supplier<List<String>> lastWords =
+                    () -> lastWords(exit, logs.apply(exit.node()).lastLines(exit));
             Optional<Excuse> excuse =
                     engine.forExit(exit, crashed ? exit.signal() : "exit status " + status(exit), lastWords);
-            boolean isLogged = loggedNanos.getOrDefault(exit.node(), List.of()).stream().anyMatch(at -> isOf(exit, at));
+            boolean isLogged =
+                    loggedNanos.getOrDefault(exit.node(), List.of()).stream().anyMatch(at -> isOf(exit, at));
             if (excuse.isPresent()) {
                 if (!isLogged) excuses.add(excuse.get());
                 continue;
             }
             boolean mayBeExplained = isLogged || undecided.contains(exit.node());
-            Optional<FaultRecord> suspect =
-                    engine.suspectFor(exit, lastWords, mayBeExplained || OF_SHUTDOWN.matcher(exit.logged()).find());
+            Optional<FaultRecord> suspect = engine.suspectFor(
+                    exit,
+                    lastWords,
+                    mayBeExplained || OF_SHUTDOWN.matcher(exit.logged()).find());
             // The crash is excused, and this is how it ended the process.
             if (isLogged && ((suspect.isPresent() && !crashed) || ExcuseEngine.isAbort(exit))) continue;
             Optional<FaultRecord> ofServer = engine.lostServer(exit).filter(any -> !hasOutsideCause(exit));
             if (suspect.isPresent()) {
                 // No message excuses a signal such as SIGSEGV, so there is no entry to suggest for it.
-                doubt(exit, " under the fault " + suspect.get().describe() + ", which may not be the cause",
+                doubt(
+                        exit,
+                        " under the fault " + suspect.get().describe() + ", which may not be the cause",
                         crashed && !ExcuseEngine.isAbort(exit) ? Optional.empty() : suspect);
             } else if (ofServer.isPresent()) {
                 if (!isLogged) doubt(exit, ", perhaps because of a fault of a service on which it depends", ofServer);
@@ -112,7 +119,9 @@ public final class UnloggedExits {
     private static List<String> lastWords(NodeExit exit, List<String> lastLines) {
         List<String> words = new ArrayList<>(List.of(exit.logged()));
         boolean hasOwnReason = ExcuseEngine.isUncaught(exit) || ExcuseEngine.isCrash(exit);
-        lastLines.stream().dropWhile(line -> hasOwnReason && !line.contains(exit.logged())).forEach(words::add);
+        lastLines.stream()
+                .dropWhile(line -> hasOwnReason && !line.contains(exit.logged()))
+                .forEach(words::add);
         return words;
     }
 
@@ -139,10 +148,13 @@ public final class UnloggedExits {
     }
 
     private String circumstance(NodeExit exit) {
-        return engine.stoppingFault(exit).map(fault -> " under the fault " + fault.record().describe())
-                .orElse(exit.isRequested() ? " while it shut down" : "")
-                + exit.restart().map(restart -> " (its restart policy " + restart.policy()
-                        + " excuses only the loss of a service on which it depends)").orElse("");
+        return engine.stoppingFault(exit)
+                        .map(fault -> " under the fault " + fault.record().describe())
+                        .orElse(exit.isRequested() ? " while it shut down" : "")
+                + exit.restart()
+                        .map(restart -> " (its restart policy " + restart.policy()
+                                + " excuses only the loss of a service on which it depends)")
+                        .orElse("");
     }
 
     private void report(NodeExit exit) {
@@ -154,8 +166,12 @@ public final class UnloggedExits {
 
     /** @param suspect the fault that a profile could let excuse the exit */
     private void doubt(NodeExit exit, String circumstance, Optional<FaultRecord> suspect) {
-        repeats.doubt(exit.node(), identity(exit, anomaly(exit, circumstance)), summary(exit, circumstance),
-                suspect.map(fault -> engine.howToExcuse(exit.node(), exit.logged(), fault)).orElse(""),
+        repeats.doubt(
+                exit.node(),
+                identity(exit, anomaly(exit, circumstance)),
+                summary(exit, circumstance),
+                suspect.map(fault -> engine.howToExcuse(exit.node(), exit.logged(), fault))
+                        .orElse(""),
                 suspect.isPresent() || !hasOutsideCause(exit));
     }
 
@@ -166,10 +182,16 @@ public final class UnloggedExits {
 
     private Anomaly anomaly(NodeExit exit, String circumstance) {
         boolean bySignal = ExcuseEngine.isCrash(exit);
-        Anomaly crash = new Anomaly("crash", bySignal ? ending(exit) + circumstance + "." : summary(exit, circumstance),
-                null, List.of(),
-                bySignal && !exit.logged().isEmpty() ? List.of("Logged before it: " + exit.logged()) : List.of())
-                .at(List.of(exit.node())).after(new Prelude(exit.nanos(), List.of()));
+        Anomaly crash = new Anomaly(
+                        "crash",
+                        bySignal ? ending(exit) + circumstance + "." : summary(exit, circumstance),
+                        null,
+                        List.of(),
+                        bySignal && !exit.logged().isEmpty()
+                                ? List.of("Logged before it: " + exit.logged())
+                                : List.of())
+                .at(List.of(exit.node()))
+                .after(new Prelude(exit.nanos(), List.of()));
         return logs.apply(exit.node()).addTo(crash, exit, bySignal ? exit.signal() : exit.logged());
     }
 
@@ -183,7 +205,8 @@ public final class UnloggedExits {
     }
 
     private static String summary(NodeExit exit, String circumstance) {
-        return ending(exit) + circumstance
+        return ending(exit)
+                + circumstance
                 + (exit.logged().isEmpty() ? ", and its log does not say why" : ", after it logged: " + exit.logged());
     }
 }

@@ -69,6 +69,7 @@ public final class ViolationExcuses {
     private final List<Period> periods;
     /** When a request first named each key and each lease in order to change it. */
     private final NavigableMap<String, Long> firstKeyNanos = new TreeMap<>();
+
     private final Map<Long, Long> firstLeaseNanos = new HashMap<>();
 
     private ViolationExcuses(History history) {
@@ -77,7 +78,9 @@ public final class ViolationExcuses {
         for (Operation operation : periods.isEmpty() ? List.<Operation>of() : history.operations()) {
             if (operation.action().readOnly()) continue;
             keys(operation.action()).forEach(key -> firstKeyNanos.putIfAbsent(key, operation.invokedNanos()));
-            if (operation.action() instanceof LeaseAction lease) firstLeaseNanos.putIfAbsent(lease.lease(), operation.invokedNanos());
+            if (operation.action() instanceof LeaseAction lease) {
+                firstLeaseNanos.putIfAbsent(lease.lease(), operation.invokedNanos());
+            }
         }
     }
 
@@ -86,8 +89,11 @@ public final class ViolationExcuses {
     }
 
     private static List<String> keys(Action action) {
-        return action instanceof LockAction.Try attempt ? List.of(attempt.lock(), attempt.key())
-                : action instanceof ElectionAction ? List.of(action.firstKey()) : action.effects().keys();
+        return action instanceof LockAction.Try attempt
+                ? List.of(attempt.lock(), attempt.key())
+                : action instanceof ElectionAction
+                        ? List.of(action.firstKey())
+                        : action.effects().keys();
     }
 
     /** Returns whether the history has a fault for which the store guarantees nothing. */
@@ -97,18 +103,34 @@ public final class ViolationExcuses {
 
     /** Returns the beginning of the history, up to and including the first injection of a fault that can excuse a check. */
     public History beforeFaults(boolean byLoss) {
-        long first = periods.stream().filter(period -> byLoss || period.subject() != Excuse.Subject.LOSS)
-                .mapToLong(Period::fromNanos).min().orElse(Long.MAX_VALUE);
-        long last = history.notes(F.FAULT_INJECT).stream().filter(note -> note.timeNanos() == first)
-                .mapToLong(Event::index).findFirst().orElse(-1);
-        return history.with(history.events().stream().takeWhile(event -> event.index() <= last).toList());
+        long first = periods.stream()
+                .filter(period -> byLoss || period.subject() != Excuse.Subject.LOSS)
+                .mapToLong(Period::fromNanos)
+                .min()
+                .orElse(Long.MAX_VALUE);
+        long last = history.notes(F.FAULT_INJECT).stream()
+                .filter(note -> note.timeNanos() == first)
+                .mapToLong(Event::index)
+                .findFirst()
+                .orElse(-1);
+        return history.with(history.events().stream()
+                .takeWhile(event -> event.index() <= last)
+                .toList());
     }
 
     /** Returns an anomaly that no fault excuses, although others of its kind can be excused. */
     public static Anomaly inexcusable(String kind, String summary, Operation... operations) {
-        List<Long> indices = Stream.of(operations).map(Operation::index).distinct().sorted().toList();
-        return new Anomaly(kind, summary, null, indices,
-                Stream.of(operations).map(operation -> operation.describe() + ".").toList()).ofVariant(INEXCUSABLE);
+        List<Long> indices =
+                Stream.of(operations).map(Operation::index).distinct().sorted().toList();
+        return new Anomaly(
+                        kind,
+                        summary,
+                        null,
+                        indices,
+                        Stream.of(operations)
+                                .map(operation -> operation.describe() + ".")
+                                .toList())
+                .ofVariant(INEXCUSABLE);
     }
 
     /**
@@ -118,12 +140,19 @@ public final class ViolationExcuses {
      */
     List<Excuse> inReach(Anomaly anomaly, boolean byLoss) {
         if (INEXCUSABLE_KINDS.contains(anomaly.kind()) || INEXCUSABLE.equals(anomaly.variant())) return List.of();
-        List<Operation> operations = anomaly.operations().stream().map(history::operation).flatMap(Optional::stream).toList();
-        long observed = operations.stream().mapToLong(Operation::completedNanos).max().orElse(Long.MAX_VALUE);
+        List<Operation> operations = anomaly.operations().stream()
+                .map(history::operation)
+                .flatMap(Optional::stream)
+                .toList();
+        long observed =
+                operations.stream().mapToLong(Operation::completedNanos).max().orElse(Long.MAX_VALUE);
         long since = sinceNanos(anomaly, operations);
-        return periods.stream().filter(period -> period.fromNanos() <= observed && since <= period.toNanos())
-                .filter(period -> period.subject() != Excuse.Subject.LOSS || (byLoss && !BEYOND_LOSS.contains(anomaly.kind())))
-                .map(period -> period.grant("", anomaly.summary(), observed)).toList();
+        return periods.stream()
+                .filter(period -> period.fromNanos() <= observed && since <= period.toNanos())
+                .filter(period ->
+                        period.subject() != Excuse.Subject.LOSS || (byLoss && !BEYOND_LOSS.contains(anomaly.kind())))
+                .map(period -> period.grant("", anomaly.summary(), observed))
+                .toList();
     }
 
     /** Returns whether no fault can have caused an anomaly, even by a loss. */
@@ -138,12 +167,17 @@ public final class ViolationExcuses {
         for (Operation operation : operations) {
             Action action = operation.action();
             Effects.Subject subject = action.effects().subject();
-            times.add(subject == Effects.Subject.CLUSTER || subject == Effects.Subject.USERS ? Long.MIN_VALUE : operation.invokedNanos());
+            times.add(
+                    subject == Effects.Subject.CLUSTER || subject == Effects.Subject.USERS
+                            ? Long.MIN_VALUE
+                            : operation.invokedNanos());
             if (action instanceof LeaseAction lease) times.add(firstLeaseNanos.get(lease.lease()));
             if (ofKey != null) continue;
             keys(action).forEach(key -> times.add(firstKeyNanos.get(key)));
             if (action instanceof Action.Range range) {
-                times.addAll(firstKeyNanos.subMap(range.prefix(), range.prefix() + Character.MAX_VALUE).values());
+                times.addAll(firstKeyNanos
+                        .subMap(range.prefix(), range.prefix() + Character.MAX_VALUE)
+                        .values());
             }
         }
         times.add(operations.isEmpty() ? (Long) Long.MIN_VALUE : ofKey);
@@ -152,7 +186,8 @@ public final class ViolationExcuses {
 
     /** Returns the result with only the violations that stand. */
     public CheckResult applyTo(CheckResult whole, boolean byLoss, Supplier<Steps> search) {
-        if (whole.anomalies().stream().allMatch(anomaly -> inReach(anomaly, byLoss).isEmpty())) return whole;
+        if (whole.anomalies().stream()
+                .allMatch(anomaly -> inReach(anomaly, byLoss).isEmpty())) return whole;
         Steps steps = search.get();
         var ruling = new Ruling(whole.check(), whole.promise(), history);
         List<Excuse> excuses = new ArrayList<>();
@@ -162,20 +197,26 @@ public final class ViolationExcuses {
                 ruling.anomaly(anomaly);
                 continue;
             }
-            possible.stream().filter(excuse -> steps.hasStepUnder(excuse.fromNanos())).reduce((earlier, later) -> later)
-                    .ifPresentOrElse(excuses::add, () -> ruling.doubt("no step of a certificate explains a violation "
-                            + possible.getLast().clause()));
+            possible.stream()
+                    .filter(excuse -> steps.hasStepUnder(excuse.fromNanos()))
+                    .reduce((earlier, later) -> later)
+                    .ifPresentOrElse(
+                            excuses::add,
+                            () -> ruling.doubt("no step of a certificate explains a violation "
+                                    + possible.getLast().clause()));
         }
         if (whole.facts().get(Ruling.ALSO_UNKNOWN) instanceof String doubt) ruling.doubt(doubt);
         if (whole.facts().get(Ruling.UNFINISHED) instanceof String reason) ruling.unfinished(reason);
         if (ruling.hasAnomalies()) {
-            boolean allStand = excuses.isEmpty() && ruling.result("").anomalyCount() == whole.anomalies().size();
+            boolean allStand = excuses.isEmpty()
+                    && ruling.result("").anomalyCount() == whole.anomalies().size();
             if (allStand) return whole;
             // A waiver of the violations that stand must not clear those that were left out.
             ruling.doubt("it found further violations, which faults outside the guarantees may excuse");
         }
         if (excuses.isEmpty() || ruling.hasAnomalies()) return ruling.result("").in(whole.millis());
-        String excused = Quantity.of(whole.anomalyCount(), "violation") + " excused; the first came " + excuses.getFirst().clause();
+        String excused = Quantity.of(whole.anomalyCount(), "violation") + " excused; the first came "
+                + excuses.getFirst().clause();
         ruling.fact(Excuse.EXCUSED, excused);
         ruling.fact(Excuse.EXCUSED_COUNT, whole.anomalyCount());
         if (steps == Steps.NOT_NEEDED) ruling.fact(Excuse.WHOLLY_EXCUSED, true);

@@ -11,9 +11,11 @@ public final class AgedStore {
     public static final String FIELD = F.AGED;
     /** The field of the note that says why the run has not started from the kept state that its scenario names. */
     public static final String STATE_UNUSED = "stateUnused";
+
     public static final String PREFIX = F.BALLAST + "/old";
     /** The prefixes by which the old keys are read. */
-    public static final List<String> RANGES = IntStream.range(0, 8).mapToObj(range -> PREFIX + range + "/").toList();
+    public static final List<String> RANGES =
+            IntStream.range(0, 8).mapToObj(range -> PREFIX + range + "/").toList();
 
     private AgedStore() {}
 

@@ -14,6 +14,7 @@ public final class FinalReads {
     /** Whether their absence is a gap in the evidence. */
     public static boolean areDue(History history) {
         return (history.namesNodes() && !history.run().has(NO_KEYS))
-                || history.operations(Action.Range.class).stream().anyMatch(operation -> operation.f().equals(F.FINAL_READ));
+                || history.operations(Action.Range.class).stream()
+                        .anyMatch(operation -> operation.f().equals(F.FINAL_READ));
     }
 }

@@ -25,11 +25,18 @@ public record FinalStates(Set<Long> reads) {
         Map<List<Object>, List<Operation>> alike = new LinkedHashMap<>();
         for (Operation read : history.operations(Action.Range.class)) {
             if (read.ok() && read.f().equals(F.FINAL_READ) && read.action() instanceof Action.Range range) {
-                alike.computeIfAbsent(List.of(range.prefix(), new HashSet<>(range.effects().shown())),
-                        absent -> new ArrayList<>()).add(read);
+                alike.computeIfAbsent(
+                                List.of(
+                                        range.prefix(),
+                                        new HashSet<>(range.effects().shown())),
+                                absent -> new ArrayList<>())
+                        .add(read);
             }
         }
-        return new FinalStates(alike.values().stream().filter(same -> same.size() > 1)
-                .flatMap(List::stream).map(Operation::index).collect(Collectors.toSet()));
+        return new FinalStates(alike.values().stream()
+                .filter(same -> same.size() > 1)
+                .flatMap(List::stream)
+                .map(Operation::index)
+                .collect(Collectors.toSet()));
     }
 }

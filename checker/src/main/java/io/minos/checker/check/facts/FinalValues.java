@@ -58,13 +58,19 @@ public final class FinalValues {
 
     /** Returns the keys that more than one of the settled reads show. */
     public List<String> keysReadTwice() {
-        return settled.entrySet().stream().filter(key -> key.getValue().size() > 1).map(Map.Entry::getKey).sorted().toList();
+        return settled.entrySet().stream()
+                .filter(key -> key.getValue().size() > 1)
+                .map(Map.Entry::getKey)
+                .sorted()
+                .toList();
     }
 
     public List<Shown> of(String key) {
         if (hasSettledReads()) return settled.getOrDefault(key, List.of());
-        return reads.stream().filter(read -> key.startsWith(read.prefix()))
-                .map(read -> new Shown(read.operation(), read.values().get(key))).toList();
+        return reads.stream()
+                .filter(read -> key.startsWith(read.prefix()))
+                .map(read -> new Shown(read.operation(), read.values().get(key)))
+                .toList();
     }
 
     /** Returns whether the store had to show the write by the time of the read. */
@@ -75,6 +81,7 @@ public final class FinalValues {
     /** Returns whether the read began at least the settling time after the write and after the last heal. */
     public boolean isSettled(Operation write, Operation read) {
         return healedNanos != Long.MAX_VALUE
-                && read.invokedNanos() - Math.max(healedNanos, write.completedNanos()) >= guarantees.settle().toNanos();
+                && read.invokedNanos() - Math.max(healedNanos, write.completedNanos())
+                        >= guarantees.settle().toNanos();
     }
 }

@@ -29,6 +29,7 @@ public final class ForeignWrites {
     private final boolean always;
     /** Whether other writers use keys that the history does not name. */
     private final boolean hasOwnKeys;
+
     private final Set<String> paddedKeys = new HashSet<>();
     private final List<Period> periods = new ArrayList<>();
     /** The first path segments of the keys that the history writes, or the whole keys if a test may write beside them. */
@@ -40,7 +41,9 @@ public final class ForeignWrites {
 
     private ForeignWrites(History history) {
         ofTest = RunOrigin.of(history) == RunOrigin.TEST;
-        always = ofTest || isShared(history.run()) || !history.operations(Action.Other.class).isEmpty();
+        always = ofTest
+                || isShared(history.run())
+                || !history.operations(Action.Other.class).isEmpty();
         Set<String> active = new HashSet<>();
         long from = -1;
         for (Event note : history.notes()) {
@@ -68,10 +71,17 @@ public final class ForeignWrites {
 
     /** If the heal left an alarm, the keys are deleted later, just before that alarm is disarmed. */
     private static long untilDisarmed(long healed, History history) {
-        long nextFill = history.notes(F.FAULT_INJECT).stream().filter(ForeignWrites::writesItself).mapToLong(Event::index)
-                .filter(index -> index > healed).min().orElse(Operation.NEVER);
+        long nextFill = history.notes(F.FAULT_INJECT).stream()
+                .filter(ForeignWrites::writesItself)
+                .mapToLong(Event::index)
+                .filter(index -> index > healed)
+                .min()
+                .orElse(Operation.NEVER);
         return history.operations(Action.Administration.Disarm.class, Action.Administration.Defragment.class).stream()
-                .mapToLong(Operation::index).filter(index -> index > healed && index < nextFill).max().orElse(healed);
+                .mapToLong(Operation::index)
+                .filter(index -> index > healed && index < nextFill)
+                .max()
+                .orElse(healed);
     }
 
     /** Returns the key up to and including its first slash, or nothing if it has none. */
@@ -97,9 +107,12 @@ public final class ForeignWrites {
     public static boolean writesItself(Event note) {
         JsonNode value = note.value();
         if (value == null) return false;
-        return note.f().equals(F.RUN) ? isShared(value)
-                : note.f().equals(Padding.BEGINS) || note.f().equals(Padding.ENDS)
-                || (note.f().equals(F.FAULT_INJECT) && FaultFacts.read(value).has(FaultTrait.FILLS_DISK));
+        return note.f().equals(F.RUN)
+                ? isShared(value)
+                : note.f().equals(Padding.BEGINS)
+                        || note.f().equals(Padding.ENDS)
+                        || (note.f().equals(F.FAULT_INJECT)
+                                && FaultFacts.read(value).has(FaultTrait.FILLS_DISK));
     }
 
     /** @param run what the run event says */

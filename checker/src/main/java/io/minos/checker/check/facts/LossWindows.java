@@ -38,22 +38,31 @@ public record LossWindows(List<Window> all) {
     }
 
     public static LossWindows of(History history) {
-        return history.derived(LossWindows.class, whole -> !Guarantees.of(whole).allowsExcuses() ? NONE
-                : new LossWindows(EventIndex.of(whole).faults().stream().filter(fault -> mayLose(fault, whole))
-                        .map(fault -> window(fault, whole)).toList()));
+        return history.derived(
+                LossWindows.class,
+                whole -> !Guarantees.of(whole).allowsExcuses()
+                        ? NONE
+                        : new LossWindows(EventIndex.of(whole).faults().stream()
+                                .filter(fault -> mayLose(fault, whole))
+                                .map(fault -> window(fault, whole))
+                                .toList()));
     }
 
     /** Returns whether the guarantees allow this fault to lose acknowledged writes. */
     public static boolean mayLose(RecordedFault fault, History history) {
         Guarantees guarantees = Guarantees.of(history);
-        return fault.wasInjected() && fault.kinds().stream().anyMatch(kind -> guarantees.allowsLossUnder(kind) || !guarantees.covers(kind));
+        return fault.wasInjected()
+                && fault.kinds().stream()
+                        .anyMatch(kind -> guarantees.allowsLossUnder(kind) || !guarantees.covers(kind));
     }
 
     private static Window window(RecordedFault fault, History history) {
         List<Event> events = history.events();
         int first = Sorted.firstNotBelow(fault.injectedNanos(), events, Event::timeNanos);
-        int end = fault.leftDamage() || fault.healedNanos() == Long.MAX_VALUE ? events.size() : Sorted.firstNotBelow(
-                fault.healedNanos() + Guarantees.of(history).settle().toNanos() + 1, events, Event::timeNanos);
+        int end = fault.leftDamage() || fault.healedNanos() == Long.MAX_VALUE
+                ? events.size()
+                : Sorted.firstNotBelow(
+                        fault.healedNanos() + Guarantees.of(history).settle().toNanos() + 1, events, Event::timeNanos);
         long from = events.get(Math.min(first, events.size() - 1)).index();
         return new Window(from, Math.max(from, events.get(Math.max(0, end - 1)).index()));
     }
@@ -64,6 +73,8 @@ public record LossWindows(List<Window> all) {
 
     /** Returns the windows that may undo the write: those that ended after its acknowledgement, or else its request. */
     public List<Window> mayUndo(Operation write) {
-        return all.stream().filter(window -> window.mayUndo(write.ok(), write.index(), write.completed())).toList();
+        return all.stream()
+                .filter(window -> window.mayUndo(write.ok(), write.index(), write.completed()))
+                .toList();
     }
 }

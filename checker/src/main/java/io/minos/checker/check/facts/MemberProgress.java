@@ -27,6 +27,7 @@ import java.util.stream.Stream;
 public final class MemberProgress {
     /** For each member, the linearizable calls that it answered, by their completions. */
     private final Map<String, List<Operation>> answered = new HashMap<>();
+
     private final Map<String, TreeSet<Long>> restarts = new HashMap<>();
 
     public static MemberProgress of(History history) {
@@ -38,7 +39,8 @@ public final class MemberProgress {
         boolean linearizable = Guarantees.of(history).hasLinearizableReads();
         for (Operation call : history.operations()) {
             if (linearizable && call.ok() && !call.redirected() && isOrdered.test(call)) {
-                answered.computeIfAbsent(String.valueOf(call.node()), absent -> new ArrayList<>()).add(call);
+                answered.computeIfAbsent(String.valueOf(call.node()), absent -> new ArrayList<>())
+                        .add(call);
             }
         }
         answered.values().forEach(calls -> calls.sort(Comparator.comparingLong(Operation::completed)));
@@ -52,7 +54,8 @@ public final class MemberProgress {
 
     private static boolean isOrdered(Operation call) {
         Action action = call.action();
-        return action instanceof ApiCall || action instanceof AuthCall ? !action.serializable()
+        return action instanceof ApiCall || action instanceof AuthCall
+                ? !action.serializable()
                 : Changes.madeRevision(call);
     }
 
@@ -71,8 +74,10 @@ public final class MemberProgress {
 
     /** Returns whether the member had applied a change when it got the operation. */
     public boolean hasApplied(Operation change, Operation operation) {
-        boolean isOwn = Objects.equals(change.answeredBy(), operation.answeredBy()) && !operation.redirected()
-                && change.completed() < operation.index() && !mayRestart(change.index(), operation);
+        boolean isOwn = Objects.equals(change.answeredBy(), operation.answeredBy())
+                && !operation.redirected()
+                && change.completed() < operation.index()
+                && !mayRestart(change.index(), operation);
         return change.ok() && (isOwn || change.completed() < appliedBefore(operation));
     }
 
@@ -81,21 +86,28 @@ public final class MemberProgress {
      * {@link Long#MAX_VALUE} if nothing shows that.
      */
     public long appliedEverywhereNanos(List<String> nodes, Operation change) {
-        return Stream.concat(nodes.stream(), answered.keySet().stream()).distinct()
-                .mapToLong(node -> appliedByNanos(node, change)).reduce(change.completedNanos(), Math::max);
+        return Stream.concat(nodes.stream(), answered.keySet().stream())
+                .distinct()
+                .mapToLong(node -> appliedByNanos(node, change))
+                .reduce(change.completedNanos(), Math::max);
     }
 
     private long appliedByNanos(String node, Operation change) {
         if (node.equals(change.answeredBy())) return change.completedNanos();
         List<Operation> calls = answered.getOrDefault(node, List.of());
-        return calls.subList(Sorted.firstNotBelow(change.completed(), calls, Operation::completed), calls.size())
-                .stream().filter(call -> call.index() > change.completed()).mapToLong(Operation::completedNanos)
-                .findFirst().orElse(Long.MAX_VALUE);
+        return calls
+                .subList(Sorted.firstNotBelow(change.completed(), calls, Operation::completed), calls.size())
+                .stream()
+                .filter(call -> call.index() > change.completed())
+                .mapToLong(Operation::completedNanos)
+                .findFirst()
+                .orElse(Long.MAX_VALUE);
     }
 
     /** Returns whether the operation's member stopped or started between an index and the operation's completion. */
     public boolean mayRestart(long from, Operation operation) {
-        Long next = restarts.getOrDefault(String.valueOf(operation.node()), new TreeSet<>()).higher(from);
+        Long next = restarts.getOrDefault(String.valueOf(operation.node()), new TreeSet<>())
+                .higher(from);
         return next != null && next < operation.completed();
     }
 }

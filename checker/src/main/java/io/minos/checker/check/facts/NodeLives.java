@@ -21,7 +21,8 @@ public final class NodeLives {
     private NodeLives(History history) {
         for (Event note : history.notes(F.NODE_STATE)) {
             if (note.value() != null) {
-                changes.computeIfAbsent(note.value().path("node").asText(), absent -> new ArrayList<>()).add(note);
+                changes.computeIfAbsent(note.value().path("node").asText(), absent -> new ArrayList<>())
+                        .add(note);
             }
         }
     }

@@ -34,7 +34,10 @@ public record Padding(String key, long from, long to, long acknowledged, long in
 
     /** Returns the value of the event {@link #ENDS}. */
     public static JsonNode ending(String key, long acknowledged, long indeterminate) {
-        return JsonNodeFactory.instance.objectNode().put(KEY, key).put(ACKNOWLEDGED, acknowledged)
+        return JsonNodeFactory.instance
+                .objectNode()
+                .put(KEY, key)
+                .put(ACKNOWLEDGED, acknowledged)
                 .put(INDETERMINATE, indeterminate);
     }
 
@@ -50,9 +53,14 @@ public record Padding(String key, long from, long to, long acknowledged, long in
             if (note.f().equals(BEGINS)) {
                 all.add(new Padding(key, note.index(), Operation.NEVER, 0, 0));
             } else {
-                long from = all.isEmpty() || all.get(all.size() - 1).isCounted() ? -1
+                long from = all.isEmpty() || all.get(all.size() - 1).isCounted()
+                        ? -1
                         : all.remove(all.size() - 1).from();
-                all.add(new Padding(key, from, note.index(), value.path(ACKNOWLEDGED).asLong(),
+                all.add(new Padding(
+                        key,
+                        from,
+                        note.index(),
+                        value.path(ACKNOWLEDGED).asLong(),
                         value.path(INDETERMINATE).asLong()));
             }
         }

@@ -18,9 +18,18 @@ import org.jspecify.annotations.Nullable;
  * @param condition what the register must have held, in terms of {@code expected}, if the operation took effect
  * @param writes whether the operation changes the register if it takes effect
  */
-public record RegisterAccess(Operation operation, String key, Condition condition, @Nullable String expected, boolean writes,
+public record RegisterAccess(
+        Operation operation,
+        String key,
+        Condition condition,
+        @Nullable String expected,
+        boolean writes,
         @Nullable String written) {
-    public enum Condition { NONE, EQUAL, DIFFERENT }
+    public enum Condition {
+        NONE,
+        EQUAL,
+        DIFFERENT
+    }
 
     /** The accesses of a history by key, each in order of invocation. */
     private record ByKey(Map<String, List<RegisterAccess>> accesses) {}
@@ -28,13 +37,15 @@ public record RegisterAccess(Operation operation, String key, Condition conditio
     /** Returns the accesses to the registers. Failed operations, ranges and serializable reads are left out. */
     public static Map<String, List<RegisterAccess>> byKey(History history) {
         return history.derived(ByKey.class, whole -> {
-            Map<String, List<RegisterAccess>> accesses = new LinkedHashMap<>();
-            for (Operation operation : Workloads.of(whole).registers().operations()) {
-                of(operation).ifPresent(
-                        access -> accesses.computeIfAbsent(access.key, absent -> new ArrayList<>()).add(access));
-            }
-            return new ByKey(accesses);
-        }).accesses();
+                    Map<String, List<RegisterAccess>> accesses = new LinkedHashMap<>();
+                    for (Operation operation : Workloads.of(whole).registers().operations()) {
+                        of(operation)
+                                .ifPresent(access -> accesses.computeIfAbsent(access.key, absent -> new ArrayList<>())
+                                        .add(access));
+                    }
+                    return new ByKey(accesses);
+                })
+                .accesses();
     }
 
     /** Returns all accesses of an operation. A range reads each of these keys that is under its prefix. */
@@ -43,13 +54,16 @@ public record RegisterAccess(Operation operation, String key, Condition conditio
         if (operation.ok() && operation.action() instanceof Action.Range range && range.kvs() != null) {
             Map<String, String> values = new HashMap<>();
             range.kvs().stream().filter(kv -> keys.contains(kv.key())).forEach(kv -> values.put(kv.key(), kv.value()));
-            keys.under(range.prefix()).forEach(key ->
-                    accesses.add(new RegisterAccess(operation, key, Condition.EQUAL, values.get(key), false, null)));
+            keys.under(range.prefix())
+                    .forEach(key -> accesses.add(
+                            new RegisterAccess(operation, key, Condition.EQUAL, values.get(key), false, null)));
         } else if (!operation.failed() && operation.action() instanceof Action.Txn txn) {
             for (Action.Micro micro : txn.micros()) {
                 var nothing = new RegisterAccess(operation, micro.key(), Condition.NONE, null, false, null);
-                accesses.add(micro instanceof Action.Micro.Read read ? nothing.seeing(read.seen())
-                        : nothing.writing(micro instanceof Action.Micro.Write write ? write.value() : null));
+                accesses.add(
+                        micro instanceof Action.Micro.Read read
+                                ? nothing.seeing(read.seen())
+                                : nothing.writing(micro instanceof Action.Micro.Write write ? write.value() : null));
             }
         } else {
             of(operation).ifPresent(accesses::add);
@@ -58,7 +72,8 @@ public record RegisterAccess(Operation operation, String key, Condition conditio
     }
 
     public static Optional<RegisterAccess> of(Operation operation) {
-        if (operation.failed() || operation.action().serializable()
+        if (operation.failed()
+                || operation.action().serializable()
                 || !(operation.action() instanceof Action.OfKey action)) {
             return Optional.empty();
         }

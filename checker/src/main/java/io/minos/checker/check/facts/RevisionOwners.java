@@ -27,9 +27,11 @@ public final class RevisionOwners {
 
     /** The acknowledged owners, in the order of their invocations and of their revisions. Each is its own proof. */
     private final List<Operation> acknowledged;
+
     private final List<Operation> acknowledgedByRevision;
     /** The owners that the response to another operation proves. */
     private final Map<Long, Owner> byRevision = new HashMap<>();
+
     private final Map<Long, Owner> byOperation = new HashMap<>();
     private final long[] owned;
     /** All responses with a revision, in the order of their revisions. */
@@ -47,24 +49,37 @@ public final class RevisionOwners {
         earliestCompletion = new long[responses.size() + 1];
         earliestCompletion[responses.size()] = Operation.NEVER;
         for (int i = responses.size() - 1; i >= 0; i--) {
-            earliestCompletion[i] = Math.min(earliestCompletion[i + 1], responses.get(i).completed());
+            earliestCompletion[i] =
+                    Math.min(earliestCompletion[i + 1], responses.get(i).completed());
         }
-        acknowledged = Changes.operations(history).stream().filter(operation -> operation.ok() && operation.revision() > 0
-                && (Changes.madeRevision(operation) || deletesWhatItRead(operation))).toList();
-        acknowledgedByRevision = acknowledged.stream().sorted(Comparator.comparingLong(Operation::revision)).toList();
+        acknowledged = Changes.operations(history).stream()
+                .filter(operation -> operation.ok()
+                        && operation.revision() > 0
+                        && (Changes.madeRevision(operation) || deletesWhatItRead(operation)))
+                .toList();
+        acknowledgedByRevision = acknowledged.stream()
+                .sorted(Comparator.comparingLong(Operation::revision))
+                .toList();
         Timeline timeline = Timeline.of(history);
         for (Changes.Change change : Changes.of(history)) {
             if (!change.operation().ok() || change.operation().revision() == 0) prove(change, timeline);
         }
-        owned = Stream.concat(byRevision.keySet().stream(), acknowledgedByRevision.stream().map(Operation::revision))
-                .sorted().distinct().mapToLong(Long::longValue).toArray();
+        owned = Stream.concat(
+                        byRevision.keySet().stream(),
+                        acknowledgedByRevision.stream().map(Operation::revision))
+                .sorted()
+                .distinct()
+                .mapToLong(Long::longValue)
+                .toArray();
     }
 
     private static boolean deletesWhatItRead(Operation operation) {
         if (!(operation.action() instanceof Action.Txn txn)) return false;
         Set<String> existing = new HashSet<>();
         for (Action.Micro micro : txn.micros()) {
-            if (micro instanceof Action.Micro.Read read && read.seen() != null && !read.seen().missing()) existing.add(read.key());
+            if (micro instanceof Action.Micro.Read read
+                    && read.seen() != null
+                    && !read.seen().missing()) existing.add(read.key());
             if (micro instanceof Action.Micro.Delete && existing.contains(micro.key())) return true;
         }
         return false;
@@ -73,9 +88,13 @@ public final class RevisionOwners {
     private void prove(Changes.Change change, Timeline timeline) {
         Operation operation = change.operation();
         String value = change.value();
-        if (value == null || byOperation.containsKey(operation.index()) || timeline.attempts(change.key(), value).size() != 1) return;
+        if (value == null
+                || byOperation.containsKey(operation.index())
+                || timeline.attempts(change.key(), value).size() != 1) return;
         for (Timeline.Place place : timeline.of(change.key())) {
-            if (value.equals(place.known().value()) && of(place.revision()).isEmpty() && inTime(operation, place.revision())) {
+            if (value.equals(place.known().value())
+                    && of(place.revision()).isEmpty()
+                    && inTime(operation, place.revision())) {
                 add(new Owner(operation, place.revision(), place.known().proof()));
                 return;
             }
@@ -95,11 +114,12 @@ public final class RevisionOwners {
         return find(operation.index(), acknowledged, Operation::index, byOperation);
     }
 
-    private static Optional<Owner> find(long number, List<Operation> sorted, ToLongFunction<Operation> numberOf,
-            Map<Long, Owner> proved) {
+    private static Optional<Owner> find(
+            long number, List<Operation> sorted, ToLongFunction<Operation> numberOf, Map<Long, Owner> proved) {
         int place = Sorted.firstNotBelow(number, sorted, numberOf);
         Operation found = place < sorted.size() ? sorted.get(place) : null;
-        return found == null || numberOf.applyAsLong(found) != number ? Optional.ofNullable(proved.get(number))
+        return found == null || numberOf.applyAsLong(found) != number
+                ? Optional.ofNullable(proved.get(number))
                 : Optional.of(new Owner(found, found.revision(), found.index()));
     }
 

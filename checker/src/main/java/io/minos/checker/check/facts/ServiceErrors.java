@@ -11,14 +11,35 @@ public final class ServiceErrors {
     public static final String UNANSWERED_REPEAT = "unanswered-after-refusal";
 
     private static final Set<String> TIMEOUTS = Set.of("timeout", "request-timed-out", "deadline-exceeded");
-    private static final Set<String> REFUSALS = Set.of("temporarily-unavailable", "unavailable", "no-leader",
-            "leader-changed", "too-many-requests", "proposal-dropped", "server-stopped");
+    private static final Set<String> REFUSALS = Set.of(
+            "temporarily-unavailable",
+            "unavailable",
+            "no-leader",
+            "leader-changed",
+            "too-many-requests",
+            "proposal-dropped",
+            "server-stopped");
     /** A store that serves gives these responses to some requests, and a client may also give up by itself. */
-    private static final Set<String> CAUSED_BY_REQUEST = Set.of("compacted", "future-revision", "continue-expired",
-            "not-in-history", "lease-not-found", "lease-exists", "key-not-found", "key-does-not-exist",
-            "key-already-exists", "precondition-failed", "conflict", "txn-conflict", "serialization-failure", "deadlock",
-            "record-changed", "transaction-rollback", "constraint-violation",
-            "client-rollback", "client-vanished");
+    private static final Set<String> CAUSED_BY_REQUEST = Set.of(
+            "compacted",
+            "future-revision",
+            "continue-expired",
+            "not-in-history",
+            "lease-not-found",
+            "lease-exists",
+            "key-not-found",
+            "key-does-not-exist",
+            "key-already-exists",
+            "precondition-failed",
+            "conflict",
+            "txn-conflict",
+            "serialization-failure",
+            "deadlock",
+            "record-changed",
+            "transaction-rollback",
+            "constraint-violation",
+            "client-rollback",
+            "client-vanished");
 
     private ServiceErrors() {}
 

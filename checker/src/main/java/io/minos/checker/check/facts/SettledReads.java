@@ -30,12 +30,19 @@ public final class SettledReads {
      * time to settle.
      */
     public static Predicate<Operation> finalAmong(List<Operation> operations, History history) {
-        Optional<Operation> lastWrite = operations.stream().filter(one -> one.ok() && !one.action().readOnly())
+        Optional<Operation> lastWrite = operations.stream()
+                .filter(one -> one.ok() && !one.action().readOnly())
                 .max(Comparator.comparingLong(Operation::completed));
         boolean linearizable = Guarantees.of(history).hasLinearizableReads();
-        return read -> read.ok() && read.action().readOnly() && lastWrite.filter(write -> write.completed() < read.index()
-                && ((linearizable && read.f().equals(F.FINAL_READ) && !read.action().serializable())
-                        || FinalValues.of(history).isSettled(write, read))).isPresent();
+        return read -> read.ok()
+                && read.action().readOnly()
+                && lastWrite
+                        .filter(write -> write.completed() < read.index()
+                                && ((linearizable
+                                                && read.f().equals(F.FINAL_READ)
+                                                && !read.action().serializable())
+                                        || FinalValues.of(history).isSettled(write, read)))
+                        .isPresent();
     }
 
     /**
@@ -45,8 +52,10 @@ public final class SettledReads {
      */
     public static Map<String, List<Shown>> byKey(History history, BiPredicate<Operation, Operation> isSettled) {
         Operation lastWrite = history.operations().stream()
-                .filter(operation -> operation.ok() && !Changes.requested(operation).isEmpty())
-                .max(Comparator.comparingLong(Operation::completed)).orElse(null);
+                .filter(operation ->
+                        operation.ok() && !Changes.requested(operation).isEmpty())
+                .max(Comparator.comparingLong(Operation::completed))
+                .orElse(null);
         if (lastWrite == null) return Map.of();
         NavigableSet<String> written = new TreeSet<>();
         Set<String> indeterminate = new HashSet<>();
@@ -57,7 +66,9 @@ public final class SettledReads {
         Leases.of(history).keys().forEach(written::remove);
         Map<String, List<Shown>> shown = new HashMap<>();
         for (Operation read : history.operations(Action.Read.class, Action.Range.class, Action.Txn.class)) {
-            if (!read.ok() || read.action().serializable() || read.index() < lastWrite.completed()
+            if (!read.ok()
+                    || read.action().serializable()
+                    || read.index() < lastWrite.completed()
                     || !isSettled.test(lastWrite, read)) {
                 continue;
             }
@@ -78,7 +89,8 @@ public final class SettledReads {
             return written.tailSet(range.prefix()).stream().takeWhile(key -> key.startsWith(range.prefix()));
         }
         if (action instanceof Action.Txn txn) {
-            return txn.micros().stream().filter(micro -> micro instanceof Action.Micro.Read read && read.seen() != null)
+            return txn.micros().stream()
+                    .filter(micro -> micro instanceof Action.Micro.Read read && read.seen() != null)
                     .map(Action.Micro::key);
         }
         return action instanceof Action.Read read && read.seen() != null ? Stream.of(read.key()) : Stream.empty();

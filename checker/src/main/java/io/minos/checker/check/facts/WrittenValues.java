@@ -32,7 +32,8 @@ public final class WrittenValues {
     }
 
     private void add(String key, @Nullable String value, Operation operation) {
-        writers.computeIfAbsent(new Fact(key, value), absent -> new ArrayList<>(1)).add(operation);
+        writers.computeIfAbsent(new Fact(key, value), absent -> new ArrayList<>(1))
+                .add(operation);
     }
 
     /** Returns the requests that wrote or appended the value, or that deleted the key if it is null. */
@@ -46,7 +47,9 @@ public final class WrittenValues {
 
     /** Returns whether a request that was invoked before this event of the history can have written the value. */
     public boolean mayBeWrittenBy(Kv kv, long index) {
-        if (objects.contains(kv.key())) return true; // The store computes such values, and the workload's check judges them.
+        if (objects.contains(kv.key())) {
+            return true; // The store computes such values, and the workload's check judges them.
+        }
         for (Operation writer : writers(kv)) {
             if (writer.index() < index && Changes.mayMakeRevision(writer)) return true;
         }
@@ -60,6 +63,8 @@ public final class WrittenValues {
 
     /** Returns a request for this value that certainly had no effect, if all requests for it are of that kind. */
     public Optional<Operation> failedWrite(Kv kv) {
-        return writers(kv).stream().anyMatch(Changes::mayMakeRevision) ? Optional.empty() : writers(kv).stream().findFirst();
+        return writers(kv).stream().anyMatch(Changes::mayMakeRevision)
+                ? Optional.empty()
+                : writers(kv).stream().findFirst();
     }
 }

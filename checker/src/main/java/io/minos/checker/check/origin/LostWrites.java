@@ -34,8 +34,11 @@ public final class LostWrites {
     }
 
     public static Optional<Operation> shownBy(Anomaly anomaly, History history) {
-        return anomaly.operations().stream().filter(any -> isLoss(anomaly)).map(history::operation)
-                .flatMap(Optional::stream).filter(LostWrites::isAcknowledgedWrite)
+        return anomaly.operations().stream()
+                .filter(any -> isLoss(anomaly))
+                .map(history::operation)
+                .flatMap(Optional::stream)
+                .filter(LostWrites::isAcknowledgedWrite)
                 .max(Comparator.comparingLong(Operation::index));
     }
 
@@ -53,33 +56,56 @@ public final class LostWrites {
         if (writes.isEmpty()) return null;
         Set<String> kinds = writes.values().stream().map(Operation::f).collect(Collectors.toSet());
         String name = kinds.size() == 1 ? name(writes.values().iterator().next()) : F.WRITE;
-        long all = history.operations().stream().filter(one -> kinds.contains(one.f()))
-                .filter(LostWrites::isAcknowledgedWrite).count();
+        long all = history.operations().stream()
+                .filter(one -> kinds.contains(one.f()))
+                .filter(LostWrites::isAcknowledgedWrite)
+                .count();
         // A dequeue without a response may have taken a message that seems lost.
-        Set<String> keys = writes.values().stream().map(one -> one.action().firstKey()).collect(Collectors.toSet());
-        long taken = history.operations().stream().filter(one -> one.indefinite() && name(one).equals("dequeue")
-                && keys.contains(one.action().firstKey())).count();
+        Set<String> keys =
+                writes.values().stream().map(one -> one.action().firstKey()).collect(Collectors.toSet());
+        long taken = history.operations().stream()
+                .filter(one -> one.indefinite()
+                        && name(one).equals("dequeue")
+                        && keys.contains(one.action().firstKey()))
+                .count();
         long lost = writes.size() - taken;
         if (lost <= 0) return null;
         boolean complete = ADDITIONS.contains(name) && taken == 0;
         Optional<RecordedFault> fault = likelyFault(Suspects.injected(history), lost);
-        Optional<Map.Entry<String, Long>> node = fault.stream().flatMap(likely -> during(likely, 0))
-                .collect(Collectors.groupingBy(write -> Objects.requireNonNullElse(write.answeredBy(), ""),
-                        TreeMap::new, Collectors.counting())).entrySet().stream()
-                .filter(count -> isMost(count.getValue() - taken, lost)).findFirst();
-        return new Extent(name, lost, all, complete, fault.map(RecordedFault::id).orElse(null),
-                node.map(Map.Entry::getKey).orElse(null), node.map(count -> count.getValue() - taken).orElse(0L));
+        Optional<Map.Entry<String, Long>> node = fault.stream()
+                .flatMap(likely -> during(likely, 0))
+                .collect(Collectors.groupingBy(
+                        write -> Objects.requireNonNullElse(write.answeredBy(), ""),
+                        TreeMap::new,
+                        Collectors.counting()))
+                .entrySet()
+                .stream()
+                .filter(count -> isMost(count.getValue() - taken, lost))
+                .findFirst();
+        return new Extent(
+                name,
+                lost,
+                all,
+                complete,
+                fault.map(RecordedFault::id).orElse(null),
+                node.map(Map.Entry::getKey).orElse(null),
+                node.map(count -> count.getValue() - taken).orElse(0L));
     }
 
     private Optional<RecordedFault> likelyFault(List<RecordedFault> faults, long lost) {
         long lastNanos = List.copyOf(writes.values()).get((int) lost - 1).invokedNanos();
-        Optional<RecordedFault> next =
-                faults.stream().filter(fault -> fault.record().effectNanos() >= lastNanos).findFirst();
+        Optional<RecordedFault> next = faults.stream()
+                .filter(fault -> fault.record().effectNanos() >= lastNanos)
+                .findFirst();
         // Writes that reach up to the next fault are rather that fault's victims than the aftermath of the previous.
         long aftermath = next.filter(fault -> fault.record().effectNanos() - lastNanos < Suspects.AFTERMATH_NANOS)
-                .isPresent() ? 0 : Suspects.AFTERMATH_NANOS;
-        return faults.stream().max(Comparator.comparingLong(fault -> during(fault, aftermath).count()))
-                .filter(fault -> isMost(during(fault, aftermath).count(), lost)).or(() -> next);
+                        .isPresent()
+                ? 0
+                : Suspects.AFTERMATH_NANOS;
+        return faults.stream()
+                .max(Comparator.comparingLong(fault -> during(fault, aftermath).count()))
+                .filter(fault -> isMost(during(fault, aftermath).count(), lost))
+                .or(() -> next);
     }
 
     private static boolean isMost(long part, long all) {
@@ -87,7 +113,8 @@ public final class LostWrites {
     }
 
     private Stream<Operation> during(RecordedFault fault, long aftermathNanos) {
-        return writes.values().stream().filter(write -> write.completedNanos() >= fault.record().effectNanos()
-                && write.completedNanos() - aftermathNanos <= fault.healedNanos());
+        return writes.values().stream()
+                .filter(write -> write.completedNanos() >= fault.record().effectNanos()
+                        && write.completedNanos() - aftermathNanos <= fault.healedNanos());
     }
 }

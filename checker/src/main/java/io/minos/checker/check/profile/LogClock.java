@@ -35,17 +35,21 @@ public final class LogClock {
     private static final List<Pattern> DATES = List.of(
             Pattern.compile("(?<year>\\d{4})[-/](?<month>\\d\\d)[-/](?<day>\\d\\d)[T ]$"),
             Pattern.compile("(?<day>\\d\\d) (?<month>" + MONTH + ") (?<year>\\d{4}) $"));
+
     private static final Pattern NO_YEAR = Pattern.compile("(?:" + MONTH + ") +\\d\\d? $|^[IWEF]\\d{4} $|^\\[?$");
-    private static final Pattern TIME = Pattern.compile("(\\d\\d:\\d\\d:\\d\\d)(?:[.,](\\d{1,9}))?(Z|[+-]\\d\\d:?\\d\\d)?");
+    private static final Pattern TIME =
+            Pattern.compile("(\\d\\d:\\d\\d:\\d\\d)(?:[.,](\\d{1,9}))?(Z|[+-]\\d\\d:?\\d\\d)?");
     /** Seconds since 1970, as zap and other JSON loggers write them. */
     private static final Pattern EPOCH = Pattern.compile("\"(?:ts|time|timestamp)\": ?(\\d{10}(?:\\.\\d{1,9})?)[,}]");
     /** No timestamp ends later in a line. */
     private static final int STAMP_WITHIN = 120;
+
     private static final Duration ZONES_APART = Duration.ofMinutes(15);
     private static final Duration ZONE_OFFSET_MAX = Duration.ofHours(18);
     private static final Duration DAY = Duration.ofDays(1);
     /** A store may hold a line back in a buffer. An older timestamp is some other date. */
     private static final long BUFFERED_NANOS_MAX = Duration.ofMinutes(1).toNanos();
+
     private static final long SECOND_NANOS = Duration.ofSeconds(1).toNanos();
 
     private final @Nullable Instant started;
@@ -58,6 +62,7 @@ public final class LogClock {
     private boolean hasTimestamp;
     /** What stood before the last time of day, and its date. Most lines repeat them. */
     private String lastBefore = "";
+
     private Optional<LocalDate> lastDate = Optional.empty();
     private final Matcher time = TIME.matcher("");
 
@@ -74,10 +79,14 @@ public final class LogClock {
     /** Returns the clock of a node's log, which also reads the timestamps that the store's profile describes. */
     public static LogClock of(History history, String node) {
         long firstStart = history.notes(F.NODE_STATE).stream()
-                .filter(note -> note.value() != null && note.value().path("node").asText().equals(node))
-                .mapToLong(Event::timeNanos).findFirst().orElse(0);
+                .filter(note -> note.value() != null
+                        && note.value().path("node").asText().equals(node))
+                .mapToLong(Event::timeNanos)
+                .findFirst()
+                .orElse(0);
         try {
-            LogClock clock = new LogClock(Instant.parse(history.run().path("started").asText()), firstStart);
+            LogClock clock =
+                    new LogClock(Instant.parse(history.run().path("started").asText()), firstStart);
             clock.declared = StoreProfile.of(history).logs().timestamp();
             EventIndex events = EventIndex.of(history);
             clock.isNodeClockOurs = !events.header().remote()
@@ -125,7 +134,8 @@ public final class LogClock {
         }
         try {
             String head = line.substring(0, Math.min(line.length(), STAMP_WITHIN));
-            Optional<Duration> since = since(started, declared.flatMap(form -> form.asIso(head)).orElse(head));
+            Optional<Duration> since =
+                    since(started, declared.flatMap(form -> form.asIso(head)).orElse(head));
             if (since.isEmpty()) {
                 return OptionalLong.empty();
             }
@@ -139,7 +149,9 @@ public final class LogClock {
 
     private Optional<Duration> since(Instant start, String head) {
         for (int colon = head.indexOf(':', 2); colon >= 0; colon = head.indexOf(':', colon + 1)) {
-            if (colon + 3 < head.length() && head.charAt(colon + 3) == ':' && time.reset(head).region(colon - 2, head.length()).lookingAt()) {
+            if (colon + 3 < head.length()
+                    && head.charAt(colon + 3) == ':'
+                    && time.reset(head).region(colon - 2, head.length()).lookingAt()) {
                 return sinceByTimeOfDay(start, head.substring(0, time.start()));
             }
         }
@@ -161,12 +173,17 @@ public final class LogClock {
             return Optional.empty();
         }
         String clock = time.group(1);
-        LocalTime ofDay = LocalTime.of(Integer.parseInt(clock, 0, 2, 10), Integer.parseInt(clock, 3, 5, 10),
+        LocalTime ofDay = LocalTime.of(
+                Integer.parseInt(clock, 0, 2, 10),
+                Integer.parseInt(clock, 3, 5, 10),
                 Integer.parseInt(clock, 6, 8, 10),
                 time.group(2) == null ? 0 : Integer.parseInt(time.group(2) + "00000000", 0, 9, 10));
         ZoneOffset offset = time.group(3) == null ? ZoneOffset.UTC : ZoneOffset.of(time.group(3));
-        Duration since = Duration.between(start,
-                date.orElseGet(() -> LocalDate.ofInstant(start, ZoneOffset.UTC)).atTime(ofDay).toInstant(offset));
+        Duration since = Duration.between(
+                start,
+                date.orElseGet(() -> LocalDate.ofInstant(start, ZoneOffset.UTC))
+                        .atTime(ofDay)
+                        .toInstant(offset));
         if (time.group(3) == null) {
             if (zone == null) {
                 Duration ahead = rounded(since.minus(arrival.isPresent() ? last : firstStart), ZONES_APART);
@@ -182,10 +199,12 @@ public final class LogClock {
 
     private static Optional<LocalDate> date(String before) {
         for (Pattern form : DATES) {
-            Matcher date = form.matcher(before).region(Math.max(0, before.length() - "01 Jan 2026 ".length()), before.length());
+            Matcher date = form.matcher(before)
+                    .region(Math.max(0, before.length() - "01 Jan 2026 ".length()), before.length());
             if (date.find()) {
                 String month = date.group("month");
-                return Optional.of(LocalDate.of(Integer.parseInt(date.group("year")),
+                return Optional.of(LocalDate.of(
+                        Integer.parseInt(date.group("year")),
                         month.length() == 2 ? Integer.parseInt(month) : MONTHS.indexOf(month) / 3 + 1,
                         Integer.parseInt(date.group("day"))));
             }

@@ -21,41 +21,64 @@ import java.util.regex.Matcher;
 import java.util.stream.Stream;
 
 /** How to read a store's logs: the section {@code logs} of its profile, after the rules that hold for every store. */
-public record LogFormat(List<CrashMessage> crashes, List<ExcusedCrash> excused, Map<LineKind, List<LogPattern>> lines,
-        boolean routineTraces, Optional<Timestamp> timestamp) {
+public record LogFormat(
+        List<CrashMessage> crashes,
+        List<ExcusedCrash> excused,
+        Map<LineKind, List<LogPattern>> lines,
+        boolean routineTraces,
+        Optional<Timestamp> timestamp) {
     static final Section<Mapping> SECTION = Section.of("logs");
-    static final Key<List<String>> FROM = SECTION.key("from", ProfileTypes.WORDS,
-            "The log rules of these [built-in stores](../stores.md) apply after the profile's own.").orElse(List.of());
-    private static final Key<List<CrashMessage>> CRASHES = SECTION.key("crashes", Types.list(CrashMessage.RULE),
-            "A line that matches one of these entries shows a crash. The first matching entry gives its kind.")
+    static final Key<List<String>> FROM = SECTION.key(
+                    "from",
+                    ProfileTypes.WORDS,
+                    "The log rules of these [built-in stores](../stores.md) apply after the profile's own.")
             .orElse(List.of());
-    private static final Key<List<ExcusedCrash>> EXCUSED = SECTION.key("excused", Types.list(ExcusedCrash.RULE),
-            "Each entry allows a crash or an exit after certain faults, such as a refusal to start on a damaged file.")
+    private static final Key<List<CrashMessage>> CRASHES = SECTION.key(
+                    "crashes",
+                    Types.list(CrashMessage.RULE),
+                    "A line that matches one of these entries shows a crash. The first matching entry gives its kind.")
             .orElse(List.of());
-    private static final Key<Boolean> ROUTINE_TRACES = SECTION.key("routineTraces", Types.BOOLEAN,
-            "If true, the store may log stack traces in normal operation. If false, every stack trace is a violation.")
+    private static final Key<List<ExcusedCrash>> EXCUSED = SECTION.key(
+                    "excused",
+                    Types.list(ExcusedCrash.RULE),
+                    "Each entry allows a crash or an exit after certain faults, such as a refusal to start on a damaged file.")
+            .orElse(List.of());
+    private static final Key<Boolean> ROUTINE_TRACES = SECTION.key(
+                    "routineTraces",
+                    Types.BOOLEAN,
+                    "If true, the store may log stack traces in normal operation. If false, every stack trace is a violation.")
             .orElse(true);
-    private static final Key<Timestamp> TIMESTAMP = SECTION.key("timestamp", Timestamp.RULE,
+    private static final Key<Timestamp> TIMESTAMP = SECTION.key(
+            "timestamp",
+            Timestamp.RULE,
             "This section describes timestamps whose form Minos does not recognize by itself.");
     private static final Map<LineKind, Key<List<LogPattern>>> LINES = new EnumMap<>(LineKind.class);
 
     static {
         for (LineKind kind : LineKind.values()) LINES.put(kind, kind.declareIn(SECTION));
-        Stream.of("noise", "roleChange").forEach(name ->
-                SECTION.key(name, ProfileTypes.WORDS, "Minos ignores this key, which older profiles may have."));
+        Stream.of("noise", "roleChange")
+                .forEach(name -> SECTION.key(
+                        name, ProfileTypes.WORDS, "Minos ignores this key, which older profiles may have."));
     }
 
     /** A kind of line that shows a crash. */
     public record CrashMessage(String kind, LogPattern message, boolean evenAtStart) {
         private static final Section<CrashMessage> RULE = new Section<>("crash", CrashMessage::read);
-        private static final Key<String> KIND = RULE.key("kind", Types.choice("panic", "fatal", "race", "stack-trace"),
-                "The check `node-logs` reports a violation of this kind. A `stack-trace` is one only with"
-                + " `routineTraces: false`.").required();
-        private static final Key<LogPattern> MESSAGE = RULE.key("message", ProfileTypes.PATTERN,
-                "The line of the crash matches this pattern.").required();
-        private static final Key<Boolean> EVEN_AT_START = RULE.key("evenAtStart", Types.BOOLEAN,
-                "If true, the message is a violation even in a cluster that never served, as a panic always is."
-                + " Otherwise Minos takes it there for a mistake in the setup.").orElse(false);
+        private static final Key<String> KIND = RULE.key(
+                        "kind",
+                        Types.choice("panic", "fatal", "race", "stack-trace"),
+                        "The check `node-logs` reports a violation of this kind. A `stack-trace` is one only with"
+                                + " `routineTraces: false`.")
+                .required();
+        private static final Key<LogPattern> MESSAGE = RULE.key(
+                        "message", ProfileTypes.PATTERN, "The line of the crash matches this pattern.")
+                .required();
+        private static final Key<Boolean> EVEN_AT_START = RULE.key(
+                        "evenAtStart",
+                        Types.BOOLEAN,
+                        "If true, the message is a violation even in a cluster that never served, as a panic always is."
+                                + " Otherwise Minos takes it there for a mistake in the setup.")
+                .orElse(false);
 
         private static CrashMessage read(Mapping crash) {
             return new CrashMessage(crash.get(KIND), crash.get(MESSAGE), crash.get(EVEN_AT_START));
@@ -65,13 +88,17 @@ public record LogFormat(List<CrashMessage> crashes, List<ExcusedCrash> excused, 
     /** A crash that a fault with any of these traits excuses. */
     public record ExcusedCrash(LogPattern message, Set<FaultTrait> traits, String why) {
         private static final Section<ExcusedCrash> RULE = new Section<>("excusedCrash", ExcusedCrash::read);
-        private static final Key<LogPattern> MESSAGE = RULE.key("message", ProfileTypes.PATTERN,
-                "The line with which the node gives up matches this pattern.").required();
-        private static final Key<List<FaultTrait>> UNDER = RULE.key("under",
-                ProfileTypes.TRAITS.check(traits -> !traits.isEmpty(), "is empty; name a trait"),
-                "Only a fault with one of these traits excuses the message.").required();
-        private static final Key<String> WHY = RULE.key("why", Types.TEXT,
-                "Reports give this reason for the excuse, after the word \"because\".").required();
+        private static final Key<LogPattern> MESSAGE = RULE.key(
+                        "message", ProfileTypes.PATTERN, "The line with which the node gives up matches this pattern.")
+                .required();
+        private static final Key<List<FaultTrait>> UNDER = RULE.key(
+                        "under",
+                        ProfileTypes.TRAITS.check(traits -> !traits.isEmpty(), "is empty; name a trait"),
+                        "Only a fault with one of these traits excuses the message.")
+                .required();
+        private static final Key<String> WHY = RULE.key(
+                        "why", Types.TEXT, "Reports give this reason for the excuse, after the word \"because\".")
+                .required();
 
         private static ExcusedCrash read(Mapping crash) {
             Set<FaultTrait> traits = Set.copyOf(crash.get(UNDER));
@@ -82,11 +109,17 @@ public record LogFormat(List<CrashMessage> crashes, List<ExcusedCrash> excused, 
     /** The form of a log's timestamps. */
     public record Timestamp(LogPattern pattern, DateTimeFormatter format) {
         private static final Section<Timestamp> RULE = new Section<>("timestamp", Timestamp::read);
-        private static final Key<LogPattern> PATTERN = RULE.key("pattern", ProfileTypes.pattern("time"),
-                "The group `time` of this pattern finds the timestamp in a line.").required();
-        private static final Key<DateTimeFormatter> FORMAT = RULE.key("format", Types.TEXT.map(Timestamp::formatter),
-                "The timestamp has this format of Java's `DateTimeFormatter`, with a date and a time of day, such as"
-                + " `dd.MM.yyyy HH:mm:ss.SSS`.").required();
+        private static final Key<LogPattern> PATTERN = RULE.key(
+                        "pattern",
+                        ProfileTypes.pattern("time"),
+                        "The group `time` of this pattern finds the timestamp in a line.")
+                .required();
+        private static final Key<DateTimeFormatter> FORMAT = RULE.key(
+                        "format",
+                        Types.TEXT.map(Timestamp::formatter),
+                        "The timestamp has this format of Java's `DateTimeFormatter`, with a date and a time of day, such as"
+                                + " `dd.MM.yyyy HH:mm:ss.SSS`.")
+                .required();
 
         private static Timestamp read(Mapping stamp) {
             DateTimeFormatter format = stamp.get(FORMAT);
@@ -110,16 +143,22 @@ public record LogFormat(List<CrashMessage> crashes, List<ExcusedCrash> excused, 
          * @throws DateTimeException if the text only looks like a timestamp
          */
         public Optional<String> asIso(String line) {
-            return pattern.find(line).map(found -> format.parseBest(LogPattern.group(found, "time"),
-                    OffsetDateTime::from, LocalDateTime::from)).map(DateTimeFormatter.ISO_DATE_TIME::format);
+            return pattern.find(line)
+                    .map(found -> format.parseBest(
+                            LogPattern.group(found, "time"), OffsetDateTime::from, LocalDateTime::from))
+                    .map(DateTimeFormatter.ISO_DATE_TIME::format);
         }
     }
 
     static LogFormat read(Mapping general, Mapping logs) {
         Map<LineKind, List<LogPattern>> lines = new EnumMap<>(LineKind.class);
         LINES.forEach((kind, key) -> lines.put(kind, both(general, logs, key)));
-        return new LogFormat(both(general, logs, CRASHES), both(general, logs, EXCUSED), lines,
-                logs.get(ROUTINE_TRACES), logs.find(TIMESTAMP));
+        return new LogFormat(
+                both(general, logs, CRASHES),
+                both(general, logs, EXCUSED),
+                lines,
+                logs.get(ROUTINE_TRACES),
+                logs.find(TIMESTAMP));
     }
 
     private static <T> List<T> both(Mapping general, Mapping own, Key<List<T>> key) {

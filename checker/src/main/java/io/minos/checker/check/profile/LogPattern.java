@@ -32,8 +32,8 @@ public final class LogPattern {
 
     LogPattern(String regex) {
         pattern = Pattern.compile(regex);
-        literals = (MODAL.matcher(regex).find() ? List.of("") : literals(regex)).stream().map(AsciiLiteral::new)
-                .toArray(AsciiLiteral[]::new);
+        literals = (MODAL.matcher(regex).find() ? List.of("") : literals(regex))
+                .stream().map(AsciiLiteral::new).toArray(AsciiLiteral[]::new);
     }
 
     /** Returns the longest plain text outside all groups, for each alternative of the expression. */
@@ -42,7 +42,8 @@ public final class LogPattern {
         StringBuilder run = new StringBuilder();
         String longest = "";
         int depth = 0;
-        for (String token : TOKEN.matcher(regex + "|").results().map(MatchResult::group).toList()) {
+        for (String token :
+                TOKEN.matcher(regex + "|").results().map(MatchResult::group).toList()) {
             char first = token.charAt(0);
             char last = token.charAt(token.length() - 1);
             if (token.equals("[")) return List.of(""); // Classes within classes are not followed.

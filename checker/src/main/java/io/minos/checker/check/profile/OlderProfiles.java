@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class OlderProfiles {
     /** The stores of those versions whose logs had rules. A new store needs no entry. */
     private static final List<String> STORES = List.of("etcd", "reference", "zookeeper", "redis", "kine/postgres");
+
     private static final Map<String, StoreProfile> BY_STORE = new ConcurrentHashMap<>();
 
     private OlderProfiles() {}
@@ -27,7 +28,8 @@ public final class OlderProfiles {
         return BY_STORE.computeIfAbsent(STORES.contains(store) ? store : "", name -> {
             StoreProfile own = bundled(name);
             ObjectNode copy = own.copy();
-            ObjectNode logs = copy.putObject("logs").put("routineTraces", own.logs().routineTraces());
+            ObjectNode logs =
+                    copy.putObject("logs").put("routineTraces", own.logs().routineTraces());
             STORES.forEach(other -> StoreProfile.merge(bundled(other).copy().path("logs"), logs));
             // This rule alone excludes something, so another store's would hide all frames.
             if (own.logs().patterns(LineKind.OWN_CODE).isEmpty()) logs.remove(LineKind.OWN_CODE.field);

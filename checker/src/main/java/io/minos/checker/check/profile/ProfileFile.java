@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 final class ProfileFile {
     /** Every history has a copy of the profile in its first line. */
     private static final int BYTES_MAX = 256 * 1024;
+
     private static final int TEXT_MAX = 1_000;
 
     private ProfileFile() {}
@@ -29,9 +30,16 @@ final class ProfileFile {
             byte[] bytes = in.readNBytes(BYTES_MAX + 1);
             if (bytes.length > BYTES_MAX) throw complaint(file, "", "is larger than 256 KiB; shorten it");
             String yaml = new String(bytes, StandardCharsets.UTF_8);
-            FileValue top = FileValue.top(file, YamlTree.readAsWritten(file, yaml, ProfileException::new),
+            FileValue top = FileValue.top(
+                    file,
+                    YamlTree.readAsWritten(file, yaml, ProfileException::new),
                     (name, path, what) -> complaint(
-                            name + YamlTree.line(yaml, path).map(line -> " line " + line).orElse(""), path, what));
+                            name
+                                    + YamlTree.line(yaml, path)
+                                            .map(line -> " line " + line)
+                                            .orElse(""),
+                            path,
+                            what));
             if (checkedLength(top) > BYTES_MAX) throw top.wrong("is larger than 256 KiB with its aliases; shorten it");
             Secrets.learn(top.node().path("settings"));
             return top;
@@ -54,8 +62,10 @@ final class ProfileFile {
         JsonNode node = value.node();
         if (node.isNull()) throw value.wrong("has no value; give it one, or remove it");
         if (node.asText().length() > TEXT_MAX) throw value.wrong("is longer than 1,000 characters; shorten it");
-        Stream<FileValue> inner = node.isArray() ? IntStream.range(0, node.size()).mapToObj(value::element)
+        Stream<FileValue> inner = node.isArray()
+                ? IntStream.range(0, node.size()).mapToObj(value::element)
                 : node.propertyStream().map(entry -> value.entry(entry.getKey()));
-        return node.asText().length() + inner.mapToInt(ProfileFile::checkedLength).sum();
+        return node.asText().length()
+                + inner.mapToInt(ProfileFile::checkedLength).sum();
     }
 }

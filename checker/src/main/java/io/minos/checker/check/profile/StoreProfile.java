@@ -31,31 +31,49 @@ public final class StoreProfile {
 
     /** The keys that the checker reads. The store API adds those that say how to run the store. */
     public static final Section<Mapping> SECTION = Section.of("profile");
-    private static final Key<String> STORE = SECTION.key("store", Types.TEXT,
-            "Only the store of this name has the profile's `knownBugs`, `states`, `accepts` and `terms`, so that a fork"
-            + " can share the rest. A store behind an adapter has the name in `cluster.name`.")
+
+    private static final Key<String> STORE = SECTION.key(
+                    "store",
+                    Types.TEXT,
+                    "Only the store of this name has the profile's `knownBugs`, `states`, `accepts` and `terms`, so that a fork"
+                            + " can share the rest. A store behind an adapter has the name in `cluster.name`.")
             .orElse("", "any store");
-    private static final Key<Shapes> ACCEPTS = SECTION.key("accepts", ProfileTypes.WORDS.map(Shapes::of),
-            "The store can hold keys and values of these [shapes](workloads.md#shapes), as in"
-            + " `[unicode, 1MiB-values]`. Workloads send the store no other shape.").orElse(Shapes.NONE, "none");
-    private static final Key<StoreTimes> TIME = SECTION.key("time", StoreTimes.SECTION,
+    private static final Key<Shapes> ACCEPTS = SECTION.key(
+                    "accepts",
+                    ProfileTypes.WORDS.map(Shapes::of),
+                    "The store can hold keys and values of these [shapes](workloads.md#shapes), as in"
+                            + " `[unicode, 1MiB-values]`. Workloads send the store no other shape.")
+            .orElse(Shapes.NONE, "none");
+    private static final Key<StoreTimes> TIME = SECTION.key(
+            "time",
+            StoreTimes.SECTION,
             "This section says [how long the store takes](#guarantees-and-time) to start and to elect a leader.");
-    private static final Key<Mapping> LOGS = SECTION.key("logs", LogFormat.SECTION,
-            "This section says what the lines of [a node's log](#logs) mean.");
-    private static final Key<Map<String, StateSign>> STATES = SECTION.key("states", Types.map(StateSign.SECTION),
-            "Each entry defines a [situation](#situations) of a node, for which an episode can wait.").orElse(Map.of());
-    public static final Key<List<Mapping>> KNOWN_BUGS = SECTION.key("knownBugs", Types.list(BugDescription.SECTION),
-            "A violation that fits one of these [known bugs](#known-bugs) is reported under that bug's name.")
+    private static final Key<Mapping> LOGS =
+            SECTION.key("logs", LogFormat.SECTION, "This section says what the lines of [a node's log](#logs) mean.");
+    private static final Key<Map<String, StateSign>> STATES = SECTION.key(
+                    "states",
+                    Types.map(StateSign.SECTION),
+                    "Each entry defines a [situation](#situations) of a node, for which an episode can wait.")
+            .orElse(Map.of());
+    public static final Key<List<Mapping>> KNOWN_BUGS = SECTION.key(
+                    "knownBugs",
+                    Types.list(BugDescription.SECTION),
+                    "A violation that fits one of these [known bugs](#known-bugs) is reported under that bug's name.")
             .orElse(List.of());
-    private static final Key<Map<String, CircumstanceRule>> CIRCUMSTANCES = SECTION.key("circumstances",
-            Types.map(CircumstanceRule.SECTION),
-            "Each entry defines an [event at a node](#circumstances), which a known bug can require.").orElse(Map.of());
-    private static final Key<StoreTerms> TERMS = SECTION.key("terms", StoreTerms.SECTION,
+    private static final Key<Map<String, CircumstanceRule>> CIRCUMSTANCES = SECTION.key(
+                    "circumstances",
+                    Types.map(CircumstanceRule.SECTION),
+                    "Each entry defines an [event at a node](#circumstances), which a known bug can require.")
+            .orElse(Map.of());
+    private static final Key<StoreTerms> TERMS = SECTION.key(
+            "terms",
+            StoreTerms.SECTION,
             "This section gives [the store's own words](#terms), which Minos uses when it drafts an issue.");
 
     private static final Map<String, StoreProfile> BUNDLED = new ConcurrentHashMap<>();
-    private static final Mapping GENERAL_LOGS = SECTION
-            .open(ProfileFile.read(Objects.requireNonNull(StoreProfile.class.getResource("general.yaml")))).open(LOGS);
+    private static final Mapping GENERAL_LOGS = SECTION.open(
+                    ProfileFile.read(Objects.requireNonNull(StoreProfile.class.getResource("general.yaml"))))
+            .open(LOGS);
     /** The profile of a store about which nothing is known. */
     public static final StoreProfile EMPTY = ofCopy(JsonNodeFactory.instance.objectNode());
 
@@ -75,7 +93,9 @@ public final class StoreProfile {
         store = top.get(STORE);
         logs = LogFormat.read(GENERAL_LOGS, top.open(LOGS));
         Map<String, CircumstanceRule> circumstances = CircumstanceRule.withBuiltIn(top.get(CIRCUMSTANCES));
-        knownBugs = top.get(KNOWN_BUGS).stream().map(bug -> BugDescription.read(bug, circumstances)).toList();
+        knownBugs = top.get(KNOWN_BUGS).stream()
+                .map(bug -> BugDescription.read(bug, circumstances))
+                .toList();
         terms = top.section(TERMS);
         time = top.section(TIME);
     }
@@ -96,8 +116,14 @@ public final class StoreProfile {
         List<String> names = own.get(from);
         for (int i = 0; i < names.size(); i++) {
             FileValue name = own.at(from).element(i);
-            merge(bundled(names.get(i)).orElseThrow(() -> name.wrong("cannot be " + name.node()
-                    + "; name a store that comes with Minos")).top.at(section).node(), merged);
+            merge(
+                    bundled(names.get(i))
+                            .orElseThrow(() ->
+                                    name.wrong("cannot be " + name.node() + "; name a store that comes with Minos"))
+                            .top
+                            .at(section)
+                            .node(),
+                    merged);
         }
         ((ObjectNode) top.place().node()).set(section.name(), merged.without(from.name()));
     }
@@ -106,7 +132,9 @@ public final class StoreProfile {
     static void merge(JsonNode from, ObjectNode into) {
         for (Map.Entry<String, JsonNode> field : from.properties()) {
             if (into.putIfAbsent(field.getKey(), field.getValue().deepCopy()) instanceof ArrayNode list) {
-                field.getValue().valueStream().filter(one -> list.valueStream().noneMatch(one::equals))
+                field.getValue()
+                        .valueStream()
+                        .filter(one -> list.valueStream().noneMatch(one::equals))
                         .forEach(list::add);
             }
         }
@@ -114,8 +142,10 @@ public final class StoreProfile {
 
     /** Returns the profile of a store that comes with Minos, by the name of its folder. */
     public static Optional<StoreProfile> bundled(String store) {
-        return Optional.of(store).filter(name -> name.matches("[a-z0-9]+([/-][a-z0-9]+)?"))
-                .map(name -> StoreProfile.class.getResource("bundled/" + name + "/profile.yaml")).map(file -> {
+        return Optional.of(store)
+                .filter(name -> name.matches("[a-z0-9]+([/-][a-z0-9]+)?"))
+                .map(name -> StoreProfile.class.getResource("bundled/" + name + "/profile.yaml"))
+                .map(file -> {
                     // One profile reads another, which computeIfAbsent does not allow.
                     if (!BUNDLED.containsKey(store)) BUNDLED.putIfAbsent(store, read(file));
                     return BUNDLED.get(store);
@@ -173,10 +203,14 @@ public final class StoreProfile {
      * the same name. So an older run gets the names that a baseline has today. Names change no verdict.
      */
     public List<BugDescription> currentBugs(String name) {
-        List<BugDescription> current = bundled(name).map(profile -> profile.knownBugs(name)).orElse(List.of());
+        List<BugDescription> current =
+                bundled(name).map(profile -> profile.knownBugs(name)).orElse(List.of());
         List<String> names = current.stream().map(row -> row.bug().name()).toList();
-        return Stream.concat(knownBugs(name).stream().filter(row -> !names.contains(row.bug().name())),
-                current.stream()).toList();
+        return Stream.concat(
+                        knownBugs(name).stream()
+                                .filter(row -> !names.contains(row.bug().name())),
+                        current.stream())
+                .toList();
     }
 
     /** Returns the store's terms. A store that shares the profile of another has the general ones. */

@@ -53,6 +53,7 @@ public final class Circumstances {
     private final Map<String, Supplier<Stream<String>>> logs;
     /** For each circumstance, the members that met it, and when they did. */
     private final Map<CircumstanceRule, Map<String, TreeSet<Long>>> metNanos = new HashMap<>();
+
     private final Map<CircumstanceRule, Long> lowestRevisions = new HashMap<>();
 
     /** @param logs each node's log, line by line */
@@ -65,11 +66,16 @@ public final class Circumstances {
     boolean precedesAtSameMember(CircumstanceRule circumstance, Anomaly anomaly) {
         Anomaly typed = OlderAnomalies.typed(anomaly);
         NodeExcerpt log = typed.excerpt();
-        List<String> members = log != null ? List.of(log.node())
-                : anomaly.calls().isEmpty() ? typed.nodes() : anomaly.calls().stream().map(Call::node).toList();
+        List<String> members = log != null
+                ? List.of(log.node())
+                : anomaly.calls().isEmpty()
+                        ? typed.nodes()
+                        : anomaly.calls().stream().map(Call::node).toList();
         // A crash in an older log may have no time.
-        return members.stream().anyMatch(member -> anomaly.calls().isEmpty() && seenNanos(anomaly) == 0
-                ? members(circumstance).containsKey(member) : precedesAt(member, circumstance, anomaly));
+        return members.stream()
+                .anyMatch(member -> anomaly.calls().isEmpty() && seenNanos(anomaly) == 0
+                        ? members(circumstance).containsKey(member)
+                        : precedesAt(member, circumstance, anomaly));
     }
 
     History history() {
@@ -79,10 +85,15 @@ public final class Circumstances {
     /** Returns whether a member went back behind a revision of the anomaly after it had met the circumstance. */
     boolean rewinds(CircumstanceRule circumstance, Anomaly anomaly) {
         Map<String, TreeSet<Long>> members = members(circumstance);
-        long lowest = lowestRevisions.computeIfAbsent(circumstance, rule -> history.get().operations().stream()
-                .filter(later -> later.revision() > 0 && members.containsKey(later.answeredBy())
-                        && members.get(later.answeredBy()).first() < later.invokedNanos())
-                .mapToLong(Operation::revision).min().orElse(Long.MAX_VALUE));
+        long lowest = lowestRevisions.computeIfAbsent(
+                circumstance,
+                rule -> history.get().operations().stream()
+                        .filter(later -> later.revision() > 0
+                                && members.containsKey(later.answeredBy())
+                                && members.get(later.answeredBy()).first() < later.invokedNanos())
+                        .mapToLong(Operation::revision)
+                        .min()
+                        .orElse(Long.MAX_VALUE));
         return anomaly.calls().stream().anyMatch(call -> call.revision() > lowest);
     }
 
@@ -108,7 +119,7 @@ public final class Circumstances {
             case WRITE_DURING_WATCH_CREATION -> racesWithCreation(anomaly);
             case PROGRESS_REQUEST -> requestsProgress(anomaly);
             case LOG, CRASH, FAULT ->
-                    seenNanos(anomaly) == 0 ? !members(circumstance).isEmpty() : precedes(circumstance, anomaly);
+                seenNanos(anomaly) == 0 ? !members(circumstance).isEmpty() : precedes(circumstance, anomaly);
         };
     }
 
@@ -117,26 +128,34 @@ public final class Circumstances {
         List<Event> leaders = history.get().notes(F.LEADER);
         // A command may be any fault.
         Stream<FaultRecord> stalls = EventIndex.of(history.get()).faults().stream()
-                .filter(fault -> fault.mayHave(FaultTrait.STALLS, FaultTrait.RUNS_COMMAND)).map(RecordedFault::record);
+                .filter(fault -> fault.mayHave(FaultTrait.STALLS, FaultTrait.RUNS_COMMAND))
+                .map(RecordedFault::record);
         return stalls.anyMatch(fault -> {
             long endNanos = fault.healedNanos() == null ? Long.MAX_VALUE : fault.healedNanos() + AFTERMATH_NANOS;
-            return fault.injectedNanos() < seenNanos(anomaly) && firstNanos(anomaly) <= endNanos
-                    && IntStream.range(1, leaders.size()).anyMatch(i -> fault.target().contains(node(leaders.get(i - 1)))
-                            && leaders.get(i).timeNanos() > fault.injectedNanos()
-                            && leaders.get(i).timeNanos() <= Math.min(endNanos, seenNanos(anomaly) + SEEN_LATE_NANOS));
+            return fault.injectedNanos() < seenNanos(anomaly)
+                    && firstNanos(anomaly) <= endNanos
+                    && IntStream.range(1, leaders.size())
+                            .anyMatch(i -> fault.target().contains(node(leaders.get(i - 1)))
+                                    && leaders.get(i).timeNanos() > fault.injectedNanos()
+                                    && leaders.get(i).timeNanos()
+                                            <= Math.min(endNanos, seenNanos(anomaly) + SEEN_LATE_NANOS));
         });
     }
 
     /** Returns whether the leader changed during the anomaly or just before it. */
     private boolean leaderChanged(Anomaly anomaly) {
-        return history.get().notes(F.LEADER).stream().skip(1).anyMatch(change ->
-                change.timeNanos() >= firstNanos(anomaly) - AFTERMATH_NANOS && change.timeNanos() <= seenNanos(anomaly) + SEEN_LATE_NANOS);
+        return history.get().notes(F.LEADER).stream()
+                .skip(1)
+                .anyMatch(change -> change.timeNanos() >= firstNanos(anomaly) - AFTERMATH_NANOS
+                        && change.timeNanos() <= seenNanos(anomaly) + SEEN_LATE_NANOS);
     }
 
     /** Returns whether the anomaly's watch starts at a revision that its member had not reached, as far as it said. */
     private boolean watchesFuture(Anomaly anomaly) {
-        return watches(anomaly).anyMatch(stream -> stream.responses().stream()
-                .noneMatch(response -> response.created() && response.revision() >= stream.watch().startRevision()));
+        return watches(anomaly)
+                .anyMatch(stream -> stream.responses().stream()
+                        .noneMatch(response -> response.created()
+                                && response.revision() >= stream.watch().startRevision()));
     }
 
     /** Returns whether the client of the anomaly's watch requests progress notifications. */
@@ -146,10 +165,12 @@ public final class Circumstances {
 
     /** Returns whether the anomaly is in the first response with events, which came with the confirmation. */
     private boolean isInFirstEvents(Anomaly anomaly) {
-        return watches(anomaly).anyMatch(stream -> stream.responses().stream()
-                .filter(response -> !response.events().isEmpty()).limit(1)
-                .anyMatch(first -> shows(first, anomaly)
-                        && first.timeNanos() - stream.responses().get(0).timeNanos() <= QUEUED_RESPONSE_NANOS));
+        return watches(anomaly)
+                .anyMatch(stream -> stream.responses().stream()
+                        .filter(response -> !response.events().isEmpty())
+                        .limit(1)
+                        .anyMatch(first -> shows(first, anomaly)
+                                && first.timeNanos() - stream.responses().get(0).timeNanos() <= QUEUED_RESPONSE_NANOS));
     }
 
     /** Returns whether the member had reported none of the response's revisions when it got the watch. */
@@ -158,9 +179,12 @@ public final class Circumstances {
             Operation watch = stream.request();
             long reported = history.get().operations().stream()
                     .filter(other -> other.completed() < watch.index() && Objects.equals(other.node(), watch.node()))
-                    .mapToLong(Operation::revision).max().orElse(0);
-            return stream.responses().stream().anyMatch(response -> shows(response, anomaly)
-                    && response.events().stream().allMatch(event -> event.revision() > reported));
+                    .mapToLong(Operation::revision)
+                    .max()
+                    .orElse(0);
+            return stream.responses().stream()
+                    .anyMatch(response -> shows(response, anomaly)
+                            && response.events().stream().allMatch(event -> event.revision() > reported));
         });
     }
 
@@ -170,7 +194,8 @@ public final class Circumstances {
     }
 
     private Stream<WatchStream> watches(Anomaly anomaly) {
-        return history.get().watches().stream().filter(stream -> anomaly.operations().contains(stream.request().index()));
+        return history.get().watches().stream()
+                .filter(stream -> anomaly.operations().contains(stream.request().index()));
     }
 
     private static String node(Event note) {
@@ -186,29 +211,40 @@ public final class Circumstances {
     }
 
     static long seenNanos(Anomaly anomaly) {
-        return anomaly.prelude() != null ? anomaly.prelude().seenNanos() : anomaly.calls().stream()
-                .mapToLong(call -> Objects.requireNonNullElse(call.completedNanos(), call.invokedNanos())).max().orElse(0);
+        return anomaly.prelude() != null
+                ? anomaly.prelude().seenNanos()
+                : anomaly.calls().stream()
+                        .mapToLong(call -> Objects.requireNonNullElse(call.completedNanos(), call.invokedNanos()))
+                        .max()
+                        .orElse(0);
     }
 
     private Map<String, TreeSet<Long>> read(CircumstanceRule rule, History run) {
         boolean applies = !rule.nodes().equals(run.run().path("nodes").size() == 1 ? "several" : "one")
-                && (rule.sent().isEmpty() || run.operations().stream().anyMatch(sent -> sent.f().equals(rule.sent())));
+                && (rule.sent().isEmpty()
+                        || run.operations().stream().anyMatch(sent -> sent.f().equals(rule.sent())));
         Map<String, TreeSet<Long>> found = new TreeMap<>();
         if (!applies) return found;
         ObjLongConsumer<String> met = (node, nanos) -> (rule.everyMember() ? logs.keySet() : Set.of(node))
-                .forEach(member -> found.computeIfAbsent(member, absent -> new TreeSet<>()).add(nanos));
+                .forEach(member ->
+                        found.computeIfAbsent(member, absent -> new TreeSet<>()).add(nanos));
         if (rule.source() == Source.FAULT) {
-            EventIndex.of(run).faults().stream().filter(fault -> rule.faults().stream().anyMatch(fault::mayHave))
-                    .forEach(fault -> fault.targets().stream().filter(node -> hasEvidence(rule, fault, node))
+            EventIndex.of(run).faults().stream()
+                    .filter(fault -> rule.faults().stream().anyMatch(fault::mayHave))
+                    .forEach(fault -> fault.targets().stream()
+                            .filter(node -> hasEvidence(rule, fault, node))
                             .filter(node -> rule.following().isEmpty() || followsLine(rule, fault, node))
                             .forEach(node -> met.accept(node, fault.injectedNanos())));
         } else if (rule.source() == Source.CRASH) {
             crashes(run).forEach((node, times) -> firstCrash(rule, node, times).ifPresent(at -> met.accept(node, at)));
         } else {
-            logs.keySet().forEach(node -> hits(node, rule.following(), rule.logged()).stream()
-                    .dropWhile(hit -> rule.following().filter(first -> !first.equals(hit.pattern())).isPresent())
-                    .filter(hit -> hit.pattern().equals(rule.logged().orElseThrow()))
-                    .forEach(hit -> met.accept(node, hit.nanos())));
+            logs.keySet()
+                    .forEach(node -> hits(node, rule.following(), rule.logged()).stream()
+                            .dropWhile(hit -> rule.following()
+                                    .filter(first -> !first.equals(hit.pattern()))
+                                    .isPresent())
+                            .filter(hit -> hit.pattern().equals(rule.logged().orElseThrow()))
+                            .forEach(hit -> met.accept(node, hit.nanos())));
         }
         return found;
     }
@@ -220,15 +256,21 @@ public final class Circumstances {
     }
 
     private static boolean hasEvidence(CircumstanceRule rule, RecordedFault fault, String node) {
-        return rule.dropped().stream().allMatch(wanted -> fault.droppedChanges().stream()
-                .anyMatch(change -> change.node().equals(node) && wanted.fits(change)))
-                && rule.evidence().stream().allMatch(pattern -> fault.evidence().stream()
-                .filter(seen -> fault.targets().size() == 1 || seen.detail().split("[ :]", 2)[0].equals(node))
-                .anyMatch(seen -> pattern.isSurelyIn(seen.detail())));
+        return rule.dropped().stream()
+                        .allMatch(wanted -> fault.droppedChanges().stream()
+                                .anyMatch(change -> change.node().equals(node) && wanted.fits(change)))
+                && rule.evidence().stream()
+                        .allMatch(pattern -> fault.evidence().stream()
+                                .filter(seen -> fault.targets().size() == 1
+                                        || seen.detail().split("[ :]", 2)[0].equals(node))
+                                .anyMatch(seen -> pattern.isSurelyIn(seen.detail())));
     }
 
     private List<Hit> hits(String node, Optional<LogPattern> one, Optional<LogPattern> other) {
-        return LogSearch.hits(history.get(), node, logs.getOrDefault(node, Stream::empty),
+        return LogSearch.hits(
+                history.get(),
+                node,
+                logs.getOrDefault(node, Stream::empty),
                 Stream.concat(one.stream(), other.stream()).toList());
     }
 
@@ -237,11 +279,13 @@ public final class Circumstances {
         if (rule.logged().isEmpty()) return Optional.of(crashes.get(0));
         TreeMap<Long, Boolean> begins = new TreeMap<>();
         hits(node, rule.logged(), rule.until())
-                .forEach(hit -> begins.put(hit.nanos(), hit.pattern().equals(rule.logged().orElseThrow())));
+                .forEach(hit -> begins.put(
+                        hit.nanos(), hit.pattern().equals(rule.logged().orElseThrow())));
         long previous = Long.MIN_VALUE;
         for (long nanos : crashes) {
             Map.Entry<Long, Boolean> last = begins.floorEntry(nanos);
-            if (last != null && last.getKey() > previous
+            if (last != null
+                    && last.getKey() > previous
                     && (last.getValue() || nanos - last.getKey() <= NEXT_COMMIT_NANOS)) {
                 return Optional.of(nanos);
             }
@@ -253,7 +297,10 @@ public final class Circumstances {
     private static Map<String, List<Long>> crashes(History run) {
         Map<String, List<Long>> crashes = new TreeMap<>();
         for (NodeExit exit : EventIndex.of(run).exits()) {
-            if (!exit.isOrderly()) crashes.computeIfAbsent(exit.node(), absent -> new ArrayList<>()).add(exit.nanos());
+            if (!exit.isOrderly()) {
+                crashes.computeIfAbsent(exit.node(), absent -> new ArrayList<>())
+                        .add(exit.nanos());
+            }
         }
         return crashes;
     }

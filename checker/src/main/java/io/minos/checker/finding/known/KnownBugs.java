@@ -53,7 +53,9 @@ public final class KnownBugs {
     }
 
     private static List<BugDescription> documented(String store) {
-        return StoreProfile.bundled(store).map(profile -> profile.knownBugs(store)).orElse(List.of());
+        return StoreProfile.bundled(store)
+                .map(profile -> profile.knownBugs(store))
+                .orElse(List.of());
     }
 
     /** Returns the names of these bugs, such as "etcd issue 18667". */
@@ -66,8 +68,11 @@ public final class KnownBugs {
      * first.
      */
     public List<KnownBug> distinguishable() {
-        return rows.stream().filter(row -> isPublished(row) && lookingLike(row).findFirst().orElseThrow().equals(row))
-                .map(row -> row.bug()).toList();
+        return rows.stream()
+                .filter(row -> isPublished(row)
+                        && lookingLike(row).findFirst().orElseThrow().equals(row))
+                .map(row -> row.bug())
+                .toList();
     }
 
     /** A benchmark must not score Minos by the bugs that it has found itself, which have no link. */
@@ -77,14 +82,18 @@ public final class KnownBugs {
 
     /** Returns whether none of these bugs is the one of this name, or shows in the same way. */
     public boolean isFreeOf(String name) {
-        return documented.stream().filter(row -> row.bug().name().equals(name)).flatMap(this::lookingLike).findAny()
+        return documented.stream()
+                .filter(row -> row.bug().name().equals(name))
+                .flatMap(this::lookingLike)
+                .findAny()
                 .isEmpty();
     }
 
     private Stream<BugDescription> lookingLike(BugDescription other) {
-        return rows.stream().filter(row -> row.symptoms().equals(other.symptoms())
-                && row.signature().toString().equals(other.signature().toString())
-                && corruption(row).equals(corruption(other)));
+        return rows.stream()
+                .filter(row -> row.symptoms().equals(other.symptoms())
+                        && row.signature().toString().equals(other.signature().toString())
+                        && corruption(row).equals(corruption(other)));
     }
 
     /**
@@ -92,7 +101,8 @@ public final class KnownBugs {
      * release that should not have it.
      */
     public KnownBugs suspecting(String name) {
-        return new KnownBugs(documented, row -> rows.contains(row) || row.bug().name().equals(name));
+        return new KnownBugs(
+                documented, row -> rows.contains(row) || row.bug().name().equals(name));
     }
 
     /** Returns the names of a store's published bugs, in whichever version. */
@@ -102,8 +112,11 @@ public final class KnownBugs {
 
     /** The same result, each anomaly with the bug that it looks like by itself. A bug that needs a circumstance or certain operations is not named. */
     public CheckResult namedIn(CheckResult result) {
-        return result.anomalies().isEmpty() ? result
-                : result.with(result.anomalies().stream().map(anomaly -> named(result.check(), anomaly, null)).toList());
+        return result.anomalies().isEmpty()
+                ? result
+                : result.with(result.anomalies().stream()
+                        .map(anomaly -> named(result.check(), anomaly, null))
+                        .toList());
     }
 
     /**
@@ -112,34 +125,48 @@ public final class KnownBugs {
      * identifies another bug.
      */
     public List<CheckResult> namedIn(List<CheckResult> results, Circumstances run) {
-        List<CheckResult> open = results.stream().map(result -> result.with(result.anomalies().stream()
-                .filter(anomaly -> !isRecognisedBySignature(result.check(), anomaly, run)).toList())).toList();
+        List<CheckResult> open = results.stream()
+                .map(result -> result.with(result.anomalies().stream()
+                        .filter(anomaly -> !isRecognisedBySignature(result.check(), anomaly, run))
+                        .toList()))
+                .toList();
         List<BugDescription> damaging = new ArrayList<>();
         for (BugDescription row : rows) {
             Corruption corruption = corruption(row).orElse(null);
             if (corruption != null && corruption.showsIn(open, run)) {
                 damaging.add(row);
                 // A broader bug needs a symptom of its own, or one damaged member would count as two bugs.
-                open = open.stream().map(result -> result.with(result.anomalies().stream()
-                        .filter(anomaly -> !corruption.explains(result.check(), anomaly, run)).toList())).toList();
+                open = open.stream()
+                        .map(result -> result.with(result.anomalies().stream()
+                                .filter(anomaly -> !corruption.explains(result.check(), anomaly, run))
+                                .toList()))
+                        .toList();
             }
         }
-        List<CheckResult> named = results.stream().map(result -> result.with(result.anomalies().stream()
-                .map(anomaly -> named(result.check(), anomaly, damaging, run)).toList()))
-                .map(result -> result.check().equals(NODE_LOGS) ? withCrashesNamed(result) : result).toList();
+        List<CheckResult> named = results.stream()
+                .map(result -> result.with(result.anomalies().stream()
+                        .map(anomaly -> named(result.check(), anomaly, damaging, run))
+                        .toList()))
+                .map(result -> result.check().equals(NODE_LOGS) ? withCrashesNamed(result) : result)
+                .toList();
         for (BugDescription row : rows) {
             if (!row.consequences().isEmpty()) named = withConsequences(row, named, run);
         }
         return unnamedAfterDivergence(named);
     }
 
-    private static List<CheckResult> withConsequences(BugDescription row, List<CheckResult> results,
-            Circumstances run) {
-        List<Anomaly> causes = results.stream().flatMap(result -> result.anomalies().stream()
-                .filter(anomaly -> fits(row, result.check(), anomaly, run))).toList();
-        return renamed(results, row.bug(), (check, anomaly) -> anomaly.looksLike() == null
-                && isAmong(row.consequences(), check, anomaly)
-                && causes.stream().anyMatch(cause -> sharesKeyOrRequest(cause, anomaly)));
+    private static List<CheckResult> withConsequences(
+            BugDescription row, List<CheckResult> results, Circumstances run) {
+        List<Anomaly> causes = results.stream()
+                .flatMap(result ->
+                        result.anomalies().stream().filter(anomaly -> fits(row, result.check(), anomaly, run)))
+                .toList();
+        return renamed(
+                results,
+                row.bug(),
+                (check, anomaly) -> anomaly.looksLike() == null
+                        && isAmong(row.consequences(), check, anomaly)
+                        && causes.stream().anyMatch(cause -> sharesKeyOrRequest(cause, anomaly)));
     }
 
     private static boolean sharesKeyOrRequest(Anomaly cause, Anomaly other) {
@@ -153,27 +180,47 @@ public final class KnownBugs {
      * such a symptom is no sign of a known bug, unless that has a signature or requests of its own.
      */
     private List<CheckResult> unnamedAfterDivergence(List<CheckResult> results) {
-        long divergedNanos = results.stream().flatMap(result -> result.anomalies().stream()
+        long divergedNanos = results.stream()
+                .flatMap(result -> result.anomalies().stream()
                         .filter(anomaly -> anomaly.looksLike() == null && isAmong(DIVERGENCE, result.check(), anomaly)))
-                .mapToLong(Circumstances::seenNanos).min().orElse(Long.MAX_VALUE);
-        List<KnownBug> bySymptom = rows.stream().filter(row -> row.signature().isEmpty() && !row.heldBack())
-                .map(BugDescription::bug).toList();
-        return renamed(results, null, (check, anomaly) -> anomaly.looksLike() != null && Corruption.canViolate(check)
-                && bySymptom.contains(anomaly.looksLike()) && Circumstances.seenNanos(anomaly) >= divergedNanos);
+                .mapToLong(Circumstances::seenNanos)
+                .min()
+                .orElse(Long.MAX_VALUE);
+        List<KnownBug> bySymptom = rows.stream()
+                .filter(row -> row.signature().isEmpty() && !row.heldBack())
+                .map(BugDescription::bug)
+                .toList();
+        return renamed(
+                results,
+                null,
+                (check, anomaly) -> anomaly.looksLike() != null
+                        && Corruption.canViolate(check)
+                        && bySymptom.contains(anomaly.looksLike())
+                        && Circumstances.seenNanos(anomaly) >= divergedNanos);
     }
 
-    private static List<CheckResult> renamed(List<CheckResult> results, @Nullable KnownBug bug,
-            BiPredicate<String, Anomaly> chosen) {
-        return results.stream().map(result -> result.with(result.anomalies().stream()
-                .map(anomaly -> chosen.test(result.check(), anomaly) ? anomaly.like(bug) : anomaly).toList())).toList();
+    private static List<CheckResult> renamed(
+            List<CheckResult> results, @Nullable KnownBug bug, BiPredicate<String, Anomaly> chosen) {
+        return results.stream()
+                .map(result -> result.with(result.anomalies().stream()
+                        .map(anomaly -> chosen.test(result.check(), anomaly) ? anomaly.like(bug) : anomaly)
+                        .toList()))
+                .toList();
     }
 
     /** A bug that is named for one line of a crash is named for its other lines too. */
     private static CheckResult withCrashesNamed(CheckResult logs) {
-        return logs.with(logs.anomalies().stream().map(anomaly -> logs.anomalies().stream()
-                .filter(other -> anomaly.looksLike() == null && other.looksLike() != null && other.crash() != null
-                        && other.crash().equals(anomaly.crash()) && other.nodes().equals(anomaly.nodes()))
-                .findFirst().map(other -> anomaly.like(other.looksLike())).orElse(anomaly)).toList());
+        return logs.with(logs.anomalies().stream()
+                .map(anomaly -> logs.anomalies().stream()
+                        .filter(other -> anomaly.looksLike() == null
+                                && other.looksLike() != null
+                                && other.crash() != null
+                                && other.crash().equals(anomaly.crash())
+                                && other.nodes().equals(anomaly.nodes()))
+                        .findFirst()
+                        .map(other -> anomaly.like(other.looksLike()))
+                        .orElse(anomaly))
+                .toList());
     }
 
     private boolean isRecognisedBySignature(String check, Anomaly anomaly, Circumstances run) {
@@ -181,14 +228,20 @@ public final class KnownBugs {
     }
 
     private Anomaly named(String check, Anomaly anomaly, List<BugDescription> damaging, Circumstances run) {
-        return damaging.stream().filter(row -> corruption(row).orElseThrow().explains(check, anomaly, run))
-                .filter(row -> !isRecognisedBySignature(check, anomaly, run)).findFirst()
-                .map(row -> anomaly.like(row.bug())).orElseGet(() -> named(check, anomaly, run));
+        return damaging.stream()
+                .filter(row -> corruption(row).orElseThrow().explains(check, anomaly, run))
+                .filter(row -> !isRecognisedBySignature(check, anomaly, run))
+                .findFirst()
+                .map(row -> anomaly.like(row.bug()))
+                .orElseGet(() -> named(check, anomaly, run));
     }
 
     private Anomaly named(String check, Anomaly anomaly, @Nullable Circumstances run) {
-        return anomaly.like(rows.stream().filter(row -> fits(row, check, anomaly, run))
-                .findFirst().map(row -> row.bug()).orElse(null));
+        return anomaly.like(rows.stream()
+                .filter(row -> fits(row, check, anomaly, run))
+                .findFirst()
+                .map(row -> row.bug())
+                .orElse(null));
     }
 
     private static Optional<Corruption> corruption(BugDescription row) {
@@ -197,17 +250,26 @@ public final class KnownBugs {
 
     /** @param run null if only the anomaly is known, which cannot show that a circumstance was met */
     private static boolean fits(BugDescription row, String check, Anomaly anomaly, @Nullable Circumstances run) {
-        boolean quotesLog = row.signature().isOfCrash() || row.signature().words().isPresent();
+        boolean quotesLog =
+                row.signature().isOfCrash() || row.signature().words().isPresent();
         // A node that panics at every start does not recover, and that anomaly quotes the panic.
-        boolean quotesPanic = check.equals(RECOVERY) && quotesLog
+        boolean quotesPanic = check.equals(RECOVERY)
+                && quotesLog
                 && row.symptoms().stream().anyMatch(symptom -> symptom.startsWith(NODE_LOGS));
         // Each exit of a node that does not recover is a crash with the same words.
-        boolean exitsWithWords = check.equals(NODE_LOGS) && anomaly.kind().equals("crash") && quotesLog
+        boolean exitsWithWords = check.equals(NODE_LOGS)
+                && anomaly.kind().equals("crash")
+                && quotesLog
                 && row.symptoms().stream().anyMatch(symptom -> symptom.startsWith(RECOVERY));
-        return !row.corrupts() && (quotesPanic || exitsWithWords || isAmong(row.symptoms(), check, anomaly))
-                && SignatureMatch.fits(row.signature(), anomaly, run == null ? () -> History.of(List.of()) : run::history)
-                && row.after().stream().allMatch(after -> run != null && (row.atSameMember()
-                        ? run.precedesAtSameMember(after, anomaly) : run.mayPrecede(after, anomaly)));
+        return !row.corrupts()
+                && (quotesPanic || exitsWithWords || isAmong(row.symptoms(), check, anomaly))
+                && SignatureMatch.fits(
+                        row.signature(), anomaly, run == null ? () -> History.of(List.of()) : run::history)
+                && row.after().stream()
+                        .allMatch(after -> run != null
+                                && (row.atSameMember()
+                                        ? run.precedesAtSameMember(after, anomaly)
+                                        : run.mayPrecede(after, anomaly)));
     }
 
     /** Returns whether the symptoms name the check, or the anomaly's shape or, if it has none, its kind. */

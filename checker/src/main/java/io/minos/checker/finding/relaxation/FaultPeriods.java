@@ -30,8 +30,13 @@ public final class FaultPeriods {
         guaranteed = LossWindows.of(history);
         List<RecordedFault> faults = Suspects.injected(history);
         for (RecordedFault fault : faults) {
-            long healed = Math.min(Long.MAX_VALUE / 2, Suspects.showsAt(fault, faults).orElse(fault).healedNanos());
-            long next = faults.stream().mapToLong(RecordedFault::injectedNanos).filter(nanos -> nanos > healed).min()
+            long healed = Math.min(
+                    Long.MAX_VALUE / 2,
+                    Suspects.showsAt(fault, faults).orElse(fault).healedNanos());
+            long next = faults.stream()
+                    .mapToLong(RecordedFault::injectedNanos)
+                    .filter(nanos -> nanos > healed)
+                    .min()
                     .orElse(Long.MAX_VALUE);
             long from = index(fault.injectedNanos());
             long to = index(Math.max(next, healed + Suspects.AFTERMATH_NANOS));
@@ -46,7 +51,8 @@ public final class FaultPeriods {
     }
 
     private long index(long nanos) {
-        return events.get(Math.min(events.size() - 1, Sorted.firstNotBelow(nanos, events, Event::timeNanos))).index();
+        return events.get(Math.min(events.size() - 1, Sorted.firstNotBelow(nanos, events, Event::timeNanos)))
+                .index();
     }
 
     Set<String> families() {
@@ -54,18 +60,27 @@ public final class FaultPeriods {
     }
 
     Stream<Window> after(Set<String> families) {
-        return families.equals(WeakerGuarantee.ALWAYS) ? Stream.of(new Window(0, index(Long.MAX_VALUE)))
+        return families.equals(WeakerGuarantee.ALWAYS)
+                ? Stream.of(new Window(0, index(Long.MAX_VALUE)))
                 : families.stream().flatMap(family -> byFamily.getOrDefault(family, List.of()).stream());
     }
 
     /** Returns a step with the windows that some words of a baseline give it, such as "stale-read after restart". */
     public AcceptedBug accepted(Deviation step, List<String> facts) {
         String prefix = step + Relaxation.AFTER;
-        Set<String> families = facts.stream().filter(fact -> fact.startsWith(prefix))
-                .map(fact -> fact.substring(prefix.length())).collect(Collectors.toSet());
-        return families.isEmpty() ? AcceptedBug.always(step) : new AcceptedBug(step, after(families)
-                .map(window -> new Allowances.Window(window.from(), nanos(window.from()), nanos(window.to()), false))
-                .sorted(Comparator.comparingLong(Allowances.Window::fromNanos)).toList());
+        Set<String> families = facts.stream()
+                .filter(fact -> fact.startsWith(prefix))
+                .map(fact -> fact.substring(prefix.length()))
+                .collect(Collectors.toSet());
+        return families.isEmpty()
+                ? AcceptedBug.always(step)
+                : new AcceptedBug(
+                        step,
+                        after(families)
+                                .map(window -> new Allowances.Window(
+                                        window.from(), nanos(window.from()), nanos(window.to()), false))
+                                .sorted(Comparator.comparingLong(Allowances.Window::fromNanos))
+                                .toList());
     }
 
     private long nanos(long index) {
@@ -74,8 +89,12 @@ public final class FaultPeriods {
 
     /** Adds the losses that the store's own guarantees allow. */
     LossWindows losses(WeakerGuarantee guarantee) {
-        Stream<Window> dirty = after(guarantee.after(Relaxation.DIRTY_READ)).map(one -> new Window(one.from(), one.to(), true));
-        return new LossWindows(Stream.of(guaranteed.all().stream(), after(guarantee.after(Relaxation.LOST_WRITE)), dirty)
-                .flatMap(windows -> windows).sorted(Comparator.comparingLong(Window::from)).toList());
+        Stream<Window> dirty =
+                after(guarantee.after(Relaxation.DIRTY_READ)).map(one -> new Window(one.from(), one.to(), true));
+        return new LossWindows(
+                Stream.of(guaranteed.all().stream(), after(guarantee.after(Relaxation.LOST_WRITE)), dirty)
+                        .flatMap(windows -> windows)
+                        .sorted(Comparator.comparingLong(Window::from))
+                        .toList());
     }
 }

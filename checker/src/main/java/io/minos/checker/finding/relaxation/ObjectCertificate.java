@@ -74,19 +74,30 @@ final class ObjectCertificate {
      *
      * @param tooEarly gets each compare-and-set that the order puts before the write of the value that it expects
      */
-    static Set<String> verify(List<Operation> operations, RelaxedHistory relaxed, List<OrderedStep> order,
-            LongConsumer tooEarly) {
-        var history = new ParsedHistory(new HistoryHeader(JsonNodeFactory.instance.objectNode()), "", operations.size(),
-                operations.stream().map(ObjectCertificate::recorded).toList(), List.of(), Map.of());
-        List<AcceptedBug> allowed = relaxed.allowed().stream().flatMap(name -> Deviation.named(name).stream())
-                .map(AcceptedBug::always).toList();
+    static Set<String> verify(
+            List<Operation> operations, RelaxedHistory relaxed, List<OrderedStep> order, LongConsumer tooEarly) {
+        var history = new ParsedHistory(
+                new HistoryHeader(JsonNodeFactory.instance.objectNode()),
+                "",
+                operations.size(),
+                operations.stream().map(ObjectCertificate::recorded).toList(),
+                List.of(),
+                Map.of());
+        List<AcceptedBug> allowed = relaxed.allowed().stream()
+                .flatMap(name -> Deviation.named(name).stream())
+                .map(AcceptedBug::always)
+                .toList();
         try {
             var writer = new ObjectCertificate(history, new Allowances(history, allowed), tooEarly);
             relaxed.wrongRefusals().forEach(refusal -> writer.defer(Deviation.WRONG_REFUSAL, refusal, 0));
             order.forEach(place -> writer.add(place, relaxed.source(place.step())));
             writer.takeDeferred(Long.MAX_VALUE);
-            return Proof.verify(history, new RunCertificate("", CLAIM, writer.steps), allowed).deviations().keySet()
-                    .stream().map(Deviation::toString).collect(Collectors.toSet());
+            return Proof.verify(history, new RunCertificate("", CLAIM, writer.steps), allowed)
+                    .deviations()
+                    .keySet()
+                    .stream()
+                    .map(Deviation::toString)
+                    .collect(Collectors.toSet());
         } catch (Mismatch | Rejection rejected) {
             // The rewriting allows a little more than the verifier, such as a comparison with a later state.
             return Set.of();
@@ -104,12 +115,13 @@ final class ObjectCertificate {
         } else if (source.role() != Role.COMPARISON) {
             takeDeferred(operation.index());
             int changesBefore = replay.store().log().size();
-            take(switch (source.role()) {
-                case UPDATE -> deviate(Deviation.LOST_UPDATE, operation, stepThatSeesExpected(operation));
-                case REPETITION -> deviate(Deviation.DUPLICATE_WRITE, operation, 0);
-                case FAILED_WRITE -> deviate(Deviation.FAILED_WRITE_APPLIED, operation, 0);
-                default -> new CertificateStep.Perform(operation.index());
-            });
+            take(
+                    switch (source.role()) {
+                        case UPDATE -> deviate(Deviation.LOST_UPDATE, operation, stepThatSeesExpected(operation));
+                        case REPETITION -> deviate(Deviation.DUPLICATE_WRITE, operation, 0);
+                        case FAILED_WRITE -> deviate(Deviation.FAILED_WRITE_APPLIED, operation, 0);
+                        default -> new CertificateStep.Perform(operation.index());
+                    });
             if (replay.store().log().size() > changesBefore) changes.put(place.step(), steps.size());
         }
     }
@@ -134,7 +146,9 @@ final class ObjectCertificate {
     }
 
     private void takeDeferred(long completedBefore) {
-        while (!deferred.isEmpty() && deferred.element().completed() < completedBefore) take(deferred.remove().step());
+        while (!deferred.isEmpty() && deferred.element().completed() < completedBefore) {
+            take(deferred.remove().step());
+        }
     }
 
     private void take(CertificateStep step) {
@@ -148,10 +162,16 @@ final class ObjectCertificate {
      * The index of an event also stands for its time, since the steps are allowed at any time.
      */
     private static RecordedOperation recorded(Operation one) {
-        return new RecordedOperation(one.index(), one.f(), OperationFamily.REGISTERS,
+        return new RecordedOperation(
+                one.index(),
+                one.f(),
+                OperationFamily.REGISTERS,
                 one.ok() ? Outcome.ANSWERED : one.failed() ? Outcome.FAILED : Outcome.INDETERMINATE,
                 new Moment(one.index(), one.index()),
-                one.indefinite() ? Moment.NEVER : new Moment(one.completed(), one.completed()), 0, false, null,
+                one.indefinite() ? Moment.NEVER : new Moment(one.completed(), one.completed()),
+                0,
+                false,
+                null,
                 instruction(one.action()));
     }
 
@@ -167,12 +187,17 @@ final class ObjectCertificate {
         }
         if (action instanceof Action.Delete delete) {
             Seen previous = delete.prev() == null || delete.prev().missing() ? null : delete.prev();
-            return Instruction.of(shown(key, previous), new KeyInstructions.Delete(KeySpan.of(key),
-                    delete.deleted() == null ? KeyInstructions.UNSTATED : delete.deleted()));
+            return Instruction.of(
+                    shown(key, previous),
+                    new KeyInstructions.Delete(
+                            KeySpan.of(key), delete.deleted() == null ? KeyInstructions.UNSTATED : delete.deleted()));
         }
         if (!(action instanceof Action.Cas cas)) return Instruction.of();
         Comparison expected = cas.expect() == null ? Comparison.isAbsent(key) : Comparison.hasValue(key, cas.expect());
-        return new Branch(List.of(expected), cas.succeeded(), new KeyInstructions.Put(key, cas.value(), 0),
+        return new Branch(
+                List.of(expected),
+                cas.succeeded(),
+                new KeyInstructions.Put(key, cas.value(), 0),
                 Boolean.FALSE.equals(cas.succeeded()) ? shown(key, cas.seen()) : Instruction.of());
     }
 

@@ -31,9 +31,11 @@ import org.jspecify.annotations.Nullable;
 final class ObjectHistory {
     /** Steps bound a search in the same way on every machine. */
     private static final long STEPS_MIN = 3_000_000;
+
     private static final long STEPS_PER_OPERATION = 10_000;
     /** A step of a counter's search costs about so many of a register's. */
     private static final long COUNTER_STEP = 40;
+
     private static final int ATTEMPTS_MAX = 16;
     private static final long WORDS_MAX = 16L << 20;
 
@@ -56,20 +58,27 @@ final class ObjectHistory {
             if (operation.action().readOnly() && !operation.ok()) continue;
             boolean isFinal = operation.f().equals(F.FINAL_READ);
             if (operation.action().serializable() && !isFinal) continue;
-            List<Operation> parts = !(operation.action() instanceof Action.Range) ? List.of(operation)
+            List<Operation> parts = !(operation.action() instanceof Action.Range)
+                    ? List.of(operation)
                     : RegisterAccess.all(operation, keys).stream()
-                            .map(one -> changed(operation, operation.f(), read(one.key(), one.expected()))).toList();
+                            .map(one -> changed(operation, operation.f(), read(one.key(), one.expected())))
+                            .toList();
             for (Operation part : parts) {
                 String key = part.action().firstKey();
                 if (!keys.contains(key) || !(part.mayHaveChanged() || isSent(part, history))) continue;
-                if (isFinal) lastAnswers.computeIfAbsent(key, any -> new HashMap<>()).put(part.node(), part.action());
-                if (!operation.action().serializable()) byKey.computeIfAbsent(key, any -> new ArrayList<>()).add(part);
+                if (isFinal) {
+                    lastAnswers.computeIfAbsent(key, any -> new HashMap<>()).put(part.node(), part.action());
+                }
+                if (!operation.action().serializable()) {
+                    byKey.computeIfAbsent(key, any -> new ArrayList<>()).add(part);
+                }
             }
         }
         byKey.forEach((key, own) -> {
             // A read that misses an addition is only stale if a later read shows the addition.
             Operation last = own.get(own.size() - 1);
-            if (!Workloads.of(history).registers().keys().contains(key) && last.action().readOnly()) {
+            if (!Workloads.of(history).registers().keys().contains(key)
+                    && last.action().readOnly()) {
                 own.set(own.size() - 1, changed(last, F.FINAL_READ, last.action()));
             }
             allowStaleFinalReads(own, lastAnswers.getOrDefault(key, Map.of()).values());
@@ -84,9 +93,10 @@ final class ObjectHistory {
     private static void allowStaleFinalReads(List<Operation> own, Collection<Action> lastAnswers) {
         Set<Action> agreed = new HashSet<>(lastAnswers);
         Predicate<Operation> isFinal = one -> one.f().equals(F.FINAL_READ);
-        if (agreed.size() == 1 && own.stream().filter(isFinal).map(Operation::action).anyMatch(agreed::contains)) {
-            own.replaceAll(one -> isFinal.test(one) && !agreed.contains(one.action())
-                    ? changed(one, F.READ, one.action()) : one);
+        if (agreed.size() == 1
+                && own.stream().filter(isFinal).map(Operation::action).anyMatch(agreed::contains)) {
+            own.replaceAll(one ->
+                    isFinal.test(one) && !agreed.contains(one.action()) ? changed(one, F.READ, one.action()) : one);
         }
     }
 
@@ -101,20 +111,31 @@ final class ObjectHistory {
     }
 
     static Operation changed(Operation one, String f, Action action) {
-        return new Operation(one.index(), one.completed(), one.invokedNanos(), one.completedNanos(), one.process(),
-                one.node(), f, one.outcome(), action, null, null);
+        return new Operation(
+                one.index(),
+                one.completed(),
+                one.invokedNanos(),
+                one.completedNanos(),
+                one.process(),
+                one.node(),
+                f,
+                one.outcome(),
+                action,
+                null,
+                null);
     }
 
     private Budget budget() {
         long steps = STEPS_MIN + STEPS_PER_OPERATION * operations.size();
-        return Budget.ofSteps(operations.get(0).action() instanceof ObjectAction ? steps / COUNTER_STEP : steps,
-                WORDS_MAX);
+        return Budget.ofSteps(
+                operations.get(0).action() instanceof ObjectAction ? steps / COUNTER_STEP : steps, WORDS_MAX);
     }
 
     /** Returns whether a search has found an order. */
     boolean satisfies(WeakerGuarantee guarantee) {
-        return decided.entrySet().stream().anyMatch(one -> one.getValue().orElse(false)
-                && guarantee.includes(one.getKey())) || decide(guarantee).orElse(false);
+        return decided.entrySet().stream()
+                        .anyMatch(one -> one.getValue().orElse(false) && guarantee.includes(one.getKey()))
+                || decide(guarantee).orElse(false);
     }
 
     /** Returns whether a search has proved that there is no order. */
@@ -123,8 +144,11 @@ final class ObjectHistory {
     }
 
     private Optional<Boolean> decide(WeakerGuarantee guarantee) {
-        return decided.computeIfAbsent(guarantee, absent -> !whole.lasts() ? Optional.empty()
-                : new RelaxedHistory(operations, guarantee, periods).isLegal(budget()));
+        return decided.computeIfAbsent(
+                guarantee,
+                absent -> !whole.lasts()
+                        ? Optional.empty()
+                        : new RelaxedHistory(operations, guarantee, periods).isLegal(budget()));
     }
 
     /** Returns the deviations of an order that satisfies the guarantee, once the verifier has accepted it. */
@@ -150,9 +174,16 @@ final class ObjectHistory {
         WeakerGuarantee stale = WeakerGuarantee.of(List.of(Relaxation.STALE_READ));
         List<ObjectHistory> each = withEachFinalState();
         if (each.size() < 2 || satisfies(stale)) return Optional.empty();
-        return each.stream().filter(one -> one.satisfies(stale)).findFirst().map(ObjectHistory::finalReads)
-                .map(fresh -> new ObjectHistory(operations.stream()
-                        .filter(one -> !one.f().equals(F.FINAL_READ) || fresh.contains(one)).toList(), periods, whole));
+        return each.stream()
+                .filter(one -> one.satisfies(stale))
+                .findFirst()
+                .map(ObjectHistory::finalReads)
+                .map(fresh -> new ObjectHistory(
+                        operations.stream()
+                                .filter(one -> !one.f().equals(F.FINAL_READ) || fresh.contains(one))
+                                .toList(),
+                        periods,
+                        whole));
     }
 
     List<Operation> finalReads() {
@@ -162,10 +193,21 @@ final class ObjectHistory {
     /** Returns a history for each state that final reads show, in which the other final reads are ordinary ones. */
     List<ObjectHistory> withEachFinalState() {
         Predicate<Operation> isFinal = one -> one.f().equals(F.FINAL_READ);
-        List<Action> states = finalReads().stream().map(Operation::action).distinct().toList();
-        return states.size() < 2 ? List.of(this) : states.stream().map(state -> new ObjectHistory(operations.stream()
-                .map(one -> isFinal.test(one) && !one.action().equals(state) ? changed(one, F.READ, one.action()) : one)
-                .toList(), periods, whole)).toList();
+        List<Action> states =
+                finalReads().stream().map(Operation::action).distinct().toList();
+        return states.size() < 2
+                ? List.of(this)
+                : states.stream()
+                        .map(state -> new ObjectHistory(
+                                operations.stream()
+                                        .map(one -> isFinal.test(one)
+                                                        && !one.action().equals(state)
+                                                ? changed(one, F.READ, one.action())
+                                                : one)
+                                        .toList(),
+                                periods,
+                                whole))
+                        .toList();
     }
 
     /** Returns the history in which all other operations have their effects, but say nothing about the object. */
@@ -176,9 +218,18 @@ final class ObjectHistory {
                 part.add(one);
             } else if (one.action() instanceof Action.Cas cas) {
                 // A refused write that is applied all the same must still be there to explain a read.
-                part.add(new Operation(one.index(), one.completed(), one.invokedNanos(), one.completedNanos(),
-                        one.process(), one.node(), one.f(), one.mayHaveChanged() ? one.outcome() : Event.Type.FAIL,
-                        new Action.Write(cas.key(), cas.value()), null, null));
+                part.add(new Operation(
+                        one.index(),
+                        one.completed(),
+                        one.invokedNanos(),
+                        one.completedNanos(),
+                        one.process(),
+                        one.node(),
+                        one.f(),
+                        one.mayHaveChanged() ? one.outcome() : Event.Type.FAIL,
+                        new Action.Write(cas.key(), cas.value()),
+                        null,
+                        null));
             } else if (one.mayHaveChanged() || (one.failed() && !one.action().readOnly())) {
                 part.add(changed(one, one.f(), RelaxedHistory.request(one.action())));
             }
@@ -194,9 +245,19 @@ final class ObjectHistory {
     List<Long> contradiction(WeakerGuarantee guarantee) {
         List<Long> few = new RelaxedHistory(operations, guarantee, periods).contradiction(budget());
         if (!few.isEmpty()) return few;
-        int first = Sorted.firstNotBelow(1, operations, last -> new ObjectHistory(operations.stream()
-                .filter(one -> one.index() <= last.index() || !one.action().readOnly()).toList(), periods, whole)
-                .satisfies(guarantee) ? 0 : 1);
+        int first = Sorted.firstNotBelow(
+                1,
+                operations,
+                last -> new ObjectHistory(
+                                        operations.stream()
+                                                .filter(one -> one.index() <= last.index()
+                                                        || !one.action().readOnly())
+                                                .toList(),
+                                        periods,
+                                        whole)
+                                .satisfies(guarantee)
+                        ? 0
+                        : 1);
         return List.of(operations.get(Math.min(first, operations.size() - 1)).index());
     }
 
@@ -212,14 +273,18 @@ final class ObjectHistory {
                 found.add(WeakerGuarantee.of(List.of(one)));
                 continue;
             }
-            insufficient.stream().map(other -> WeakerGuarantee.of(List.of(one, other))).filter(this::satisfies)
+            insufficient.stream()
+                    .map(other -> WeakerGuarantee.of(List.of(one, other)))
+                    .filter(this::satisfies)
                     .forEach(found::add);
             insufficient.add(one);
             WeakerGuarantee all = WeakerGuarantee.of(insufficient);
             if (found.isEmpty() && satisfies(all)) found.add(neededOf(all));
         }
         for (Relaxation one : Relaxation.values()) {
-            found = found.stream().flatMap(each -> withFewestFaults(each, one).stream()).toList();
+            found = found.stream()
+                    .flatMap(each -> withFewestFaults(each, one).stream())
+                    .toList();
         }
         return found;
     }
@@ -236,8 +301,10 @@ final class ObjectHistory {
     private List<WeakerGuarantee> withFewestFaults(WeakerGuarantee satisfied, Relaxation one) {
         Set<String> needed = new TreeSet<>(periods.families());
         if (satisfied.after(one).isEmpty() || !satisfies(satisfied.with(one, needed))) return List.of(satisfied);
-        List<WeakerGuarantee> singles =
-                needed.stream().map(family -> satisfied.with(one, Set.of(family))).filter(this::satisfies).toList();
+        List<WeakerGuarantee> singles = needed.stream()
+                .map(family -> satisfied.with(one, Set.of(family)))
+                .filter(this::satisfies)
+                .toList();
         if (!singles.isEmpty()) return singles;
         for (String family : periods.families()) {
             needed.remove(family);

@@ -23,6 +23,7 @@ public enum Relaxation {
 
     /** These join a name with the faults under which it applies. */
     public static final String AFTER = " after ";
+
     public static final String WITHOUT_FAULT = " without a fault";
     /** What an anomaly has in place of a name if no relaxation makes its key legal. */
     public static final String NONE = "none";

@@ -52,6 +52,7 @@ public final class RelaxationSearch {
     /** These prove a relaxation without a search, so it costs an explanation nothing. */
     private static final Map<String, Relaxation> PROOFS =
             Map.of("lost", Relaxation.LOST_WRITE, "applied-twice", Relaxation.REPEATED_WRITE);
+
     private static final int EXPLANATIONS_MAX = 24;
     private static final WeakerGuarantee WEAKEST = WeakerGuarantee.of(List.of(Relaxation.values()));
 
@@ -83,14 +84,18 @@ public final class RelaxationSearch {
      *
      * @param dated gives the anomalies of a result their calls and origins
      */
-    public static List<CheckResult> name(List<CheckResult> results, History history, Budget budget,
-            UnaryOperator<CheckResult> dated) {
+    public static List<CheckResult> name(
+            List<CheckResult> results, History history, Budget budget, UnaryOperator<CheckResult> dated) {
         List<CheckResult> searched = results.stream()
-                .filter(result -> CHECKS.contains(result.check()) && !result.anomalies().isEmpty())
-                .sorted(Comparator.comparingInt(result -> CHECKS.indexOf(result.check()))).toList();
+                .filter(result ->
+                        CHECKS.contains(result.check()) && !result.anomalies().isEmpty())
+                .sorted(Comparator.comparingInt(result -> CHECKS.indexOf(result.check())))
+                .toList();
         Set<String> shown = anomalies(results).flatMap(RelaxationSearch::words).collect(Collectors.toSet());
-        if (searched.isEmpty() || !Guarantees.of(history).hasLinearizableReads()
-                || showsFork(results) || anomalies(searched).anyMatch(one -> one.looksLike() != null)
+        if (searched.isEmpty()
+                || !Guarantees.of(history).hasLinearizableReads()
+                || showsFork(results)
+                || anomalies(searched).anyMatch(one -> one.looksLike() != null)
                 || ViolationExcuses.of(history).hasUncoveredFault()) {
             return results;
         }
@@ -109,8 +114,10 @@ public final class RelaxationSearch {
     }
 
     private static Stream<String> words(Anomaly anomaly) {
-        return Stream.concat(Stream.of(anomaly.kind(), anomaly.shape()),
-                Stream.ofNullable(anomaly.impossible()).map(Impossible::symptom)).filter(Objects::nonNull);
+        return Stream.concat(
+                        Stream.of(anomaly.kind(), anomaly.shape()),
+                        Stream.ofNullable(anomaly.impossible()).map(Impossible::symptom))
+                .filter(Objects::nonNull);
     }
 
     private void explain(CheckResult result) {
@@ -118,10 +125,15 @@ public final class RelaxationSearch {
         switch (result.check()) {
             case REGISTERS -> explain(result, workloads.registers().operations());
             case "set" -> explain(result, workloads.sets().operations());
-            case COUNTERS -> explain(result, CounterCheck.nativeOperations(history).stream()
-                    .map(one -> ObjectHistory.changed(one.operation(), one.operation().f(), one.action())).toList());
+            case COUNTERS ->
+                explain(
+                        result,
+                        CounterCheck.nativeOperations(history).stream()
+                                .map(one -> ObjectHistory.changed(
+                                        one.operation(), one.operation().f(), one.action()))
+                                .toList());
             case TRANSACTIONS -> verify(result, workloads.txns().operations());
-            default -> { }
+            default -> {}
         }
     }
 
@@ -157,12 +169,14 @@ public final class RelaxationSearch {
     /** The anomalies of transactions have names of their own. They are stale reads or losses only if those suffice. */
     private void verify(CheckResult result, List<Operation> all) {
         Set<Relaxation> needed = explanations.get(0).families().keySet();
-        if (needed.isEmpty() || !Set.of(Relaxation.STALE_READ, Relaxation.LOST_WRITE).containsAll(needed)) return;
-        var object = new ObjectHistory(all.stream().filter(one -> one.ok() || one.mayHaveChanged()).toList(), periods,
-                budget);
+        if (needed.isEmpty()
+                || !Set.of(Relaxation.STALE_READ, Relaxation.LOST_WRITE).containsAll(needed)) return;
+        var object = new ObjectHistory(
+                all.stream().filter(one -> one.ok() || one.mayHaveChanged()).toList(), periods, budget);
         WeakerGuarantee relaxed = WeakerGuarantee.of(List.copyOf(needed));
         if (object.violates(relaxed)) {
-            result.anomalies().stream().flatMap(anomaly -> Stream.ofNullable(anomaly.key()))
+            result.anomalies().stream()
+                    .flatMap(anomaly -> Stream.ofNullable(anomaly.key()))
                     .forEach(key -> byKey.put(key, new Violated(TRANSACTIONS, object, false, List.of())));
         } else if (!object.satisfies(relaxed)) {
             doubts.put(TRANSACTIONS, gaveUp("the transactions"));
@@ -172,7 +186,8 @@ public final class RelaxationSearch {
     /** Keeps the lightest of the explanations that include no other one, and returns whether there is any. */
     private boolean keep(List<WeakerGuarantee> all) {
         List<WeakerGuarantee> smallest = new ArrayList<>();
-        for (WeakerGuarantee one : all.stream().sorted(Comparator.comparingDouble(this::weight)).toList()) {
+        for (WeakerGuarantee one :
+                all.stream().sorted(Comparator.comparingDouble(this::weight)).toList()) {
             if (smallest.size() < EXPLANATIONS_MAX && smallest.stream().noneMatch(one::includes)) smallest.add(one);
         }
         if (!smallest.isEmpty()) explanations = smallest;
@@ -198,35 +213,55 @@ public final class RelaxationSearch {
     /** Returns the object whose lack of an order an anomaly shows. */
     private @Nullable Violated violated(CheckResult result, Anomaly anomaly) {
         // To a check, the value of a failed write is as unwritten as one that no request had.
-        boolean isOfOrder = words(anomaly).anyMatch("unwritten"::equals) ? showsOnlySent
+        boolean isOfOrder = words(anomaly).anyMatch("unwritten"::equals)
+                ? showsOnlySent
                 : !result.check().equals(RESPONSES) && words(anomaly).noneMatch(OF_NO_ORDER::contains);
         return isOfOrder ? byKey.get(anomaly.key()) : null;
     }
 
     /** Returns the relaxations that an object needs, the narrowest first. */
     private List<String> needs(Violated violated) {
-        return violated.isExplained() ? violated.object().neededOf(explanations.get(0)).names()
+        return violated.isExplained()
+                ? violated.object().neededOf(explanations.get(0)).names()
                 : List.of(Relaxation.NONE);
     }
 
-    private List<CheckResult> named(List<CheckResult> results, List<CheckResult> searched,
-            UnaryOperator<CheckResult> dated) {
-        var names = new VerifiedNames(explanations.get(0),
-                byKey.values().stream().filter(Violated::isExplained).map(Violated::object).toList(),
+    private List<CheckResult> named(
+            List<CheckResult> results, List<CheckResult> searched, UnaryOperator<CheckResult> dated) {
+        var names = new VerifiedNames(
+                explanations.get(0),
+                byKey.values().stream()
+                        .filter(Violated::isExplained)
+                        .map(Violated::object)
+                        .toList(),
                 shown.stream().map(PROOFS::get).anyMatch(Relaxation.REPEATED_WRITE::equals));
         Map<CheckResult, List<Anomaly>> anomalies = new IdentityHashMap<>();
         for (CheckResult result : searched) {
-            anomalies.put(result, result.anomalies().stream().map(one -> named(result, one, names)).toList());
+            anomalies.put(
+                    result,
+                    result.anomalies().stream()
+                            .map(one -> named(result, one, names))
+                            .toList());
         }
-        return results.stream().map(result -> {
-            if (!anomalies.containsKey(result)) return result;
-            List<Anomaly> all = new ArrayList<>(anomalies.get(result));
-            all.addAll(missingExamples(result, names, dated));
-            Map<String, Object> facts = new LinkedHashMap<>(result.facts());
-            facts.computeIfAbsent(Ruling.ALSO_UNKNOWN, absent -> doubts.get(result.check()));
-            return new CheckResult(result.check(), result.promise(), result.verdict(), result.reason(), all,
-                    Math.max(result.anomalyCount(), all.size()), result.violations(), facts, result.millis());
-        }).toList();
+        return results.stream()
+                .map(result -> {
+                    if (!anomalies.containsKey(result)) return result;
+                    List<Anomaly> all = new ArrayList<>(anomalies.get(result));
+                    all.addAll(missingExamples(result, names, dated));
+                    Map<String, Object> facts = new LinkedHashMap<>(result.facts());
+                    facts.computeIfAbsent(Ruling.ALSO_UNKNOWN, absent -> doubts.get(result.check()));
+                    return new CheckResult(
+                            result.check(),
+                            result.promise(),
+                            result.verdict(),
+                            result.reason(),
+                            all,
+                            Math.max(result.anomalyCount(), all.size()),
+                            result.violations(),
+                            facts,
+                            result.millis());
+                })
+                .toList();
     }
 
     private Anomaly named(CheckResult result, Anomaly anomaly, VerifiedNames names) {
@@ -258,8 +293,12 @@ public final class RelaxationSearch {
             if (!violated.check().equals(result.check())) return;
             ObjectHistory object = violated.object();
             if (!violated.staleAtEnd().isEmpty() && illustrate(result, Relaxation.NONE, Relaxation.NONE)) {
-                examples.add(named(dated.apply(result.with(List.of(disagreement(result, key, violated)))).anomalies()
-                        .get(0), Relaxation.NONE, List.of(Relaxation.NONE)));
+                examples.add(named(
+                        dated.apply(result.with(List.of(disagreement(result, key, violated))))
+                                .anomalies()
+                                .get(0),
+                        Relaxation.NONE,
+                        List.of(Relaxation.NONE)));
             }
             for (String needed : needs(violated)) {
                 if (withNamedExample.contains(needed)) continue;
@@ -267,47 +306,70 @@ public final class RelaxationSearch {
                 if (!isVerified && !illustrate(result, needed, Relaxation.NONE)) continue;
                 Anomaly example = counterexample(result, key, object, needed);
                 // Between them, steps that raise a sum and steps that lower it explain any counter.
-                boolean isNamed = isVerified && (!result.check().equals(COUNTERS)
-                        || names.of(object, example.operations()).equals(needed));
+                boolean isNamed = isVerified
+                        && (!result.check().equals(COUNTERS)
+                                || names.of(object, example.operations()).equals(needed));
                 String name = isNamed ? needed : Relaxation.NONE;
                 if (isVerified && !illustrate(result, needed, name)) continue;
-                examples.add(named(dated.apply(result.with(List.of(example))).anomalies().get(0), name,
-                        List.of(needed)));
+                examples.add(named(
+                        dated.apply(result.with(List.of(example))).anomalies().get(0), name, List.of(needed)));
             }
         });
         return examples;
     }
 
     private Anomaly named(Anomaly anomaly, String name, List<String> needs) {
-        return named(anomaly, name, needs, needs.contains(Relaxation.NONE) ? List.of()
-                : explanations.stream().map(WeakerGuarantee::facts).distinct().toList());
+        return named(
+                anomaly,
+                name,
+                needs,
+                needs.contains(Relaxation.NONE)
+                        ? List.of()
+                        : explanations.stream()
+                                .map(WeakerGuarantee::facts)
+                                .distinct()
+                                .toList());
     }
 
     /** Returns the anomaly with these parts of its {@link Origin}, if it has one. */
-    public static Anomaly named(Anomaly anomaly, String name, List<String> relaxations,
-            List<List<String>> explanations) {
+    public static Anomaly named(
+            Anomaly anomaly, String name, List<String> relaxations, List<List<String>> explanations) {
         Prelude prelude = anomaly.prelude();
         Origin origin = prelude == null ? null : prelude.origin();
         if (prelude == null || origin == null) return anomaly;
-        return anomaly.after(new Prelude(prelude.seenNanos(), prelude.events(), new Origin(origin.rightNanos(),
-                origin.wrongNanos(), origin.operation(), origin.keys(), origin.nodes(), origin.suspects(),
-                origin.passing(), relaxations, explanations, name)));
+        return anomaly.after(new Prelude(
+                prelude.seenNanos(),
+                prelude.events(),
+                new Origin(
+                        origin.rightNanos(),
+                        origin.wrongNanos(),
+                        origin.operation(),
+                        origin.keys(),
+                        origin.nodes(),
+                        origin.suspects(),
+                        origin.passing(),
+                        relaxations,
+                        explanations,
+                        name)));
     }
 
     /** A check only guesses from the last response of a counterexample that it is a stale read or a lost update. */
     public static CheckResult withoutGuesses(CheckResult result) {
-        return result.with(result.anomalies().stream().map(RelaxationSearch::withoutGuess).toList());
+        return result.with(
+                result.anomalies().stream().map(RelaxationSearch::withoutGuess).toList());
     }
 
     private static Anomaly withoutGuess(Anomaly anomaly) {
         Impossible wrong = anomaly.impossible();
         return wrong != null && wrong.symptom() != null && Relaxation.isName(wrong.symptom())
-                ? named(anomaly, Relaxation.NONE, List.of(), List.of()) : anomaly;
+                ? named(anomaly, Relaxation.NONE, List.of(), List.of())
+                : anomaly;
     }
 
     /** Returns a violation that the other relaxations leave unexplained. */
     private Anomaly counterexample(CheckResult result, String key, ObjectHistory object, String needed) {
-        WeakerGuarantee others = needed.equals(Relaxation.NONE) ? WEAKEST : explanations.get(0).without(needed);
+        WeakerGuarantee others =
+                needed.equals(Relaxation.NONE) ? WEAKEST : explanations.get(0).without(needed);
         List<Long> operations = object.contradiction(others);
         long last = operations.get(operations.size() - 1);
         String summary = object.violates(others)
@@ -316,26 +378,44 @@ public final class RelaxationSearch {
                 : "The operations on " + key + " contradict each other, and Minos found no explanation for the"
                         + " response to #" + last + ".";
         Anomaly example = example(result, key, summary, operations, last, needed);
-        return result.check().equals(COUNTERS) ? SumEvidence.ofCounter(object.operations()).retold(example) : example;
+        return result.check().equals(COUNTERS)
+                ? SumEvidence.ofCounter(object.operations()).retold(example)
+                : example;
     }
 
     private Anomaly disagreement(CheckResult result, String key, Violated violated) {
         Operation stale = violated.staleAtEnd().get(0);
         Operation fresh = violated.object().finalReads().get(0);
-        return example(result, key, "The final reads disagree on " + key + ": #" + stale.index()
-                + " shows an older state than #" + fresh.index() + ".",
-                Stream.of(stale, fresh).map(Operation::index).sorted().toList(), stale.index(), Relaxation.NONE);
+        return example(
+                result,
+                key,
+                "The final reads disagree on " + key + ": #" + stale.index() + " shows an older state than #"
+                        + fresh.index() + ".",
+                Stream.of(stale, fresh).map(Operation::index).sorted().toList(),
+                stale.index(),
+                Relaxation.NONE);
     }
 
-    private Anomaly example(CheckResult result, String key, String summary, List<Long> operations, long culprit,
-            String needed) {
+    private Anomaly example(
+            CheckResult result, String key, String summary, List<Long> operations, long culprit, String needed) {
         // Waivers go by the fingerprints that the check has counted, and released baselines by the names of sums.
-        Anomaly like = result.anomalies().stream().filter(one -> key.equals(one.key())).findFirst()
+        Anomaly like = result.anomalies().stream()
+                .filter(one -> key.equals(one.key()))
+                .findFirst()
                 .orElse(result.anomalies().get(0));
-        String symptom = result.check().equals(COUNTERS) ? null
-                : Relaxation.isName(needed) ? needed : "nonlinearizable";
-        return new Anomaly(like.kind(), summary, key, operations, operations.stream().map(history::operation)
-                .flatMap(Optional::stream).map(one -> one.describe() + ".").toList())
-                .shaped(like.shape()).with(new Impossible(culprit, null, null, symptom));
+        String symptom =
+                result.check().equals(COUNTERS) ? null : Relaxation.isName(needed) ? needed : "nonlinearizable";
+        return new Anomaly(
+                        like.kind(),
+                        summary,
+                        key,
+                        operations,
+                        operations.stream()
+                                .map(history::operation)
+                                .flatMap(Optional::stream)
+                                .map(one -> one.describe() + ".")
+                                .toList())
+                .shaped(like.shape())
+                .with(new Impossible(culprit, null, null, symptom));
     }
 }

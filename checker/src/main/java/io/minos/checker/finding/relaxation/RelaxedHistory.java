@@ -32,7 +32,14 @@ final class RelaxedHistory {
     private static final long BEFORE_ALL = -1;
 
     /** What a step stands for. A compare-and-set that is not atomic is a comparison and an update. */
-    enum Role { EXACT, STALE_READ, COMPARISON, UPDATE, REPETITION, FAILED_WRITE }
+    enum Role {
+        EXACT,
+        STALE_READ,
+        COMPARISON,
+        UPDATE,
+        REPETITION,
+        FAILED_WRITE
+    }
 
     /** The operation from which a step comes. */
     record Source(Operation operation, Role role) {}
@@ -56,10 +63,14 @@ final class RelaxedHistory {
         this.atomic = atomic;
         // The search for the order of a counter cannot tell the losses of acknowledged additions from the others.
         this.guarantee = operations.stream().anyMatch(one -> one.action() instanceof ObjectAction)
-                ? guarantee.with(Relaxation.DIRTY_READ, Set.of()) : guarantee;
+                ? guarantee.with(Relaxation.DIRTY_READ, Set.of())
+                : guarantee;
         this.periods = periods;
-        operations.stream().filter(Operation::didChange).flatMap(write -> write.effects().writes().stream())
-                .flatMap(write -> Stream.ofNullable(write.value())).forEach(held::add);
+        operations.stream()
+                .filter(Operation::didChange)
+                .flatMap(write -> write.effects().writes().stream())
+                .flatMap(write -> Stream.ofNullable(write.value()))
+                .forEach(held::add);
         for (Operation operation : operations) {
             if (!operation.failed()) addResponse(operation);
             if (!operation.action().readOnly()) addFurtherEffects(operation);
@@ -83,7 +94,8 @@ final class RelaxedHistory {
             }
             boolean isStale = allows(Relaxation.STALE_READ, one) && !one.f().equals(F.FINAL_READ);
             add(one, isStale ? Role.STALE_READ : Role.EXACT, isStale ? BEFORE_ALL : one.index(), one.ok(), action);
-        } else if (action instanceof Action.Cas cas && allows(Relaxation.LOST_UPDATE, one)
+        } else if (action instanceof Action.Cas cas
+                && allows(Relaxation.LOST_UPDATE, one)
                 && !atomic.contains(one.index())
                 && (one.ok() || cas.expect() == null || held.contains(cas.expect()))) {
             if (one.ok()) add(one, Role.COMPARISON, BEFORE_ALL, true, ObjectHistory.read(cas.key(), cas.expect()));
@@ -98,13 +110,19 @@ final class RelaxedHistory {
         Action request = request(one.action());
         boolean isRefused = !one.mayHaveChanged();
         if (isRefused && allows(Relaxation.FAILED_WRITE, one)) {
-            add(one, Role.FAILED_WRITE, one.index(), false,
+            add(
+                    one,
+                    Role.FAILED_WRITE,
+                    one.index(),
+                    false,
                     one.ok() && request instanceof Action.Cas cas ? new Action.Write(cas.key(), cas.value()) : request);
         }
         if (one.failed()) return;
         // A restart may replay any earlier write.
         OptionalLong again = periods.after(guarantee.after(Relaxation.REPEATED_WRITE))
-                .filter(period -> period.to() >= one.index()).mapToLong(LossWindows.Window::from).min();
+                .filter(period -> period.to() >= one.index())
+                .mapToLong(LossWindows.Window::from)
+                .min();
         if (again.isPresent()) {
             add(one, Role.REPETITION, Math.max(one.index(), again.getAsLong()), false, request);
         } else if (allows(Relaxation.RETRIED_WRITE, one)) {
@@ -121,22 +139,34 @@ final class RelaxedHistory {
         if (action instanceof Action.Write write) return new Action.Write(write.key(), write.value());
         if (action instanceof Action.Delete delete) return new Action.Delete(delete.key());
         return action instanceof Action.Txn txn
-                ? new Action.Txn(txn.micros().stream().filter(one -> !(one instanceof Action.Micro.Read)).toList())
+                ? new Action.Txn(txn.micros().stream()
+                        .filter(one -> !(one instanceof Action.Micro.Read))
+                        .toList())
                 : action;
     }
 
     private void add(Operation of, Role role, long from, boolean isCertain, Action action) {
         sources.add(new Source(of, role));
-        steps.add(new Operation(from, isCertain ? of.completed() : Operation.NEVER, of.invokedNanos(),
-                of.completedNanos(), of.process(), of.node(), of.f(), isCertain ? Event.Type.OK : Event.Type.INFO,
-                action, null, null));
+        steps.add(new Operation(
+                from,
+                isCertain ? of.completed() : Operation.NEVER,
+                of.invokedNanos(),
+                of.completedNanos(),
+                of.process(),
+                of.node(),
+                of.f(),
+                isCertain ? Event.Type.OK : Event.Type.INFO,
+                action,
+                null,
+                null));
     }
 
     /** Returns nothing if the search gives up. */
     Optional<Boolean> isLegal(Budget budget) {
         LossWindows losses = periods.losses(guarantee);
-        return isCounter() ? LedgerJudge.isLinearizable(steps, losses, budget, order -> { })
-                : IsolationSearch.isStrictlySerializable(table(), losses, budget, order -> { });
+        return isCounter()
+                ? LedgerJudge.isLinearizable(steps, losses, budget, order -> {})
+                : IsolationSearch.isStrictlySerializable(table(), losses, budget, order -> {});
     }
 
     /** Returns an order of the steps; an empty one if the search finds none. */
@@ -146,7 +176,8 @@ final class RelaxedHistory {
         if (isCounter()) {
             LedgerJudge.isLinearizable(steps, losses, budget, order::addAll);
         } else {
-            TxnTable numbered = AccessSearch.withoutSessions(steps, LongStream.range(0, steps.size()).boxed().toList());
+            TxnTable numbered = AccessSearch.withoutSessions(
+                    steps, LongStream.range(0, steps.size()).boxed().toList());
             IsolationSearch.isStrictlySerializable(numbered, losses, budget, found -> order.addAll(inOrder(found)));
         }
         return order;
@@ -171,8 +202,10 @@ final class RelaxedHistory {
 
     /** Returns the names of the relaxations, with the losses that the store's own guarantees allow. */
     List<String> allowed() {
-        return (periods.losses(guarantee.with(Relaxation.DIRTY_READ, Set.of())).isEmpty() ? guarantee
-                : guarantee.with(Relaxation.LOST_WRITE, WeakerGuarantee.ALWAYS)).names();
+        return (periods.losses(guarantee.with(Relaxation.DIRTY_READ, Set.of())).isEmpty()
+                        ? guarantee
+                        : guarantee.with(Relaxation.LOST_WRITE, WeakerGuarantee.ALWAYS))
+                .names();
     }
 
     private boolean isCounter() {
@@ -181,12 +214,19 @@ final class RelaxedHistory {
 
     /** Returns the indices of a few operations that contradict each other; none if the search cannot tell. */
     List<Long> contradiction(Budget budget) {
-        return !isCounter() && IsolationSearch.decide(table(), ConsistencyModel.STRICT_SERIALIZABLE,
-                periods.losses(guarantee), budget) instanceof Decision.Refuted refuted
-                ? refuted.anomaly().operations().stream().distinct().sorted().toList() : List.of();
+        return !isCounter()
+                        && IsolationSearch.decide(
+                                        table(),
+                                        ConsistencyModel.STRICT_SERIALIZABLE,
+                                        periods.losses(guarantee),
+                                        budget)
+                                instanceof Decision.Refuted refuted
+                ? refuted.anomaly().operations().stream().distinct().sorted().toList()
+                : List.of();
     }
 
     private TxnTable table() {
-        return AccessSearch.withoutSessions(steps, sources.stream().map(one -> one.operation().index()).toList());
+        return AccessSearch.withoutSessions(
+                steps, sources.stream().map(one -> one.operation().index()).toList());
     }
 }

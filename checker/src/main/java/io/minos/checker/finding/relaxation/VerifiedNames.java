@@ -36,16 +36,19 @@ final class VerifiedNames {
     List<String> of(ObjectHistory object) {
         return byObject.computeIfAbsent(object, absent -> {
             WeakerGuarantee needed = object.neededOf(explanation);
-            return object.verifiedSteps(needed).stream().sorted().filter(needed.names()::contains)
-                    .filter(name -> object.violates(needed.without(name)) && isNeededByRun(name)
-                            && isBeyondStaleReads(name)).toList();
+            return object.verifiedSteps(needed).stream()
+                    .sorted()
+                    .filter(needed.names()::contains)
+                    .filter(name ->
+                            object.violates(needed.without(name)) && isNeededByRun(name) && isBeyondStaleReads(name))
+                    .toList();
         });
     }
 
     /** A relaxation that only a failed search has added would otherwise name objects that the others explain too. */
     private boolean isNeededByRun(String name) {
-        return neededByRun.computeIfAbsent(name,
-                absent -> objects.stream().anyMatch(object -> object.violates(explanation.without(name))));
+        return neededByRun.computeIfAbsent(
+                name, absent -> objects.stream().anyMatch(object -> object.violates(explanation.without(name))));
     }
 
     /**
@@ -53,15 +56,19 @@ final class VerifiedNames {
      * repeated write can imitate a failed one that took effect too.
      */
     private boolean isBeyondStaleReads(String name) {
-        return beyondStaleReads.computeIfAbsent(name, absent -> objects.stream().anyMatch(object -> {
-            WeakerGuarantee needed = object.neededOf(explanation);
-            WeakerGuarantee rival = needed.without(name).with(Relaxation.STALE_READ, WeakerGuarantee.ALWAYS)
-                    .with(Relaxation.DIRTY_READ, WeakerGuarantee.ALWAYS);
-            return needed.names().contains(name)
-                    && object.withEachFinalState().stream().allMatch(one -> one.violates(rival))
-                    && (!name.equals(Relaxation.REPEATED_WRITE.text)
-                            || object.violates(needed.without(name).with(Relaxation.FAILED_WRITE, WeakerGuarantee.ALWAYS)));
-        }));
+        return beyondStaleReads.computeIfAbsent(
+                name,
+                absent -> objects.stream().anyMatch(object -> {
+                    WeakerGuarantee needed = object.neededOf(explanation);
+                    WeakerGuarantee rival = needed.without(name)
+                            .with(Relaxation.STALE_READ, WeakerGuarantee.ALWAYS)
+                            .with(Relaxation.DIRTY_READ, WeakerGuarantee.ALWAYS);
+                    return needed.names().contains(name)
+                            && object.withEachFinalState().stream().allMatch(one -> one.violates(rival))
+                            && (!name.equals(Relaxation.REPEATED_WRITE.text)
+                                    || object.violates(needed.without(name)
+                                            .with(Relaxation.FAILED_WRITE, WeakerGuarantee.ALWAYS)));
+                }));
     }
 
     /**
@@ -74,8 +81,11 @@ final class VerifiedNames {
         List<String> names = of(object);
         if (object.neededOf(explanation).names().size() > 1 && !names.isEmpty()) {
             ObjectHistory part = object.withResponsesOf(operations);
-            names = !part.violates(WeakerGuarantee.STRICT) ? List.of()
-                    : names.stream().filter(name -> part.satisfies(explanation.only(name))).toList();
+            names = !part.violates(WeakerGuarantee.STRICT)
+                    ? List.of()
+                    : names.stream()
+                            .filter(name -> part.satisfies(explanation.only(name)))
+                            .toList();
         }
         return names.size() == 1 ? names.get(0) : Relaxation.NONE;
     }

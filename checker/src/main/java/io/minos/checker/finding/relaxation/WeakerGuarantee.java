@@ -34,7 +34,10 @@ record WeakerGuarantee(SortedMap<Relaxation, Set<String>> families) {
 
     /** Returns the names of the relaxations, the narrowest first. */
     List<String> names() {
-        return families.keySet().stream().map(relaxation -> relaxation.text).distinct().toList();
+        return families.keySet().stream()
+                .map(relaxation -> relaxation.text)
+                .distinct()
+                .toList();
     }
 
     WeakerGuarantee without(String name) {
@@ -52,7 +55,10 @@ record WeakerGuarantee(SortedMap<Relaxation, Set<String>> families) {
     WeakerGuarantee and(WeakerGuarantee other) {
         WeakerGuarantee both = this;
         for (Relaxation each : other.families.keySet()) {
-            both = both.with(each, Stream.concat(after(each).stream(), other.after(each).stream()).toList());
+            both = both.with(
+                    each,
+                    Stream.concat(after(each).stream(), other.after(each).stream())
+                            .toList());
         }
         return both;
     }

@@ -14,8 +14,19 @@ public final class Accesses {
      * These put something into the store. An id or an echo is all that such a service is asked for, so they count too.
      */
     private static final Set<String> WRITES = Set.of(
-            "write", "put", "append", "cas", "add", "broadcast", "enqueue", "transfer", "send", "acquire", "generate",
-                    "echo");
+            "write",
+            "put",
+            "append",
+            "cas",
+            "add",
+            "broadcast",
+            "enqueue",
+            "transfer",
+            "send",
+            "acquire",
+            "generate",
+            "echo");
+
     private static final Set<String> WITHOUT_ARGUMENT = Set.of("acquire", "generate", "echo");
     private static final Set<String> READS = Set.of("read", "get", "range", "contains", "poll", "dequeue", "drain");
     private static final Set<String> MICRO_WRITES = Set.of("w", "write", "append", "send");
@@ -25,7 +36,8 @@ public final class Accesses {
 
     /** Returns whether the operation puts something into the store if it succeeds. A delete does not. */
     public static boolean writes(Recorded operation) {
-        return WRITES.contains(operation.f()) || operation.f().equals("txn") && !written(operation).isEmpty();
+        return WRITES.contains(operation.f())
+                || operation.f().equals("txn") && !written(operation).isEmpty();
     }
 
     /** Returns whether the response shows something of the store's state. */
@@ -36,8 +48,8 @@ public final class Accesses {
     }
 
     static boolean needsArgument(Recorded operation) {
-        return operation.f().equals("txn") || WRITES.contains(operation.f())
-                && !WITHOUT_ARGUMENT.contains(operation.f());
+        return operation.f().equals("txn")
+                || WRITES.contains(operation.f()) && !WITHOUT_ARGUMENT.contains(operation.f());
     }
 
     /** Returns the values that the operation writes if it takes effect. */
@@ -45,7 +57,8 @@ public final class Accesses {
         Datum request = operation.argument();
         List<String> values = new ArrayList<>();
         if (request instanceof Datum.Fields && operation.f().equals("txn")) {
-            boolean failure = operation.ok() && operation.answered() instanceof Datum.Fields response
+            boolean failure = operation.ok()
+                    && operation.answered() instanceof Datum.Fields response
                     && !response.field("succeeded").equals(Datum.of("true"));
             keyValues(request.field(failure ? "failure" : "success"), values);
         } else if (request instanceof Datum.Fields && operation.f().equals("put")) {
@@ -55,7 +68,8 @@ public final class Accesses {
                 if (isMicroWrite(micro)) values.add(micro.get(1) + "=" + last(micro.get(2)));
             }
         } else if (WRITES.contains(operation.f()) && !request.equals(Datum.NIL)) {
-            values.add((operation.f().equals("write") || operation.f().equals("cas") ? last(request) : request).toString());
+            values.add((operation.f().equals("write") || operation.f().equals("cas") ? last(request) : request)
+                    .toString());
         }
         return values;
     }
@@ -69,14 +83,18 @@ public final class Accesses {
             Datum both = operation.argument();
             while (both instanceof Datum.Items pair && pair.items().size() == 2) {
                 both = pair.items().get(1);
-                if (!(both instanceof Datum.Items)) values.add(pair.items().get(0).toString());
+                if (!(both instanceof Datum.Items)) {
+                    values.add(pair.items().get(0).toString());
+                }
             }
         } else if (response instanceof Datum.Fields) {
             keyValues(response, values);
         } else if (!micros(response).isEmpty()) {
             micros(response).stream().filter(Accesses::isMicroRead).forEach(micro -> observed(micro, values));
         } else if (operation.f().equals("contains")) {
-            if (response.equals(Datum.of("true"))) values.add(operation.argument().toString());
+            if (response.equals(Datum.of("true"))) {
+                values.add(operation.argument().toString());
+            }
         } else if (READS.contains(operation.f())) {
             elements(response).forEach(element -> values.add(element.toString()));
         }
@@ -116,13 +134,16 @@ public final class Accesses {
     }
 
     private static List<Datum> elements(Datum value) {
-        return value instanceof Datum.Items several ? several.items() : value.equals(Datum.NIL) ? List.of()
-                : List.of(value);
+        return value instanceof Datum.Items several
+                ? several.items()
+                : value.equals(Datum.NIL) ? List.of() : List.of(value);
     }
 
     /** The value of {@code [offset value]}, {@code [version value]} and {@code [old new]}. */
     private static Datum last(Datum value) {
-        return value instanceof Datum.Items pair && pair.items().size() == 2 ? last(pair.items().get(1)) : value;
+        return value instanceof Datum.Items pair && pair.items().size() == 2
+                ? last(pair.items().get(1))
+                : value;
     }
 
     /** Collects the maps with a key and a value, as etcd's puts and key-value pairs are. */

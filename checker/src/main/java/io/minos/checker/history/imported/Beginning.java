@@ -24,20 +24,36 @@ final class Beginning {
     static List<Recorded> of(List<Recorded> operations, String text, String f) {
         Datum value = value(text);
         if (value instanceof Datum.Fields && !f.equals(TXN) && !(f.equals(WRITE) && writesMaps(operations))) {
-            throw new HarnessFailure("An initial value for each key is for models with transactions, not " + text + ".");
+            throw new HarnessFailure(
+                    "An initial value for each key is for models with transactions, not " + text + ".");
         }
-        Map<@Nullable String, List<Datum>> values = f.equals(TXN) ? writes(operations, value) : puts(operations, f.equals(WRITE) ? Datum.of(value) : value);
+        Map<@Nullable String, List<Datum>> values =
+                f.equals(TXN) ? writes(operations, value) : puts(operations, f.equals(WRITE) ? Datum.of(value) : value);
         List<Recorded> beginning = new ArrayList<>();
         long[] place = {-2 * values.values().stream().mapToLong(List::size).sum()};
         values.forEach((object, each) -> each.forEach(one -> {
-            beginning.add(new Recorded(place[0], 0, PROCESS, f, object, one, Datum.NIL, Event.Type.OK, Datum.NIL, place[0], place[0] + 1, 0, 0));
+            beginning.add(new Recorded(
+                    place[0],
+                    0,
+                    PROCESS,
+                    f,
+                    object,
+                    one,
+                    Datum.NIL,
+                    Event.Type.OK,
+                    Datum.NIL,
+                    place[0],
+                    place[0] + 1,
+                    0,
+                    0));
             place[0] += 2;
         }));
         return beginning;
     }
 
     private static boolean writesMaps(List<Recorded> operations) {
-        return operations.stream().anyMatch(operation -> operation.answer().toString().contains("{"));
+        return operations.stream()
+                .anyMatch(operation -> operation.answer().toString().contains("{"));
     }
 
     static Datum value(String text) {
@@ -52,7 +68,9 @@ final class Beginning {
 
     private static Map<@Nullable String, List<Datum>> puts(List<Recorded> operations, Datum value) {
         Map<@Nullable String, List<Datum>> puts = new LinkedHashMap<>();
-        for (Recorded operation : operations) puts.putIfAbsent(operation.key(), value instanceof Datum.Items several ? several.items() : List.of(value));
+        for (Recorded operation : operations) {
+            puts.putIfAbsent(operation.key(), value instanceof Datum.Items several ? several.items() : List.of(value));
+        }
         return puts;
     }
 
@@ -64,7 +82,9 @@ final class Beginning {
             Set<Datum> ofObject = writes.computeIfAbsent(operation.key(), absent -> new LinkedHashSet<>());
             for (Datum part : operation.argument().itemsOrNone()) {
                 Datum key = part.items(3).get(1);
-                Datum held = value instanceof Datum.Fields each ? each.fields().getOrDefault(key.toString(), Datum.NIL) : value;
+                Datum held = value instanceof Datum.Fields each
+                        ? each.fields().getOrDefault(key.toString(), Datum.NIL)
+                        : value;
                 if (held != Datum.NIL) ofObject.add(Datum.of(Datum.of("w"), key, held));
             }
         }

@@ -33,9 +33,11 @@ final class ByteTokens {
     private final byte[] classes = new byte[256];
     /** The byte after the last one is {@link #END}, which ends every loop. */
     private final byte[] bytes = new byte[4 * EVENT_BYTES_MAX + 1];
+
     private final Numbering words = new Numbering();
     /** The codes of recent words of up to eight bytes, by the hash of those bytes. */
     private final long[] recentWords = new long[1 << RECENT_BITS];
+
     private final int[] recentCodes = new int[1 << RECENT_BITS];
     private int at;
     private int filled;

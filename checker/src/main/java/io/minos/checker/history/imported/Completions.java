@@ -28,7 +28,10 @@ final class Completions {
 
     /** The first that must have begun somewhere; what is of type info may be a note. */
     Optional<Line> first() {
-        return completions.stream().filter(completion -> completion.outcome() != Event.Type.INFO).findFirst().map(Completion::line);
+        return completions.stream()
+                .filter(completion -> completion.outcome() != Event.Type.INFO)
+                .findFirst()
+                .map(Completion::line);
     }
 
     /** Each with a place for both of its ends. */
@@ -44,9 +47,24 @@ final class Completions {
             long began = begun.get(completion.process());
             long ended = completion.outcome() == Event.Type.INFO ? Recorded.NEVER : place;
             Datum asked = completion.outcome() == Event.Type.OK ? Datum.NIL : line.value();
-            operations.add(new Recorded(began, line.line(), completion.process(), line.f(), line.key(), asked, line.value(),
-                    completion.outcome(), line.error(), began, ended, idleSinceNanos.getOrDefault(completion.process(), firstNanos),
-                    line.nanos(), line.node(), line.finalPhase(), null, line.annotations()));
+            operations.add(new Recorded(
+                    began,
+                    line.line(),
+                    completion.process(),
+                    line.f(),
+                    line.key(),
+                    asked,
+                    line.value(),
+                    completion.outcome(),
+                    line.error(),
+                    began,
+                    ended,
+                    idleSinceNanos.getOrDefault(completion.process(), firstNanos),
+                    line.nanos(),
+                    line.node(),
+                    line.finalPhase(),
+                    null,
+                    line.annotations()));
             idleSinceNanos.put(completion.process(), line.nanos());
             begun.put(completion.process(), place + 1);
             place += 2;

@@ -23,7 +23,8 @@ final class CompoundValues {
 
     /** Returns whether a write and a read of the model each have one value, which may look like a key with a value. */
     static boolean mayBePairs(String model) {
-        return List.of("register", "cas-register", "fifo-queue", "unordered-queue").contains(model);
+        return List.of("register", "cas-register", "fifo-queue", "unordered-queue")
+                .contains(model);
     }
 
     static Recording asTexts(Recording recording, String model) {
@@ -31,9 +32,12 @@ final class CompoundValues {
         for (Recorded operation : recording.operations()) {
             if (Accesses.needsArgument(operation)) values.inValue(operation.f(), operation.argument());
         }
-        return !values.found ? recording : recording.with(recording.each(operation -> operation.about(operation.key(),
-                values.inValue(operation.f(), operation.asked()),
-                values.inValue(operation.f(), operation.answered()))));
+        return !values.found
+                ? recording
+                : recording.with(recording.each(operation -> operation.about(
+                        operation.key(),
+                        values.inValue(operation.f(), operation.asked()),
+                        values.inValue(operation.f(), operation.answered()))));
     }
 
     /** Knows where the operations of each model have the object's values. */
@@ -44,8 +48,15 @@ final class CompoundValues {
             case "fifo-queue", "unordered-queue" -> text(value);
             case "set" -> f.equals("read") ? each(value, this::text) : text(value);
             case "multi-register", "rw-register" -> each(value, micro -> at(at(micro, 1, this::text), 2, this::text));
-            case "list-append" -> each(value, micro -> at(at(micro, 1, this::text), 2,
-                    held -> Accesses.isMicroRead(micro.itemsOrNone()) ? each(held, this::text) : text(held)));
+            case "list-append" ->
+                each(
+                        value,
+                        micro -> at(
+                                at(micro, 1, this::text),
+                                2,
+                                held -> Accesses.isMicroRead(micro.itemsOrNone())
+                                        ? each(held, this::text)
+                                        : text(held)));
             default -> value;
         };
     }
@@ -83,7 +94,8 @@ final class CompoundValues {
                     .collect(Collectors.joining(", ", "{", "}"));
         }
         String text = value.toString();
-        return value.equals(Datum.NIL) || BARE.matcher(text).matches() ? text
+        return value.equals(Datum.NIL) || BARE.matcher(text).matches()
+                ? text
                 : '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
     }
 }

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 public record DeclaredModel(String model, @Nullable String consistency) {
     /** Jepsen logs its command line at the beginning of jepsen.log. */
     private static final Pattern MAELSTROM_TEST = Pattern.compile("(?m)^lein run test (?=.*--bin[ =]).*$");
+
     private static final Pattern MAELSTROM_RUN = Pattern.compile(
             "/store/(echo|unique-ids|broadcast|g-set|g-counter|pn-counter|lin-kv|kafka)/\\d{8}T[^/]*/[^/]+$");
     private static final Pattern WORKLOAD = Pattern.compile(" (?:-w ?|--workload[ =])([\\w-]+)");
@@ -32,8 +33,8 @@ public record DeclaredModel(String model, @Nullable String consistency) {
         Matcher workload = WORKLOAD.matcher(command.group());
         Matcher consistency = CONSISTENCY.matcher(command.group());
         String model = workload.find() ? workload.group(1) : "lin-kv";
-        return Optional.of(new DeclaredModel(model, model.startsWith("txn-") && consistency.find()
-                ? consistency.group(1) : null));
+        return Optional.of(
+                new DeclaredModel(model, model.startsWith("txn-") && consistency.find() ? consistency.group(1) : null));
     }
 
     /** Transactions are left out, since the directory does not say which consistency model they were tested for. */

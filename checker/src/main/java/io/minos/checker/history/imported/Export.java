@@ -30,15 +30,25 @@ public final class Export {
 
     /** @param format {@link Format#EDN} or {@link Format#JSON} */
     public static void write(Recording recording, Format format, Appendable out) throws IOException {
-        if (format != Format.EDN && format != Format.JSON) throw new IllegalArgumentException("nothing is written as " + format);
+        if (format != Format.EDN && format != Format.JSON) {
+            throw new IllegalArgumentException("nothing is written as " + format);
+        }
         List<Event> events = new ArrayList<>();
         for (Recorded operation : recording.operations()) {
-            events.add(new Event(operation.invoked(), operation, "invoke", operation.invokedNanos(), operation.asked()));
-            events.add(new Event(operation.returned(), operation, operation.outcome().name().toLowerCase(Locale.ROOT), operation.returnedNanos(), operation.answer()));
+            events.add(
+                    new Event(operation.invoked(), operation, "invoke", operation.invokedNanos(), operation.asked()));
+            events.add(new Event(
+                    operation.returned(),
+                    operation,
+                    operation.outcome().name().toLowerCase(Locale.ROOT),
+                    operation.returnedNanos(),
+                    operation.answer()));
         }
         events.sort(Comparator.comparingLong(Event::place));
         Export export = new Export(format == Format.EDN);
-        for (int i = 0; i < events.size(); i++) out.append(export.event(i, events.get(i))).append('\n');
+        for (int i = 0; i < events.size(); i++) {
+            out.append(export.event(i, events.get(i))).append('\n');
+        }
     }
 
     private String event(int index, Event event) {
@@ -50,26 +60,46 @@ public final class Export {
         fields.put("type", word(event.type()));
         fields.put("process", value(Datum.of(operation.process())));
         fields.put("f", word(operation.f()));
-        fields.put("value", operation.f().equals("txn") ? transaction(value) : value(operation.key() == null ? value : Datum.of(Datum.of(operation.key()), value)));
+        fields.put(
+                "value",
+                operation.f().equals("txn")
+                        ? transaction(value)
+                        : value(operation.key() == null ? value : Datum.of(Datum.of(operation.key()), value)));
         if (operation.node() != null) fields.put("node", text(operation.node()));
         Map<String, Datum> annotations = operation.annotations().fieldsOrNone();
         if (operation.finalPhase() && !annotations.containsKey("seek-to-beginning?")) fields.put("final?", "true");
         annotations.forEach((name, annotation) -> fields.put(name, value(annotation)));
-        if (!operation.error().equals(Datum.NIL) && !event.type().equals("invoke")) fields.put("error", value(operation.error()));
-        return fields.entrySet().stream().map(field -> word(field.getKey()) + (edn ? " " : ":") + field.getValue()).collect(Collectors.joining(edn ? ", " : ",", "{", "}"));
+        if (!operation.error().equals(Datum.NIL) && !event.type().equals("invoke")) {
+            fields.put("error", value(operation.error()));
+        }
+        return fields.entrySet().stream()
+                .map(field -> word(field.getKey()) + (edn ? " " : ":") + field.getValue())
+                .collect(Collectors.joining(edn ? ", " : ",", "{", "}"));
     }
 
     /** Its parts begin with what they do, which is a keyword. */
     private String transaction(Datum value) {
         if (!(value instanceof Datum.Items parts)) return value(value);
-        return list(parts.items().stream().map(part -> part instanceof Datum.Items items && !items.items().isEmpty()
-                ? list(List.of(word(items.items().get(0).toString()), items.items().stream().skip(1).map(this::value).collect(Collectors.joining(edn ? " " : ",")))) : value(part)).toList());
+        return list(parts.items().stream()
+                .map(part -> part instanceof Datum.Items items && !items.items().isEmpty()
+                        ? list(List.of(
+                                word(items.items().get(0).toString()),
+                                items.items().stream()
+                                        .skip(1)
+                                        .map(this::value)
+                                        .collect(Collectors.joining(edn ? " " : ","))))
+                        : value(part))
+                .toList());
     }
 
     private String value(Datum value) {
-        if (value instanceof Datum.Items items) return list(items.items().stream().map(this::value).toList());
+        if (value instanceof Datum.Items items) {
+            return list(items.items().stream().map(this::value).toList());
+        }
         if (value instanceof Datum.Fields fields) {
-            return fields.fields().entrySet().stream().map(field -> (edn ? value(Datum.of(field.getKey())) + " " : text(field.getKey()) + ":") + value(field.getValue()))
+            return fields.fields().entrySet().stream()
+                    .map(field -> (edn ? value(Datum.of(field.getKey())) + " " : text(field.getKey()) + ":")
+                            + value(field.getValue()))
                     .collect(Collectors.joining(edn ? ", " : ",", "{", "}"));
         }
         if (value instanceof Datum.Nil) return edn ? "nil" : "null";

@@ -27,16 +27,19 @@ public record FinalReadSelection(List<Recorded> reads, List<String> missing) {
      *     in Maelstrom's workloads, or only the last read of all
      */
     public static FinalReadSelection of(Recording object, boolean everyProcess) {
-        long quiet = object.operations().stream().filter(operation -> operation.ok() && Accesses.writes(operation))
-                .mapToLong(Recorded::returned).max().orElse(Long.MIN_VALUE);
+        long quiet = object.operations().stream()
+                .filter(operation -> operation.ok() && Accesses.writes(operation))
+                .mapToLong(Recorded::returned)
+                .max()
+                .orElse(Long.MIN_VALUE);
         boolean marked = object.operations().stream().anyMatch(Recorded::finalPhase);
         List<Recorded> attempts = object.operations().stream()
                 .filter(read -> read.f().equals("read") && read.invoked() > quiet && (read.finalPhase() || !marked))
                 .toList();
         List<Recorded> answered = attempts.stream().filter(Recorded::ok).toList();
         if (answered.isEmpty()) {
-            return new FinalReadSelection(List.of(),
-                    List.of("there is no final read: none began after the last write and succeeded"));
+            return new FinalReadSelection(
+                    List.of(), List.of("there is no final read: none began after the last write and succeeded"));
         } else if (!object.nodes().isEmpty()) {
             Map<String, Recorded> last = lastBy(answered, read -> String.valueOf(read.node()));
             return new FinalReadSelection(List.copyOf(last.values()), unread(object.nodes(), last.keySet()));
@@ -49,7 +52,8 @@ public record FinalReadSelection(List<Recorded> reads, List<String> missing) {
 
     /** Returns a sentence that names the nodes without a final read; none if all have one. */
     public static List<String> unread(List<String> nodes, Set<String> read) {
-        List<String> unread = nodes.stream().filter(node -> !read.contains(node)).toList();
+        List<String> unread =
+                nodes.stream().filter(node -> !read.contains(node)).toList();
         return unread.isEmpty() ? List.of() : List.of("there is no final read of " + String.join(", ", unread));
     }
 
@@ -65,9 +69,13 @@ public record FinalReadSelection(List<Recorded> reads, List<String> missing) {
         for (Recorded operation : object.operations()) {
             firstInvoked.putIfAbsent(operation.process(), operation.invoked());
         }
-        long newest = last.stream().filter(Recorded::ok).mapToLong(read -> firstInvoked.get(read.process())).max()
+        long newest = last.stream()
+                .filter(Recorded::ok)
+                .mapToLong(read -> firstInvoked.get(read.process()))
+                .max()
                 .orElse(Long.MIN_VALUE);
-        return last.stream().filter(read -> read.failed() || !read.ok() && newest < read.invoked())
+        return last.stream()
+                .filter(read -> read.failed() || !read.ok() && newest < read.invoked())
                 .map(read -> "the final read of process " + read.process() + " (#" + read.index() + ") did not succeed")
                 .toList();
     }

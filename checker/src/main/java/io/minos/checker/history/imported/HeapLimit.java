@@ -7,6 +7,7 @@ import java.lang.management.MemoryType;
 public final class HeapLimit {
     /** Judging a history needs about as much memory again as holding it. */
     private static final double LIVE_SHARE_MAX = 0.5;
+
     private static final double COLLECT_AT_SHARE = 0.55;
 
     private HeapLimit() {}
@@ -34,6 +35,7 @@ public final class HeapLimit {
     private static long tenured() {
         return ManagementFactory.getMemoryPoolMXBeans().stream()
                 .filter(pool -> pool.getType() == MemoryType.HEAP && pool.isUsageThresholdSupported())
-                .mapToLong(pool -> pool.getUsage().getUsed()).sum();
+                .mapToLong(pool -> pool.getUsage().getUsed())
+                .sum();
     }
 }

@@ -16,13 +16,16 @@ final class IndependentKeys {
      * have no key are then refused with their own lines, and a store's wrong responses do not hide the keys.
      */
     static boolean areUsed(List<Recorded> operations) {
-        long requests = operations.stream().filter(operation -> !operation.asked().equals(Datum.NIL)).count();
+        long requests = operations.stream()
+                .filter(operation -> !operation.asked().equals(Datum.NIL))
+                .count();
         long keyed = operations.stream().filter(IndependentKeys::hasKey).count();
         if (keyed == operations.size()) return keyed > 0;
         boolean registers = operations.stream().map(Recorded::f).allMatch(Set.of("read", "write", "cas")::contains);
-        long keyedRequests = operations.stream().filter(IndependentKeys::requestHasKey).count();
-        return requests == operations.size() && (keyedRequests == requests && 2 * keyed >= requests
-                || registers && 2 * keyedRequests > requests);
+        long keyedRequests =
+                operations.stream().filter(IndependentKeys::requestHasKey).count();
+        return requests == operations.size()
+                && (keyedRequests == requests && 2 * keyed >= requests || registers && 2 * keyedRequests > requests);
     }
 
     /**
@@ -30,10 +33,13 @@ final class IndependentKeys {
      * have their values in their invocations, the reads have none, and nothing else speaks for keys.
      */
     static boolean areMissingInReads(List<Recorded> operations) {
-        return operations.stream().allMatch(operation -> Accesses.reads(operation)
-                        ? operation.asked().equals(Datum.NIL) && !endsWithNil(operation.answered())
-                        : !operation.asked().equals(Datum.NIL) && !operation.f().equals("cas"))
-                && operations.stream().anyMatch(Accesses::reads) && operations.stream().anyMatch(Accesses::writes)
+        return operations.stream()
+                        .allMatch(operation -> Accesses.reads(operation)
+                                ? operation.asked().equals(Datum.NIL) && !endsWithNil(operation.answered())
+                                : !operation.asked().equals(Datum.NIL)
+                                        && !operation.f().equals("cas"))
+                && operations.stream().anyMatch(Accesses::reads)
+                && operations.stream().anyMatch(Accesses::writes)
                 && areUsed(operations);
     }
 
@@ -53,15 +59,20 @@ final class IndependentKeys {
     }
 
     private static boolean isPair(Datum value) {
-        return value instanceof Datum.Items pair && pair.items().size() == 2
+        return value instanceof Datum.Items pair
+                && pair.items().size() == 2
                 && pair.items().get(0) instanceof Datum.Scalar;
     }
 
     private static Datum paired(Recorded operation, Datum value) {
-        if (!operation.f().equals("cas") || !(value instanceof Datum.Items triple) || triple.items().size() != 3) {
+        if (!operation.f().equals("cas")
+                || !(value instanceof Datum.Items triple)
+                || triple.items().size() != 3) {
             return value;
         }
-        return Datum.of(triple.items().get(0), Datum.of(triple.items().get(1), triple.items().get(2)));
+        return Datum.of(
+                triple.items().get(0),
+                Datum.of(triple.items().get(1), triple.items().get(2)));
     }
 
     /** @throws IllegalArgumentException if the request has no key */
@@ -76,8 +87,10 @@ final class IndependentKeys {
         Datum response = operation.ok() ? paired(operation, operation.answered()) : Datum.NIL;
         if (!isPair(response)) return operation.about(key.toString(), request.get(1), response);
         Datum responseKey = response.items(2).get(0);
-        Recorded keyed = operation.about(key.toString(), request.get(1), response.items(2).get(1));
-        return responseKey.equals(key) ? keyed
+        Recorded keyed = operation.about(
+                key.toString(), request.get(1), response.items(2).get(1));
+        return responseKey.equals(key)
+                ? keyed
                 : keyed.withMalformedResponse("it is for key " + responseKey + ", not " + key);
     }
 }

@@ -27,11 +27,24 @@ final class JepsenEvents {
             String process = event.field("process").text();
             if (NEMESIS.equals(process)) {
                 String time = event.field("time").toString();
-                pairs.nemesis(time.matches("\\d{1,18}") ? Long.parseLong(time) : 0, event.field("f").toString(), event.field("value").toString());
+                pairs.nemesis(
+                        time.matches("\\d{1,18}") ? Long.parseLong(time) : 0,
+                        event.field("f").toString(),
+                        event.field("value").toString());
                 return;
             }
-            pairs.acceptTimed(new Line(line, event.field("index").number(-1), process, need(event, "type"), f(event), event.field("key").text(), event.field("value"), event.field("error"),
-                    event.field("time").number(0), event.field("node") instanceof Datum.Scalar node ? node.text() : null, isFinal(event),
+            pairs.acceptTimed(new Line(
+                    line,
+                    event.field("index").number(-1),
+                    process,
+                    need(event, "type"),
+                    f(event),
+                    event.field("key").text(),
+                    event.field("value"),
+                    event.field("error"),
+                    event.field("time").number(0),
+                    event.field("node") instanceof Datum.Scalar node ? node.text() : null,
+                    isFinal(event),
                     annotations(event)));
         } catch (IllegalArgumentException e) {
             throw pairs.wrong(line, e.getMessage());
@@ -40,7 +53,9 @@ final class JepsenEvents {
 
     /** Maelstrom marks final reads; Jepsen's Kafka workload rewinds a consumer before its final polls. */
     private static boolean isFinal(Datum event) {
-        return TRUE.equals(event.field("final?")) || TRUE.equals(event.field("final")) || TRUE.equals(event.field("seek-to-beginning?"));
+        return TRUE.equals(event.field("final?"))
+                || TRUE.equals(event.field("final"))
+                || TRUE.equals(event.field("seek-to-beginning?"));
     }
 
     private static Datum annotations(Datum event) {
@@ -52,7 +67,9 @@ final class JepsenEvents {
     }
 
     private static String f(Datum event) {
-        return event.field("f").equals(Datum.NIL) && event.field("value") instanceof Datum.Items ? ONLY_F : need(event, "f");
+        return event.field("f").equals(Datum.NIL) && event.field("value") instanceof Datum.Items
+                ? ONLY_F
+                : need(event, "f");
     }
 
     private static String need(Datum event, String field) {

@@ -16,7 +16,11 @@ import java.util.TreeMap;
 
 /** Events as JSON, in one array or one after the other: Jepsen's as elle-cli reads them, or the operations of a report of etcd's robustness tests. */
 final class JsonHistory {
-    private static final JsonFactory JSON = JsonFactory.builder().streamReadConstraints(StreamReadConstraints.builder().maxNestingDepth(BoundedText.DEPTH_MAX).build()).build();
+    private static final JsonFactory JSON = JsonFactory.builder()
+            .streamReadConstraints(StreamReadConstraints.builder()
+                    .maxNestingDepth(BoundedText.DEPTH_MAX)
+                    .build())
+            .build();
 
     /** Takes each object of the file. */
     interface Events {
@@ -45,12 +49,26 @@ final class JsonHistory {
                     inEvent = false;
                     text.eventEnded();
                 }
-                if (json.nextToken() != null) throw pairs.wrong(titles + json.currentTokenLocation().getLineNr(), "there is more after the end of the history");
+                if (json.nextToken() != null) {
+                    throw pairs.wrong(
+                            titles + json.currentTokenLocation().getLineNr(),
+                            "there is more after the end of the history");
+                }
             } catch (StreamConstraintsException e) {
-                throw pairs.wrong(begun, e.getOriginalMessage().equals(BoundedText.TOO_MANY_VALUES) ? BoundedText.TOO_MANY_VALUES : "this event is nested too deep, or a value in it is too long");
+                throw pairs.wrong(
+                        begun,
+                        e.getOriginalMessage().equals(BoundedText.TOO_MANY_VALUES)
+                                ? BoundedText.TOO_MANY_VALUES
+                                : "this event is nested too deep, or a value in it is too long");
             } catch (JsonProcessingException e) {
-                boolean unfinished = e.getOriginalMessage().startsWith("Unexpected end-of-input") || isCutOffLiteral(e) && text.isCutOffIn(begun);
-                if (!unfinished) throw pairs.wrong(titles + e.getLocation().getLineNr(), "this is broken JSON, at character " + e.getLocation().getColumnNr());
+                boolean unfinished = e.getOriginalMessage().startsWith("Unexpected end-of-input")
+                        || isCutOffLiteral(e) && text.isCutOffIn(begun);
+                if (!unfinished) {
+                    throw pairs.wrong(
+                            titles + e.getLocation().getLineNr(),
+                            "this is broken JSON, at character "
+                                    + e.getLocation().getColumnNr());
+                }
                 if (inEvent && !text.isCutOffIn(begun)) throw pairs.wrong(begun, "what begins here has no end");
                 pairs.cutOff(inEvent ? "an event has no end" : "] is missing");
             }
@@ -59,12 +77,15 @@ final class JsonHistory {
 
     /** The parser takes the beginning of null, true, false or a fraction for a wrong one, even where the file ends. */
     private static boolean isCutOffLiteral(JsonProcessingException e) {
-        return e.getOriginalMessage().matches("(?s)Unrecognized token '(n|nu|nul|t|tr|tru|f|fa|fal|fals)'.*|.*in numeric value.*");
+        return e.getOriginalMessage()
+                .matches("(?s)Unrecognized token '(n|nu|nul|t|tr|tru|f|fa|fal|fals)'.*|.*in numeric value.*");
     }
 
     /** The value that the parser is at; after it, the parser is at its end. */
     private Datum datum() throws IOException {
-        if (++values > BoundedText.VALUES_PER_EVENT_MAX) throw new StreamConstraintsException(BoundedText.TOO_MANY_VALUES);
+        if (++values > BoundedText.VALUES_PER_EVENT_MAX) {
+            throw new StreamConstraintsException(BoundedText.TOO_MANY_VALUES);
+        }
         if (json.currentToken() == JsonToken.VALUE_NULL) return Datum.NIL;
         if (json.currentToken() == JsonToken.START_ARRAY) {
             List<Datum> items = new ArrayList<>();

@@ -2,7 +2,6 @@ package io.minos.checker.history.imported;
 
 import static io.minos.checker.history.imported.ByteTokens.require;
 
-import io.minos.checker.history.F;
 import io.minos.checker.history.txn.PairMap;
 import io.minos.checker.history.txn.Txns;
 import java.io.IOException;
@@ -22,8 +21,25 @@ import java.util.function.Consumer;
 final class PlainEvents {
     /** The words that mean something, in the order of their codes. */
     enum Word {
-        TYPE, F, VALUE, PROCESS, INDEX, TIME, NODE, KEY, FINAL,
-        INVOKE, OK, FAIL, INFO, TXN, NEMESIS, R, W, APPEND, TRUE;
+        TYPE,
+        F,
+        VALUE,
+        PROCESS,
+        INDEX,
+        TIME,
+        NODE,
+        KEY,
+        FINAL,
+        INVOKE,
+        OK,
+        FAIL,
+        INFO,
+        TXN,
+        NEMESIS,
+        R,
+        W,
+        APPEND,
+        TRUE;
 
         final int code = ByteTokens.FIRST_WORD + ordinal();
     }
@@ -49,6 +65,7 @@ final class PlainEvents {
     final ByteTokens tokens;
     /** Whether there were keys without quotes, and with them. */
     private final boolean[] keySpellings = new boolean[2];
+
     private final boolean[] valueSpellings = new boolean[2];
     private final boolean lists;
     private final PairMap processes = new PairMap(0);
@@ -150,7 +167,9 @@ final class PlainEvents {
             add(0);
             int close = tokens.opens();
             require(close != ByteTokens.END || tokens.scalar() == ByteTokens.NIL);
-            while (close != ByteTokens.END && !tokens.takes(close)) require(add(scalar(valueSpellings)) != ByteTokens.NIL);
+            while (close != ByteTokens.END && !tokens.takes(close)) {
+                require(add(scalar(valueSpellings)) != ByteTokens.NIL);
+            }
             micros[count] = length - count - 1;
         } else {
             require(add(scalar(valueSpellings)) != ByteTokens.NIL || !lists);
@@ -166,7 +185,9 @@ final class PlainEvents {
 
     private void pair() {
         int process = field(Word.PROCESS);
-        require(eventIndex > index && process != ByteTokens.NIL && field(Word.KEY) == ByteTokens.NIL
+        require(eventIndex > index
+                && process != ByteTokens.NIL
+                && field(Word.KEY) == ByteTokens.NIL
                 && (field(Word.F) == Word.TXN.code || (field(Word.F) == ByteTokens.NIL && length >= 0)));
         index = eventIndex;
         nanos = Math.max(nanos, eventNanos);
@@ -208,7 +229,9 @@ final class PlainEvents {
         if (type == Word.FAIL.code) return;
         int at = 0;
         for (int asked = 0; asked < txn.micros.length; asked = next(txn.micros, asked)) {
-            require(at < length && micros[at] == txn.micros[asked] && micros[at + 1] == txn.micros[asked + 1]
+            require(at < length
+                    && micros[at] == txn.micros[asked]
+                    && micros[at + 1] == txn.micros[asked + 1]
                     && (micros[at] == Word.R.code || micros[at + 2] == txn.micros[asked + 2]));
             at = next(micros, at);
         }

@@ -57,6 +57,8 @@ public final class Refusals {
     private static String error(Recorded failed) {
         if (!failed.error().equals(Datum.NIL)) return failed.error().toString();
         boolean inPlaceOfValue = failed.asked() instanceof Datum.Items && failed.answered() instanceof Datum.Scalar;
-        return inPlaceOfValue && !failed.answered().equals(Datum.of("false")) ? failed.answered().toString() : "";
+        return inPlaceOfValue && !failed.answered().equals(Datum.of("false"))
+                ? failed.answered().toString()
+                : "";
     }
 }

@@ -51,7 +51,8 @@ public final class TxnFile {
     /** Returns empty if the file is for the general reader. */
     public static Optional<TxnFile> read(Path file, Format format, boolean lists) {
         try {
-            return format == Format.EDN || format == Format.JSON ? Optional.of(new TxnFile(file, format, lists))
+            return format == Format.EDN || format == Format.JSON
+                    ? Optional.of(new TxnFile(file, format, lists))
                     : Optional.empty();
         } catch (ByteTokens.NotPlain | IOException e) {
             return Optional.empty();
@@ -112,15 +113,31 @@ public final class TxnFile {
         List<Datum> asked = new ArrayList<>();
         List<Datum> answered = new ArrayList<>();
         for (int at = 0; at < txn.micros.length; at = events.next(txn.micros, at)) {
-            List<Datum> all = Arrays.stream(txn.micros, at, events.next(txn.micros, at)).mapToObj(datum).toList();
+            List<Datum> all = Arrays.stream(txn.micros, at, events.next(txn.micros, at))
+                    .mapToObj(datum)
+                    .toList();
             boolean reads = txn.micros[at] == PlainEvents.Word.R.code;
             asked.add(Datum.of(all.get(0), all.get(1), reads ? Datum.NIL : all.get(2)));
-            answered.add(Datum.of(all.get(0), all.get(1),
-                    reads && lists ? new Datum.Items(all.subList(3, all.size())) : all.get(2)));
+            answered.add(Datum.of(
+                    all.get(0), all.get(1), reads && lists ? new Datum.Items(all.subList(3, all.size())) : all.get(2)));
         }
-        return new Recorded(txn.invoked, 0, events.tokens.text(txn.process), "txn", null, new Datum.Items(asked),
-                new Datum.Items(answered), Event.Type.valueOf(txn.outcome.name()), Datum.NIL, txn.invoked, txn.returned,
-                txn.invokedNanos, txn.returnedNanos, datum.apply(txn.node).text(), txn.isFinal, null);
+        return new Recorded(
+                txn.invoked,
+                0,
+                events.tokens.text(txn.process),
+                "txn",
+                null,
+                new Datum.Items(asked),
+                new Datum.Items(answered),
+                Event.Type.valueOf(txn.outcome.name()),
+                Datum.NIL,
+                txn.invoked,
+                txn.returned,
+                txn.invokedNanos,
+                txn.returnedNanos,
+                datum.apply(txn.node).text(),
+                txn.isFinal,
+                null);
     }
 
     /** Numbers codes from 0 on, because keys and processes are indices of arrays. */

@@ -8,7 +8,9 @@ public final class Words {
 
     /** @throws IllegalArgumentException in one line, if it is another operation */
     public static void only(Recorded operation, String f) {
-        if (!operation.f().equals(f)) throw new IllegalArgumentException(operation.f() + " is not an operation of this model");
+        if (!operation.f().equals(f)) {
+            throw new IllegalArgumentException(operation.f() + " is not an operation of this model");
+        }
     }
 
     /** @throws IllegalArgumentException if it is no whole number */

@@ -19,10 +19,16 @@ import java.util.stream.Stream;
 public record DroppedChange(String node, Kind kind, String path, String to, long firstByte, long count) {
     /** So many entries of a node name their files. The older ones are only counted, by kind. */
     public static final int LISTED_MAX = 1_000;
+
     public static final String OTHER_FILES = "*";
 
     public enum Kind {
-        CREATION, RENAME, REMOVAL, WRITE, RESIZE, ATTRIBUTE,
+        CREATION,
+        RENAME,
+        REMOVAL,
+        WRITE,
+        RESIZE,
+        ATTRIBUTE,
         /** A real file system has lost power, and does not tell what it has dropped. */
         UNKNOWN;
 
@@ -31,7 +37,10 @@ public record DroppedChange(String node, Kind kind, String path, String to, long
         }
 
         static Kind named(String text) {
-            return Stream.of(values()).filter(kind -> kind.text().equals(text)).findFirst().orElse(UNKNOWN);
+            return Stream.of(values())
+                    .filter(kind -> kind.text().equals(text))
+                    .findFirst()
+                    .orElse(UNKNOWN);
         }
     }
 
@@ -55,10 +64,23 @@ public record DroppedChange(String node, Kind kind, String path, String to, long
         Map<List<Object>, DroppedChange> entries = new LinkedHashMap<>();
         for (DroppedChange one : changes) {
             boolean isListed = entries.size() < LISTED_MAX || entries.containsKey(List.of(one.kind, one.path, one.to));
-            var entry = new DroppedChange(node, one.kind, isListed ? one.path : OTHER_FILES, isListed ? one.to : "",
-                    one.firstByte, one.count);
-            entries.merge(List.of(entry.kind, entry.path, entry.to), entry, (sum, next) -> new DroppedChange(node,
-                    sum.kind, sum.path, sum.to, Math.min(sum.firstByte, next.firstByte), sum.count + next.count));
+            var entry = new DroppedChange(
+                    node,
+                    one.kind,
+                    isListed ? one.path : OTHER_FILES,
+                    isListed ? one.to : "",
+                    one.firstByte,
+                    one.count);
+            entries.merge(
+                    List.of(entry.kind, entry.path, entry.to),
+                    entry,
+                    (sum, next) -> new DroppedChange(
+                            node,
+                            sum.kind,
+                            sum.path,
+                            sum.to,
+                            Math.min(sum.firstByte, next.firstByte),
+                            sum.count + next.count));
         }
         return List.copyOf(entries.values());
     }
@@ -70,7 +92,12 @@ public record DroppedChange(String node, Kind kind, String path, String to, long
     }
 
     static DroppedChange read(String node, JsonNode entry) {
-        return new DroppedChange(node, Kind.named(entry.path("change").asText()), entry.path("path").asText(),
-                entry.path("to").asText(), entry.path("firstByte").asLong(), entry.path("count").asLong(1));
+        return new DroppedChange(
+                node,
+                Kind.named(entry.path("change").asText()),
+                entry.path("path").asText(),
+                entry.path("to").asText(),
+                entry.path("firstByte").asLong(),
+                entry.path("count").asLong(1));
     }
 }

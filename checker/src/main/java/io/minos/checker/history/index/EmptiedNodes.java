@@ -21,8 +21,11 @@ public final class EmptiedNodes {
         for (RecordedFault fault : EventIndex.of(history).faults(FaultTrait.DAMAGES_FILES)) {
             if (!fault.wasInjected() || fault.leftDamage()) continue;
             for (String node : fault.targets()) {
-                boolean joined = history.operations().stream().anyMatch(one -> one.ok() && node.equals(one.answeredBy())
-                        && one.invokedNanos() > fault.healedNanos() && one.effects().isWrite());
+                boolean joined = history.operations().stream()
+                        .anyMatch(one -> one.ok()
+                                && node.equals(one.answeredBy())
+                                && one.invokedNanos() > fault.healedNanos()
+                                && one.effects().isWrite());
                 if (!joined || RunHeader.hasClientRouting(history)) emptied.putIfAbsent(node, fault.injectedNanos());
             }
         }

@@ -25,7 +25,6 @@ public final class EventIndex {
     /** The id of a kill that belongs to the ageing of a store begins with this. */
     public static final String AGEING = "ageing-";
 
-
     private final Map<String, RecordedFault> faults = new LinkedHashMap<>();
     private final List<FaultRecord> neverInjected = new ArrayList<>();
     private final List<NodeExit> exits = new ArrayList<>();
@@ -46,17 +45,27 @@ public final class EventIndex {
     public static Optional<History> withUnconfirmedFailed(History history) {
         if (of(history).faults(Stage.UNCONFIRMED).isEmpty()) return Optional.empty();
         // The assumption is in the events, so that it also holds in the parts that checks cut from the history.
-        List<Event> events = history.events().stream().map(event ->
-                event.f().equals(F.FAULT_HEALED) && event.value() instanceof ObjectNode value
-                        ? new Event(event.index(), event.timeNanos(), event.process(), event.node(), event.type(),
-                                event.f(), value.deepCopy().put(RecordedFault.ASSUMED_FAILED, true), null, null)
-                        : event).toList();
+        List<Event> events = history.events().stream()
+                .map(event -> event.f().equals(F.FAULT_HEALED) && event.value() instanceof ObjectNode value
+                        ? new Event(
+                                event.index(),
+                                event.timeNanos(),
+                                event.process(),
+                                event.node(),
+                                event.type(),
+                                event.f(),
+                                value.deepCopy().put(RecordedFault.ASSUMED_FAILED, true),
+                                null,
+                                null)
+                        : event)
+                .toList();
         return Optional.of(history.with(events));
     }
 
     /** Takes the next event of a history. */
     public void observe(Event event) {
-        boolean isNote = event.process().equals(Event.NEMESIS) || event.process().equals(Event.RUNNER);
+        boolean isNote =
+                event.process().equals(Event.NEMESIS) || event.process().equals(Event.RUNNER);
         JsonNode value = isNote ? event.value() : null;
         if (value == null) return;
         String id = value.path("id").asText();
@@ -66,14 +75,23 @@ public final class EventIndex {
             case F.FAULT_INJECT -> faults.put(id, new RecordedFault(id, event.timeNanos(), value));
             case F.FAULT_MISSED -> {
                 long nanos = event.timeNanos();
-                neverInjected.add(new FaultRecord("missed-" + (neverInjected.size() + 1), value.path("kind").asText(),
-                        List.of(), RecordedFault.parameters(value), nanos, nanos, false,
-                        List.of(value.path("reason").asText()), value.path("when").textValue(), true));
+                neverInjected.add(new FaultRecord(
+                        "missed-" + (neverInjected.size() + 1),
+                        value.path("kind").asText(),
+                        List.of(),
+                        RecordedFault.parameters(value),
+                        nanos,
+                        nanos,
+                        false,
+                        List.of(value.path("reason").asText()),
+                        value.path("when").textValue(),
+                        true));
             }
-            default -> fault(id).ifPresent(fault -> {
-                fault.observe(event, value);
-                if (overdueNanos == null && fault.hasFailedHeal()) overdueNanos = fault.healBeganNanos();
-            });
+            default ->
+                fault(id).ifPresent(fault -> {
+                    fault.observe(event, value);
+                    if (overdueNanos == null && fault.hasFailedHeal()) overdueNanos = fault.healBeganNanos();
+                });
         }
     }
 
@@ -83,8 +101,13 @@ public final class EventIndex {
             startsNanos.put(node, event.timeNanos());
             faults.values().forEach(fault -> fault.observeStart(node));
         } else if (value.path("state").asText().equals("exited")) {
-            var exit = new NodeExit(node, event.index(), startsNanos.getOrDefault(node, Long.MIN_VALUE),
-                    event.timeNanos(), ExitFacts.read(value), value.path(NodeExit.LOGGED).asText(""),
+            var exit = new NodeExit(
+                    node,
+                    event.index(),
+                    startsNanos.getOrDefault(node, Long.MIN_VALUE),
+                    event.timeNanos(),
+                    ExitFacts.read(value),
+                    value.path(NodeExit.LOGGED).asText(""),
                     RestartFacts.read(value));
             exits.add(exit);
             faults.values().forEach(fault -> fault.observeExit(exit));
@@ -102,7 +125,9 @@ public final class EventIndex {
 
     /** Returns the faults without the kills that have aged the store, which excuse a crash and are no evidence. */
     public List<RecordedFault> faultsAfterAgeing() {
-        return faults.values().stream().filter(fault -> !fault.id().startsWith(AGEING)).toList();
+        return faults.values().stream()
+                .filter(fault -> !fault.id().startsWith(AGEING))
+                .toList();
     }
 
     /** Returns the faults as a judgement lists them. */
@@ -112,8 +137,9 @@ public final class EventIndex {
 
     /** Returns whether an experiment gave up its first fault, because the cluster did not reach its steady state. */
     public static boolean wasNeverSteady(History history) {
-        return history.notes(F.STEADY_STATE).stream().map(Event::value)
-                .anyMatch(wait -> wait != null && !wait.path("reached").asBoolean(true))
+        return history.notes(F.STEADY_STATE).stream()
+                        .map(Event::value)
+                        .anyMatch(wait -> wait != null && !wait.path("reached").asBoolean(true))
                 && of(history).faultsAfterAgeing().stream().noneMatch(RecordedFault::wasInjected);
     }
 
@@ -132,8 +158,12 @@ public final class EventIndex {
     /** Returns the faults that have hit the node. A node that is not in the header was added by a fault. */
     public List<RecordedFault> faultsOf(String node) {
         boolean added = !header().nodes().contains(node) && !header().backends().contains(node);
-        return faults.values().stream().filter(fault -> !fault.targets().isEmpty()
-                && (fault.has(FaultTrait.ADDS_NODE) ? added : fault.targets().contains(node))).toList();
+        return faults.values().stream()
+                .filter(fault -> !fault.targets().isEmpty()
+                        && (fault.has(FaultTrait.ADDS_NODE)
+                                ? added
+                                : fault.targets().contains(node)))
+                .toList();
     }
 
     /** Returns the optional faults that were never injected, which {@link #faults()} omits. */
@@ -145,12 +175,17 @@ public final class EventIndex {
     public boolean endsFault(Event note) {
         JsonNode value = note.f().equals(F.FAULT_HEALED) ? note.value() : null;
         return value != null
-                && fault(value.path("id").asText()).filter(fault -> fault.stage() == Stage.UNHEALED).isEmpty();
+                && fault(value.path("id").asText())
+                        .filter(fault -> fault.stage() == Stage.UNHEALED)
+                        .isEmpty();
     }
 
     /** Returns when the last fault was healed: 0 without faults, and {@link Long#MAX_VALUE} if one never was. */
     public long allHealedNanos() {
-        return faults.values().stream().filter(RecordedFault::wasInjected).mapToLong(RecordedFault::healedNanos).max()
+        return faults.values().stream()
+                .filter(RecordedFault::wasInjected)
+                .mapToLong(RecordedFault::healedNanos)
+                .max()
                 .orElse(0);
     }
 

@@ -13,8 +13,8 @@ import java.util.Set;
  * @param error of a failed heal, without the name of the step; empty if the detail says no more than that
  * @param dropped what a power cut has taken from that node, newest first
  */
-public record EvidenceFacts(EvidenceKind kind, String node, Set<FaultTrait> traits, String error,
-        List<DroppedChange> dropped) {
+public record EvidenceFacts(
+        EvidenceKind kind, String node, Set<FaultTrait> traits, String error, List<DroppedChange> dropped) {
 
     public static final EvidenceFacts NONE = of(EvidenceKind.OTHER);
 
@@ -56,8 +56,14 @@ public record EvidenceFacts(EvidenceKind kind, String node, Set<FaultTrait> trai
     static EvidenceFacts read(JsonNode evidence) {
         String node = evidence.path("node").asText();
         if (node.isEmpty() && evidence.path("what").asText().equals("disk")) return OlderHistories.evidence(evidence);
-        return new EvidenceFacts(EvidenceKind.named(evidence.path("kind").asText()), node, FaultTrait.read(evidence),
+        return new EvidenceFacts(
+                EvidenceKind.named(evidence.path("kind").asText()),
+                node,
+                FaultTrait.read(evidence),
                 evidence.path("error").asText(),
-                evidence.path("dropped").valueStream().map(entry -> DroppedChange.read(node, entry)).toList());
+                evidence.path("dropped")
+                        .valueStream()
+                        .map(entry -> DroppedChange.read(node, entry))
+                        .toList());
     }
 }

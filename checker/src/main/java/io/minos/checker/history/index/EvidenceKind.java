@@ -39,6 +39,9 @@ public enum EvidenceKind {
 
     /** Returns {@link #OTHER} for a kind of a later version. */
     static EvidenceKind named(String text) {
-        return Stream.of(values()).filter(kind -> kind.text().equals(text)).findFirst().orElse(OTHER);
+        return Stream.of(values())
+                .filter(kind -> kind.text().equals(text))
+                .findFirst()
+                .orElse(OTHER);
     }
 }

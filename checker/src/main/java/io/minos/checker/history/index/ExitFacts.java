@@ -14,8 +14,9 @@ import java.util.Optional;
  */
 public record ExitFacts(boolean requested, int status, String signal) {
 
-    private static final Map<Integer, String> SIGNALS = Map.of(132, "SIGILL", 134, "SIGABRT", 135, "SIGBUS",
-            136, "SIGFPE", 137, "SIGKILL", 139, "SIGSEGV", 143, "SIGTERM");
+    private static final Map<Integer, String> SIGNALS = Map.of(
+            132, "SIGILL", 134, "SIGABRT", 135, "SIGBUS", 136, "SIGFPE", 137, "SIGKILL", 139, "SIGSEGV", 143,
+            "SIGTERM");
 
     public static ExitFacts of(boolean requested, int status) {
         return new ExitFacts(requested, status, SIGNALS.getOrDefault(status, ""));
@@ -23,8 +24,10 @@ public record ExitFacts(boolean requested, int status, String signal) {
 
     /** Adds the state, these fields, and a {@code detail} that says the same to people and to earlier versions. */
     public ObjectNode writeTo(ObjectNode state) {
-        state.put("state", "exited").put("detail", (requested ? "wanted" : "unexpected") + ", exit status " + status)
-                .put("requested", requested).put("status", status);
+        state.put("state", "exited")
+                .put("detail", (requested ? "wanted" : "unexpected") + ", exit status " + status)
+                .put("requested", requested)
+                .put("status", status);
         return signal.isEmpty() ? state : state.put("signal", signal);
     }
 
@@ -35,7 +38,11 @@ public record ExitFacts(boolean requested, int status, String signal) {
 
     static Optional<ExitFacts> read(JsonNode state) {
         if (!state.has("status")) return OlderHistories.exit(state);
-        return state.get("status").isNull() ? Optional.empty() : Optional.of(new ExitFacts(
-                state.path("requested").asBoolean(), state.path("status").asInt(), state.path("signal").asText("")));
+        return state.get("status").isNull()
+                ? Optional.empty()
+                : Optional.of(new ExitFacts(
+                        state.path("requested").asBoolean(),
+                        state.path("status").asInt(),
+                        state.path("signal").asText("")));
     }
 }

@@ -39,7 +39,8 @@ public record FaultFacts(Set<FaultTrait> traits, List<String> amountsTo) {
         if (!injection.has(FaultTrait.FIELD)) {
             return OlderHistories.fault(injection.path("kind").asText(), RecordedFault.parameters(injection));
         }
-        List<String> kinds = injection.path(AMOUNTS_TO).valueStream().map(JsonNode::asText).toList();
+        List<String> kinds =
+                injection.path(AMOUNTS_TO).valueStream().map(JsonNode::asText).toList();
         return new FaultFacts(FaultTrait.read(injection), kinds);
     }
 }

@@ -11,7 +11,13 @@ import java.util.Optional;
  * @param logged the last error in the node's log; may be empty
  * @param restart is present if the node's restart policy applies to this exit
  */
-public record NodeExit(String node, long index, long startNanos, long nanos, Optional<ExitFacts> facts, String logged,
+public record NodeExit(
+        String node,
+        long index,
+        long startNanos,
+        long nanos,
+        Optional<ExitFacts> facts,
+        String logged,
         Optional<RestartFacts> restart) {
 
     /** The field of an unexpected exit that quotes the last error in the node's log. */
@@ -29,7 +35,8 @@ public record NodeExit(String node, long index, long startNanos, long nanos, Opt
 
     /** Returns whether the process had the time to shut down. A handler of SIGTERM may end it by that signal. */
     public boolean isOrderly() {
-        return facts.filter(exit -> exit.status() == 0 || exit.signal().equals("SIGTERM")).isPresent();
+        return facts.filter(exit -> exit.status() == 0 || exit.signal().equals("SIGTERM"))
+                .isPresent();
     }
 
     /** Returns the signal that ended the process, or an empty text. */

@@ -50,23 +50,33 @@ public final class OlderHistories {
     /** Returns whether a run from before closing records broke off before it began to stop its nodes. */
     static boolean isUnfinished(History history) {
         List<Event> trials = history.notes(F.MEMBER_TRIAL);
-        boolean isOwnRun = history.run().has("version") && history.run().has("command")
+        boolean isOwnRun = history.run().has("version")
+                && history.run().has("command")
                 && history.phaseIndex("setup").isPresent();
-        if (!isOwnRun && (trials.isEmpty() || !hasFailed(trials.get(trials.size() - 1).value()))) return false;
+        if (!isOwnRun
+                && (trials.isEmpty() || !hasFailed(trials.get(trials.size() - 1).value()))) return false;
         long done = history.phaseIndex("done").orElse(Long.MAX_VALUE);
         // Only the trials of members come between that phase and the stop.
-        boolean hasTrials = !trials.isEmpty() || (history.run().path(RunHeader.HIDDEN_COPIES).asBoolean()
-                && !history.notes(F.NODE_STATE).isEmpty() && !RunHeader.isCrashState(history));
-        return done == Long.MAX_VALUE || (hasTrials && Stream.of(F.NODE_STATE, F.BUILD, F.SEGMENT_END)
-                .flatMap(f -> history.notes(f).stream()).noneMatch(note -> note.index() > done));
+        boolean hasTrials = !trials.isEmpty()
+                || (history.run().path(RunHeader.HIDDEN_COPIES).asBoolean()
+                        && !history.notes(F.NODE_STATE).isEmpty()
+                        && !RunHeader.isCrashState(history));
+        return done == Long.MAX_VALUE
+                || (hasTrials
+                        && Stream.of(F.NODE_STATE, F.BUILD, F.SEGMENT_END)
+                                .flatMap(f -> history.notes(f).stream())
+                                .noneMatch(note -> note.index() > done));
     }
 
     private static boolean hasFailed(@Nullable JsonNode trial) {
-        return trial != null && trial.path("guaranteed").asBoolean() && !trial.path("committed").asBoolean(true);
+        return trial != null
+                && trial.path("guaranteed").asBoolean()
+                && !trial.path("committed").asBoolean(true);
     }
 
     static Optional<ExitFacts> exit(JsonNode state) {
-        return Optional.of(EXIT.matcher(state.path("detail").asText())).filter(Matcher::matches)
+        return Optional.of(EXIT.matcher(state.path("detail").asText()))
+                .filter(Matcher::matches)
                 .map(exit -> ExitFacts.of(exit.group(1).equals("wanted"), Integer.parseInt(exit.group(2))));
     }
 
@@ -100,7 +110,14 @@ public final class OlderHistories {
             case "disk-full" -> Set.of(FILLS_DISK);
             case "disk-error" -> Set.of(FAILS_DISK);
             case "read-only-disk" -> Set.of(WRITE_PROTECTS_DISK);
-            case "partition", "partition-one-way", "latency", "slow-link", "reset", "flapping", "clog", "loss",
+            case "partition",
+                    "partition-one-way",
+                    "latency",
+                    "slow-link",
+                    "reset",
+                    "flapping",
+                    "clog",
+                    "loss",
                     "dns-failure" -> Set.of(CUTS_LINKS);
             case "member-replace", "member-remove" -> Set.of(ENDS_PROCESS, CHANGES_MEMBERS);
             case "member-add-learner" -> Set.of(CHANGES_MEMBERS, ADDS_NODE);
@@ -124,13 +141,16 @@ public final class OlderHistories {
             default -> List.of();
         };
         return "start".equals(parameters.get("during"))
-                ? Stream.concat(kinds.stream(), Stream.of("kill")).distinct().toList() : kinds;
+                ? Stream.concat(kinds.stream(), Stream.of("kill")).distinct().toList()
+                : kinds;
     }
 
     /** @param evidence an object with {@code what} and {@code detail}, or one string that has both */
     public static EvidenceFacts evidence(JsonNode evidence) {
         String[] line = evidence.asText().split(": ", 2);
-        String detail = evidence.isTextual() ? line[line.length - 1] : evidence.path("detail").asText();
+        String detail = evidence.isTextual()
+                ? line[line.length - 1]
+                : evidence.path("detail").asText();
         return switch (evidence.isTextual() ? line[0] : evidence.path("what").asText()) {
             case "not-injected" -> EvidenceFacts.of(EvidenceKind.NOT_INJECTED);
             case "heal-failed" -> EvidenceFacts.healFailed(detail.replaceFirst("^heal: ", ""));
@@ -150,16 +170,23 @@ public final class OlderHistories {
         String node = detail.split("[ :]", 2)[0];
         List<DroppedChange> changes = detail.endsWith("what was only written is gone")
                 ? List.of(DroppedChange.unknown(node))
-                : DROPPED.matcher(detail).results().map(found -> new DroppedChange(node,
-                        DroppedChange.Kind.named(found.group(1)), found.group(2),
-                        found.group(1).equals("rename") ? String.valueOf(found.group(3)) : "",
-                        found.group(4) == null ? 0 : Long.parseLong(found.group(4)), 1)).toList();
+                : DROPPED.matcher(detail)
+                        .results()
+                        .map(found -> new DroppedChange(
+                                node,
+                                DroppedChange.Kind.named(found.group(1)),
+                                found.group(2),
+                                found.group(1).equals("rename") ? String.valueOf(found.group(3)) : "",
+                                found.group(4) == null ? 0 : Long.parseLong(found.group(4)),
+                                1))
+                        .toList();
         return changes.isEmpty() ? EvidenceFacts.NONE : EvidenceFacts.dropped(node, changes);
     }
 
     private static EvidenceFacts systemCall(String detail) {
         String node = detail.matches("(?s)\\S+: .*") ? detail.substring(0, detail.indexOf(": ")) : "";
-        Set<FaultTrait> traits = detail.contains(" failed with EIO ") ? Set.of(FAILS_DISK)
+        Set<FaultTrait> traits = detail.contains(" failed with EIO ")
+                ? Set.of(FAILS_DISK)
                 : detail.contains(" failed with ENOSPC ") ? Set.of(FILLS_DISK) : Set.of();
         return new EvidenceFacts(EvidenceKind.SYSTEM_CALL, node, traits, "");
     }

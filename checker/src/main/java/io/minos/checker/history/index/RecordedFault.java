@@ -32,7 +32,13 @@ public final class RecordedFault {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /** How far a fault is. A heal that has failed is tried again, and the fault is unhealed if the last try fails. */
-    public enum Stage { IN_FORCE, HEAL_FAILED, HEALED, UNCONFIRMED, UNHEALED }
+    public enum Stage {
+        IN_FORCE,
+        HEAL_FAILED,
+        HEALED,
+        UNCONFIRMED,
+        UNHEALED
+    }
 
     /**
      * A piece of evidence.
@@ -64,9 +70,19 @@ public final class RecordedFault {
     private @Nullable Long healBeganNanos;
 
     RecordedFault(String id, long nanos, JsonNode value) {
-        List<String> targets = value.path("target").valueStream().map(JsonNode::asText).toList();
-        injection = new FaultRecord(id, value.path("kind").asText(), targets, parameters(value), nanos, null, false,
-                List.of(), value.path("when").textValue(), false);
+        List<String> targets =
+                value.path("target").valueStream().map(JsonNode::asText).toList();
+        injection = new FaultRecord(
+                id,
+                value.path("kind").asText(),
+                targets,
+                parameters(value),
+                nanos,
+                null,
+                false,
+                List.of(),
+                value.path("when").textValue(),
+                false);
         record = injection;
         typed = value.has(FaultTrait.FIELD);
         optional = value.path("optional").asBoolean();
@@ -84,7 +100,9 @@ public final class RecordedFault {
             case F.FAULT_HIT -> hitAt(event.timeNanos() - value.path("agoNanos").asLong());
             case F.FAULT_HEAL -> healBeganNanos = healBeganNanos == null ? event.timeNanos() : healBeganNanos;
             case F.FAULT_ACTIVE, F.FAULT_HEALED -> add(event, value);
-            default -> { /* Other events of a fault are data for one check. */ }
+            default -> {
+                /* Other events of a fault are data for one check. */
+            }
         }
     }
 
@@ -105,8 +123,11 @@ public final class RecordedFault {
     private void add(Event event, JsonNode value) {
         List<Observation> seen = new ArrayList<>();
         for (JsonNode one : value.path("evidence")) {
-            seen.add(new Observation((one.isTextual() ? one : one.path("what")).asText(), one.path("detail").asText(),
-                    one.path("against").asBoolean(), one.path("malfunction").asBoolean(),
+            seen.add(new Observation(
+                    (one.isTextual() ? one : one.path("what")).asText(),
+                    one.path("detail").asText(),
+                    one.path("against").asBoolean(),
+                    one.path("malfunction").asBoolean(),
                     typed ? EvidenceFacts.read(one) : OlderHistories.evidence(one)));
         }
         evidence.addAll(seen);
@@ -118,17 +139,33 @@ public final class RecordedFault {
         boolean effective = value.path("effective").asBoolean(!over && record.effective());
         boolean missed = over && !effective && optional && evidence.stream().noneMatch(Observation::malfunction);
         // The console shows the first line, which for a fault without effect has to be the reason.
-        List<String> lines = Stream.concat(evidence.stream().filter(Observation::against).limit(1), evidence.stream())
-                .map(Observation::text).distinct().toList();
-        record = new FaultRecord(id(), injection.kind(), targets(), injection.parameters(), injectedNanos(),
-                over ? Long.valueOf(event.timeNanos()) : record.healedNanos(), effective, lines, injection.when(),
-                missed, hitNanos);
+        List<String> lines = Stream.concat(
+                        evidence.stream().filter(Observation::against).limit(1), evidence.stream())
+                .map(Observation::text)
+                .distinct()
+                .toList();
+        record = new FaultRecord(
+                id(),
+                injection.kind(),
+                targets(),
+                injection.parameters(),
+                injectedNanos(),
+                over ? Long.valueOf(event.timeNanos()) : record.healedNanos(),
+                effective,
+                lines,
+                injection.when(),
+                missed,
+                hitNanos);
     }
 
     private void advance(List<Observation> seen, boolean last, boolean assumedFailed) {
         List<String> doubts = details(seen, EvidenceKind.HEAL_UNCONFIRMED);
-        Optional<String> error = seen.stream().filter(one -> one.facts().kind() == EvidenceKind.HEAL_FAILED)
-                .map(one -> one.facts().error().isEmpty() ? one.detail() : one.facts().error()).findFirst()
+        Optional<String> error = seen.stream()
+                .filter(one -> one.facts().kind() == EvidenceKind.HEAL_FAILED)
+                .map(one -> one.facts().error().isEmpty()
+                        ? one.detail()
+                        : one.facts().error())
+                .findFirst()
                 .or(() -> doubts.stream().filter(any -> assumedFailed).findFirst());
         if (error.isPresent() && (has(FaultTrait.RUNS_COMMAND) || !restarted)) {
             stage = last ? Stage.UNHEALED : Stage.HEAL_FAILED;
@@ -142,7 +179,10 @@ public final class RecordedFault {
     }
 
     private static List<String> details(List<Observation> seen, EvidenceKind kind) {
-        return seen.stream().filter(one -> one.facts().kind() == kind).map(Observation::detail).toList();
+        return seen.stream()
+                .filter(one -> one.facts().kind() == kind)
+                .map(Observation::detail)
+                .toList();
     }
 
     /** Returns the fault as a judgement lists it. */
@@ -197,7 +237,8 @@ public final class RecordedFault {
 
     /** Returns its own kind and those that it amounts to. Guarantees cover it only if they cover them all. */
     public List<String> kinds() {
-        return Stream.concat(Stream.of(injection.kind()), facts.amountsTo().stream()).toList();
+        return Stream.concat(Stream.of(injection.kind()), facts.amountsTo().stream())
+                .toList();
     }
 
     /** Returns whether the fault has one of these traits, and without a condition. */
@@ -212,8 +253,11 @@ public final class RecordedFault {
 
     /** Returns whether the fault has the trait, or its evidence shows that it had it on this node. */
     public boolean hadOn(String node, FaultTrait trait) {
-        return has(trait) || evidence.stream().map(Observation::facts)
-                .anyMatch(seen -> seen.node().equals(node) && seen.traits().contains(trait));
+        return has(trait)
+                || evidence.stream()
+                        .map(Observation::facts)
+                        .anyMatch(seen ->
+                                seen.node().equals(node) && seen.traits().contains(trait));
     }
 
     /** Returns the evidence without repetitions, in order. */
@@ -237,7 +281,8 @@ public final class RecordedFault {
 
     /** Returns whether a target has kept its damaged files after the heal. */
     public boolean leftDamage() {
-        return has(FaultTrait.LEAVES_DAMAGE) && !evidence(EvidenceKind.DAMAGE_STAYS).isEmpty();
+        return has(FaultTrait.LEAVES_DAMAGE)
+                && !evidence(EvidenceKind.DAMAGE_STAYS).isEmpty();
     }
 
     public Stage stage() {
@@ -252,7 +297,8 @@ public final class RecordedFault {
         return stage == Stage.HEAL_FAILED || stage == Stage.UNHEALED;
     }
 
-    @Nullable Long healBeganNanos() {
+    @Nullable
+    Long healBeganNanos() {
         return healBeganNanos;
     }
 
@@ -262,7 +308,9 @@ public final class RecordedFault {
         return Optional.of("Fault " + record.describe()
                 + (hasFailedHeal() ? " is NOT HEALED: " : " may not be healed: ")
                 + healError + (healError.endsWith(".") ? "" : ".")
-                + (remedies.isEmpty() ? "" : " Its heal is `" + String.join("`, and `", remedies)
-                        + "`: correct that if it is wrong, and run it by hand."));
+                + (remedies.isEmpty()
+                        ? ""
+                        : " Its heal is `" + String.join("`, and `", remedies)
+                                + "`: correct that if it is wrong, and run it by hand."));
     }
 }

@@ -22,7 +22,12 @@ public record RestartFacts(String policy, List<String> dependsOn) {
     }
 
     static Optional<RestartFacts> read(JsonNode state) {
-        return Optional.ofNullable(state.path("restartPolicy").textValue()).map(policy ->
-                new RestartFacts(policy, state.path("dependsOn").valueStream().map(JsonNode::asText).toList()));
+        return Optional.ofNullable(state.path("restartPolicy").textValue())
+                .map(policy -> new RestartFacts(
+                        policy,
+                        state.path("dependsOn")
+                                .valueStream()
+                                .map(JsonNode::asText)
+                                .toList()));
     }
 }

@@ -25,19 +25,28 @@ public final class RunEnd {
 
     /** @param interrupted whether a signal or a time limit has ended the run before its last phase */
     public static void record(Recorder recorder, boolean interrupted) {
-        recorder.record(Event.RUNNER, null, Event.Type.INFO, F.RUN_END,
-                JsonNodeFactory.instance.objectNode().put(INTERRUPTED, interrupted), null, null);
+        recorder.record(
+                Event.RUNNER,
+                null,
+                Event.Type.INFO,
+                F.RUN_END,
+                JsonNodeFactory.instance.objectNode().put(INTERRUPTED, interrupted),
+                null,
+                null);
     }
 
     /** Returns a sentence if the history is that of a run which did not come to its end. */
     public static Optional<String> whyUnfinished(History history) {
         List<Event> ends = history.notes(F.RUN_END);
-        if (ends.stream().map(Event::value).anyMatch(end -> end != null && end.path(INTERRUPTED).asBoolean())) {
+        if (ends.stream()
+                .map(Event::value)
+                .anyMatch(end -> end != null && end.path(INTERRUPTED).asBoolean())) {
             return Optional.of("The run was interrupted.");
         }
-        boolean lacksEnd = ends.isEmpty()
-                && (history.run().path(AWAITED).asBoolean() || OlderHistories.isUnfinished(history));
-        return lacksEnd ? Optional.of("The run did not finish, so its history has no closing record.")
+        boolean lacksEnd =
+                ends.isEmpty() && (history.run().path(AWAITED).asBoolean() || OlderHistories.isUnfinished(history));
+        return lacksEnd
+                ? Optional.of("The run did not finish, so its history has no closing record.")
                 : Optional.empty();
     }
 
@@ -47,8 +56,11 @@ public final class RunEnd {
      */
     public static History withoutProvisionalReads(History history) {
         if (history.phaseIndex("done").isPresent() || whyUnfinished(history).isEmpty()) return history;
-        List<Event> certain = history.events().stream().filter(event -> !(event.f().equals(F.FINAL_READ)
-                && event.said() instanceof Action.Range range && range.serializable())).toList();
+        List<Event> certain = history.events().stream()
+                .filter(event -> !(event.f().equals(F.FINAL_READ)
+                        && event.said() instanceof Action.Range range
+                        && range.serializable()))
+                .toList();
         return certain.size() == history.events().size() ? history : History.of(certain);
     }
 }

@@ -38,9 +38,12 @@ public record RunHeader(List<String> nodes, List<String> backends, boolean remot
 
     static RunHeader read(JsonNode run) {
         List<String> nodes = new ArrayList<>();
-        run.path("nodes").forEach(node -> nodes.add(node.isObject() ? node.path("name").asText() : node.asText()));
+        run.path("nodes")
+                .forEach(node -> nodes.add(node.isObject() ? node.path("name").asText() : node.asText()));
         String backends = run.path(BACKENDS).asText();
-        return new RunHeader(nodes, backends.isEmpty() ? List.of() : List.of(backends.split(", ")),
+        return new RunHeader(
+                nodes,
+                backends.isEmpty() ? List.of() : List.of(backends.split(", ")),
                 isRemote(name -> run.path(name).asText()));
     }
 

@@ -23,22 +23,28 @@ record CheckerRun(HistoryChecker<Object> checker, UserCode code) {
 
     CheckResult check(List<Entry<CustomAction>> entries, History history, Ruling ruling, Budget budget) {
         var types = new RequestTypes(checker);
-        List<Entry<Object>> typed = entries.stream().map(entry -> entry.with(types.of(entry.request()), entry.result()))
+        List<Entry<Object>> typed = entries.stream()
+                .map(entry -> entry.with(types.of(entry.request()), entry.result()))
                 .toList();
         violations(typed).forEach(violation -> report(violation, history, ruling));
-        List<String> names = entries.stream().map(entry -> entry.request().name()).toList();
+        List<String> names =
+                entries.stream().map(entry -> entry.request().name()).toList();
         if (entries.stream().noneMatch(Entry::ok)) {
             ruling.doubt("no operation was answered");
         } else if (!ruling.hasAnomalies()
-                && Corruptions.of(typed, names).takeWhile(copy -> budget.lasts()).noneMatch(this::rejects)) {
-            ruling.doubt(budget.exhausted() ? "the time ran out before the checker had rejected a corrupted history"
-                    : "the checker accepts everything: it also passes the history with changed, repeated and reordered"
-                    + " results");
+                && Corruptions.of(typed, names)
+                        .takeWhile(copy -> budget.lasts())
+                        .noneMatch(this::rejects)) {
+            ruling.doubt(
+                    budget.exhausted()
+                            ? "the time ran out before the checker had rejected a corrupted history"
+                            : "the checker accepts everything: it also passes the history with changed, repeated and reordered"
+                                    + " results");
         }
         ruling.noAnomalyFound();
         ruling.fact(CheckResult.USERS_CHECKER, true);
-        return ruling.result("the checker passes " + Quantity.of(entries.size(), "operation")
-                + ", and rejects a corrupted copy");
+        return ruling.result(
+                "the checker passes " + Quantity.of(entries.size(), "operation") + ", and rejects a corrupted copy");
     }
 
     private List<Violation> violations(List<Entry<Object>> entries) {
@@ -54,16 +60,23 @@ record CheckerRun(HistoryChecker<Object> checker, UserCode code) {
     }
 
     private void report(Violation violation, History history, Ruling ruling) {
-        Operation[] operations = violation.operations().stream().limit(OPERATIONS_MAX)
-                .map(index -> history.operation(index).orElseThrow(
-                        () -> code.defect("names the operation " + index + ", which is no operation's index")))
+        Operation[] operations = violation.operations().stream()
+                .limit(OPERATIONS_MAX)
+                .map(index -> history.operation(index)
+                        .orElseThrow(
+                                () -> code.defect("names the operation " + index + ", which is no operation's index")))
                 .toArray(Operation[]::new);
-        String id = CustomJson.brief(violation.kind(), KIND_MAX).toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-");
+        String id = CustomJson.brief(violation.kind(), KIND_MAX)
+                .toLowerCase(Locale.ROOT)
+                .replaceAll("[^a-z0-9]+", "-");
         if (id.isEmpty()) throw code.defect("reports a violation without a kind");
-        var kind = new AnomalyKind(id, Character.toUpperCase(id.charAt(0)) + id.substring(1).replace('-', ' '),
-                "the workload's checker rejects the history", "The workload's checker must find no violation.");
+        var kind = new AnomalyKind(
+                id,
+                Character.toUpperCase(id.charAt(0)) + id.substring(1).replace('-', ' '),
+                "the workload's checker rejects the history",
+                "The workload's checker must find no violation.");
         String key = operations.length == 0 ? "" : operations[0].action().firstKey();
-        ruling.anomaly(kind, CustomJson.brief(violation.message(), MESSAGE_MAX), key.isEmpty() ? null
-                : key, operations);
+        ruling.anomaly(
+                kind, CustomJson.brief(violation.message(), MESSAGE_MAX), key.isEmpty() ? null : key, operations);
     }
 }

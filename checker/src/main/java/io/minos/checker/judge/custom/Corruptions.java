@@ -31,7 +31,8 @@ final class Corruptions {
         if (value.isTextual()) return JSON.textNode(value.textValue() + OFFSET);
         if (value.isEmpty()) return value.isArray() ? JSON.arrayNode().add(offset) : JSON.numberNode(offset);
         if (value.isArray()) {
-            return JSON.arrayNode().addAll(value.valueStream().map(one -> changed(one, offset)).toList());
+            return JSON.arrayNode()
+                    .addAll(value.valueStream().map(one -> changed(one, offset)).toList());
         }
         ObjectNode object = JSON.objectNode();
         value.forEachEntry((name, field) -> object.set(name, changed(field, offset)));
@@ -45,7 +46,8 @@ final class Corruptions {
      * @param names the name of each entry's operation. Only operations of one name exchange their results.
      */
     static <O> Stream<List<Entry<O>>> of(List<Entry<O>> history, List<String> names) {
-        Map<String, List<Integer>> answered = IntStream.range(0, history.size()).filter(i -> history.get(i).ok())
+        Map<String, List<Integer>> answered = IntStream.range(0, history.size())
+                .filter(i -> history.get(i).ok())
                 .boxed()
                 .collect(Collectors.groupingBy(names::get, TreeMap::new, Collectors.toList()));
         List<BiFunction<List<JsonNode>, Integer, JsonNode>> ways = List.of(
@@ -54,14 +56,17 @@ final class Corruptions {
                 (results, i) -> changed(results.get(i), -OFFSET),
                 (results, i) -> results.get(results.size() - 1 - i),
                 (results, i) -> results.get(i - i % 2));
-        return ways.stream().flatMap(way -> answered.values().stream().map(places -> {
-            List<JsonNode> results = places.stream().map(place -> history.get(place).result()).toList();
-            List<Entry<O>> copy = new ArrayList<>(history);
-            for (int i = 0; i < places.size(); i++) {
-                Entry<O> entry = history.get(places.get(i));
-                copy.set(places.get(i), entry.with(entry.request(), way.apply(results, i)));
-            }
-            return copy;
-        }));
+        return ways.stream()
+                .flatMap(way -> answered.values().stream().map(places -> {
+                    List<JsonNode> results = places.stream()
+                            .map(place -> history.get(place).result())
+                            .toList();
+                    List<Entry<O>> copy = new ArrayList<>(history);
+                    for (int i = 0; i < places.size(); i++) {
+                        Entry<O> entry = history.get(places.get(i));
+                        copy.set(places.get(i), entry.with(entry.request(), way.apply(results, i)));
+                    }
+                    return copy;
+                }));
     }
 }

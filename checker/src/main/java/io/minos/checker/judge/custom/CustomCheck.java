@@ -59,8 +59,11 @@ public final class CustomCheck implements Check {
     private final Function<History, List<Entry<CustomAction>>> operations;
     private final Duration timeMax;
 
-    private CustomCheck(String name, Supplier<Specification> specifications,
-            Function<History, List<Entry<CustomAction>>> operations, Duration timeMax) {
+    private CustomCheck(
+            String name,
+            Supplier<Specification> specifications,
+            Function<History, List<Entry<CustomAction>>> operations,
+            Duration timeMax) {
         this.name = name;
         this.specifications = specifications;
         this.operations = operations;
@@ -69,8 +72,8 @@ public final class CustomCheck implements Check {
 
     /** Returns the check of a workload of a run. One call of a checker may take {@code timeMax}. */
     static Check ofRun(String kind, Supplier<Specification> specifications, Duration timeMax) {
-        return new CustomCheck(PlannedWorkloads.CHECK_PREFIX + kind, specifications, history -> entries(kind, history),
-                timeMax);
+        return new CustomCheck(
+                PlannedWorkloads.CHECK_PREFIX + kind, specifications, history -> entries(kind, history), timeMax);
     }
 
     /** Returns the check of another tool's history. */
@@ -84,15 +87,24 @@ public final class CustomCheck implements Check {
         for (Operation one : history.operations(CustomAction.class)) {
             CustomAction action = (CustomAction) one.action();
             // Older runs sent all probes to this one key, and did not record all of them.
-            if (action.workload().equals(kind) && !action.key().equals(Anomaly.PROBE_PREFIX + kind)
+            if (action.workload().equals(kind)
+                    && !action.key().equals(Anomaly.PROBE_PREFIX + kind)
                     && !ArgumentDraw.FAILED.equals(one.error())) {
-                entries.add(new Entry<>(one.index(), one.completed(), one.process(),
-                        Objects.requireNonNullElse(one.node(), ""), action.key(), action, one.outcome(),
-                        CustomJson.of(action.result()), one.index() > finalIndex));
+                entries.add(new Entry<>(
+                        one.index(),
+                        one.completed(),
+                        one.process(),
+                        Objects.requireNonNullElse(one.node(), ""),
+                        action.key(),
+                        action,
+                        one.outcome(),
+                        CustomJson.of(action.result()),
+                        one.index() > finalIndex));
             }
         }
         // A probe without a response shows nothing, and its object gets no final operations.
-        Set<String> answered = entries.stream().filter(Entry::ok).map(Entry::key).collect(Collectors.toSet());
+        Set<String> answered =
+                entries.stream().filter(Entry::ok).map(Entry::key).collect(Collectors.toSet());
         entries.removeIf(entry -> isProbe(entry) && !answered.contains(entry.key()));
         return entries;
     }
@@ -114,8 +126,8 @@ public final class CustomCheck implements Check {
             CheckResult result = check(specification, entries, history, budget);
             return result.verdict() == Verdict.VALID ? qualified(result, entries, history) : result;
         } catch (UserCode.Defect | HarnessFailure defect) {
-            return new CheckResult(name, "", Verdict.UNKNOWN, String.valueOf(defect.getMessage()), List.of(), 0,
-                    Map.of(), 0);
+            return new CheckResult(
+                    name, "", Verdict.UNKNOWN, String.valueOf(defect.getMessage()), List.of(), 0, Map.of(), 0);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -125,24 +137,41 @@ public final class CustomCheck implements Check {
     private CheckResult qualified(CheckResult pass, List<Entry<CustomAction>> entries, History history) {
         if (history.phaseIndex("final").isEmpty()) return pass;
         List<Entry<CustomAction>> writes = entries.stream()
-                .filter(entry -> entry.ok() && !entry.isFinal() && !isProbe(entry) && !entry.request().readOnly())
+                .filter(entry -> entry.ok()
+                        && !entry.isFinal()
+                        && !isProbe(entry)
+                        && !entry.request().readOnly())
                 .toList();
-        long lastFault = history.notes(F.FAULT_INJECT).stream().mapToLong(Event::index).max().orElse(-1);
+        long lastFault = history.notes(F.FAULT_INJECT).stream()
+                .mapToLong(Event::index)
+                .max()
+                .orElse(-1);
         long healed = EventIndex.of(history).allHealedNanos();
-        Set<String> showingState = entries.stream().map(Entry::request).filter(request -> request.effects().reads())
-                .map(CustomAction::name).collect(Collectors.toSet());
+        Set<String> showingState = entries.stream()
+                .map(Entry::request)
+                .filter(request -> request.effects().reads())
+                .map(CustomAction::name)
+                .collect(Collectors.toSet());
         Set<String> keysRead = entries.stream()
-                .filter(entry -> entry.isFinal() && showingState.contains(entry.request().name())).map(Entry::key)
+                .filter(entry ->
+                        entry.isFinal() && showingState.contains(entry.request().name()))
+                .map(Entry::key)
                 .collect(Collectors.toSet());
         boolean readBack = !keysRead.isEmpty();
-        List<String> unread = writes.stream().map(Entry::key).distinct().filter(key -> !keysRead.contains(key))
+        List<String> unread = writes.stream()
+                .map(Entry::key)
+                .distinct()
+                .filter(key -> !keysRead.contains(key))
                 .toList();
         var ruling = new Ruling(name, pass.promise(), history);
         // Runs without the phase "resumed" have sent their last request before the heal.
         boolean resumed = history.phaseIndex("resumed").isPresent();
-        if (lastFault >= 0 && !RunHeader.isCrashState(history) && writes.stream().noneMatch(write -> resumed
-                ? history.operation(write.index()).orElseThrow().invokedNanos() >= healed
-                : write.completed() > lastFault)) {
+        if (lastFault >= 0
+                && !RunHeader.isCrashState(history)
+                && writes.stream()
+                        .noneMatch(write -> resumed
+                                ? history.operation(write.index()).orElseThrow().invokedNanos() >= healed
+                                : write.completed() > lastFault)) {
             ruling.doubt("no write of the workload succeeded after the last fault; if its generator had ended, put its"
                     + " limit inside independent");
         } else if (!readBack && unread.size() > 1) {
@@ -158,8 +187,8 @@ public final class CustomCheck implements Check {
     }
 
     @SuppressWarnings("unchecked") // RequestTypes gives each of them the type of request that it declares.
-    private CheckResult check(Specification specification, List<Entry<CustomAction>> entries, History history,
-            Budget budget) {
+    private CheckResult check(
+            Specification specification, List<Entry<CustomAction>> entries, History history, Budget budget) {
         Optional<String> unfinished = whyUnfinished(entries, history);
         if (specification instanceof Specification.BuiltIn builtIn) {
             return byBuiltIn(builtIn.model(), entries, unfinished, history, budget);
@@ -168,35 +197,52 @@ public final class CustomCheck implements Check {
             var code = new UserCode("the checker", timeMax);
             // A checker would take what the final operations have not read for lost.
             unfinished.ifPresent(reason -> ruling.doubt(reason + ", so the checker was not run"));
-            return unfinished.isPresent() ? ruling.result("") : code.supervise(
-                    () -> new CheckerRun((HistoryChecker<Object>) checker, code)
+            return unfinished.isPresent()
+                    ? ruling.result("")
+                    : code.supervise(() -> new CheckerRun((HistoryChecker<Object>) checker, code)
                             .check(entries, history, ruling, budget));
         }
-        var ruling = new Ruling(name, "Every operation takes effect atomically between its invocation and its response,"
-                + " as the workload's model describes it.", history);
+        var ruling = new Ruling(
+                name,
+                "Every operation takes effect atomically between its invocation and its response,"
+                        + " as the workload's model describes it.",
+                history);
         var code = new UserCode("the model", Collections.min(List.of(timeMax, STEP_MAX)));
         unfinished.ifPresent(ruling::doubt);
         return code.supervise(() -> new ModelSearch((NondeterministicModel<Object, Object>) specification, code)
                 .check(entries, history, ruling, budget));
     }
 
-    private CheckResult byBuiltIn(String model, List<Entry<CustomAction>> entries, Optional<String> unfinished,
-            History history, Budget budget) {
+    private CheckResult byBuiltIn(
+            String model,
+            List<Entry<CustomAction>> entries,
+            Optional<String> unfinished,
+            History history,
+            Budget budget) {
         ModelDefinition definition = CheckRegistry.model(model)
                 .orElseThrow(() -> new UserCode.Defect("there is no built-in model " + model));
-        var settings = new ModelDefinition.Settings(List.of(Guarantees.of(history).isolation()), NamedCheck.Terms.NONE,
-                Refusals.of(JepsenTerms.REFUSABLE), new UniqueValues(JustInTime.both()), Optional.empty(), Crew.ALONE);
+        var settings = new ModelDefinition.Settings(
+                List.of(Guarantees.of(history).isolation()),
+                NamedCheck.Terms.NONE,
+                Refusals.of(JepsenTerms.REFUSABLE),
+                new UniqueValues(JustInTime.both()),
+                Optional.empty(),
+                Crew.ALONE);
         Recording recorded = JepsenTerms.recording(entries, definition, history);
-        CheckResult result = new RecordedCheck(recorded, false,
-                recording -> definition.factory().apply(recording, settings)).check(history, budget);
+        CheckResult result = new RecordedCheck(
+                        recorded, false, recording -> definition.factory().apply(recording, settings))
+                .check(history, budget);
         var ruling = new Ruling(name, result.promise(), history);
         if (result.verdict() == Verdict.INVALID
                 && (Guarantees.of(history).allowsExcuses() || model.equals(UnwrittenResults.FIFO))) {
             UnwrittenResults.ofBuiltIn(definition.name(), recorded, history, ruling);
         }
         // The invariants take the last reads of any history for final ones.
-        if (unfinished.isEmpty() || definition.method() != ModelDefinition.Method.INVARIANT
-                || (history.phaseIndex("done").isPresent() && (history.phaseIndex("final").isPresent() || history.notes(F.FAIL_FAST).isEmpty()))) {
+        if (unfinished.isEmpty()
+                || definition.method() != ModelDefinition.Method.INVARIANT
+                || (history.phaseIndex("done").isPresent()
+                        && (history.phaseIndex("final").isPresent()
+                                || history.notes(F.FAIL_FAST).isEmpty()))) {
             ruling.include(result);
         }
         unfinished.ifPresent(ruling::doubt);
@@ -215,9 +261,12 @@ public final class CustomCheck implements Check {
         long finalIndex = history.phaseIndex("final").getAsLong();
         Set<String> keys = entries.stream().map(Entry::key).collect(Collectors.toSet());
         history.operations(CustomAction.class).stream()
-                .filter(one -> one.index() > finalIndex && keys.contains(one.action().firstKey()))
+                .filter(one ->
+                        one.index() > finalIndex && keys.contains(one.action().firstKey()))
                 .forEach(one -> last.put(String.valueOf(one.node()), one));
-        return last.values().stream().filter(one -> !one.ok()).findFirst()
+        return last.values().stream()
+                .filter(one -> !one.ok())
+                .findFirst()
                 .map(one -> one.node() + " did not answer the final " + one.says() + " (" + one.errorInWords() + ")");
     }
 }

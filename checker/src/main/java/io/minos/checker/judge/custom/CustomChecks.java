@@ -27,27 +27,44 @@ public final class CustomChecks {
      * @param given the workloads of the scenario. Others are created as the history describes them, which never starts
      *     a program, because a history may come from anywhere.
      */
-    public static CheckSelection addTo(CheckSelection selection, History history, List<WorkloadDefinition> given,
-            Duration timeMax) {
+    public static CheckSelection addTo(
+            CheckSelection selection, History history, List<WorkloadDefinition> given, Duration timeMax) {
         // Another program's history need not state its workloads.
-        Stream<Check> unstated = given.stream().filter(workload -> !history.run().path(PlannedWorkloads.WORKLOADS).has(workload.kind()))
-                .filter(workload -> workload instanceof CustomWorkload && kindsForPrograms(history).contains(workload.kind()))
-                .map(workload -> CustomCheck.ofRun(workload.kind(), ((CustomWorkload) workload)::specification, timeMax));
-        return new CheckSelection(Stream.concat(selection.checks().stream().map(check -> {
-            if (!check.name().startsWith(PlannedWorkloads.CHECK_PREFIX)) return check;
-            String kind = check.name().substring(PlannedWorkloads.CHECK_PREFIX.length());
-            try {
-                return CustomCheck.ofRun(kind, specification(kind, history.run(), given), timeMax);
-            } catch (IllegalArgumentException e) {
-                return PlannedWorkloads.missingCheck(check.name(), kind, "cannot be checked: " + e.getMessage());
-            }
-        }), unstated).toList(), selection.skipped());
+        Stream<Check> unstated = given.stream()
+                .filter(workload ->
+                        !history.run().path(PlannedWorkloads.WORKLOADS).has(workload.kind()))
+                .filter(workload -> workload instanceof CustomWorkload
+                        && kindsForPrograms(history).contains(workload.kind()))
+                .map(workload ->
+                        CustomCheck.ofRun(workload.kind(), ((CustomWorkload) workload)::specification, timeMax));
+        return new CheckSelection(
+                Stream.concat(
+                                selection.checks().stream().map(check -> {
+                                    if (!check.name().startsWith(PlannedWorkloads.CHECK_PREFIX)) return check;
+                                    String kind = check.name().substring(PlannedWorkloads.CHECK_PREFIX.length());
+                                    try {
+                                        return CustomCheck.ofRun(
+                                                kind, specification(kind, history.run(), given), timeMax);
+                                    } catch (IllegalArgumentException e) {
+                                        return PlannedWorkloads.missingCheck(
+                                                check.name(), kind, "cannot be checked: " + e.getMessage());
+                                    }
+                                }),
+                                unstated)
+                        .toList(),
+                selection.skipped());
     }
 
     /** Returns the kinds of users' workloads for which a history names neither a built-in model nor a class. */
     public static List<String> kindsForPrograms(History history) {
-        return history.operations(CustomAction.class).stream().map(one -> ((CustomAction) one.action()).workload()).distinct()
-                .filter(kind -> history.run().path(PlannedWorkloads.WORKLOADS).path(kind).path(PlannedWorkloads.JUDGED_BY).isEmpty())
+        return history.operations(CustomAction.class).stream()
+                .map(one -> ((CustomAction) one.action()).workload())
+                .distinct()
+                .filter(kind -> history.run()
+                        .path(PlannedWorkloads.WORKLOADS)
+                        .path(kind)
+                        .path(PlannedWorkloads.JUDGED_BY)
+                        .isEmpty())
                 .toList();
     }
 
@@ -67,12 +84,15 @@ public final class CustomChecks {
             if (workload instanceof CustomWorkload custom && custom.kind().equals(kind)) return custom::specification;
         }
         JsonNode judgedBy = run.path(PlannedWorkloads.WORKLOADS).path(kind).path(PlannedWorkloads.JUDGED_BY);
-        if (judgedBy.has("model")) return () -> new Specification.BuiltIn(judgedBy.get("model").asText());
+        if (judgedBy.has("model")) {
+            return () -> new Specification.BuiltIn(judgedBy.get("model").asText());
+        }
         if (!judgedBy.has("class")) {
             throw new IllegalArgumentException("a program judges it, and Minos starts no program for a history alone;"
                     + " use recheck with --scenario FILE, or check with --model PROGRAM");
         }
-        Class<? extends CustomWorkload> type = WorkloadRegistry.ofClass(judgedBy.get("class").asText()).getClass();
+        Class<? extends CustomWorkload> type =
+                WorkloadRegistry.ofClass(judgedBy.get("class").asText()).getClass();
         return CustomJson.to(judgedBy.path("parameters"), type)::specification;
     }
 }

@@ -32,7 +32,9 @@ import java.util.stream.Stream;
  * gives up where these states become too many, and the faults then excuse the rest.
  */
 final class LossBound {
-    private static final AnomalyKind BEYOND_LOSS = new AnomalyKind("beyond-loss", "Not explained by lost writes",
+    private static final AnomalyKind BEYOND_LOSS = new AnomalyKind(
+            "beyond-loss",
+            "Not explained by lost writes",
             "a result is impossible whichever writes the faults undid",
             "A fault may undo writes until the store has settled, and the model holds for those that remain.");
     private static final int OUTCOMES_MAX = 2_000;
@@ -64,11 +66,17 @@ final class LossBound {
         try {
             List<Long> impossible = sweep(windows);
             // Before the first fault, the search without losses has the better counterexample.
-            if (spans.stream().anyMatch(span -> impossible.contains(span.id())
-                    && span.returned() > windows.get(0).from())) {
-                ruling.anomaly(BEYOND_LOSS, "No order of the operations on " + key + " explains their results, "
-                        + "whichever writes the faults undid.", key,
-                        impossible.stream().map(history::operation).flatMap(Optional::stream)
+            if (spans.stream()
+                    .anyMatch(span -> impossible.contains(span.id())
+                            && span.returned() > windows.get(0).from())) {
+                ruling.anomaly(
+                        BEYOND_LOSS,
+                        "No order of the operations on " + key + " explains their results, "
+                                + "whichever writes the faults undid.",
+                        key,
+                        impossible.stream()
+                                .map(history::operation)
+                                .flatMap(Optional::stream)
                                 .toArray(Operation[]::new));
             }
         } catch (PowerSetModel.TooManyStates | UserCode.Defect unbounded) {
@@ -88,15 +96,19 @@ final class LossBound {
             long index = event.getKey();
             Span<Move> span = event.getValue();
             if (index > checkedUntil && windows.stream().noneMatch(one -> one.from() <= index && index <= one.to())) {
-                checkedUntil = windows.stream().mapToLong(LossWindows.Window::from).filter(from -> from > index).min()
+                checkedUntil = windows.stream()
+                        .mapToLong(LossWindows.Window::from)
+                        .filter(from -> from > index)
+                        .min()
                         .orElse(Long.MAX_VALUE);
                 List<Long> blocked = blockedBetween(index, checkedUntil);
                 if (!blocked.isEmpty() || checkedUntil == Long.MAX_VALUE) return blocked;
             }
             if (index == span.invoked()) {
                 if (!span.action().readOnly()) begin(span);
-            } else if (outcomes.stream().allMatch(outcome -> outcome.used().contains(span.id())
-                    || next(outcome.state(), span.action()).isEmpty())) {
+            } else if (outcomes.stream()
+                    .allMatch(outcome -> outcome.used().contains(span.id())
+                            || next(outcome.state(), span.action()).isEmpty())) {
                 return List.of(span.id());
             } else if (openWrites.remove(span)) {
                 forget(span.id());
@@ -114,16 +126,21 @@ final class LossBound {
             for (Span<Move> open : openWrites) {
                 Set<Long> used = new HashSet<>(before.used());
                 if (!used.add(open.id())) continue;
-                Stream.of(open.action(), open.action().with(null)).flatMap(move -> next(before.state(), move).stream())
-                        .filter(state -> !state.equals(before.state())).map(state -> new Outcome(state, used))
-                        .filter(outcomes::add).forEach(pending::add);
+                Stream.of(open.action(), open.action().with(null))
+                        .flatMap(move -> next(before.state(), move).stream())
+                        .filter(state -> !state.equals(before.state()))
+                        .map(state -> new Outcome(state, used))
+                        .filter(outcomes::add)
+                        .forEach(pending::add);
             }
             if (outcomes.size() > OUTCOMES_MAX) throw new PowerSetModel.TooManyStates();
         }
     }
 
     private void forget(long write) {
-        outcomes = outcomes.stream().map(outcome -> new Outcome(outcome.state(),
+        outcomes = outcomes.stream()
+                .map(outcome -> new Outcome(
+                        outcome.state(),
                         outcome.used().stream().filter(id -> id != write).collect(Collectors.toSet())))
                 .collect(Collectors.toCollection(LinkedHashSet::new));
     }
@@ -131,8 +148,8 @@ final class LossBound {
     private Set<Object> next(Object state, Move move) {
         if (!budget.spend(0, 1)) throw new PowerSetModel.TooManyStates();
         if (steps.size() > 50 * OUTCOMES_MAX) steps.clear();
-        return steps.computeIfAbsent(List.of(state, move),
-                absent -> Objects.requireNonNullElse(object.step(Set.of(state), move), Set.of()));
+        return steps.computeIfAbsent(
+                List.of(state, move), absent -> Objects.requireNonNullElse(object.step(Set.of(state), move), Set.of()));
     }
 
     /** An operation that overlaps a window counts as indeterminate. */
@@ -141,13 +158,17 @@ final class LossBound {
         for (Span<Move> span : spans) {
             if (span.invoked() >= from && span.returned() < until) {
                 part.add(span);
-            } else if (span.invoked() < until && span.returned() >= from && !span.action().readOnly()) {
-                part.add(new Span<>(span.id(), span.invoked(), Span.NEVER, span.action().with(null)));
+            } else if (span.invoked() < until
+                    && span.returned() >= from
+                    && !span.action().readOnly()) {
+                part.add(new Span<>(
+                        span.id(), span.invoked(), Span.NEVER, span.action().with(null)));
             }
         }
         Set<Object> states = outcomes.stream().map(Outcome::state).collect(Collectors.toCollection(LinkedHashSet::new));
         Finding finding = JustInTime.both().check(part, new PowerSetModel(object, states), budget.share(2));
         return finding instanceof Finding.NotLinearizable not
-                ? not.blocked().stream().map(Finding.Blocked::id).toList() : List.of();
+                ? not.blocked().stream().map(Finding.Blocked::id).toList()
+                : List.of();
     }
 }

@@ -33,6 +33,7 @@ import java.util.stream.Collectors;
 record ModelSearch(NondeterministicModel<Object, Object> model, UserCode code) {
     /** A budget does not count the user's states, which may be far larger than what it counts. */
     private static final long WORDS_MAX = 4L << 20;
+
     private static final long WORDS_PER_OPERATION = 200;
     /** So many responses do not all miss the writes by chance. */
     private static final int RESPONSES_MIN = 10;
@@ -53,16 +54,28 @@ record ModelSearch(NondeterministicModel<Object, Object> model, UserCode code) {
         undecided.forEach(key -> ruling.unfinished("the search on " + key + " ran out of time or memory; give each key"
                 + " fewer operations, or raise --check-time"));
         for (String key : violated) {
-            new LossBound(key, new PowerSetModel(key, model, code, true), objects.get(key), history,
-                    bounded.share(2 * violated.size())).check(ruling);
+            new LossBound(
+                            key,
+                            new PowerSetModel(key, model, code, true),
+                            objects.get(key),
+                            history,
+                            bounded.share(2 * violated.size()))
+                    .check(ruling);
             if (!Guarantees.of(history).faults().equals(Guarantees.Coverage.ALL)) {
-                UnwrittenResults.ofModel(new PowerSetModel(key, model, code, true), objects.get(key), history, ruling,
+                UnwrittenResults.ofModel(
+                        new PowerSetModel(key, model, code, true),
+                        objects.get(key),
+                        history,
+                        ruling,
                         bounded.share(2 * violated.size()));
             }
         }
         judge.summary();
-        List<Move> answered = objects.values().stream().flatMap(List::stream).filter(span -> !span.optional())
-                .map(Span::action).toList();
+        List<Move> answered = objects.values().stream()
+                .flatMap(List::stream)
+                .filter(span -> !span.optional())
+                .map(Span::action)
+                .toList();
         if (!ruling.hasAnomalies()) doubtIfVacuous(answered, ruling);
         return ruling.result(Quantity.of(answered.size(), "operation") + " on " + Quantity.of(keys.size(), "key")
                 + ", linearizable");
@@ -75,16 +88,19 @@ record ModelSearch(NondeterministicModel<Object, Object> model, UserCode code) {
             boolean readOnly = types.isReadOnly(entry.request());
             if (entry.ok() || (entry.type() == Event.Type.INFO && !readOnly)) {
                 objects.computeIfAbsent(entry.key(), key -> new ArrayList<>())
-                        .add(new Span<>(entry.index(), entry.index(),
-                        entry.completed(), new Move(entry.request(), types.of(entry.request()), readOnly)));
+                        .add(new Span<>(
+                                entry.index(),
+                                entry.index(),
+                                entry.completed(),
+                                new Move(entry.request(), types.of(entry.request()), readOnly)));
             }
         }
         return objects;
     }
 
     /** Returns nothing if the key is undecided. A model counts as deterministic until a step shows otherwise. */
-    private Optional<Finding> decide(String key, List<Span<Move>> spans, LinearJudge judge, Budget budget,
-            boolean branches) {
+    private Optional<Finding> decide(
+            String key, List<Span<Move>> spans, LinearJudge judge, Budget budget, boolean branches) {
         var object = new PowerSetModel(key, model, code, branches);
         try {
             Finding finding = JustInTime.both().check(spans, object, budget.share(1));
@@ -101,15 +117,18 @@ record ModelSearch(NondeterministicModel<Object, Object> model, UserCode code) {
         var object = new PowerSetModel("", model, code, true);
         Predicate<Move> fitsNewObject = move -> fits(object, move);
         Predicate<Move> isUnchecked = move -> fitsNewObject.test(move)
-                && fitsNewObject.test(move.with(Corruptions.changed(CustomJson.of(move.action().result()))));
+                && fitsNewObject.test(move.with(
+                        Corruptions.changed(CustomJson.of(move.action().result()))));
         if (answered.isEmpty()) {
             ruling.doubt("no operation was answered");
         } else if (answered.stream().allMatch(fitsNewObject)) {
-            ruling.doubt(answered.stream().allMatch(isUnchecked)
-                    ? "the model accepts everything: it also allows each of the results after Minos has corrupted it"
-                    : "no result depends on a write: the model allows each of them in its initial state");
+            ruling.doubt(
+                    answered.stream().allMatch(isUnchecked)
+                            ? "the model accepts everything: it also allows each of the results after Minos has corrupted it"
+                            : "no result depends on a write: the model allows each of them in its initial state");
         } else {
-            answered.stream().filter(Move::readOnly)
+            answered.stream()
+                    .filter(Move::readOnly)
                     .collect(Collectors.groupingBy(move -> move.action().name(), TreeMap::new, Collectors.toList()))
                     .forEach((name, reads) -> {
                         if (reads.size() >= RESPONSES_MIN && reads.stream().allMatch(isUnchecked)) {

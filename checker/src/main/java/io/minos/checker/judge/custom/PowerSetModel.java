@@ -24,8 +24,8 @@ final class PowerSetModel implements Model<Set<Object>, PowerSetModel.Move> {
     /** @param request as the user's model takes it */
     record Move(CustomAction action, Object request, boolean readOnly) {
         Move with(@Nullable JsonNode result) {
-            return new Move(result == null ? action.withRequest(action.request()) : action.answered(result), request,
-                    readOnly);
+            return new Move(
+                    result == null ? action.withRequest(action.request()) : action.answered(result), request, readOnly);
         }
     }
 
@@ -79,16 +79,19 @@ final class PowerSetModel implements Model<Set<Object>, PowerSetModel.Move> {
 
     /** Each of the mistakes that this finds would make a correct store INVALID, or a wrong one VALID. */
     private List<Object> next(Object state, Move move) {
-        Supplier<String> what = () -> move.action().says() + " in the state "
-                + CustomJson.brief(state, STATE_SHOWN_MAX);
+        Supplier<String> what =
+                () -> move.action().says() + " in the state " + CustomJson.brief(state, STATE_SHOWN_MAX);
         int hash = state.hashCode();
-        List<Object> after =
-                code.call(what, () -> List.copyOf(model.next(state, move.request(), move.action().result())));
+        List<Object> after = code.call(
+                what,
+                () -> List.copyOf(
+                        model.next(state, move.request(), move.action().result())));
         if (state.hashCode() != hash) {
             throw code.defect("modified its state on " + move.action().says() + "; return a changed copy instead");
         } else if (move.readOnly() && !after.stream().allMatch(state::equals)) {
             throw code.defect("changes the state on " + what.get() + ", although that operation is declared a read");
-        } else if (!after.stream().allMatch(state::equals) && triedWithoutResult.add(move.action().name())
+        } else if (!after.stream().allMatch(state::equals)
+                && triedWithoutResult.add(move.action().name())
                 && next(state, move.with(null)).stream().allMatch(state::equals)) {
             throw code.defect("lets " + what.get() + " take effect, but not without its result; an indeterminate"
                     + " operation has no result, and may take effect too");
@@ -99,8 +102,10 @@ final class PowerSetModel implements Model<Set<Object>, PowerSetModel.Move> {
     /** Nothing is known about what a step depends on, so every step senses the whole object. */
     @Override
     public Footprint footprint(Move move) {
-        return new Footprint(move.readOnly() && !branches ? List.of() : List.of(new Footprint.Fact(key, null)),
-                List.of(), List.of(key));
+        return new Footprint(
+                move.readOnly() && !branches ? List.of() : List.of(new Footprint.Fact(key, null)),
+                List.of(),
+                List.of(key));
     }
 
     @Override
@@ -111,8 +116,8 @@ final class PowerSetModel implements Model<Set<Object>, PowerSetModel.Move> {
     @Override
     public String describe(Set<Object> states) {
         return key + " is "
-                + CustomJson.brief(states.stream().map(Object::toString).collect(Collectors.joining(" or ")),
-                STATE_SHOWN_MAX);
+                + CustomJson.brief(
+                        states.stream().map(Object::toString).collect(Collectors.joining(" or ")), STATE_SHOWN_MAX);
     }
 
     @Override
@@ -122,10 +127,13 @@ final class PowerSetModel implements Model<Set<Object>, PowerSetModel.Move> {
 
     @Override
     public String describeObstacle(Set<Object> states, Move move) {
-        Optional<JsonNode> expected = states.size() > 1 ? Optional.empty()
-                : code.call(move.action()::says, () -> model.expected(states.iterator().next(), move.request()));
+        Optional<JsonNode> expected = states.size() > 1
+                ? Optional.empty()
+                : code.call(
+                        move.action()::says,
+                        () -> model.expected(states.iterator().next(), move.request()));
         return expected.map(result -> "the model returns " + CustomJson.brief(result, STATE_SHOWN_MAX) + " when ")
-                .orElse("")
+                        .orElse("")
                 + CustomJson.brief(describe(states), STATE_IN_SUMMARY_MAX);
     }
 }

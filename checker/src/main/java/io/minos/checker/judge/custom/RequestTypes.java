@@ -18,7 +18,8 @@ final class RequestTypes {
 
     RequestTypes(Specification specification) {
         TypeFactory types = TypeFactory.defaultInstance();
-        JavaType[] arguments = types.findTypeParameters(types.constructType(specification.getClass()),
+        JavaType[] arguments = types.findTypeParameters(
+                types.constructType(specification.getClass()),
                 specification instanceof HistoryChecker ? HistoryChecker.class : NondeterministicModel.class);
         declared = arguments.length == 0 ? Object.class : arguments[arguments.length - 1].getRawClass();
         add(declared);

@@ -56,11 +56,17 @@ final class UnwrittenResults {
             for (String value : Accesses.observed(read)) {
                 long write = firstSent.getOrDefault(read.key() + " " + value, -1L);
                 if (write < 0 && comparable && !value.equals(Datum.NIL.toString())) {
-                    ruling.anomaly("unwritten", "#" + read.index() + " observed " + value + ", which no request sent.",
-                            read.key(), history.operation(read.index()).orElseThrow());
+                    ruling.anomaly(
+                            "unwritten",
+                            "#" + read.index() + " observed " + value + ", which no request sent.",
+                            read.key(),
+                            history.operation(read.index()).orElseThrow());
                 } else if (write > read.returned()) {
-                    ruling.anomaly("future-read", "#" + read.index() + " observed " + value + " before #" + write
-                            + " sent it.", read.key(), history.operation(read.index()).orElseThrow(),
+                    ruling.anomaly(
+                            "future-read",
+                            "#" + read.index() + " observed " + value + " before #" + write + " sent it.",
+                            read.key(),
+                            history.operation(read.index()).orElseThrow(),
                             history.operation(write).orElseThrow());
                 }
             }
@@ -73,34 +79,52 @@ final class UnwrittenResults {
                 one -> byKey.computeIfAbsent(String.valueOf(one.key()), absent -> new RepeatedSums(history));
         for (Recorded add : recording.operations()) {
             if (add.f().equals("add") && !add.failed()) {
-                sums.apply(add).add(history.operation(add.index()).orElseThrow(), add.argument().number(0));
+                sums.apply(add)
+                        .add(
+                                history.operation(add.index()).orElseThrow(),
+                                add.argument().number(0));
             }
         }
         for (Recorded read : recording.operations()) {
-            if (read.ok() && read.f().equals("read") && WHOLE.matcher(read.answered().toString()).matches()) {
+            if (read.ok()
+                    && read.f().equals("read")
+                    && WHOLE.matcher(read.answered().toString()).matches()) {
                 Operation operation = history.operation(read.index()).orElseThrow();
-                sums.apply(read).whyImpossible(operation, read.answered().number(0)).ifPresent(why -> ruling.anomaly(
-                        "unwritten", "#" + read.index() + " read " + read.answered() + ", " + why + ".", read.key(),
-                        operation));
+                sums.apply(read)
+                        .whyImpossible(operation, read.answered().number(0))
+                        .ifPresent(why -> ruling.anomaly(
+                                "unwritten",
+                                "#" + read.index() + " read " + read.answered() + ", " + why + ".",
+                                read.key(),
+                                operation));
             }
         }
     }
 
     /** Checks one key of a user's model, whose spans are in the order of their invocations. */
     static void ofModel(PowerSetModel object, List<Span<Move>> spans, History history, Ruling ruling, Budget budget) {
-        List<Span<Move>> writes = spans.stream().filter(span -> !span.action().readOnly()).toList();
+        List<Span<Move>> writes =
+                spans.stream().filter(span -> !span.action().readOnly()).toList();
         // Each state that can be reached has the number of the writes that were tried on it.
         Map<Object, Integer> tried = new LinkedHashMap<>();
         object.initial().forEach(state -> tried.put(state, 0));
         try {
-            for (Span<Move> span : spans.stream().filter(one -> !one.optional())
-                    .sorted(Comparator.comparingLong(Span::returned)).toList()) {
-                reach(object, writes.subList(0, Sorted.firstNotBelow(span.returned(), writes, Span::invoked)), tried,
+            for (Span<Move> span : spans.stream()
+                    .filter(one -> !one.optional())
+                    .sorted(Comparator.comparingLong(Span::returned))
+                    .toList()) {
+                reach(
+                        object,
+                        writes.subList(0, Sorted.firstNotBelow(span.returned(), writes, Span::invoked)),
+                        tried,
                         budget);
                 if (object.step(tried.keySet(), span.action()) == null) {
                     CustomAction action = span.action().action();
-                    ruling.anomaly("unwritten", "#" + span.id() + ", " + action.says() + ", is impossible in every"
-                            + " state that the writes sent by then can leave.", action.key(),
+                    ruling.anomaly(
+                            "unwritten",
+                            "#" + span.id() + ", " + action.says() + ", is impossible in every"
+                                    + " state that the writes sent by then can leave.",
+                            action.key(),
                             history.operation(span.id()).orElseThrow());
                     return;
                 }
@@ -110,8 +134,8 @@ final class UnwrittenResults {
         }
     }
 
-    private static void reach(PowerSetModel object, List<Span<Move>> writes, Map<Object, Integer> tried,
-            Budget budget) {
+    private static void reach(
+            PowerSetModel object, List<Span<Move>> writes, Map<Object, Integer> tried, Budget budget) {
         Deque<Object> pending = new ArrayDeque<>(tried.keySet());
         while (!pending.isEmpty()) {
             Object state = pending.remove();

@@ -65,7 +65,8 @@ final class UserCode {
                 thread.join(POLL_MILLIS);
                 Running now = running;
                 if (now != null && System.nanoTime() - now.sinceNanos() > limit.toNanos()) {
-                    throw defect("did not return within " + limit.toSeconds() + " s from " + now.what().get());
+                    throw defect("did not return within " + limit.toSeconds() + " s from "
+                            + now.what().get());
                 }
             }
             return task.get();

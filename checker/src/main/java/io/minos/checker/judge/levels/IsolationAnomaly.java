@@ -59,12 +59,16 @@ public enum IsolationAnomaly {
      * Returns the smallest known example of each anomaly that the run shows. A pattern counts only if the table says
      * that its level is violated, since a rollback or an allowed loss can leave the same pattern.
      */
-    public static Map<IsolationAnomaly, Anomaly> examples(History run, Collection<TxnsCheck> checks, LevelTable table,
-            Budget budget) {
+    public static Map<IsolationAnomaly, Anomaly> examples(
+            History run, Collection<TxnsCheck> checks, LevelTable table, Budget budget) {
         Map<IsolationAnomaly, Anomaly> examples = new EnumMap<>(IsolationAnomaly.class);
-        BiConsumer<String, List<Anomaly>> offer = (check, found) -> found.forEach(anomaly ->
-                classify(anomaly.kind(), check).ifPresent(kind -> examples.merge(kind, anomaly,
-                        BinaryOperator.minBy(Comparator.comparingInt(one -> one.operations().size())))));
+        BiConsumer<String, List<Anomaly>> offer =
+                (check, found) -> found.forEach(anomaly -> classify(anomaly.kind(), check)
+                        .ifPresent(kind -> examples.merge(
+                                kind,
+                                anomaly,
+                                BinaryOperator.minBy(Comparator.comparingInt(
+                                        one -> one.operations().size())))));
         offer.accept(LevelTable.LISTS, SuccessiveReads.anomalies(ListAppendCheck.transactions(run)));
         checks.forEach(check -> offer.accept(check.name(), check.patterns(budget)));
         table.results().values().forEach(result -> offer.accept(result.check(), result.anomalies()));

@@ -35,8 +35,9 @@ public record LevelTable(Map<ConsistencyModel, CheckResult> results, long transa
     public static final String REGISTERS = "rw-register";
     public static final String PREDICATES = PredicateCheck.NAME;
 
-    private static final BinaryOperator<CheckResult> WORSE = BinaryOperator.maxBy(
-            Comparator.comparing(CheckResult::verdict).thenComparing(result -> !result.proved())
+    private static final BinaryOperator<CheckResult> WORSE =
+            BinaryOperator.maxBy(Comparator.comparing(CheckResult::verdict)
+                    .thenComparing(result -> !result.proved())
                     .thenComparingLong(CheckResult::lostWriteCount));
 
     public LevelTable {
@@ -75,8 +76,15 @@ public record LevelTable(Map<ConsistencyModel, CheckResult> results, long transa
     public static LevelTable of(Recording recording, ModelSpec model, Budget budget) {
         History history = recording.history();
         // The rules that all models share, about malformed responses and missing evidence, hold at every level.
-        CheckResult weakest = new ModelSpec(model.model(), model.initial(), List.of(ConsistencyModel.READ_UNCOMMITTED),
-                model.terms(), model.keys(), model.refused()).check(recording).check(history, budget.share(2));
+        CheckResult weakest = new ModelSpec(
+                        model.model(),
+                        model.initial(),
+                        List.of(ConsistencyModel.READ_UNCOMMITTED),
+                        model.terms(),
+                        model.keys(),
+                        model.refused())
+                .check(recording)
+                .check(history, budget.share(2));
         Map<ConsistencyModel, CheckResult> results = new EnumMap<>(ConsistencyModel.class);
         if (weakest.verdict() != Verdict.INVALID) {
             var kind = model.model().equals(LISTS) ? Transactions.Kind.LISTS : Transactions.Kind.REGISTERS;
@@ -91,7 +99,8 @@ public record LevelTable(Map<ConsistencyModel, CheckResult> results, long transa
 
     private static long committed(Map<ConsistencyModel, CheckResult> results) {
         return results.get(ConsistencyModel.READ_UNCOMMITTED).facts().get("transactions") instanceof Number count
-                ? count.longValue() : 0;
+                ? count.longValue()
+                : 0;
     }
 
     /** Returns the levels that hold and that no other such level includes. */
@@ -102,19 +111,23 @@ public record LevelTable(Map<ConsistencyModel, CheckResult> results, long transa
     /** Returns the same among some of the levels. */
     public List<ConsistencyModel> strongestSatisfied(Predicate<ConsistencyModel> among) {
         List<ConsistencyModel> all = with(Verdict.VALID).stream().filter(among).toList();
-        return all.stream().filter(level -> all.stream().noneMatch(other -> other != level && other.contains(level)))
+        return all.stream()
+                .filter(level -> all.stream().noneMatch(other -> other != level && other.contains(level)))
                 .toList();
     }
 
     /** Returns the levels that are violated and that include no other such level. */
     public List<ConsistencyModel> weakestViolated() {
         List<ConsistencyModel> all = with(Verdict.INVALID);
-        return all.stream().filter(level -> all.stream().noneMatch(other -> other != level && level.contains(other)))
+        return all.stream()
+                .filter(level -> all.stream().noneMatch(other -> other != level && level.contains(other)))
                 .toList();
     }
 
     public List<ConsistencyModel> with(Verdict verdict) {
-        return results.entrySet().stream().filter(entry -> entry.getValue().verdict() == verdict)
-                .map(Map.Entry::getKey).toList();
+        return results.entrySet().stream()
+                .filter(entry -> entry.getValue().verdict() == verdict)
+                .map(Map.Entry::getKey)
+                .toList();
     }
 }

@@ -27,7 +27,8 @@ final class SuccessiveReads {
     /** Returns the first example of each of the two anomalies. */
     static List<Anomaly> anomalies(List<Performed> transactions) {
         var reads = new SuccessiveReads();
-        List<Performed> committed = transactions.stream().filter(one -> one.operation().ok()).toList();
+        List<Performed> committed =
+                transactions.stream().filter(one -> one.operation().ok()).toList();
         committed.forEach(txn -> appends(txn).forEach(append -> reads.writers.put(append, txn)));
         committed.stream().filter(txn -> !txn.isFinalRead()).forEach(reads::compare);
         return List.copyOf(reads.found.values());
@@ -40,7 +41,8 @@ final class SuccessiveReads {
     private void compare(Performed reader) {
         var txn = (ListTxn) reader.action();
         long id = reader.operation().index();
-        Iterator<Elements> lists = Objects.requireNonNullElse(txn.lists(), List.<Elements>of()).iterator();
+        Iterator<Elements> lists =
+                Objects.requireNonNullElse(txn.lists(), List.<Elements>of()).iterator();
         Map<String, Elements> firstReads = new HashMap<>();
         // Each append that the transaction must see by now, with the observed append of the same writer.
         Map<ListOp, ListOp> mustSee = new LinkedHashMap<>();
@@ -52,25 +54,34 @@ final class SuccessiveReads {
             List<ListOp> shown = ofOthers(txn, read.key(), list);
             Elements first = firstReads.putIfAbsent(read.key(), list);
             if (first != null && !ofOthers(txn, read.key(), first).equals(shown)) {
-                add(IsolationAnomaly.P2, "T1 read " + read.key() + " as " + first + ", and then as " + list
-                        + ", which its own appends do not explain.", List.of(id));
+                add(
+                        IsolationAnomaly.P2,
+                        "T1 read " + read.key() + " as " + first + ", and then as " + list
+                                + ", which its own appends do not explain.",
+                        List.of(id));
             }
             mustSee.forEach((missed, seen) -> {
                 if (missed.key().equals(read.key()) && !shown.contains(missed)) {
                     long writer = writers.get(seen).operation().index();
-                    add(IsolationAnomaly.OTV, "T1 saw " + seen.append() + " in " + seen.key()
-                            + ", and then missed " + missed.append() + " in " + missed.key()
-                            + ", although T2 appended both.", Stream.of(id, writer).sorted().toList());
+                    add(
+                            IsolationAnomaly.OTV,
+                            "T1 saw " + seen.append() + " in " + seen.key()
+                                    + ", and then missed " + missed.append() + " in " + missed.key()
+                                    + ", although T2 appended both.",
+                            Stream.of(id, writer).sorted().toList());
                 }
             });
-            shown.stream().filter(writers::containsKey)
+            shown.stream()
+                    .filter(writers::containsKey)
                     .forEach(seen -> appends(writers.get(seen)).forEach(append -> mustSee.putIfAbsent(append, seen)));
         }
     }
 
     private static List<ListOp> ofOthers(ListTxn reader, String key, Elements list) {
-        return list.elements().stream().map(element -> new ListOp(key, element))
-                .filter(append -> !reader.ops().contains(append)).toList();
+        return list.elements().stream()
+                .map(element -> new ListOp(key, element))
+                .filter(append -> !reader.ops().contains(append))
+                .toList();
     }
 
     private void add(IsolationAnomaly kind, String summary, List<Long> operations) {

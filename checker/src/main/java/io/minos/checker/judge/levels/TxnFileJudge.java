@@ -26,11 +26,16 @@ public final class TxnFileJudge {
 
     public static CheckResult judge(TxnFile file, ModelSpec spec, Judge judge) throws IOException {
         var check = new TxnsCheck(spec.model(), file.txns(), file.finalReads(), file.namesNodes(), spec.consistency());
-        CheckResult result = judge.judge(History.of(List.of()), List.of(check)).checks().get(0);
+        CheckResult result =
+                judge.judge(History.of(List.of()), List.of(check)).checks().get(0);
         if (result.anomalies().isEmpty()) return result;
         Set<Long> shown = new HashSet<>();
         result.anomalies().forEach(anomaly -> shown.addAll(anomaly.operations()));
-        return file.excerpt(shown).map(excerpt -> judge.judge(excerpt, List.of(new Found(spec.model(), result)))
-                .checks().get(0).in(result.millis())).orElse(result);
+        return file.excerpt(shown)
+                .map(excerpt -> judge.judge(excerpt, List.of(new Found(spec.model(), result)))
+                        .checks()
+                        .get(0)
+                        .in(result.millis()))
+                .orElse(result);
     }
 }

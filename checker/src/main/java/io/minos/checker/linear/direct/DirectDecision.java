@@ -28,7 +28,8 @@ public final class DirectDecision {
     /** Returns empty if it takes a search to decide. */
     public static <S, A> Optional<Finding> of(List<Span<A>> spans, Model<S, A> model) {
         try {
-            return order(spans, model).filter(order -> Certificate.holds(order, spans, model))
+            return order(spans, model)
+                    .filter(order -> Certificate.holds(order, spans, model))
                     .map(order -> new Finding.Linearizable(order, spans.size()));
         } catch (Violation violation) {
             return Optional.of(finding(violation, spans));
@@ -46,7 +47,8 @@ public final class DirectDecision {
                 return Optional.of(new Counterexample<>(typed(violation.culprits()), finding(violation, spans)));
             }
             Set<Long> ids = violation.culprits().stream().map(Span::id).collect(Collectors.toSet());
-            List<Span<A>> culprits = spans.stream().filter(span -> ids.contains(span.id())).toList();
+            List<Span<A>> culprits =
+                    spans.stream().filter(span -> ids.contains(span.id())).toList();
             return Optional.of(new Counterexample<>(culprits, finding(violation, spans), true));
         }
     }

@@ -15,16 +15,19 @@ final class ElementLife {
     final List<Span<Action>> operations = new ArrayList<>(2);
     /** The bounds of the points at which it is added and removed; {@link Span#NEVER} if that does not happen. */
     long addFrom = Span.NEVER;
+
     long addBy = Span.NEVER;
     long removeFrom = Span.NEVER;
     long removeBy = Span.NEVER;
     /** How many reads of the whole set have it, and how many of those are placed. */
     int reads;
+
     int readsPlaced;
     /** The position of the first of these reads in their order. */
     int firstRead;
     /** The element was there at some time up to {@code seenBy}, and at some time from {@code seenFrom} on. */
     private long seenBy = Span.NEVER;
+
     private long seenFrom = Long.MIN_VALUE;
     private @Nullable Span<Action> addition;
     private @Nullable Span<Action> removal;

@@ -67,7 +67,8 @@ final class HoldOrder {
     }
 
     static Optional<List<Long>> of(List<Span<Action>> spans, boolean reentrant) throws Violation {
-        List<Span<Action>> sorted = spans.stream().sorted(Comparator.comparingLong(Span::invoked)).toList();
+        List<Span<Action>> sorted =
+                spans.stream().sorted(Comparator.comparingLong(Span::invoked)).toList();
         Map<String, Long> busyUntil = new HashMap<>();
         for (Span<Action> span : sorted) {
             Long until = busyUntil.put(span.action().process(), span.returned());
@@ -80,13 +81,17 @@ final class HoldOrder {
             if (hold == null) lock.withoutLock(span);
             else lock.withLock(span, hold);
         }
-        return lock.order(IntervalOrders.sort(lock.holds, List.of(
-                new Axis<>(Hold::heldUntil, hold -> hold.first.returned()),
-                new Axis<>(hold -> hold.fence(0), hold -> hold.fence(Long.MAX_VALUE))), HoldOrder::conflict));
+        return lock.order(IntervalOrders.sort(
+                lock.holds,
+                List.of(
+                        new Axis<>(Hold::heldUntil, hold -> hold.first.returned()),
+                        new Axis<>(hold -> hold.fence(0), hold -> hold.fence(Long.MAX_VALUE))),
+                HoldOrder::conflict));
     }
 
     private static @Nullable Boolean outcome(Span<Action> span) {
-        return span.action() instanceof Action.Acquire acquire ? acquire.acquired()
+        return span.action() instanceof Action.Acquire acquire
+                ? acquire.acquired()
                 : ((Action.Release) span.action()).released();
     }
 
@@ -111,8 +116,11 @@ final class HoldOrder {
         boolean releases = span.action() instanceof Action.Release;
         boolean possible = releases || reentrant;
         if (Boolean.valueOf(!possible).equals(outcome(span))) {
-            throw new Violation(name(span) + (possible ? " was refused" : " acquired the lock")
-                    + ", but its process had held it since " + name(hold.first), span, hold.first);
+            throw new Violation(
+                    name(span) + (possible ? " was refused" : " acquired the lock")
+                            + ", but its process had held it since " + name(hold.first),
+                    span,
+                    hold.first);
         }
         if (releases && --hold.depth == 0) {
             hold.release = span;
@@ -130,14 +138,19 @@ final class HoldOrder {
         long fence = ((Action.Acquire) span.action()).fence();
         if (fence == hold.fence(0) || fence == 0) return;
         if (hold.fencedBy != null) {
-            throw new Violation(name(span) + " got the fence " + fence + " within the hold in which "
-                    + name(hold.fencedBy) + " got " + hold.fence(0), span, hold.fencedBy);
+            throw new Violation(
+                    name(span) + " got the fence " + fence + " within the hold in which " + name(hold.fencedBy)
+                            + " got " + hold.fence(0),
+                    span,
+                    hold.fencedBy);
         }
         Hold other = byFence.put(fence, hold);
         if (other != null) {
             Span<Action> earlier = Objects.requireNonNull(other.fencedBy);
-            throw new Violation(name(span) + " got the fence " + fence + ", which " + name(earlier)
-                    + " got for another hold", span, earlier);
+            throw new Violation(
+                    name(span) + " got the fence " + fence + ", which " + name(earlier) + " got for another hold",
+                    span,
+                    earlier);
         }
         hold.fencedBy = span;
     }
@@ -177,12 +190,19 @@ final class HoldOrder {
 
     /** A hold cannot explain a refusal if it precedes a hold that was over by then, or follows one that began later. */
     private void requirePossibleHolder(Span<Action> refusal) throws Violation {
-        List<Hold> over = holds.stream().filter(hold -> hold.releasedBy() < refusal.invoked()).toList();
-        List<Hold> later = holds.stream().filter(hold -> hold.first.invoked() > refusal.returned()).toList();
+        List<Hold> over = holds.stream()
+                .filter(hold -> hold.releasedBy() < refusal.invoked())
+                .toList();
+        List<Hold> later = holds.stream()
+                .filter(hold -> hold.first.invoked() > refusal.returned())
+                .toList();
         Optional<Hold> last = over.stream().max(Comparator.comparingLong(Hold::heldUntil));
         Optional<Hold> next = later.stream().min(Comparator.comparingLong(hold -> hold.first.returned()));
         long fenceBefore = over.stream().mapToLong(hold -> hold.fence(0)).max().orElse(0);
-        long fenceAfter = later.stream().mapToLong(hold -> hold.fence(Long.MAX_VALUE)).min().orElse(Long.MAX_VALUE);
+        long fenceAfter = later.stream()
+                .mapToLong(hold -> hold.fence(Long.MAX_VALUE))
+                .min()
+                .orElse(Long.MAX_VALUE);
         boolean possible = holds.stream()
                 .filter(hold -> hold.releasedBy() >= refusal.invoked() && hold.first.invoked() <= refusal.returned())
                 .filter(hold -> hold.fence(Long.MAX_VALUE) >= fenceBefore && hold.fence(0) <= fenceAfter)
@@ -201,8 +221,11 @@ final class HoldOrder {
         for (Precedence<Hold> edge : cycle) {
             Hold first = edge.first();
             Hold second = edge.second();
-            Stream.of(second.first, second.fencedBy, second.release).filter(Objects::nonNull).forEach(culprits::add);
-            String reason = edge.axis() == 1 ? "the fence " + first.fence(0) + " is less than " + second.fence(0)
+            Stream.of(second.first, second.fencedBy, second.release)
+                    .filter(Objects::nonNull)
+                    .forEach(culprits::add);
+            String reason = edge.axis() == 1
+                    ? "the fence " + first.fence(0) + " is less than " + second.fence(0)
                     : second.release == null ? "the latter never ended" : before(first.first, second.release);
             clauses.add("the hold that " + name(first.first) + " began precedes that of " + name(second.first)
                     + ", since " + reason);

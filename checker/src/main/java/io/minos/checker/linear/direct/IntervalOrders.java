@@ -29,7 +29,8 @@ final class IntervalOrders<T> {
         private Remainder(Axis<T> axis) {
             start = items.stream().mapToLong(axis.start()).toArray();
             end = items.stream().mapToLong(axis.end()).toArray();
-            byEnd = new TreeSet<>(Comparator.<Integer>comparingLong(item -> end[item]).thenComparingInt(item -> item));
+            byEnd = new TreeSet<>(
+                    Comparator.<Integer>comparingLong(item -> end[item]).thenComparingInt(item -> item));
             IntStream.range(0, items.size()).forEach(byEnd::add);
             byEnd.stream().sorted(Comparator.comparingLong(item -> start[item])).forEach(byStart::add);
         }

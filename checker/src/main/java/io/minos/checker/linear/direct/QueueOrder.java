@@ -73,9 +73,14 @@ final class QueueOrder {
         if (!spans.stream().allMatch(queue::accept)) return Optional.empty();
         List<Passage> values = queue.match();
         if (fifo) {
-            values = IntervalOrders.sort(values, List.of(
-                    new Axis<>(value -> value.enqueue.invoked(), value -> value.enteredBy().returned()),
-                    new Axis<>(Passage::leavesFrom, Passage::leavesBy)), queue::overtaking);
+            values = IntervalOrders.sort(
+                    values,
+                    List.of(
+                            new Axis<>(
+                                    value -> value.enqueue.invoked(),
+                                    value -> value.enteredBy().returned()),
+                            new Axis<>(Passage::leavesFrom, Passage::leavesBy)),
+                    queue::overtaking);
         }
         return Optional.of(queue.order(values, fifo));
     }
@@ -92,13 +97,18 @@ final class QueueOrder {
     /** Gives each value its dequeue, and returns those that were certainly enqueued. */
     private List<Passage> match() throws Violation {
         for (Span<Action> taker : takers) {
-            String value = Objects.requireNonNull(((Action.Dequeue) taker.action()).taken()).value();
+            String value = Objects.requireNonNull(((Action.Dequeue) taker.action()).taken())
+                    .value();
             Passage passage = passages.get(value);
             String took = name(taker) + " dequeued " + value;
             if (passage == null) throw new Violation(took + ", which no operation enqueued", taker);
             if (passage.dequeue != null) {
-                throw new Violation(took + ", and so did " + name(passage.dequeue) + ", but only "
-                        + name(passage.enqueue) + " enqueued it", taker, passage.dequeue, passage.enqueue);
+                throw new Violation(
+                        took + ", and so did " + name(passage.dequeue) + ", but only " + name(passage.enqueue)
+                                + " enqueued it",
+                        taker,
+                        passage.dequeue,
+                        passage.enqueue);
             }
             if (taker.returned() < passage.enqueue.invoked()) {
                 throw new Violation(took + " before " + name(passage.enqueue) + " enqueued it", taker, passage.enqueue);
@@ -106,9 +116,12 @@ final class QueueOrder {
             passage.dequeue = taker;
         }
         List<Passage> values = passages.values().stream()
-                .filter(value -> value.dequeue != null || !value.enqueue.optional()).toList();
-        values.stream().filter(value -> value.dequeue == null)
-                .sorted(Comparator.comparingLong(value -> value.enqueue.returned())).forEach(unseen::add);
+                .filter(value -> value.dequeue != null || !value.enqueue.optional())
+                .toList();
+        values.stream()
+                .filter(value -> value.dequeue == null)
+                .sorted(Comparator.comparingLong(value -> value.enqueue.returned()))
+                .forEach(unseen::add);
         indeterminate.sort(Comparator.comparingLong(Span::invoked));
         for (int i = 0; i < unseen.size(); i++) {
             unseen.get(i).unseen = i;
@@ -132,8 +145,8 @@ final class QueueOrder {
         Map<Long, long[]> lastOfPart = new LinkedHashMap<>();
         for (Passage value : values) {
             long part = Objects.requireNonNull(cuts.lower(Math.max(value.enqueue.invoked(), value.leavesFrom())));
-            long[] last = fifo ? lastOfPart.computeIfAbsent(part, time -> new long[] {time, time})
-                    : new long[] {part, part};
+            long[] last =
+                    fifo ? lastOfPart.computeIfAbsent(part, time -> new long[] {time, time}) : new long[] {part, part};
             last[0] = Math.max(last[0], value.enqueue.invoked());
             last[1] = Math.max(last[1], Math.max(last[0], value.leavesFrom()));
             points.add(value.enqueue, last[0], part);
@@ -150,9 +163,11 @@ final class QueueOrder {
         List<Span<Action>> culprits = new ArrayList<>(List.of(early, second.enqueue, first.enqueue));
         if (first.unseen < 0) culprits.add(Objects.requireNonNull(first.dequeue));
         String why = name(early) + " dequeued " + second.value + " while " + first.value + " was ahead of it: "
-                + before(first.enteredBy(), second.enqueue) + (first.unseen < 0
-                ? ", and " + before(early, Objects.requireNonNull(first.dequeue)) + ", which dequeued " + first.value
-                : neverDequeued(first));
+                + before(first.enteredBy(), second.enqueue)
+                + (first.unseen < 0
+                        ? ", and " + before(early, Objects.requireNonNull(first.dequeue)) + ", which dequeued "
+                                + first.value
+                        : neverDequeued(first));
         return new Violation(why, culprits);
     }
 
@@ -162,16 +177,25 @@ final class QueueOrder {
             culprits.add(value.enqueue);
             if (value.unseen < 0) culprits.add(Objects.requireNonNull(value.dequeue));
         }
-        String values = chain.stream().limit(VALUES_NAMED_MAX).map(value -> value.value)
-                .collect(Collectors.joining(" or ")) + (chain.size() > VALUES_NAMED_MAX ? " or a later value" : "");
+        String values =
+                chain.stream().limit(VALUES_NAMED_MAX).map(value -> value.value).collect(Collectors.joining(" or "))
+                        + (chain.size() > VALUES_NAMED_MAX ? " or a later value" : "");
         String why = name(empty) + " found the queue empty, but all that time it held " + values;
-        return new Violation(why + chain.stream().filter(value -> value.unseen >= 0).reduce((one, later) -> later)
-                .map(this::neverDequeued).orElse(""), culprits);
+        return new Violation(
+                why
+                        + chain.stream()
+                                .filter(value -> value.unseen >= 0)
+                                .reduce((one, later) -> later)
+                                .map(this::neverDequeued)
+                                .orElse(""),
+                culprits);
     }
 
     private String neverDequeued(Passage value) {
         String never = ", and no dequeue returned " + value.value;
-        return indeterminate.isEmpty() ? never : never + "; by then fewer dequeues were indeterminate than values "
-                + "were missing (" + (value.unseen + 1) + "), so the same holds for one of those values";
+        return indeterminate.isEmpty()
+                ? never
+                : never + "; by then fewer dequeues were indeterminate than values " + "were missing ("
+                        + (value.unseen + 1) + "), so the same holds for one of those values";
     }
 }

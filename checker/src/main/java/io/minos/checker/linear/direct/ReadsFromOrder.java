@@ -37,6 +37,7 @@ import org.jspecify.annotations.Nullable;
 final class ReadsFromOrder {
     /** After so many steps without getting further, the transactions around that place are examined by themselves. */
     private static final int STEPS_WITHOUT_PROGRESS_MAX = 100_000;
+
     private static final int STEPS_BEFORE_FIRST_LOOK = 2_000;
     private static final int LOOKAHEAD_MAX = 200;
     private static final int[] NEIGHBOURS = {0, 30, 300};
@@ -73,6 +74,7 @@ final class ReadsFromOrder {
         private @Nullable Version refused;
         /** Its return, or that of an earlier reader; {@link Span#NEVER} if it need not take effect. */
         private long deadline;
+
         private boolean isPlaced;
 
         private Txn(int number, Span<Action> span) {
@@ -94,6 +96,7 @@ final class ReadsFromOrder {
     private final Set<Txn> stuck = new LinkedHashSet<>();
     /** The unobserved indeterminate writes that are not placed. */
     private final TreeSet<Txn> spares = new TreeSet<>(Comparator.comparingInt(txn -> txn.number));
+
     private boolean hasRefusals;
     private int stuckAt;
     private boolean exhausted;
@@ -104,15 +107,21 @@ final class ReadsFromOrder {
     static Optional<List<Long>> of(List<Span<Action>> spans) throws Violation {
         ReadsFromOrder whole = new ReadsFromOrder();
         if (!whole.index(spans)) return Optional.empty();
-        if (whole.search(true)) return Optional.of(whole.placed.stream().map(txn -> txn.span.id()).toList());
+        if (whole.search(true)) {
+            return Optional.of(whole.placed.stream().map(txn -> txn.span.id()).toList());
+        }
         String why = "no order of the transactions respects both real time and the values that they read";
         for (int neighbours : NEIGHBOURS) {
             List<Span<Action>> part = whole.around(neighbours);
             if (hasNoOrder(part)) throw new Violation(why, part);
         }
         if (!whole.exhausted) return Optional.empty();
-        throw new Violation(why, Stream.concat(whole.stuck.stream(), whole.txns.stream()).distinct()
-                .map(txn -> txn.span).toList());
+        throw new Violation(
+                why,
+                Stream.concat(whole.stuck.stream(), whole.txns.stream())
+                        .distinct()
+                        .map(txn -> txn.span)
+                        .toList());
     }
 
     private static boolean hasNoOrder(List<Span<Action>> part) throws Violation {
@@ -124,8 +133,15 @@ final class ReadsFromOrder {
     static Optional<List<Long>> withRefusals(List<Span<Register.Action>> spans) {
         ReadsFromOrder register = new ReadsFromOrder();
         register.hasRefusals = true;
-        List<Span<Action>> txns = spans.stream().map(span -> new Span<>(span.id(), span.invoked(), span.returned(),
-                new Action(parts(span.action()).map(action -> new Part("", action)).toList()))).toList();
+        List<Span<Action>> txns = spans.stream()
+                .map(span -> new Span<>(
+                        span.id(),
+                        span.invoked(),
+                        span.returned(),
+                        new Action(parts(span.action())
+                                .map(action -> new Part("", action))
+                                .toList())))
+                .toList();
         try {
             if (!register.index(txns) || !register.search(false)) return Optional.empty();
         } catch (Violation ofOneRead) {
@@ -136,8 +152,8 @@ final class ReadsFromOrder {
 
     private static Stream<Register.Action> parts(Register.Action action) {
         if (!(action instanceof Register.Action.Cas cas) || isRefusal(cas)) return Stream.of(action);
-        return Stream.of(new Register.Action.Read(new Cell(cas.expect())),
-                new Register.Action.Write(cas.value(), null));
+        return Stream.of(
+                new Register.Action.Read(new Cell(cas.expect())), new Register.Action.Write(cas.value(), null));
     }
 
     static boolean isRefusal(Object action) {
@@ -145,14 +161,16 @@ final class ReadsFromOrder {
     }
 
     private boolean index(List<Span<Action>> spans) throws Violation {
-        for (Span<Action> span : spans.stream().sorted(Comparator.comparingLong(Span::invoked)).toList()) {
+        for (Span<Action> span :
+                spans.stream().sorted(Comparator.comparingLong(Span::invoked)).toList()) {
             Txn txn = new Txn(txns.size(), span);
             txns.add(txn);
             Map<String, String> last = new LinkedHashMap<>();
             for (Part part : span.action().parts()) {
                 if (part.action() instanceof Register.Action.Write write && write.prev() == null) {
                     last.put(part.key(), write.value());
-                } else if (part.action() instanceof Register.Action.Read ? span.optional() && !hasRefusals
+                } else if (part.action() instanceof Register.Action.Read
+                        ? span.optional() && !hasRefusals
                         : !hasRefusals || !isRefusal(part.action())) {
                     return false;
                 }
@@ -163,7 +181,8 @@ final class ReadsFromOrder {
                 if (versions.put(new Fact(write.getKey(), write.getValue()), version) != null) return false;
             }
         }
-        Deque<Txn> committed = new ArrayDeque<>(txns.stream().filter(txn -> !txn.span.optional()).toList());
+        Deque<Txn> committed = new ArrayDeque<>(
+                txns.stream().filter(txn -> !txn.span.optional()).toList());
         while (!committed.isEmpty()) indexReads(committed.remove(), committed);
         for (Txn txn : txns) {
             if (txn.deadline != Span.NEVER) awaitPlacement(txn);
@@ -202,10 +221,14 @@ final class ReadsFromOrder {
             Version version = version(part.key(), value);
             if (version == null || own.containsKey(part.key())) {
                 List<Part> parts = txn.span.action().parts().stream()
-                        .filter(other -> other == part || other.action() instanceof Register.Action.Write).toList();
-                throw new Violation(Violation.name(txn.span) + " read " + part.key() + " as " + read.seen()
-                        + (own.containsKey(part.key()) ? " after it had written another value"
-                        : ", which no other transaction left there"), with(txn, parts));
+                        .filter(other -> other == part || other.action() instanceof Register.Action.Write)
+                        .toList();
+                throw new Violation(
+                        Violation.name(txn.span) + " read " + part.key() + " as " + read.seen()
+                                + (own.containsKey(part.key())
+                                        ? " after it had written another value"
+                                        : ", which no other transaction left there"),
+                        with(txn, parts));
             }
             if (txn.reads.contains(version)) continue;
             txn.reads.add(version);
@@ -228,7 +251,9 @@ final class ReadsFromOrder {
             if (alternatives.size() == placed.size()) {
                 List<Txn> window = window();
                 boolean known = !deadEnds.isEmpty() && deadEnds.contains(identity(window));
-                boolean wasChoice = !hasRefusals && !placed.isEmpty() && !alternatives.get(placed.size() - 1).isEmpty();
+                boolean wasChoice = !hasRefusals
+                        && !placed.isEmpty()
+                        && !alternatives.get(placed.size() - 1).isEmpty();
                 alternatives.add(known || wasChoice && isDeadlocked() ? new ArrayList<>() : choices(window));
                 if (unplaced.size() < fewestLeft) {
                     fewestLeft = unplaced.size();
@@ -279,7 +304,8 @@ final class ReadsFromOrder {
         List<Txn> choices = new ArrayList<>();
         for (Txn txn : window) {
             if (!mayComeNext(txn)) continue;
-            boolean harmless = hasRefusals ? txn.writes.isEmpty()
+            boolean harmless = hasRefusals
+                    ? txn.writes.isEmpty()
                     : txn.writes.stream().allMatch(version -> version.lastReader == null || isNextWrite(version, txn));
             if (harmless) return new ArrayList<>(List.of(txn));
             choices.add(txn);
@@ -339,7 +365,8 @@ final class ReadsFromOrder {
         if (current.unplacedReaders > 0 || window.stream().noneMatch(txn -> txn.refused == current)) {
             return Optional.empty();
         }
-        return Stream.of(current.spareCas, spares.isEmpty() ? null : spares.first()).filter(Objects::nonNull)
+        return Stream.of(current.spareCas, spares.isEmpty() ? null : spares.first())
+                .filter(Objects::nonNull)
                 .filter(spare -> window.stream().allMatch(txn -> txn.span.returned() >= spare.span.invoked()))
                 .findFirst();
     }
@@ -402,9 +429,12 @@ final class ReadsFromOrder {
             for (Version version : txn.writes) {
                 Txn rival = rival(version);
                 Stream.of(version.lastReader, version.key.current.writer, version.key.current.lastReader, rival)
-                        .filter(Objects::nonNull).forEach(stuck::add);
+                        .filter(Objects::nonNull)
+                        .forEach(stuck::add);
                 if (rival == null) continue;
-                rival.writes.stream().flatMap(other -> Stream.ofNullable(other.lastReader)).forEach(stuck::add);
+                rival.writes.stream()
+                        .flatMap(other -> Stream.ofNullable(other.lastReader))
+                        .forEach(stuck::add);
             }
         }
     }
@@ -414,9 +444,17 @@ final class ReadsFromOrder {
         Set<Txn> near = new LinkedHashSet<>(stuck);
         near.addAll(txns.subList(Math.max(0, stuckAt - neighbours), Math.min(txns.size(), stuckAt + neighbours)));
         Set<Txn> all = new LinkedHashSet<>(near);
-        near.forEach(txn -> txn.reads.forEach(version -> Stream.ofNullable(version.writer).forEach(all::add)));
-        return all.stream().map(txn -> near.contains(txn) ? txn.span : with(txn, txn.span.action().parts().stream()
-                .filter(part -> part.action() instanceof Register.Action.Write).toList())).toList();
+        near.forEach(txn ->
+                txn.reads.forEach(version -> Stream.ofNullable(version.writer).forEach(all::add)));
+        return all.stream()
+                .map(txn -> near.contains(txn)
+                        ? txn.span
+                        : with(
+                                txn,
+                                txn.span.action().parts().stream()
+                                        .filter(part -> part.action() instanceof Register.Action.Write)
+                                        .toList()))
+                .toList();
     }
 
     private static Span<Action> with(Txn txn, List<Part> parts) {

@@ -26,6 +26,7 @@ import java.util.TreeSet;
 final class SetOrder {
     /** It gives up after it has looked at so many elements of reads without getting further. */
     private static final long WORK_WITHOUT_PROGRESS_MAX = 20_000_000;
+
     private static final int WORK_PER_READ = 50;
     private static final int ROUNDS_MAX = 8;
     private static final int SUSPECTS_MAX = 16;
@@ -44,15 +45,19 @@ final class SetOrder {
     /** The elements that a read has, but no placed one. */
     private final TreeSet<ElementLife> awaited = new TreeSet<>(
             Comparator.<ElementLife>comparingLong(element -> element.addBy).thenComparing(element -> element.name));
+
     private final List<Placement> placed = new ArrayList<>();
     private final Set<ElementLife> suspects = new LinkedHashSet<>();
     private int deepest;
 
     private SetOrder(List<Span<Action>> spans) {
         SplittableRandom hashes = new SplittableRandom(0);
-        for (Span<Action> span : spans.stream().sorted(Comparator.comparingLong(Span::invoked)).toList()) {
+        for (Span<Action> span :
+                spans.stream().sorted(Comparator.comparingLong(Span::invoked)).toList()) {
             if (!(span.action() instanceof Action.Read read)) {
-                elements.computeIfAbsent(element(span.action()), ElementLife::new).operations.add(span);
+                elements.computeIfAbsent(element(span.action()), ElementLife::new)
+                        .operations
+                        .add(span);
             } else if (!span.optional()) {
                 List<ElementLife> seen = new ArrayList<>(read.seen().size());
                 for (String name : read.seen()) {
@@ -76,8 +81,10 @@ final class SetOrder {
         SetOrder set = new SetOrder(spans);
         Optional<List<Long>> order = set.order();
         if (order.isEmpty()) {
-            SetProjection.refute(set.suspects.stream().limit(SUSPECTS_MAX).toList(),
-                    set.reads.stream().map(WholeRead::span).toList(), model);
+            SetProjection.refute(
+                    set.suspects.stream().limit(SUSPECTS_MAX).toList(),
+                    set.reads.stream().map(WholeRead::span).toList(),
+                    model);
         }
         return order;
     }
@@ -88,7 +95,8 @@ final class SetOrder {
         elements.values().stream().filter(element -> element.reads > 0).forEach(awaited::add);
         PresenceCover<ElementLife> unread = new PresenceCover<>(
                 elements.values().stream().filter(element -> element.reads == 0).toList(),
-                element -> element.addBy, element -> element.removeFrom);
+                element -> element.addBy,
+                element -> element.removeFrom);
         Set<ElementLife> misfits = new LinkedHashSet<>();
         for (int round = 0; round < ROUNDS_MAX && placeReads(unread); round++) {
             LinearizationPoints points = new LinearizationPoints();
@@ -170,7 +178,8 @@ final class SetOrder {
             if (leaving == null || element.removeBy < leaving.removeBy) leaving = element;
         }
         long previousTime = previous == null ? Long.MIN_VALUE : previous.time();
-        for (ElementLife element : previous == null ? List.<ElementLife>of() : previous.read().elements()) {
+        for (ElementLife element :
+                previous == null ? List.<ElementLife>of() : previous.read().elements()) {
             if (element.firstRead + element.readsPlaced > position) continue;
             if (element.readsPlaced < element.reads && obstacles.isEmpty()) obstacles.add(element);
             if (element.removedAfter(previousTime) > time) {

@@ -24,6 +24,7 @@ import java.util.stream.IntStream;
 final class SetProjection {
     /** Of a run of reads that agree on the elements, so many at each end are kept. */
     private static final int EQUAL_READS_MAX = 16;
+
     private static final long STEPS_MAX = 500_000;
     private static final long WORDS_MAX = 1 << 21;
 
@@ -31,11 +32,15 @@ final class SetProjection {
 
     /** Returns normally if a short search finds no violation. */
     static void refute(List<ElementLife> suspects, List<Span<Action>> reads, FiniteSet set) throws Violation {
-        List<ElementLife> needed = suspects.stream().map(List::of)
-                .filter(one -> search(project(one, reads), set).isPresent()).findFirst().orElse(suspects);
+        List<ElementLife> needed = suspects.stream()
+                .map(List::of)
+                .filter(one -> search(project(one, reads), set).isPresent())
+                .findFirst()
+                .orElse(suspects);
         if (search(project(needed, reads), set).isEmpty()) return;
         for (ElementLife suspect : List.copyOf(needed)) {
-            List<ElementLife> others = needed.stream().filter(element -> element != suspect).toList();
+            List<ElementLife> others =
+                    needed.stream().filter(element -> element != suspect).toList();
             if (search(project(others, reads), set).isPresent()) needed = others;
         }
         List<Span<Action>> part = project(needed, reads);
@@ -44,8 +49,11 @@ final class SetProjection {
                 .shrink(part, search(part, set).orElseThrow());
         Finding.Blocked blamed = small.finding().blocked().get(0);
         String names = needed.stream().map(element -> element.name).collect(Collectors.joining(" and "));
-        throw new Violation("if all elements but " + names + " are ignored, " + blamed.why(), small.spans().stream()
-                .sorted(Comparator.comparing(span -> span.id() != blamed.id())).toList());
+        throw new Violation(
+                "if all elements but " + names + " are ignored, " + blamed.why(),
+                small.spans().stream()
+                        .sorted(Comparator.comparing(span -> span.id() != blamed.id()))
+                        .toList());
     }
 
     private static Optional<Finding.NotLinearizable> search(List<Span<Action>> part, FiniteSet set) {
@@ -60,7 +68,8 @@ final class SetProjection {
     private static List<Span<Action>> project(List<ElementLife> elements, List<Span<Action>> reads) {
         List<SortedSet<String>> seen = new ArrayList<>();
         for (Span<Action> read : reads) {
-            seen.add(elements.stream().map(element -> element.name)
+            seen.add(elements.stream()
+                    .map(element -> element.name)
                     .filter(((Action.Read) read.action()).seen()::contains)
                     .collect(Collectors.toCollection(TreeSet::new)));
         }
@@ -68,9 +77,10 @@ final class SetProjection {
         elements.forEach(element -> part.addAll(element.operations));
         for (int i = 0; i < reads.size(); i++) {
             SortedSet<String> own = seen.get(i);
-            boolean withinRun = i >= EQUAL_READS_MAX && i + EQUAL_READS_MAX < reads.size()
+            boolean withinRun = i >= EQUAL_READS_MAX
+                    && i + EQUAL_READS_MAX < reads.size()
                     && IntStream.rangeClosed(i - EQUAL_READS_MAX, i + EQUAL_READS_MAX)
-                    .allMatch(near -> seen.get(near).equals(own));
+                            .allMatch(near -> seen.get(near).equals(own));
             Span<Action> read = reads.get(i);
             if (!withinRun || overlapsAny(read, elements)) {
                 part.add(new Span<>(read.id(), read.invoked(), read.returned(), new Action.Read(own)));
@@ -81,8 +91,9 @@ final class SetProjection {
     }
 
     private static boolean overlapsAny(Span<Action> read, List<ElementLife> elements) {
-        return elements.stream().flatMap(element -> element.operations.stream())
-                .anyMatch(span -> span.invoked() <= read.returned() && read.invoked() <= span.returned()
-                        && !span.optional());
+        return elements.stream()
+                .flatMap(element -> element.operations.stream())
+                .anyMatch(span ->
+                        span.invoked() <= read.returned() && read.invoked() <= span.returned() && !span.optional());
     }
 }

@@ -22,7 +22,8 @@ final class SpuriousRefusals {
         Map<@Nullable String, Long> firstSwap = new HashMap<>();
         Map<@Nullable String, Span<Action>> writers = new HashMap<>();
         List<Span<Action>> last = List.of();
-        for (Span<Action> span : spans.stream().sorted(Comparator.comparingLong(Span::invoked)).toList()) {
+        for (Span<Action> span :
+                spans.stream().sorted(Comparator.comparingLong(Span::invoked)).toList()) {
             Action action = span.action();
             if (action instanceof Action.Cas cas && !ReadsFromOrder.isRefusal(cas)) {
                 firstSwap.putIfAbsent(cas.expect(), span.invoked());
@@ -43,10 +44,14 @@ final class SpuriousRefusals {
             }
             Span<Action> writer = writers.get(expected);
             if (writer == null || writer.returned() >= refusal.invoked()) continue;
-            if (earlier == null || earlier.getValue().stream()
-                    .allMatch(other -> other == writer || other.returned() < writer.invoked())) {
-                throw new Violation(name(refusal) + " was refused, but " + name(writer) + " had written the expected "
-                        + expected + ", and no operation can have replaced it by then", refusal, writer);
+            if (earlier == null
+                    || earlier.getValue().stream()
+                            .allMatch(other -> other == writer || other.returned() < writer.invoked())) {
+                throw new Violation(
+                        name(refusal) + " was refused, but " + name(writer) + " had written the expected " + expected
+                                + ", and no operation can have replaced it by then",
+                        refusal,
+                        writer);
             }
         }
     }

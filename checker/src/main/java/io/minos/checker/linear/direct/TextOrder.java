@@ -50,7 +50,8 @@ final class TextOrder {
     private record Link(Span<Action> span, Piece piece) {
         /** Returns the operation, and the one that puts it into its chain. */
         Stream<Span<Action>> evidence() {
-            return Stream.of(span, span == piece.write ? piece.shownBy : piece.write).filter(Objects::nonNull);
+            return Stream.of(span, span == piece.write ? piece.shownBy : piece.write)
+                    .filter(Objects::nonNull);
         }
     }
 
@@ -79,10 +80,15 @@ final class TextOrder {
             }
             ends.get(get.seen()).reads.add(span);
         }
-        Axis<Chain> time = new Axis<>(chain -> chain.lastInvoked().span().invoked(),
-                chain -> chain.isInitial() ? Long.MIN_VALUE : chain.firstToReturn().span().returned());
+        Axis<Chain> time = new Axis<>(
+                chain -> chain.lastInvoked().span().invoked(),
+                chain -> chain.isInitial()
+                        ? Long.MIN_VALUE
+                        : chain.firstToReturn().span().returned());
         return Optional.of(IntervalOrders.sort(text.chains(), List.of(time), TextOrder::interleaving).stream()
-                .flatMap(chain -> chain.links().stream()).map(link -> link.span().id()).toList());
+                .flatMap(chain -> chain.links().stream())
+                .map(link -> link.span().id())
+                .toList());
     }
 
     private boolean acceptWrite(Span<Action> span) {
@@ -100,7 +106,9 @@ final class TextOrder {
             for (int length : lengths.headSet(text.length() - from, true)) {
                 Piece piece = pieces.get(text.substring(from, from + length));
                 if (piece == null || from > 0 && !piece.isAppended()) continue;
-                open.merge(from + length, new Cut(piece, piece.isAppended() ? rest : null, rest.ambiguous()),
+                open.merge(
+                        from + length,
+                        new Cut(piece, piece.isAppended() ? rest : null, rest.ambiguous()),
                         (one, other) -> new Cut(one.last(), one.rest(), true));
             }
         }
@@ -119,8 +127,13 @@ final class TextOrder {
                 Span<Action> other = Objects.requireNonNull(rival.shownBy);
                 Span<Action> append = Objects.requireNonNull(piece.write);
                 String readers = other == read ? name(read) : name(other) + " and " + name(read);
-                throw new Violation(rival == piece ? readers + " read the append " + name(append) + " at two places"
-                        : readers + " read different appends at the place of " + name(append), read, other, append);
+                throw new Violation(
+                        rival == piece
+                                ? readers + " read the append " + name(append) + " at two places"
+                                : readers + " read different appends at the place of " + name(append),
+                        read,
+                        other,
+                        append);
             }
             piece.previous = previous;
             previous.next = piece;
@@ -131,7 +144,8 @@ final class TextOrder {
         List<Chain> chains = new ArrayList<>();
         if (beginning.shownBy != null) chains.add(chain(beginning));
         for (Piece piece : pieces.values()) {
-            boolean happened = piece.shownBy != null || !Objects.requireNonNull(piece.write).optional();
+            boolean happened = piece.shownBy != null
+                    || !Objects.requireNonNull(piece.write).optional();
             if (happened && piece.previous == null) chains.add(chain(piece));
         }
         return chains;
@@ -148,7 +162,8 @@ final class TextOrder {
         Link last = first;
         for (Link link : links) {
             if (link.span().returned() < last.span().invoked()) {
-                throw new Violation(before(link.span(), last.span()) + ", but the texts that were read put it later",
+                throw new Violation(
+                        before(link.span(), last.span()) + ", but the texts that were read put it later",
                         Stream.concat(last.evidence(), link.evidence()).toList());
             }
             if (link.span().returned() < first.span().returned()) first = link;
@@ -159,12 +174,21 @@ final class TextOrder {
 
     private static Violation interleaving(List<Precedence<Chain>> cycle) {
         List<Span<Action>> culprits = cycle.stream()
-                .flatMap(edge -> Stream.of(edge.second().lastInvoked(), edge.first().firstToReturn()))
-                .flatMap(Link::evidence).sorted(Comparator.<Span<Action>>comparingLong(Span::invoked).reversed())
+                .flatMap(edge ->
+                        Stream.of(edge.second().lastInvoked(), edge.first().firstToReturn()))
+                .flatMap(Link::evidence)
+                .sorted(Comparator.<Span<Action>>comparingLong(Span::invoked).reversed())
                 .toList();
-        return new Violation(cycle.stream().map(edge -> edge.first().isInitial()
-                        ? name(edge.first().lastInvoked().span()) + " belongs to the text that the key began with"
-                        : before(edge.first().firstToReturn().span(), edge.second().lastInvoked().span()))
-                .collect(Collectors.joining(", and ")) + ", so a text lacks a write that came in between", culprits);
+        return new Violation(
+                cycle.stream()
+                                .map(edge -> edge.first().isInitial()
+                                        ? name(edge.first().lastInvoked().span())
+                                                + " belongs to the text that the key began with"
+                                        : before(
+                                                edge.first().firstToReturn().span(),
+                                                edge.second().lastInvoked().span()))
+                                .collect(Collectors.joining(", and "))
+                        + ", so a text lacks a write that came in between",
+                culprits);
     }
 }

@@ -47,7 +47,8 @@ final class VersionChain {
 
     static Optional<List<Long>> of(List<Span<Action>> spans) throws Violation {
         VersionChain chain = new VersionChain();
-        List<Span<Action>> sorted = spans.stream().sorted(Comparator.comparingLong(Span::invoked)).toList();
+        List<Span<Action>> sorted =
+                spans.stream().sorted(Comparator.comparingLong(Span::invoked)).toList();
         if (!sorted.stream().allMatch(chain::accept)) return Optional.empty();
         for (Span<Action> span : sorted) chain.place(span);
         chain.findShownWrites();
@@ -65,7 +66,9 @@ final class VersionChain {
         Action action = span.action();
         if (span.optional() && version(action) != null) return false;
         if (action instanceof Action.Cas cas && Boolean.FALSE.equals(cas.succeeded())) {
-            return span.optional() || refusals.computeIfAbsent(cas.expect(), value -> new ArrayList<>()).add(span);
+            return span.optional()
+                    || refusals.computeIfAbsent(cas.expect(), value -> new ArrayList<>())
+                            .add(span);
         }
         if (action instanceof Action.Read read) return read.version() != null;
         if (version(action) == null) spare.put(value(action), span);
@@ -85,8 +88,10 @@ final class VersionChain {
         Long version = version(span.action());
         if (version == null) return;
         if (version > writes.size() || version < (span.action() instanceof Action.Read ? 0 : 1)) {
-            throw new Violation(name(span) + " has the version " + version + ", but the writes count from 1 to at most "
-                    + writes.size(), span);
+            throw new Violation(
+                    name(span) + " has the version " + version + ", but the writes count from 1 to at most "
+                            + writes.size(),
+                    span);
         }
         while (slots.size() <= version) slots.add(new Slot());
         if (span.action() instanceof Action.Read read) {
@@ -107,8 +112,9 @@ final class VersionChain {
     private void show(int version, @Nullable String value, Span<Action> span) throws Violation {
         Slot slot = slots.get(version);
         if ((version == 0 || slot.shownBy != null) && !Objects.equals(slot.value, value)) {
-            throw new Violation(claim(span, version, value) + ", but " + (slot.shownBy == null ? "it is nil"
-                    : claim(slot.shownBy, version, slot.value)),
+            throw new Violation(
+                    claim(span, version, value) + ", but "
+                            + (slot.shownBy == null ? "it is nil" : claim(slot.shownBy, version, slot.value)),
                     Stream.of(span, slot.shownBy).filter(Objects::nonNull).toList());
         }
         if (slot.shownBy == null) slot.shownBy = span;
@@ -126,8 +132,11 @@ final class VersionChain {
             if (slot.write != null || slot.shownBy == null) continue;
             Span<Action> write = writes.get(slot.value);
             if (!spare.containsKey(slot.value)) {
-                throw new Violation(claim(slot.shownBy, version, slot.value) + ", but " + (write == null
-                        ? "no operation wrote that" : name(write) + " wrote that as another version"),
+                throw new Violation(
+                        claim(slot.shownBy, version, slot.value) + ", but "
+                                + (write == null
+                                        ? "no operation wrote that"
+                                        : name(write) + " wrote that as another version"),
                         Stream.of(slot.shownBy, write).filter(Objects::nonNull).toList());
             }
             assign(version, write);
@@ -164,8 +173,11 @@ final class VersionChain {
         for (Span<Action> refusal : refusals.getOrDefault(slot.value, List.of())) {
             if (replacedAfter != null && refusal.returned() >= replacedAfter.invoked()) continue;
             if (version == 0) {
-                throw new Violation(name(refusal) + " was refused before anything was written",
-                        Stream.of(refusal, replacedAfter).filter(Objects::nonNull).toList());
+                throw new Violation(
+                        name(refusal) + " was refused before anything was written",
+                        Stream.of(refusal, replacedAfter)
+                                .filter(Objects::nonNull)
+                                .toList());
             }
             slot.floor = latest(slot.floor, refusal);
         }
@@ -184,8 +196,11 @@ final class VersionChain {
         if (floor.action() instanceof Action.Cas cas && Boolean.FALSE.equals(cas.succeeded())) {
             reason = " was refused, although the value that it expected was still there when it returned";
         }
-        throw new Violation(before(span, floor) + ", but " + name(span) + " has the version " + version + " and "
-                + name(floor) + reason, floor, span);
+        throw new Violation(
+                before(span, floor) + ", but " + name(span) + " has the version " + version + " and " + name(floor)
+                        + reason,
+                floor,
+                span);
     }
 
     private boolean fillGaps() throws Violation {
@@ -204,8 +219,10 @@ final class VersionChain {
             if (write == null || write.invoked() > deadline.returned()) write = plain.poll();
             if (write == null || write.invoked() > deadline.returned()) {
                 if (!independent) return false;
-                throw new Violation(name(deadline) + " has the version " + version + " or a later one, but no write is "
-                        + "left that can have made the version " + version + " by then", deadline);
+                throw new Violation(
+                        name(deadline) + " has the version " + version + " or a later one, but no write is "
+                                + "left that can have made the version " + version + " by then",
+                        deadline);
             }
             assign(version, write);
         }
@@ -226,7 +243,9 @@ final class VersionChain {
         for (int version = slots.size() - 1; version > 0; version--) {
             Slot slot = slots.get(version);
             deadlines.push(Stream.concat(slot.reads.stream(), Stream.of(slot.write, deadlines.peek()))
-                    .filter(Objects::nonNull).min(Comparator.comparingLong(Span::returned)).orElseThrow());
+                    .filter(Objects::nonNull)
+                    .min(Comparator.comparingLong(Span::returned))
+                    .orElseThrow());
         }
         return deadlines;
     }

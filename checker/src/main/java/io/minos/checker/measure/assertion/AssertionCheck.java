@@ -25,7 +25,9 @@ public final class AssertionCheck implements Check {
 
     private static final int SLUG_LENGTH_MAX = 60;
     private static final int SUMMARY_DETAILS_MAX = 200;
-    private static final AnomalyKind FAILED = new AnomalyKind("failed-assertion", "Failed assertion",
+    private static final AnomalyKind FAILED = new AnomalyKind(
+            "failed-assertion",
+            "Failed assertion",
             "a program's own assertion does not hold",
             "An always assertion holds whenever it is evaluated, and an unreachable one is never reached.");
 
@@ -36,7 +38,8 @@ public final class AssertionCheck implements Check {
 
     @Override
     public boolean concerns(History history) {
-        return !history.notes(F.ASSERTION).isEmpty() || !history.notes(F.ASSERTIONS_UNREAD).isEmpty();
+        return !history.notes(F.ASSERTION).isEmpty()
+                || !history.notes(F.ASSERTIONS_UNREAD).isEmpty();
     }
 
     /** Returns whether an assertion has failed in this history. */
@@ -57,8 +60,9 @@ public final class AssertionCheck implements Check {
         }
         for (Event event : history.notes(F.ASSERTIONS_UNREAD)) {
             JsonNode value = Objects.requireNonNull(event.value());
-            ruling.doubt("a failed assertion may be missing, because the program of " + value.path("source").asText()
-                    + " " + value.path("problem").asText());
+            ruling.doubt("a failed assertion may be missing, because the program of "
+                    + value.path("source").asText() + " "
+                    + value.path("problem").asText());
         }
         if (!concerns(history)) ruling.doubt("no program reported an assertion; is the SDK enabled in its build?");
         coverage.facts().forEach(ruling::fact);
@@ -84,6 +88,8 @@ public final class AssertionCheck implements Check {
     static String slug(String text) {
         String words = text.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", " ");
         return (words.substring(0, Math.min(words.length(), SLUG_LENGTH_MAX)) + " "
-                + Integer.toHexString(text.hashCode())).strip().replaceAll(" +", "-");
+                        + Integer.toHexString(text.hashCode()))
+                .strip()
+                .replaceAll(" +", "-");
     }
 }

@@ -14,6 +14,7 @@ import java.util.TreeMap;
 public final class AssertionCoverage {
     /** The facts of the check {@code assertions}, each a list of messages. */
     public static final String MET = "assertionsMet";
+
     public static final String UNMET = "assertionsNotMet";
 
     private final Map<String, Integer> runs = new TreeMap<>();

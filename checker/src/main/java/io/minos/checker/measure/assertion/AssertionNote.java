@@ -15,19 +15,31 @@ import java.util.Objects;
  * @param hit false for an entry of the catalog, which only declares the assertion
  * @param details JSON, which may be cut short; empty if there are none
  */
-public record AssertionNote(String source, String type, String message, boolean hit, boolean condition,
-        String location, String details) {
+public record AssertionNote(
+        String source, String type, String message, boolean hit, boolean condition, String location, String details) {
     static AssertionNote of(Event note) {
         JsonNode value = Objects.requireNonNull(note.value());
-        return new AssertionNote(value.path("source").asText(), value.path("type").asText(),
-                value.path("message").asText(), value.path("hit").asBoolean(), value.path("condition").asBoolean(),
-                value.path("location").asText(), value.path("details").asText());
+        return new AssertionNote(
+                value.path("source").asText(),
+                value.path("type").asText(),
+                value.path("message").asText(),
+                value.path("hit").asBoolean(),
+                value.path("condition").asBoolean(),
+                value.path("location").asText(),
+                value.path("details").asText());
     }
 
     /** Returns the value of its event. */
     public ObjectNode json() {
-        return JsonNodeFactory.instance.objectNode().put("source", source).put("type", type).put("message", message)
-                .put("hit", hit).put("condition", condition).put("location", location).put("details", details);
+        return JsonNodeFactory.instance
+                .objectNode()
+                .put("source", source)
+                .put("type", type)
+                .put("message", message)
+                .put("hit", hit)
+                .put("condition", condition)
+                .put("location", location)
+                .put("details", details);
     }
 
     public boolean failed() {

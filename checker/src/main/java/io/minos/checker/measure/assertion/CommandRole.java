@@ -5,7 +5,13 @@ import java.util.stream.Stream;
 
 /** The roles of Antithesis's test composer, which the prefix of a command's file name states. */
 public enum CommandRole {
-    FIRST, PARALLEL_DRIVER, SERIAL_DRIVER, SINGLETON_DRIVER, ANYTIME, EVENTUALLY, FINALLY;
+    FIRST,
+    PARALLEL_DRIVER,
+    SERIAL_DRIVER,
+    SINGLETON_DRIVER,
+    ANYTIME,
+    EVENTUALLY,
+    FINALLY;
 
     public String prefix() {
         return name().toLowerCase(Locale.ROOT) + "_";

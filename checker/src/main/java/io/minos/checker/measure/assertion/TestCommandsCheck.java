@@ -36,8 +36,11 @@ public final class TestCommandsCheck implements Check {
     /** The error of a command that has ended by itself with a status other than 0. */
     public static final String NONZERO_EXIT = "nonzero-exit";
 
-    private static final AnomalyKind FAILED = new AnomalyKind("failed-command", "Failed test command",
-            "a test command exits with an error", "Every test command exits with status 0.");
+    private static final AnomalyKind FAILED = new AnomalyKind(
+            "failed-command",
+            "Failed test command",
+            "a test command exits with an error",
+            "Every test command exits with status 0.");
 
     @Override
     public String name() {
@@ -51,21 +54,31 @@ public final class TestCommandsCheck implements Check {
 
     @Override
     public CheckResult check(History history, Budget budget) {
-        Ruling ruling = new Ruling(name(), "The test commands succeed, run under faults, and assert something.",
-                history);
-        String nonzeroExit = history.run().path(TestCommandsWorkload.NONZERO_EXIT).asText();
+        Ruling ruling =
+                new Ruling(name(), "The test commands succeed, run under faults, and assert something.", history);
+        String nonzeroExit =
+                history.run().path(TestCommandsWorkload.NONZERO_EXIT).asText();
         List<Operation> all = history.operations(CustomAction.class).stream()
-                .filter(operation -> ((CustomAction) operation.action()).workload().equals(name())).toList();
+                .filter(operation ->
+                        ((CustomAction) operation.action()).workload().equals(name()))
+                .toList();
         Map<String, List<Operation>> byName = all.stream()
                 .collect(Collectors.groupingBy(TestCommandsCheck::command, LinkedHashMap::new, Collectors.toList()));
         byName.forEach((command, runs) -> checkEndings(command, runs, nonzeroExit, ruling));
-        List<String> unused = history.run().path(COMMANDS).valueStream().map(JsonNode::asText)
-                .filter(command -> !byName.containsKey(command)).toList();
-        unused.stream().filter(command -> !CommandRole.isOfLoad(command) && !CommandRole.FIRST.includes(command))
+        List<String> unused = history.run()
+                .path(COMMANDS)
+                .valueStream()
+                .map(JsonNode::asText)
+                .filter(command -> !byName.containsKey(command))
+                .toList();
+        unused.stream()
+                .filter(command -> !CommandRole.isOfLoad(command) && !CommandRole.FIRST.includes(command))
                 .forEach(command -> ruling.doubt(command + " did not run"));
         String underFaults = checkLoad(history, all, ruling);
-        if (!nonzeroExit.equals("invalid") && history.notes(F.ASSERTION).stream().map(AssertionNote::of)
-                .noneMatch(note -> note.isMet() && note.source().startsWith(name() + "/"))) {
+        if (!nonzeroExit.equals("invalid")
+                && history.notes(F.ASSERTION).stream()
+                        .map(AssertionNote::of)
+                        .noneMatch(note -> note.isMet() && note.source().startsWith(name() + "/"))) {
             ruling.doubt("no command met an assertion (if exit statuses decide, set nonzeroExit: invalid)");
         }
         checkReach(history, ruling);
@@ -75,12 +88,18 @@ public final class TestCommandsCheck implements Check {
 
     /** A driver tolerates failed requests, so its assertions also hold if it has never reached the store. */
     private void checkReach(History history, Ruling ruling) {
-        List<JsonNode> traffic = history.notes(TRAFFIC).stream().map(Event::value).filter(Objects::nonNull).toList();
-        if (traffic.isEmpty() || traffic.stream().anyMatch(note -> note.path(RESPONDED).asBoolean())) return;
+        List<JsonNode> traffic = history.notes(TRAFFIC).stream()
+                .map(Event::value)
+                .filter(Objects::nonNull)
+                .toList();
+        if (traffic.isEmpty()
+                || traffic.stream().anyMatch(note -> note.path(RESPONDED).asBoolean())) return;
         if (traffic.get(0).path(RELAYED).asBoolean()) {
             ruling.doubt("no driver got a response from the store (connect to {endpoints}, or $MINOS_ENDPOINTS)");
         } else if (history.notes(F.ASSERTION).stream()
-                .map(AssertionNote::of).noneMatch(note -> note.isMet() && note.type().matches("sometimes|reachable")
+                .map(AssertionNote::of)
+                .noneMatch(note -> note.isMet()
+                        && note.type().matches("sometimes|reachable")
                         && note.source().startsWith(name() + "/"))) {
             ruling.doubt("Minos cannot see whether a command reached the cluster (assert with sometimes that a request "
                     + "succeeds)");
@@ -101,7 +120,8 @@ public final class TestCommandsCheck implements Check {
             String log = run.action().firstKey();
             if (exited && nonzeroExit.equals("invalid")) {
                 ruling.anomaly(new Anomaly(FAILED, what, null, List.of(), List.of("Its output is in " + log + "."))
-                        .shaped(AssertionCheck.slug(command)).after(new Prelude(run.completedNanos(), List.of())));
+                        .shaped(AssertionCheck.slug(command))
+                        .after(new Prelude(run.completedNanos(), List.of())));
             } else {
                 doubts.add(what + " (see " + log + ")");
             }
@@ -111,14 +131,18 @@ public final class TestCommandsCheck implements Check {
 
     /** Returns the end of a sentence that says how many faults the load has met. */
     private static String checkLoad(History history, List<Operation> all, Ruling ruling) {
-        List<Operation> load = all.stream().filter(run -> CommandRole.isOfLoad(command(run))).toList();
+        List<Operation> load =
+                all.stream().filter(run -> CommandRole.isOfLoad(command(run))).toList();
         if (load.isEmpty()) ruling.doubt("no driver ran");
         EventIndex events = EventIndex.of(history);
-        List<FaultRecord> faults = events.records().stream().filter(fault -> !fault.missed()).toList();
+        List<FaultRecord> faults =
+                events.records().stream().filter(fault -> !fault.missed()).toList();
         if (faults.isEmpty()) return "";
-        long met = faults.stream().filter(fault -> load.stream().anyMatch(run ->
-                fault.injectedNanos() <= run.completedNanos()
-                        && run.invokedNanos() <= Objects.requireNonNullElse(fault.healedNanos(), Long.MAX_VALUE)))
+        long met = faults.stream()
+                .filter(fault -> load.stream()
+                        .anyMatch(run -> fault.injectedNanos() <= run.completedNanos()
+                                && run.invokedNanos()
+                                        <= Objects.requireNonNullElse(fault.healedNanos(), Long.MAX_VALUE)))
                 .count();
         if (met == 0) ruling.doubt("no command ran while a fault was in force");
         long healed = events.allHealedNanos();

@@ -21,13 +21,20 @@ import java.util.function.Predicate;
  */
 public record TestCommandsWorkload(
         @Meaning("This directory has the [test commands](assertions.md#test-commands). It is relative to the"
-                + " scenario's file.") Path directory,
+                + " scenario's file.")
+        Path directory,
+
         @Meaning("The commands get these variables, whose values may have placeholders such as `{endpoints}`.")
         Map<String, String> environment,
-        @Meaning(max = 64, value = "This many parallel drivers run at a time.") int parallel,
+
+        @Meaning(max = 64, value = "This many parallel drivers run at a time.")
+        int parallel,
+
         @Meaning("Minos kills a command after this time.") Duration timeout,
+
         @Meaning("A command that exits with an error makes the run `unknown` or `invalid`. With `allow`, it changes"
-                + " nothing.") String nonzeroExit)
+                + " nothing.")
+        String nonzeroExit)
         implements WorkloadDefinition {
     public static final String KIND = F.TEST_COMMANDS;
     public static final List<String> PLACEHOLDERS = List.of("endpoints", "host", "port", "data", "work", "prefix");
@@ -39,12 +46,15 @@ public record TestCommandsWorkload(
 
     public TestCommandsWorkload {
         environment = Collections.unmodifiableMap(new TreeMap<>(environment));
-        require(parallel >= 1 && parallel <= PARALLEL_MAX,
+        require(
+                parallel >= 1 && parallel <= PARALLEL_MAX,
                 "parallel must be 1 to " + PARALLEL_MAX + ", not " + parallel);
         require(timeout.toMillis() > 0, "timeout must be at least 1ms");
-        require(List.of("unknown", "invalid", "allow").contains(nonzeroExit),
+        require(
+                List.of("unknown", "invalid", "allow").contains(nonzeroExit),
                 "nonzeroExit must be unknown, invalid or allow, not \"" + nonzeroExit + "\"");
-        environment.forEach((name, value) -> require(name.matches("[A-Za-z_]\\w*") && value.indexOf(0) < 0,
+        environment.forEach((name, value) -> require(
+                name.matches("[A-Za-z_]\\w*") && value.indexOf(0) < 0,
                 "environment cannot have \"" + name + "\": a name consists of letters, digits and underscores,"
                         + " and a value has no NUL"));
     }
@@ -60,7 +70,9 @@ public record TestCommandsWorkload(
 
     /** Returns the test commands among a scenario's workloads. */
     public static Optional<TestCommandsWorkload> in(List<WorkloadDefinition> workloads) {
-        return workloads.stream().filter(TestCommandsWorkload.class::isInstance).map(TestCommandsWorkload.class::cast)
+        return workloads.stream()
+                .filter(TestCommandsWorkload.class::isInstance)
+                .map(TestCommandsWorkload.class::cast)
                 .findFirst();
     }
 
@@ -86,8 +98,13 @@ public record TestCommandsWorkload(
 
     @Override
     public Optional<String> missingAmong(List<WorkloadDefinition> running) {
-        return running.size() == 1 || running.stream().filter(workload -> workload.share() > 0).count() > 1
-                ? Optional.empty() : Optional.of("to be alone, or beside a workload such as register");
+        return running.size() == 1
+                        || running.stream()
+                                        .filter(workload -> workload.share() > 0)
+                                        .count()
+                                > 1
+                ? Optional.empty()
+                : Optional.of("to be alone, or beside a workload such as register");
     }
 
     @Override

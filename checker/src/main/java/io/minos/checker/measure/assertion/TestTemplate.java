@@ -14,7 +14,10 @@ public record TestTemplate(List<String> commands) {
         if (names == null) {
             throw new IllegalArgumentException("there is no readable directory " + directory);
         }
-        List<String> commands = Stream.of(names).sorted().filter(name -> isCommand(directory.resolve(name))).toList();
+        List<String> commands = Stream.of(names)
+                .sorted()
+                .filter(name -> isCommand(directory.resolve(name)))
+                .toList();
         if (commands.stream().noneMatch(CommandRole::isOfLoad)) {
             throw new IllegalArgumentException(directory + " needs a command whose name begins with parallel_driver_,"
                     + " serial_driver_, singleton_driver_ or anytime_");
@@ -30,15 +33,22 @@ public record TestTemplate(List<String> commands) {
         }
         boolean hasRole = Stream.of(CommandRole.values()).anyMatch(role -> role.includes(name));
         if (hasRole != Files.isExecutable(file)) {
-            throw new IllegalArgumentException(file + (hasRole ? " is not executable; run chmod +x on it"
-                    : " is executable, so its name must begin with " + Stream.of(CommandRole.values())
-                            .map(CommandRole::prefix).collect(Collectors.joining(", ")) + " or helper_"));
+            throw new IllegalArgumentException(file
+                    + (hasRole
+                            ? " is not executable; run chmod +x on it"
+                            : " is executable, so its name must begin with "
+                                    + Stream.of(CommandRole.values())
+                                            .map(CommandRole::prefix)
+                                            .collect(Collectors.joining(", "))
+                                    + " or helper_"));
         }
         return hasRole;
     }
 
     /** Returns the commands of these roles, in the order of the roles. */
     public List<String> of(CommandRole... roles) {
-        return Stream.of(roles).flatMap(role -> commands.stream().filter(role::includes)).toList();
+        return Stream.of(roles)
+                .flatMap(role -> commands.stream().filter(role::includes))
+                .toList();
     }
 }

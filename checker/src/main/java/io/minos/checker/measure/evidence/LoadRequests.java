@@ -35,11 +35,16 @@ record LoadRequests(List<Operation> all, Map<String, List<Operation>> byWorkload
                 own = beginsOwnPhase(phases.get(entered));
             }
             String key = operation.action().firstKey();
-            boolean maintenance = operation.action() instanceof Action.Compact || operation.action() instanceof Action.Other;
-            if (own || maintenance || !operation.ofLoad() || hasProbes && key.startsWith(Anomaly.PROBE_PREFIX)) continue;
+            boolean maintenance =
+                    operation.action() instanceof Action.Compact || operation.action() instanceof Action.Other;
+            if (own || maintenance || !operation.ofLoad() || hasProbes && key.startsWith(Anomaly.PROBE_PREFIX)) {
+                continue;
+            }
             load.all.add(operation);
             String workload = workload(operation.action(), history.run());
-            if (load.byWorkload.containsKey(workload)) load.byWorkload.get(workload).add(operation);
+            if (load.byWorkload.containsKey(workload)) {
+                load.byWorkload.get(workload).add(operation);
+            }
         }
         return load;
     }
@@ -52,7 +57,8 @@ record LoadRequests(List<Operation> all, Map<String, List<Operation>> byWorkload
     /** Returns the kind of the planned workload whose keys the action names; empty if there is none. */
     static String workload(Action action, JsonNode run) {
         String key = action.firstKey();
-        return run.path(EnoughEvidence.WORKLOADS).path(action instanceof ApiCall ? key : ForeignWrites.area(key))
+        return run.path(EnoughEvidence.WORKLOADS)
+                .path(action instanceof ApiCall ? key : ForeignWrites.area(key))
                 .asText();
     }
 

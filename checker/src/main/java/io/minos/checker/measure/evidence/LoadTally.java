@@ -13,6 +13,7 @@ public final class LoadTally {
     private final WorkloadAnswers inAll;
     /** The processes whose open request was sent after the last heal. */
     private final Set<String> sentSinceHeal = new HashSet<>();
+
     private WorkloadAnswers sinceHeal;
     private boolean inLoad = true;
     private long successes;

@@ -33,7 +33,8 @@ final class OptionalParts {
         this.history = history;
         episodes = PlayedEpisode.of(history);
         EventIndex index = EventIndex.of(history);
-        faults = Stream.concat(index.records().stream(), index.neverInjected().stream()).toList();
+        faults = Stream.concat(index.records().stream(), index.neverInjected().stream())
+                .toList();
     }
 
     /**
@@ -43,23 +44,29 @@ final class OptionalParts {
      */
     List<String> doubts(String skipped) {
         // A sweep's faults only make the store work on its files. It must reach its crash point instead.
-        if (history.run().has(REPEAT_RATE) && !history.run().path(RunHeader.SWEEPS).asBoolean()) {
+        if (history.run().has(REPEAT_RATE)
+                && !history.run().path(RunHeader.SWEEPS).asBoolean()) {
             return ofRegression(skipped);
         }
         boolean hadOtherFault = faults.stream().anyMatch(fault -> fault.effective() && !isOfEpisode(fault));
-        return hadOtherFault ? List.of() : neverCompleted("no episode was completed", episodes).stream().toList();
+        return hadOtherFault
+                ? List.of()
+                : neverCompleted("no episode was completed", episodes).stream().toList();
     }
 
     private List<String> ofRegression(String skipped) {
         List<String> doubts = new ArrayList<>();
-        episodes.stream().collect(Collectors.groupingBy(PlayedEpisode::number, TreeMap::new, Collectors.toList()))
-                .forEach((number, tries) -> neverCompleted("episode " + number + " of this regression test was never"
-                        + " completed", tries).ifPresent(doubts::add));
+        episodes.stream()
+                .collect(Collectors.groupingBy(PlayedEpisode::number, TreeMap::new, Collectors.toList()))
+                .forEach((number, tries) -> neverCompleted(
+                                "episode " + number + " of this regression test was never" + " completed", tries)
+                        .ifPresent(doubts::add));
         if (episodes.size() < PlannedLoad.of(history).map(PlannedLoad::episodes).orElse(0L)) {
             doubts.add("the load ended before all episodes of this regression test had their turn");
         }
         List<PlayedRound> storms = PlayedRound.ofStorm(history);
-        Map<String, Boolean> tookEffect = faults.stream().filter(fault -> !isOfEpisode(fault))
+        Map<String, Boolean> tookEffect = faults.stream()
+                .filter(fault -> !isOfEpisode(fault))
                 .filter(fault -> storms.stream().noneMatch(one -> began(fault, one.beganNanos(), one.endedNanos())))
                 .collect(Collectors.toMap(FaultRecord::kind, FaultRecord::effective, Boolean::logicalOr, TreeMap::new));
         tookEffect.forEach((kind, effective) -> {
@@ -77,8 +84,8 @@ final class OptionalParts {
                 || tries.stream().anyMatch(one -> whyMissed(one).isEmpty())) {
             return Optional.empty();
         }
-        return Optional.of(what + " in " + Quantity.of(tries.size(), "attempt") + ": "
-                + whyMissed(tries.get(tries.size() - 1)));
+        return Optional.of(
+                what + " in " + Quantity.of(tries.size(), "attempt") + ": " + whyMissed(tries.get(tries.size() - 1)));
     }
 
     /** An optional episode goes on after a fault without effect, so its own record does not tell of that. */
@@ -86,8 +93,11 @@ final class OptionalParts {
         if (!episode.missed().isEmpty()) {
             return episode.missed();
         }
-        return faults.stream().filter(fault -> !fault.effective() && belongsTo(fault, episode)).findFirst()
-                .map(fault -> "fault " + fault.describe() + " had no effect").orElse("");
+        return faults.stream()
+                .filter(fault -> !fault.effective() && belongsTo(fault, episode))
+                .findFirst()
+                .map(fault -> "fault " + fault.describe() + " had no effect")
+                .orElse("");
     }
 
     private boolean isOfEpisode(FaultRecord fault) {

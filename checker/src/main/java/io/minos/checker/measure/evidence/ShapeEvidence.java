@@ -39,16 +39,23 @@ public final class ShapeEvidence {
     private ShapeEvidence() {}
 
     static void check(History history, Ruling ruling) {
-        Shapes drawn = Shapes.of(history.run().path(Shapes.DRAWN).valueStream().map(JsonNode::asText).toList());
+        Shapes drawn = Shapes.of(history.run()
+                .path(Shapes.DRAWN)
+                .valueStream()
+                .map(JsonNode::asText)
+                .toList());
         if (drawn.equals(Shapes.NONE)) return;
-        List<Operation> writes = history.operations().stream().filter(ShapeEvidence::isWrite).toList();
+        List<Operation> writes =
+                history.operations().stream().filter(ShapeEvidence::isWrite).toList();
         var found = new ShapesFound();
         Map<String, ShapeEvidence> byKind = new TreeMap<>();
         for (Operation write : writes) {
             byKind.computeIfAbsent(write.f(), absent -> new ShapeEvidence()).add(write, found.in(write.action()));
         }
-        List<String> unreached =
-                byKind.values().stream().map(ShapeEvidence::reached).reduce(Shapes.NONE, Shapes::or).missingOf(drawn);
+        List<String> unreached = byKind.values().stream()
+                .map(ShapeEvidence::reached)
+                .reduce(Shapes.NONE, Shapes::or)
+                .missingOf(drawn);
         if (!unreached.isEmpty()) ruling.fact(UNREACHED, String.join(", ", unreached));
         Set<Long> isolated = isolatedFailures(writes);
         byKind.values().forEach(kind -> kind.rule(drawn, isolated, ruling));
@@ -56,7 +63,8 @@ public final class ShapeEvidence {
 
     /** A failed comparison and the end of a lease say nothing about the arguments. */
     private static boolean isWrite(Operation request) {
-        return request.ok() && !(request.action() instanceof LeaseAction) ? request.effects().mayChange()
+        return request.ok() && !(request.action() instanceof LeaseAction)
+                ? request.effects().mayChange()
                 : !request.action().readOnly() && !Leases.NO_LEASE.equals(request.error());
     }
 
@@ -64,8 +72,11 @@ public final class ShapeEvidence {
     private static Set<Long> isolatedFailures(List<Operation> writes) {
         return writes.stream().collect(Collectors.groupingBy(write -> String.valueOf(write.node()))).values().stream()
                 .flatMap(ofNode -> IntStream.range(1, ofNode.size() - 1)
-                        .filter(i -> ofNode.get(i - 1).ok() && !ofNode.get(i).ok() && ofNode.get(i + 1).ok())
-                        .mapToObj(i -> ofNode.get(i).index())).collect(Collectors.toSet());
+                        .filter(i -> ofNode.get(i - 1).ok()
+                                && !ofNode.get(i).ok()
+                                && ofNode.get(i + 1).ok())
+                        .mapToObj(i -> ofNode.get(i).index()))
+                .collect(Collectors.toSet());
     }
 
     private void add(Operation write, Set<ShapesFound.Form> forms) {
@@ -74,7 +85,8 @@ public final class ShapeEvidence {
             acknowledged.addAll(forms);
         } else {
             failed++;
-            forms.forEach(form -> failures.computeIfAbsent(form, absent -> new ArrayList<>()).add(write));
+            forms.forEach(form ->
+                    failures.computeIfAbsent(form, absent -> new ArrayList<>()).add(write));
         }
     }
 
@@ -97,7 +109,9 @@ public final class ShapeEvidence {
             // Laplace's rule estimates from the other requests how often this kind fails.
             long others = Math.max(0, failed - requests.size());
             double rate = (others + 1.0) / (others + succeeded + 2);
-            List<Operation> alone = requests.stream().filter(write -> isolated.contains(write.index())).toList();
+            List<Operation> alone = requests.stream()
+                    .filter(write -> isolated.contains(write.index()))
+                    .toList();
             if (alone.size() >= REJECTIONS_MIN && Math.pow(rate, alone.size()) < CHANCE_MAX) {
                 Operation first = alone.get(0);
                 ruling.doubt("none of " + requests.size() + " " + first.f() + " requests with " + name + " succeeded,"

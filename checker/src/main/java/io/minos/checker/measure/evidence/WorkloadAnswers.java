@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 public final class WorkloadAnswers {
     /** The field of the run event with the kinds of workload that go on until they have answers after the faults. */
     static final String AWAITED = "awaitedWorkloads";
+
     private static final Set<String> WITH_OWN_CLIENTS = Set.of("sessions", F.WATCH);
 
     private static final class Counts {
@@ -39,8 +40,10 @@ public final class WorkloadAnswers {
      * Test commands have a check of their own.
      */
     public static void await(List<WorkloadDefinition> workloads, ObjectNode run) {
-        workloads.stream().filter(workload -> workload.share() > 0 || WITH_OWN_CLIENTS.contains(workload.kind()))
-                .map(WorkloadDefinition::kind).filter(kind -> !kind.equals(F.TEST_COMMANDS))
+        workloads.stream()
+                .filter(workload -> workload.share() > 0 || WITH_OWN_CLIENTS.contains(workload.kind()))
+                .map(WorkloadDefinition::kind)
+                .filter(kind -> !kind.equals(F.TEST_COMMANDS))
                 .forEach(kind -> run.withArray(AWAITED).add(kind));
     }
 
@@ -79,12 +82,17 @@ public final class WorkloadAnswers {
     }
 
     Set<String> withoutReads() {
-        return byKind.entrySet().stream().filter(kind -> kind.getValue().reads == 0).map(Map.Entry::getKey)
+        return byKind.entrySet().stream()
+                .filter(kind -> kind.getValue().reads == 0)
+                .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
     }
 
     /** Returns the least number of answered reads or writes that any workload has. */
     long fewest() {
-        return byKind.values().stream().mapToLong(counts -> Math.min(counts.reads, counts.writes)).min().orElse(0);
+        return byKind.values().stream()
+                .mapToLong(counts -> Math.min(counts.reads, counts.writes))
+                .min()
+                .orElse(0);
     }
 }

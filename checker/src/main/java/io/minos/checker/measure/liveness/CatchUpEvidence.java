@@ -25,8 +25,9 @@ public final class CatchUpEvidence {
         EventIndex events = EventIndex.of(history);
         long healed = events.allHealedNanos();
         Set<String> unserved = new HashSet<>(events.header().nodes());
-        history.operations().stream().filter(one -> one.ok() && one.invokedNanos() >= healed
-                && RecoveryCheck.needsQuorum(one)).forEach(one -> unserved.remove(one.node()));
+        history.operations().stream()
+                .filter(one -> one.ok() && one.invokedNanos() >= healed && RecoveryCheck.needsQuorum(one))
+                .forEach(one -> unserved.remove(one.node()));
         return unserved.isEmpty();
     }
 
@@ -36,29 +37,40 @@ public final class CatchUpEvidence {
         boolean isRouted = RunHeader.hasClientRouting(history);
         boolean isRedirected = history.operations().stream().anyMatch(Operation::redirected);
         // A store that sends its clients to another node does not answer in that node's place.
-        boolean mayForward = isRouted || (!isRedirected && history.run().path(RunHeader.HIDDEN_COPIES).asBoolean());
+        boolean mayForward = isRouted
+                || (!isRedirected && history.run().path(RunHeader.HIDDEN_COPIES).asBoolean());
         if (events.header().nodes().size() < 2 || !(mayForward || isRedirected)) return List.of();
         var trials = new MemberTrialCheck(history);
         // The fault that leaves a bare majority is part of the proof.
         long proofNanos = history.notes(F.PHASE).stream()
                 .filter(note -> LivenessNotes.value(note).path("name").asText().equals(LivenessNotes.MAJORITY))
-                .mapToLong(Event::timeNanos).findFirst().orElse(Long.MAX_VALUE);
+                .mapToLong(Event::timeNanos)
+                .findFirst()
+                .orElse(Long.MAX_VALUE);
         List<RecordedFault> faults = events.faultsAfterAgeing().stream()
-                .filter(fault -> fault.wasInjected() && !fault.targets().isEmpty() && fault.injectedNanos() < proofNanos)
+                .filter(fault ->
+                        fault.wasInjected() && !fault.targets().isEmpty() && fault.injectedNanos() < proofNanos)
                 .toList();
         if (faults.isEmpty() || !everyClientWasServed(history)) return List.of();
-        return events.header().nodes().stream().filter(node -> {
-            long since = faults.stream().mapToLong(fault ->
-                    fault.targets().contains(node) ? fault.healedNanos() : fault.injectedNanos()).max().orElseThrow();
-            return (mayForward || !respondedItself(history, node, since)) && !trials.shows(node)
-                    && !MajorityProgress.neededForWrite(history, node, since);
-        }).toList();
+        return events.header().nodes().stream()
+                .filter(node -> {
+                    long since = faults.stream()
+                            .mapToLong(fault ->
+                                    fault.targets().contains(node) ? fault.healedNanos() : fault.injectedNanos())
+                            .max()
+                            .orElseThrow();
+                    return (mayForward || !respondedItself(history, node, since))
+                            && !trials.shows(node)
+                            && !MajorityProgress.neededForWrite(history, node, since);
+                })
+                .toList();
     }
 
     /** Returns the words that qualify a recovery, if {@link #unshownNodes} has returned these nodes. */
     public static String words(List<String> unshown) {
-        return "it was not shown that " + String.join(", ", unshown) + " caught up, since other nodes may have responded"
-                + " in " + (unshown.size() == 1 ? "its" : "their") + " place";
+        return "it was not shown that " + String.join(", ", unshown)
+                + " caught up, since other nodes may have responded" + " in " + (unshown.size() == 1 ? "its" : "their")
+                + " place";
     }
 
     /** Returns what the reason of a VALID adds about the {@link #unshownNodes}, and why no trial has shown them. */
@@ -73,7 +85,10 @@ public final class CatchUpEvidence {
 
     /** A follower's own copy counts in a final read, since the check of convergence compares that with the others. */
     private static boolean respondedItself(History history, String node, long sinceNanos) {
-        return history.operations().stream().anyMatch(one -> one.ok() && one.invokedNanos() >= sinceNanos
-                && node.equals(one.answeredBy()) && (RecoveryCheck.needsQuorum(one) || one.f().equals(F.FINAL_READ)));
+        return history.operations().stream()
+                .anyMatch(one -> one.ok()
+                        && one.invokedNanos() >= sinceNanos
+                        && node.equals(one.answeredBy())
+                        && (RecoveryCheck.needsQuorum(one) || one.f().equals(F.FINAL_READ)));
     }
 }

@@ -36,7 +36,8 @@ final class FaultFreePeriods {
             if (!wasFree && obstacles.isEmpty()) since = note.timeNanos();
         }
         if (obstacles.isEmpty() && !history.events().isEmpty()) {
-            periods.add(new Period(since, history.events().get(history.events().size() - 1).timeNanos(), true));
+            periods.add(new Period(
+                    since, history.events().get(history.events().size() - 1).timeNanos(), true));
         }
         return periods;
     }
@@ -47,18 +48,34 @@ final class FaultFreePeriods {
         String state = LivenessNotes.value(note).path("state").asText();
         Optional<RecordedFault> fault = events.fault(id);
         switch (note.f()) {
-            case F.PHASE -> mark(obstacles, "setup", LivenessNotes.value(note).path("name").asText().equals("setup"));
-            case F.FAULT_INJECT -> mark(obstacles, "fault " + id, fault.filter(RecordedFault::wasInjected).isPresent());
-            case F.FAULT_HEAL -> mark(obstacles, "fault " + id, obstacles.contains("fault " + id)
-                    && fault.filter(FaultFreePeriods::awaitsItsNodes).isEmpty());
+            case F.PHASE ->
+                mark(
+                        obstacles,
+                        "setup",
+                        LivenessNotes.value(note).path("name").asText().equals("setup"));
+            case F.FAULT_INJECT ->
+                mark(
+                        obstacles,
+                        "fault " + id,
+                        fault.filter(RecordedFault::wasInjected).isPresent());
+            case F.FAULT_HEAL ->
+                mark(
+                        obstacles,
+                        "fault " + id,
+                        obstacles.contains("fault " + id)
+                                && fault.filter(FaultFreePeriods::awaitsItsNodes)
+                                        .isEmpty());
             case F.FAULT_HEALED -> mark(obstacles, "fault " + id, !events.endsFault(note));
             case F.NODE_STATE -> {
-                boolean isFounder = events.header().nodes().contains(node) || events.header().backends().contains(node);
+                boolean isFounder = events.header().nodes().contains(node)
+                        || events.header().backends().contains(node);
                 if (isFounder && (state.equals("exited") || state.equals("started"))) {
                     mark(obstacles, "node " + node, state.equals("exited"));
                 }
             }
-            default -> { /* Other events neither begin nor end a period. */ }
+            default -> {
+                /* Other events neither begin nor end a period. */
+            }
         }
     }
 

@@ -34,13 +34,16 @@ public final class LeakCheck implements Check {
 
     @Override
     public boolean concerns(History history) {
-        return !history.notes(LivenessNotes.RESOURCES).isEmpty() || !stalls(history).isEmpty();
+        return !history.notes(LivenessNotes.RESOURCES).isEmpty()
+                || !stalls(history).isEmpty();
     }
 
     @Override
     public CheckResult check(History history, Budget budget) {
-        List<ResourceSample> samples = history.notes(LivenessNotes.RESOURCES).stream().map(LivenessNotes::value)
-                .map(ResourceSample::read).toList();
+        List<ResourceSample> samples = history.notes(LivenessNotes.RESOURCES).stream()
+                .map(LivenessNotes::value)
+                .map(ResourceSample::read)
+                .toList();
         List<StallMemory> stalls = stalls(history);
         boolean judgesRounds = !samples.isEmpty() || stalls.isEmpty();
         Ruling ruling = new Ruling(NAME, judgesRounds ? GUARANTEE : OF_BACKLOG, history);
@@ -52,8 +55,11 @@ public final class LeakCheck implements Check {
     }
 
     private static List<StallMemory> stalls(History history) {
-        return history.notes(LivenessNotes.STALL_MEMORY).stream().map(LivenessNotes::value).map(StallMemory::read)
-                .filter(StallMemory::isComplete).toList();
+        return history.notes(LivenessNotes.STALL_MEMORY).stream()
+                .map(LivenessNotes::value)
+                .map(StallMemory::read)
+                .filter(StallMemory::isComplete)
+                .toList();
     }
 
     /** Returns the reason for a pass. */
@@ -65,7 +71,9 @@ public final class LeakCheck implements Check {
                     case VIOLATION -> ruling.anomaly(backlog(stall, node));
                     case TO_CONFIRM -> ruling.suspect(doubt(stall, node));
                     case NOTICED -> noticed.add(doubt(stall, node));
-                    case EXPLAINED -> { /* The data, garbage or a bounded buffer account for it. */ }
+                    case EXPLAINED -> {
+                        /* The data, garbage or a bounded buffer account for it. */
+                    }
                 }
             }
         }
@@ -79,8 +87,11 @@ public final class LeakCheck implements Check {
 
     private static String growth(StallMemory stall, String node) {
         List<Long> floors = stall.floors(node);
-        long ofPeers = stall.bytes().entrySet().stream().filter(peer -> !peer.getKey().equals(node))
-                .mapToLong(peer -> Collections.max(peer.getValue())).max().orElseThrow();
+        long ofPeers = stall.bytes().entrySet().stream()
+                .filter(peer -> !peer.getKey().equals(node))
+                .mapToLong(peer -> Collections.max(peer.getValue()))
+                .max()
+                .orElseThrow();
         return "the memory of " + node + " grew from " + (floors.get(0) >> 20) + " to "
                 + mebibytes(floors.get(floors.size() - 1)) + " during a stall of " + String.join(", ", stall.stalled())
                 + ", while no healthy peer had more than " + mebibytes(ofPeers);
@@ -91,12 +102,19 @@ public final class LeakCheck implements Check {
     }
 
     private static Anomaly backlog(StallMemory stall, String node) {
-        List<String> steps = stall.bytes().keySet().stream().map(each -> "In the four quarters of "
-                + stall.millis() / 1000 + " s, " + each + " had at least " + stall.floors(each).stream()
-                        .map(LeakCheck::mebibytes).collect(Collectors.joining(", ")) + ".").toList();
-        return new Anomaly(UNBOUNDED_BACKLOG, "Without levelling off, " + growth(stall, node)
-                + ". The store's profile allows a backlog of " + mebibytes(stall.backlogBytesMax().orElseThrow()) + ".",
-                null, List.of(), steps).at(List.of(node));
+        List<String> steps = stall.bytes().keySet().stream()
+                .map(each -> "In the four quarters of "
+                        + stall.millis() / 1000 + " s, " + each + " had at least "
+                        + stall.floors(each).stream().map(LeakCheck::mebibytes).collect(Collectors.joining(", ")) + ".")
+                .toList();
+        return new Anomaly(
+                        UNBOUNDED_BACKLOG,
+                        "Without levelling off, " + growth(stall, node) + ". The store's profile allows a backlog of "
+                                + mebibytes(stall.backlogBytesMax().orElseThrow()) + ".",
+                        null,
+                        List.of(),
+                        steps)
+                .at(List.of(node));
     }
 
     private static String mebibytes(long bytes) {
@@ -106,7 +124,8 @@ public final class LeakCheck implements Check {
     /** Returns the reason for a pass. */
     private static String judgeRounds(List<ResourceSample> samples, Ruling ruling) {
         List<ResourceTrend> trends = ResourceTrend.of(samples);
-        Optional<ResourceSample> afterWait = samples.stream().filter(sample -> sample.waitedMillis() > 0).findFirst();
+        Optional<ResourceSample> afterWait =
+                samples.stream().filter(sample -> sample.waitedMillis() > 0).findFirst();
         if (samples.isEmpty()) {
             ruling.doubt("the nodes' resources were not measured; add leaks: true to the scenario");
         } else if (ResourceTrend.needsAnotherRound(samples)
@@ -115,16 +134,24 @@ public final class LeakCheck implements Check {
         } else if (trends.stream().allMatch(trend -> trend.figure().equals(ResourceSample.FILES))) {
             ruling.doubt("no process could be measured in all rounds");
         }
-        afterWait.ifPresent(last -> trends.stream().filter(trend -> trend.isConfirmedBy(last))
+        afterWait.ifPresent(last -> trends.stream()
+                .filter(trend -> trend.isConfirmedBy(last))
                 .forEach(trend -> ruling.anomaly(leak(trend, samples, last))));
         int rounds = ResourceTrend.rounds(samples).size();
         ruling.fact("rounds", rounds);
-        ruling.fact("changed", trends.stream().filter(trend -> trend.growth() != 0)
-                .map(trend -> trend.figure() + " " + trend.values()).toList());
-        String missing = ResourceTrend.rounds(samples).stream().flatMap(sample -> sample.nodes().values().stream())
-                .flatMap(node -> node.missing().stream()).distinct().collect(Collectors.joining(", "));
-        return "none of " + Quantity.of(trends.size(), "figure") + " kept growing in " + rounds
-                + " rounds" + (missing.isEmpty() ? "" : "; not measured at every node: " + missing);
+        ruling.fact(
+                "changed",
+                trends.stream()
+                        .filter(trend -> trend.growth() != 0)
+                        .map(trend -> trend.figure() + " " + trend.values())
+                        .toList());
+        String missing = ResourceTrend.rounds(samples).stream()
+                .flatMap(sample -> sample.nodes().values().stream())
+                .flatMap(node -> node.missing().stream())
+                .distinct()
+                .collect(Collectors.joining(", "));
+        return "none of " + Quantity.of(trends.size(), "figure") + " kept growing in " + rounds + " rounds"
+                + (missing.isEmpty() ? "" : "; not measured at every node: " + missing);
     }
 
     private static Anomaly leak(ResourceTrend trend, List<ResourceSample> samples, ResourceSample last) {
@@ -133,19 +160,30 @@ public final class LeakCheck implements Check {
                 ? "number of goroutines created by " + figure.substring(ResourceSample.GOROUTINES_OF.length())
                 : (ResourceSample.BUILT_IN.contains(figure) ? "number of " : "gauge ") + figure;
         var kind = new AnomalyKind("leak-" + figure, "Leak", "the " + subject + " keeps growing", GUARANTEE);
-        List<String> steps = samples.stream().map(sample -> moment(sample) + trend.nodes().stream()
-                .map(node -> node + " had " + sample.sum(figure, List.of(node)))
-                .collect(Collectors.joining(", ", ", ", "."))).toList();
-        return new Anomaly(kind, "With all clients closed, the " + subject + " at " + String.join(", ", trend.nodes())
-                + " grew from round to round: "
-                + trend.values().stream().map(String::valueOf).collect(Collectors.joining(", ")) + ". It was "
-                + samples.get(0).sum(figure, trend.nodes()) + " before the load, and still "
-                + last.sum(figure, trend.nodes()) + " after " + last.waitedMillis() / 1000 + " idle seconds.",
-                null, List.of(), steps).at(List.copyOf(trend.nodes()));
+        List<String> steps = samples.stream()
+                .map(sample -> moment(sample)
+                        + trend.nodes().stream()
+                                .map(node -> node + " had " + sample.sum(figure, List.of(node)))
+                                .collect(Collectors.joining(", ", ", ", ".")))
+                .toList();
+        return new Anomaly(
+                        kind,
+                        "With all clients closed, the " + subject + " at " + String.join(", ", trend.nodes())
+                                + " grew from round to round: "
+                                + trend.values().stream().map(String::valueOf).collect(Collectors.joining(", "))
+                                + ". It was "
+                                + samples.get(0).sum(figure, trend.nodes()) + " before the load, and still "
+                                + last.sum(figure, trend.nodes()) + " after " + last.waitedMillis() / 1000
+                                + " idle seconds.",
+                        null,
+                        List.of(),
+                        steps)
+                .at(List.copyOf(trend.nodes()));
     }
 
     private static String moment(ResourceSample sample) {
-        return sample.round() == 0 ? "Before the load"
+        return sample.round() == 0
+                ? "Before the load"
                 : sample.waitedMillis() == 0 ? "After round " + sample.round() : "After the wait";
     }
 }

@@ -17,6 +17,7 @@ public final class LivenessNotes {
     public static final String STUCK_MEMBER = "stuck-member";
     /** How short of processor time the machine was during an outage. */
     public static final String PROCESSORS = "processors";
+
     public static final String STACK_DUMP = ThreadDump.EVENT;
     public static final String RESOURCES = "resources";
     /** How the memory of the healthy nodes grew while others were stalled. */

@@ -18,8 +18,8 @@ import java.util.Optional;
  * @param error why the last write failed; empty if a write was acknowledged
  * @param isGuaranteed whether the store declares that any majority serves
  */
-public record MemberTrial(List<String> majority, List<String> paused, Duration waited, String error,
-        boolean isGuaranteed) {
+public record MemberTrial(
+        List<String> majority, List<String> paused, Duration waited, String error, boolean isGuaranteed) {
     /** The name of the runner's event. */
     public static final String EVENT = F.MEMBER_TRIAL;
 
@@ -41,7 +41,9 @@ public record MemberTrial(List<String> majority, List<String> paused, Duration w
         ObjectNode value = JsonNodeFactory.instance.objectNode();
         majority.forEach(value.putArray("majority")::add);
         paused.forEach(value.putArray("paused")::add);
-        value.put("committed", hasCommitted()).put("waitedMillis", waited.toMillis()).put("guaranteed", isGuaranteed);
+        value.put("committed", hasCommitted())
+                .put("waitedMillis", waited.toMillis())
+                .put("guaranteed", isGuaranteed);
         return hasCommitted() ? value : value.put("error", error);
     }
 
@@ -51,18 +53,26 @@ public record MemberTrial(List<String> majority, List<String> paused, Duration w
     }
 
     static List<MemberTrial> of(History history) {
-        return history.notes(EVENT).stream().map(LivenessNotes::value).filter(value -> !value.has("skipped"))
-                .map(MemberTrial::read).toList();
+        return history.notes(EVENT).stream()
+                .map(LivenessNotes::value)
+                .filter(value -> !value.has("skipped"))
+                .map(MemberTrial::read)
+                .toList();
     }
 
     static Optional<String> skipReason(History history) {
-        return history.notes(EVENT).stream().map(LivenessNotes::value).filter(value -> value.has("skipped"))
-                .map(value -> value.path("skipped").asText()).findFirst();
+        return history.notes(EVENT).stream()
+                .map(LivenessNotes::value)
+                .filter(value -> value.has("skipped"))
+                .map(value -> value.path("skipped").asText())
+                .findFirst();
     }
 
     private static MemberTrial read(JsonNode value) {
         String error = value.path("error").asText();
-        return new MemberTrial(LivenessNotes.texts(value.path("majority")), LivenessNotes.texts(value.path("paused")),
+        return new MemberTrial(
+                LivenessNotes.texts(value.path("majority")),
+                LivenessNotes.texts(value.path("paused")),
                 Duration.ofMillis(value.path("waitedMillis").asLong()),
                 value.path("committed").asBoolean() ? "" : error.isEmpty() ? "no response" : error,
                 value.path("guaranteed").asBoolean());

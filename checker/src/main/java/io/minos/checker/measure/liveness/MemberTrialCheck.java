@@ -24,7 +24,9 @@ final class MemberTrialCheck {
     /** Returns whether the node was part of a bare majority that committed a write. */
     boolean shows(String node) {
         return !commitsWithoutMajority()
-                && trials.stream().anyMatch(trial -> trial.hasCommitted() && trial.majority().contains(node));
+                && trials.stream()
+                        .anyMatch(trial ->
+                                trial.hasCommitted() && trial.majority().contains(node));
     }
 
     /** If fewer nodes can commit a write, a bare majority may have done so without one of its members. */
@@ -35,8 +37,11 @@ final class MemberTrialCheck {
     /** Returns why the trials do not show every member, if the history says so. */
     Optional<String> obstacle() {
         if (commitsWithoutMajority()) return Optional.of("the store also commits writes without a majority");
-        return MemberTrial.skipReason(history).or(() -> trials.stream().filter(trial -> !trial.hasCommitted())
-                .findFirst().map(trial -> "no write succeeded while " + werePaused(trial)));
+        return MemberTrial.skipReason(history)
+                .or(() -> trials.stream()
+                        .filter(trial -> !trial.hasCommitted())
+                        .findFirst()
+                        .map(trial -> "no write succeeded while " + werePaused(trial)));
     }
 
     /** Returns what the reason of a VALID adds about the trials. */
@@ -48,8 +53,10 @@ final class MemberTrialCheck {
                 judge(trial, ruling);
             }
         }
-        return !trials.isEmpty() && EventIndex.of(history).header().nodes().stream().allMatch(this::shows)
-                ? "; each member was part of a bare majority that committed a write" : "";
+        return !trials.isEmpty()
+                        && EventIndex.of(history).header().nodes().stream().allMatch(this::shows)
+                ? "; each member was part of a bare majority that committed a write"
+                : "";
     }
 
     private static boolean isPermanent(MemberTrial trial) {
@@ -58,7 +65,8 @@ final class MemberTrialCheck {
 
     private static void judgeWholeCluster(MemberTrial trial, Ruling ruling) {
         String outage = "committed no write for " + trial.waited().toSeconds() + " s after Minos had paused and resumed"
-                + " a minority of its nodes, to show that the others have recovered (last error: " + trial.error() + ")";
+                + " a minority of its nodes, to show that the others have recovered (last error: " + trial.error()
+                + ")";
         if (isPermanent(trial)) {
             ruling.anomaly(new Anomaly("no-writes", "The cluster " + outage + ".", null, List.of(), List.of())
                     .at(trial.majority()));
@@ -69,16 +77,25 @@ final class MemberTrialCheck {
 
     private void judge(MemberTrial trial, Ruling ruling) {
         String leader = leaderAt(Long.MAX_VALUE);
-        List<String> suspects = trial.majority().stream().filter(node -> !shows(node) && !node.equals(leader)).toList();
+        List<String> suspects = trial.majority().stream()
+                .filter(node -> !shows(node) && !node.equals(leader))
+                .toList();
         String outage = String.join(", ", trial.majority()) + " are a majority, and committed no write for "
                 + trial.waited().toSeconds() + " s while " + werePaused(trial) + " (last error: " + trial.error() + ")";
         String blame = (suspects.isEmpty() ? "a member" : String.join(" or ", suspects)) + " has not recovered";
         if (trial.isGuaranteed() || hasServedWithout(trial.paused())) {
-            String basis = trial.isGuaranteed() ? "" : " During a fault, the store took writes without "
-                    + String.join(", ", trial.paused()) + " or without its leader. If it may need all its nodes even so,"
-                    + " put guarantees: {availableWith: all} into its profile.";
-            ruling.anomaly(new Anomaly(RecoveryCheck.NEVER_CATCHES_UP, "After the last fault was healed, " + blame
-                    + ": " + outage + "." + basis, null, List.of(), List.of())
+            String basis = trial.isGuaranteed()
+                    ? ""
+                    : " During a fault, the store took writes without "
+                            + String.join(", ", trial.paused())
+                            + " or without its leader. If it may need all its nodes even so,"
+                            + " put guarantees: {availableWith: all} into its profile.";
+            ruling.anomaly(new Anomaly(
+                            RecoveryCheck.NEVER_CATCHES_UP,
+                            "After the last fault was healed, " + blame + ": " + outage + "." + basis,
+                            null,
+                            List.of(),
+                            List.of())
                     .at(suspects.isEmpty() ? trial.majority() : suspects));
         } else {
             ruling.suspect(outage + ", so either " + blame + ", or the store needs " + String.join(", ", trial.paused())
@@ -111,15 +128,21 @@ final class MemberTrialCheck {
     private boolean hasWriteDuring(RecordedFault fault) {
         long healNanos = history.notes(F.FAULT_HEAL).stream()
                 .filter(note -> LivenessNotes.value(note).path("id").asText().equals(fault.id()))
-                .mapToLong(Event::timeNanos).findFirst().orElse(fault.healedNanos());
-        return history.operations().stream().anyMatch(one -> one.didChange()
-                && one.invokedNanos() > fault.inForceNanos() && one.completedNanos() < healNanos
-                && !fault.targets().contains(String.valueOf(one.answeredBy())));
+                .mapToLong(Event::timeNanos)
+                .findFirst()
+                .orElse(fault.healedNanos());
+        return history.operations().stream()
+                .anyMatch(one -> one.didChange()
+                        && one.invokedNanos() > fault.inForceNanos()
+                        && one.completedNanos() < healNanos
+                        && !fault.targets().contains(String.valueOf(one.answeredBy())));
     }
 
     private String leaderAt(long nanos) {
-        return history.notes(F.LEADER).stream().filter(note -> note.timeNanos() < nanos)
-                .reduce((earlier, later) -> later).map(note -> LivenessNotes.value(note).path("node").asText())
+        return history.notes(F.LEADER).stream()
+                .filter(note -> note.timeNanos() < nanos)
+                .reduce((earlier, later) -> later)
+                .map(note -> LivenessNotes.value(note).path("node").asText())
                 .orElse("");
     }
 }

@@ -34,15 +34,19 @@ public record ResourceSample(int round, long waitedMillis, Map<String, OfNode> n
     public record OfNode(long pid, int processors, Map<String, Long> figures, List<String> missing) {
 
         boolean has(String figure) {
-            return figures.containsKey(figure) || (figure.startsWith(GOROUTINES_OF)
-                    && figures.keySet().stream().anyMatch(other -> other.startsWith(GOROUTINES_OF)));
+            return figures.containsKey(figure)
+                    || (figure.startsWith(GOROUTINES_OF)
+                            && figures.keySet().stream().anyMatch(other -> other.startsWith(GOROUTINES_OF)));
         }
     }
 
     public ObjectNode toJson() {
-        ObjectNode value = JsonNodeFactory.instance.objectNode().put("round", round).put("waitedMillis", waitedMillis);
+        ObjectNode value =
+                JsonNodeFactory.instance.objectNode().put("round", round).put("waitedMillis", waitedMillis);
         nodes.forEach((name, node) -> {
-            ObjectNode written = value.withObjectProperty("nodes").putObject(name).put("pid", node.pid())
+            ObjectNode written = value.withObjectProperty("nodes")
+                    .putObject(name)
+                    .put("pid", node.pid())
                     .put("processors", node.processors());
             node.figures().forEach(written.putObject("figures")::put);
             node.missing().forEach(written.putArray("missing")::add);
@@ -55,15 +59,24 @@ public record ResourceSample(int round, long waitedMillis, Map<String, OfNode> n
         value.path("nodes").forEachEntry((name, node) -> {
             Map<String, Long> figures = new TreeMap<>();
             node.path("figures").forEachEntry((figure, amount) -> figures.put(figure, amount.asLong()));
-            nodes.put(name, new OfNode(node.path("pid").asLong(), node.path("processors").asInt(), figures,
-                    LivenessNotes.texts(node.path("missing"))));
+            nodes.put(
+                    name,
+                    new OfNode(
+                            node.path("pid").asLong(),
+                            node.path("processors").asInt(),
+                            figures,
+                            LivenessNotes.texts(node.path("missing"))));
         });
-        return new ResourceSample(value.path("round").asInt(), value.path("waitedMillis").asLong(), nodes);
+        return new ResourceSample(
+                value.path("round").asInt(), value.path("waitedMillis").asLong(), nodes);
     }
 
     /** Returns the sum over these nodes, to which a node without the figure adds nothing. */
     long sum(String figure, Collection<String> names) {
-        return names.stream().map(nodes::get).filter(Objects::nonNull)
-                .mapToLong(node -> node.figures().getOrDefault(figure, 0L)).sum();
+        return names.stream()
+                .map(nodes::get)
+                .filter(Objects::nonNull)
+                .mapToLong(node -> node.figures().getOrDefault(figure, 0L))
+                .sum();
     }
 }

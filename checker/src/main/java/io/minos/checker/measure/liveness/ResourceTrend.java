@@ -28,26 +28,44 @@ public record ResourceTrend(String figure, List<String> nodes, List<Long> values
     public static List<ResourceTrend> of(List<ResourceSample> samples) {
         List<ResourceSample> rounds = rounds(samples);
         Map<String, List<String>> nodesByFigure = new TreeMap<>();
-        rounds.stream().skip(Math.max(0, rounds.size() - 1)).forEach(last -> last.nodes().values().stream()
-                .flatMap(node -> node.figures().keySet().stream()).distinct()
-                .forEach(figure -> nodesByFigure.put(figure, last.nodes().entrySet().stream()
-                        .filter(node -> rounds.stream()
-                                .allMatch(one -> continues(node.getValue(), one.nodes().get(node.getKey()), figure)))
-                        .map(Map.Entry::getKey).toList())));
+        rounds.stream()
+                .skip(Math.max(0, rounds.size() - 1))
+                .forEach(last -> last.nodes().values().stream()
+                        .flatMap(node -> node.figures().keySet().stream())
+                        .distinct()
+                        .forEach(figure -> nodesByFigure.put(
+                                figure,
+                                last.nodes().entrySet().stream()
+                                        .filter(node -> rounds.stream()
+                                                .allMatch(one -> continues(
+                                                        node.getValue(),
+                                                        one.nodes().get(node.getKey()),
+                                                        figure)))
+                                        .map(Map.Entry::getKey)
+                                        .toList())));
         nodesByFigure.values().removeIf(List::isEmpty);
         List<ResourceTrend> trends = new ArrayList<>();
         nodesByFigure.forEach((figure, nodes) -> {
-            long pooled = !figure.equals(ResourceSample.THREADS) ? 0 : rounds.get(0).nodes().entrySet().stream()
-                    .filter(node -> nodes.contains(node.getKey()))
-                    .mapToLong(node -> (long) POOLED_THREADS_PER_PROCESSOR * node.getValue().processors()).sum();
-            trends.add(new ResourceTrend(figure, nodes, rounds.stream().map(one -> one.sum(figure, nodes)).toList(),
+            long pooled = !figure.equals(ResourceSample.THREADS)
+                    ? 0
+                    : rounds.get(0).nodes().entrySet().stream()
+                            .filter(node -> nodes.contains(node.getKey()))
+                            .mapToLong(node -> (long) POOLED_THREADS_PER_PROCESSOR
+                                    * node.getValue().processors())
+                            .sum();
+            trends.add(new ResourceTrend(
+                    figure,
+                    nodes,
+                    rounds.stream().map(one -> one.sum(figure, nodes)).toList(),
                     pooled));
         });
         return trends;
     }
 
     static List<ResourceSample> rounds(List<ResourceSample> samples) {
-        return samples.stream().filter(sample -> sample.round() > 0 && sample.waitedMillis() == 0).toList();
+        return samples.stream()
+                .filter(sample -> sample.round() > 0 && sample.waitedMillis() == 0)
+                .toList();
     }
 
     private static boolean continues(ResourceSample.OfNode last, ResourceSample.@Nullable OfNode other, String figure) {
@@ -57,13 +75,15 @@ public record ResourceTrend(String figure, List<String> nodes, List<Long> values
     /** Returns whether only a further round can tell if there is a leak. */
     public static boolean needsAnotherRound(List<ResourceSample> samples) {
         List<ResourceTrend> trends = of(samples);
-        return rounds(samples).size() < 2 || (trends.stream().noneMatch(ResourceTrend::looksLikeLeak)
-                && trends.stream().anyMatch(trend -> trend.keepsGrowing() && trend.steps(1) < RISES_MIN));
+        return rounds(samples).size() < 2
+                || (trends.stream().noneMatch(ResourceTrend::looksLikeLeak)
+                        && trends.stream().anyMatch(trend -> trend.keepsGrowing() && trend.steps(1) < RISES_MIN));
     }
 
     /** Counts the rounds in which it rose (1), stayed the same (0) or fell (-1). */
     private long steps(int sign) {
-        return IntStream.range(1, values.size()).filter(i -> Long.signum(values.get(i) - values.get(i - 1)) == sign)
+        return IntStream.range(1, values.size())
+                .filter(i -> Long.signum(values.get(i) - values.get(i - 1)) == sign)
                 .count();
     }
 
@@ -76,7 +96,8 @@ public record ResourceTrend(String figure, List<String> nodes, List<Long> values
     public boolean looksLikeLeak() {
         int last = values.size() - 1;
         int half = last / 2;
-        return keepsGrowing() && steps(1) >= (growth() >= LARGE_GROWTH ? RISES_MIN / 2 : RISES_MIN)
+        return keepsGrowing()
+                && steps(1) >= (growth() >= LARGE_GROWTH ? RISES_MIN / 2 : RISES_MIN)
                 && growth() >= growthMin
                 && 2 * (values.get(last) - values.get(last - half)) >= values.get(half) - values.get(0);
     }

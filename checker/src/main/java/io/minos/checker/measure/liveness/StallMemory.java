@@ -20,8 +20,13 @@ import java.util.stream.IntStream;
  * @param mayKeepGarbage whether a node has a runtime that fills its whole heap before it collects, as a JVM may
  * @param backlogBytesMax how much a node may hold for stalled peers, if the store's profile says so
  */
-public record StallMemory(List<String> stalled, long millis, Map<String, List<Long>> bytes,
-        OptionalLong caughtUpBytes, boolean mayKeepGarbage, OptionalLong backlogBytesMax) {
+public record StallMemory(
+        List<String> stalled,
+        long millis,
+        Map<String, List<Long>> bytes,
+        OptionalLong caughtUpBytes,
+        boolean mayKeepGarbage,
+        OptionalLong backlogBytesMax) {
 
     /** Each quarter of the samples needs two, so that a single peak does not count. */
     public static final int SAMPLES_MIN = 8;
@@ -31,12 +36,18 @@ public record StallMemory(List<String> stalled, long millis, Map<String, List<Lo
     private static final int GARBAGE_FACTOR = 2;
     /** Peers collect at other times, and a leader keeps a write in more forms than they do. */
     private static final int DATA_FACTOR = 3;
+
     private static final long NOTICED_BYTES = 16L << 20;
     /** No common store buffers more by default; this is the limit of Redis for a replica. */
     private static final long USUAL_BACKLOG_BYTES_MAX = 256L << 20;
 
     /** What the growth of one node amounts to. */
-    enum Finding { EXPLAINED, NOTICED, TO_CONFIRM, VIOLATION }
+    enum Finding {
+        EXPLAINED,
+        NOTICED,
+        TO_CONFIRM,
+        VIOLATION
+    }
 
     public StallMemory withCaughtUp(OptionalLong most) {
         return new StallMemory(stalled, millis, bytes, most, mayKeepGarbage, backlogBytesMax);
@@ -96,8 +107,10 @@ public record StallMemory(List<String> stalled, long millis, Map<String, List<Lo
     /** Returns the least memory in each quarter of the time, which is what the collections have left. */
     List<Long> floors(String node) {
         List<Long> all = bytes.getOrDefault(node, List.of());
-        return IntStream.range(0, PARTS).mapToObj(part ->
-                Collections.min(all.subList(all.size() * part / PARTS, all.size() * (part + 1) / PARTS))).toList();
+        return IntStream.range(0, PARTS)
+                .mapToObj(part ->
+                        Collections.min(all.subList(all.size() * part / PARTS, all.size() * (part + 1) / PARTS)))
+                .toList();
     }
 
     /** Returns whether it rose in each quarter, and in the last by at least half of the earlier average. */
@@ -113,10 +126,11 @@ public record StallMemory(List<String> stalled, long millis, Map<String, List<Lo
     }
 
     public ObjectNode toJson() {
-        ObjectNode value = JsonNodeFactory.instance.objectNode().put("millis", millis)
-                .put("mayKeepGarbage", mayKeepGarbage);
+        ObjectNode value =
+                JsonNodeFactory.instance.objectNode().put("millis", millis).put("mayKeepGarbage", mayKeepGarbage);
         stalled.forEach(value.putArray("stalled")::add);
-        bytes.forEach((node, samples) -> samples.forEach(value.withObjectProperty("bytes").putArray(node)::add));
+        bytes.forEach((node, samples) ->
+                samples.forEach(value.withObjectProperty("bytes").putArray(node)::add));
         caughtUpBytes.ifPresent(most -> value.put("caughtUpBytes", most));
         backlogBytesMax.ifPresent(bound -> value.put("backlogBytesMax", bound));
         return value;
@@ -124,10 +138,15 @@ public record StallMemory(List<String> stalled, long millis, Map<String, List<Lo
 
     static StallMemory read(JsonNode value) {
         Map<String, List<Long>> bytes = new TreeMap<>();
-        value.path("bytes").forEachEntry((node, samples) ->
-                bytes.put(node, samples.valueStream().map(JsonNode::asLong).toList()));
-        return new StallMemory(LivenessNotes.texts(value.path("stalled")), value.path("millis").asLong(), bytes,
-                optional(value.path("caughtUpBytes")), value.path("mayKeepGarbage").asBoolean(),
+        value.path("bytes")
+                .forEachEntry((node, samples) -> bytes.put(
+                        node, samples.valueStream().map(JsonNode::asLong).toList()));
+        return new StallMemory(
+                LivenessNotes.texts(value.path("stalled")),
+                value.path("millis").asLong(),
+                bytes,
+                optional(value.path("caughtUpBytes")),
+                value.path("mayKeepGarbage").asBoolean(),
                 optional(value.path("backlogBytesMax")));
     }
 

@@ -45,8 +45,12 @@ public final class StuckKeys implements Check {
     @Override
     public CheckResult check(History history, Budget budget) {
         Ruling ruling = new Ruling(name(), GUARANTEE, history);
-        long vanished = history.operations().stream().filter(StuckKeys::hasVanished).count();
-        JsonNode note = history.notes(NOTE).stream().map(Event::value).filter(Objects::nonNull).findFirst()
+        long vanished =
+                history.operations().stream().filter(StuckKeys::hasVanished).count();
+        JsonNode note = history.notes(NOTE).stream()
+                .map(Event::value)
+                .filter(Objects::nonNull)
+                .findFirst()
                 .orElse(MissingNode.getInstance());
         if (note.isMissingNode()) {
             ruling.doubt("the run ended before its unanswered requests were repeated");
@@ -54,9 +58,11 @@ public final class StuckKeys implements Check {
             judge(note.get("stuck"), history, ruling);
         }
         ruling.fact("vanished", vanished);
-        return ruling.result((vanished == 0 ? "no client could be made to vanish"
-                : Quantity.of(vanished, "client") + " vanished") + " in mid-request; "
-                + Quantity.of(note.path("answered").asLong(), "unanswered request") + " got a response when repeated");
+        return ruling.result(
+                (vanished == 0 ? "no client could be made to vanish" : Quantity.of(vanished, "client") + " vanished")
+                        + " in mid-request; "
+                        + Quantity.of(note.path("answered").asLong(), "unanswered request")
+                        + " got a response when repeated");
     }
 
     private static void judge(JsonNode stuck, History history, Ruling ruling) {
@@ -66,18 +72,26 @@ public final class StuckKeys implements Check {
         int attempts = stuck.path("attempts").asInt();
         String what = "a " + f + " request on " + key + " failed " + Quantity.of(attempts, "time") + " in "
                 + millis / 1_000 + " s (last error: " + stuck.path("error").asText() + ")";
-        if (millis < history.run().path(BOUND).asLong() || attempts < ATTEMPTS_MIN
+        if (millis < history.run().path(BOUND).asLong()
+                || attempts < ATTEMPTS_MIN
                 || EventIndex.of(history).allHealedNanos() == Long.MAX_VALUE
-                || history.operations().stream().noneMatch(one -> one.ok() && one.f().equals(f))) {
+                || history.operations().stream()
+                        .noneMatch(one -> one.ok() && one.f().equals(f))) {
             ruling.doubt(what + ", but the store did not serve other such requests for long enough to blame the key");
             return;
         }
         List<Operation> unanswered = history.operations().stream()
-                .filter(one -> !one.ok() && one.effects().keys().contains(key)).toList();
+                .filter(one -> !one.ok() && one.effects().keys().contains(key))
+                .toList();
         Stream<Operation> shown = Stream.of(unanswered.stream().filter(StuckKeys::hasVanished), unanswered.stream())
-                .flatMap(some -> some.reduce((earlier, later) -> later).stream()).distinct();
-        ruling.anomaly(STUCK, "With all faults healed and all other clients gone, " + what
-                + ", while the same nodes accepted writes of another key.", key, shown.toArray(Operation[]::new));
+                .flatMap(some -> some.reduce((earlier, later) -> later).stream())
+                .distinct();
+        ruling.anomaly(
+                STUCK,
+                "With all faults healed and all other clients gone, " + what
+                        + ", while the same nodes accepted writes of another key.",
+                key,
+                shown.toArray(Operation[]::new));
     }
 
     private static boolean hasVanished(Operation operation) {

@@ -27,17 +27,24 @@ import org.jspecify.annotations.Nullable;
  * clients, and while such requests are otherwise answered.
  */
 final class StuckSessions {
-    private static final AnomalyKind STUCK = new AnomalyKind("stuck-session", "Stuck session",
+    private static final AnomalyKind STUCK = new AnomalyKind(
+            "stuck-session",
+            "Stuck session",
             "a connection or stream answers no request after a refusal",
             "A refusal leaves the client's connection or stream usable.");
     private static final int CASES_MIN = 5;
     /** A client may have reconnected between its two requests, so a few answers do not disprove it. */
     private static final int ODDS_MIN = 3;
     /** The names that clients give to errors which no server has sent. */
-    private static final Pattern OF_CONNECTION = Pattern.compile("connect|not-sent|no-free-client|answer-cut|no-responders");
+    private static final Pattern OF_CONNECTION =
+            Pattern.compile("connect|not-sent|no-free-client|answer-cut|no-responders");
 
     /** Which of a client's requests follow each other. */
-    private enum Channel { CONNECTION, KEEP_ALIVES, WATCH_PROBE }
+    private enum Channel {
+        CONNECTION,
+        KEEP_ALIVES,
+        WATCH_PROBE
+    }
 
     private record Session(String process, @Nullable String node, Channel channel) {}
 
@@ -62,20 +69,26 @@ final class StuckSessions {
             if (!Calm.of(history).surrounds(request, Duration.ZERO)) continue;
             if (!isUnanswered(request)) {
                 answered.merge(cause, 1, Integer::sum);
-            } else if (before != null && (ServiceErrors.UNANSWERED_REPEAT.equals(request.error())
-                    || servedOthers(history.operations(), request))) {
+            } else if (before != null
+                    && (ServiceErrors.UNANSWERED_REPEAT.equals(request.error())
+                            || servedOthers(history.operations(), request))) {
                 ignored.computeIfAbsent(cause, absent -> new ArrayList<>()).add(new Sequel(before, request));
             }
         }
         ignored.forEach((cause, cases) -> {
             Cause none = new Cause(cause.channel(), "");
             int exceptions = answered.getOrDefault(cause, 0);
-            if (cases.size() >= Math.max(CASES_MIN, ODDS_MIN * exceptions) && !cause.equals(none)
-                    && answered.getOrDefault(none, 0) >= ODDS_MIN * ignored.getOrDefault(none, List.of()).size()) {
+            if (cases.size() >= Math.max(CASES_MIN, ODDS_MIN * exceptions)
+                    && !cause.equals(none)
+                    && answered.getOrDefault(none, 0)
+                            >= ODDS_MIN * ignored.getOrDefault(none, List.of()).size()) {
                 Sequel first = cases.get(0);
-                ruling.anomaly(STUCK, "After " + cause.refusal() + ", the client's next request got no response "
-                        + cases.size() + " of " + (cases.size() + exceptions)
-                        + " times, while its node served other clients.", null,
+                ruling.anomaly(
+                        STUCK,
+                        "After " + cause.refusal() + ", the client's next request got no response "
+                                + cases.size() + " of " + (cases.size() + exceptions)
+                                + " times, while its node served other clients.",
+                        null,
                         Stream.of(first.before(), first.request()).distinct().toArray(Operation[]::new));
             }
         });
@@ -90,7 +103,9 @@ final class StuckSessions {
         if (request.action() instanceof LeaseAction.KeepAlive alive && alive.ttl() != null && alive.ttl() == 0) {
             return "a keep-alive of a missing lease";
         }
-        if (!request.failed() || request.error() == null || ServiceErrors.isOutage(request)
+        if (!request.failed()
+                || request.error() == null
+                || ServiceErrors.isOutage(request)
                 || OF_CONNECTION.matcher(request.error()).find()) {
             return "";
         }
@@ -104,9 +119,14 @@ final class StuckSessions {
     /** Returns whether the node served a later request, with a quorum, in the first half of the wait. */
     private static boolean servedOthers(List<Operation> all, Operation waiting) {
         long middle = waiting.invokedNanos() + (waiting.completedNanos() - waiting.invokedNanos()) / 2;
-        return all.subList(Sorted.firstNotBelow(waiting.invokedNanos(), all, Operation::invokedNanos), all.size())
-                .stream().takeWhile(one -> one.invokedNanos() < middle)
-                .anyMatch(one -> one.ok() && one.completedNanos() < middle && !one.action().serializable()
-                        && !one.redirected() && Objects.equals(one.node(), waiting.node()));
+        return all
+                .subList(Sorted.firstNotBelow(waiting.invokedNanos(), all, Operation::invokedNanos), all.size())
+                .stream()
+                .takeWhile(one -> one.invokedNanos() < middle)
+                .anyMatch(one -> one.ok()
+                        && one.completedNanos() < middle
+                        && !one.action().serializable()
+                        && !one.redirected()
+                        && Objects.equals(one.node(), waiting.node()));
     }
 }

@@ -15,8 +15,11 @@ import java.util.Map;
 
 /** A node has recovered only if it can read what the store held before. New keys and probes do not show that. */
 final class UnreadableData {
-    private static final AnomalyKind UNREADABLE = new AnomalyKind("unreadable-data", "Unreadable data",
-            "a node serves, and cannot read its data", "Once every fault is healed, every node can read every key.");
+    private static final AnomalyKind UNREADABLE = new AnomalyKind(
+            "unreadable-data",
+            "Unreadable data",
+            "a node serves, and cannot read its data",
+            "Once every fault is healed, every node can read every key.");
 
     private record Subject(String prefix, boolean isSerializable) {}
 
@@ -41,13 +44,19 @@ final class UnreadableData {
             Operation first = attempts.get(0);
             Operation last = attempts.get(attempts.size() - 1);
             Duration length = Duration.ofNanos(last.invokedNanos() - first.invokedNanos());
-            String keys = failed.getKey().prefix().isEmpty() ? "its keys" : "the keys " + failed.getKey().prefix() + "*";
+            String keys = failed.getKey().prefix().isEmpty()
+                    ? "its keys"
+                    : "the keys " + failed.getKey().prefix() + "*";
             String error = " (last error: " + last.errorInWords() + ")";
             // A read of many keys may time out because the machine is slow, but a refusal is the store's own word.
             if (length.compareTo(RecoveryCheck.BOUND) >= 0 && attempts.stream().noneMatch(ServiceErrors::isTimeout)) {
-                ruling.anomaly(new Anomaly(UNREADABLE, node + " served other requests " + when + ", but refused to read "
-                        + keys + " " + attempts.size() + " times in " + length.toSeconds() + " s" + error + ".", null,
-                        List.of(first.index(), last.index()), List.of(first.describe() + ".", last.describe() + "."))
+                ruling.anomaly(new Anomaly(
+                                UNREADABLE,
+                                node + " served other requests " + when + ", but refused to read " + keys + " "
+                                        + attempts.size() + " times in " + length.toSeconds() + " s" + error + ".",
+                                null,
+                                List.of(first.index(), last.index()),
+                                List.of(first.describe() + ".", last.describe() + "."))
                         .at(List.of(node)));
                 return;
             }

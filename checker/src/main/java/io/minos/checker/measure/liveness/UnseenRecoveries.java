@@ -26,7 +26,9 @@ import java.util.stream.Stream;
  */
 final class UnseenRecoveries {
 
-    private static final AnomalyKind LATE_RECOVERY = new AnomalyKind("late-recovery", "Late recovery",
+    private static final AnomalyKind LATE_RECOVERY = new AnomalyKind(
+            "late-recovery",
+            "Late recovery",
             "an outage outlasts its fault by more than a minute",
             "Within a minute after every fault is healed, every node serves again.");
 
@@ -34,9 +36,11 @@ final class UnseenRecoveries {
     private static final Duration SUSPECT_AFTER = Duration.ofSeconds(15);
     /** Requests that are further apart than this do not show that the outage went on between them. */
     private static final Duration GAP_MAX = Duration.ofSeconds(20);
+
     private static final int FAILURES_MIN = 3;
     /** The share of the time for which all processors were busy, or in which a task waited for one. */
     private static final double STARVED_FROM = 0.8;
+
     private static final String AWAITS_RECOVERY = "recovered";
 
     /** Failed requests without a response between them. */
@@ -60,12 +64,16 @@ final class UnseenRecoveries {
         for (Period period : FaultFreePeriods.of(history)) {
             if (period.toNanos() - period.fromNanos() < SUSPECT_AFTER.toNanos()) continue;
             List<Operation> requests = history.operations().stream()
-                    .filter(one -> period.includes(one.invokedNanos()) && RecoveryCheck.needsQuorum(one)).toList();
+                    .filter(one -> period.includes(one.invokedNanos()) && RecoveryCheck.needsQuorum(one))
+                    .toList();
             hasReported = false;
             List<String> nodes = EventIndex.of(history).header().nodes();
-            List<Operation> writes = requests.stream().filter(one -> !one.action().readOnly()).toList();
+            List<Operation> writes =
+                    requests.stream().filter(one -> !one.action().readOnly()).toList();
             for (Streak streak : streaks(writes, period)) {
-                if (askedEveryNode(streak, writes, nodes)) judge("the cluster accepted no write", nodes, streak, period);
+                if (askedEveryNode(streak, writes, nodes)) {
+                    judge("the cluster accepted no write", nodes, streak, period);
+                }
             }
             for (String node : nodes) {
                 streaks(requests.stream().filter(one -> node.equals(one.node())).toList(), period)
@@ -78,8 +86,14 @@ final class UnseenRecoveries {
     /** Minos probes only the nodes that are still down. */
     private static boolean askedEveryNode(Streak streak, List<Operation> writes, List<String> nodes) {
         long lateNanos = streak.last().invokedNanos() - SUSPECT_AFTER.toNanos();
-        return writes.stream().filter(one -> one.index() >= streak.first().index() && one.invokedNanos() >= lateNanos
-                && one.index() <= streak.last().index()).map(Operation::node).distinct().toList().containsAll(nodes);
+        return writes.stream()
+                .filter(one -> one.index() >= streak.first().index()
+                        && one.invokedNanos() >= lateNanos
+                        && one.index() <= streak.last().index())
+                .map(Operation::node)
+                .distinct()
+                .toList()
+                .containsAll(nodes);
     }
 
     private static List<Streak> streaks(List<Operation> requests, Period period) {
@@ -90,12 +104,17 @@ final class UnseenRecoveries {
             boolean failed = ServiceErrors.isOutage(request) || (!request.ok() && RecoveryCheck.isProbe(request));
             if (!failed && !request.ok()) continue;
             boolean follows = failures.isEmpty()
-                    || request.invokedNanos() - failures.get(failures.size() - 1).completedNanos() <= GAP_MAX.toNanos();
+                    || request.invokedNanos()
+                                    - failures.get(failures.size() - 1).completedNanos()
+                            <= GAP_MAX.toNanos();
             if (!failed || !follows) close(failures, true, streaks);
             if (failed) failures.add(request);
         }
-        close(failures, !failures.isEmpty()
-                && period.toNanos() - failures.get(failures.size() - 1).completedNanos() > GAP_MAX.toNanos(), streaks);
+        close(
+                failures,
+                !failures.isEmpty()
+                        && period.toNanos() - failures.get(failures.size() - 1).completedNanos() > GAP_MAX.toNanos(),
+                streaks);
         return streaks;
     }
 
@@ -108,47 +127,79 @@ final class UnseenRecoveries {
 
     private void judge(String what, List<String> nodes, Streak streak, Period period) {
         boolean exceedsBound = streak.length().compareTo(RecoveryCheck.BOUND) >= 0;
-        if (hasReported || !(exceedsBound || (!streak.ended() && streak.length().compareTo(SUSPECT_AFTER) >= 0))) return;
+        if (hasReported || !(exceedsBound || (!streak.ended() && streak.length().compareTo(SUSPECT_AFTER) >= 0))) {
+            return;
+        }
         hasReported = true;
         long from = streak.first().invokedNanos();
         double starvation = starvation(from, streak.last().invokedNanos());
-        String outage = String.format(Locale.ROOT, "%s for %d s from %.1f s on, with no fault in force (last error: %s)",
-                what, streak.length().toSeconds(), from / 1e9, streak.last().errorInWords());
+        String outage = String.format(
+                Locale.ROOT,
+                "%s for %d s from %.1f s on, with no fault in force (last error: %s)",
+                what,
+                streak.length().toSeconds(),
+                from / 1e9,
+                streak.last().errorInWords());
         if (exceedsBound && starvation >= 0 && starvation < STARVED_FROM) {
-            ruling.anomaly(new Anomaly(LATE_RECOVERY, "The recovery came too late: " + outage + ".", null,
-                    List.of(streak.first().index(), streak.last().index()),
-                    List.of(streak.first().describe() + ".", streak.last().describe() + ".")).at(nodes));
+            ruling.anomaly(new Anomaly(
+                            LATE_RECOVERY,
+                            "The recovery came too late: " + outage + ".",
+                            null,
+                            List.of(streak.first().index(), streak.last().index()),
+                            List.of(
+                                    streak.first().describe() + ".",
+                                    streak.last().describe() + "."))
+                    .at(nodes));
         } else {
-            ruling.suspect(outage + (exceedsBound ? "" : period.isLast() ? ", until the history ends"
-                    : ", until the next fault or exit") + cause(starvation));
+            ruling.suspect(outage
+                    + (exceedsBound
+                            ? ""
+                            : period.isLast() ? ", until the history ends" : ", until the next fault or exit")
+                    + cause(starvation));
         }
     }
 
     /** Returns when Minos stopped waiting for a recovery, and so dropped the rest of its plan. */
     private LongStream abandonedWaitsNanos() {
         return Stream.of(
-                PlayedRound.ofStorm(history).stream().filter(one -> !one.recovered()).mapToLong(PlayedRound::endedNanos),
-                PlayedEpisode.of(history).stream().filter(one -> !one.recovered()).mapToLong(PlayedEpisode::endedNanos),
-                EventIndex.of(history).neverInjected().stream().filter(fault -> AWAITS_RECOVERY.equals(fault.when()))
-                        .mapToLong(fault -> fault.injectedNanos())).flatMapToLong(times -> times);
+                        PlayedRound.ofStorm(history).stream()
+                                .filter(one -> !one.recovered())
+                                .mapToLong(PlayedRound::endedNanos),
+                        PlayedEpisode.of(history).stream()
+                                .filter(one -> !one.recovered())
+                                .mapToLong(PlayedEpisode::endedNanos),
+                        EventIndex.of(history).neverInjected().stream()
+                                .filter(fault -> AWAITS_RECOVERY.equals(fault.when()))
+                                .mapToLong(fault -> fault.injectedNanos()))
+                .flatMapToLong(times -> times);
     }
 
     /** The nodes may also have failed in turns, so that none of them has a long outage. */
     private void judgeWait(long nanos, List<Operation> requests, Period period) {
         long from = nanos - SUSPECT_AFTER.toNanos();
-        if (hasReported || from < period.fromNanos() || requests.stream().noneMatch(one -> !one.ok()
-                && RecoveryCheck.isProbe(one) && one.invokedNanos() >= from && one.invokedNanos() <= nanos)) {
+        if (hasReported
+                || from < period.fromNanos()
+                || requests.stream()
+                        .noneMatch(one -> !one.ok()
+                                && RecoveryCheck.isProbe(one)
+                                && one.invokedNanos() >= from
+                                && one.invokedNanos() <= nanos)) {
             return;
         }
         hasReported = true;
-        ruling.suspect(String.format(Locale.ROOT, "the nodes did not all serve in the %d s after %.1f s, with no fault in"
-                + " force, so Minos dropped the rest of its plan", (nanos - period.fromNanos()) / 1_000_000_000,
-                period.fromNanos() / 1e9) + cause(starvation(period.fromNanos(), nanos)));
+        ruling.suspect(String.format(
+                        Locale.ROOT,
+                        "the nodes did not all serve in the %d s after %.1f s, with no fault in"
+                                + " force, so Minos dropped the rest of its plan",
+                        (nanos - period.fromNanos()) / 1_000_000_000,
+                        period.fromNanos() / 1e9)
+                + cause(starvation(period.fromNanos(), nanos)));
     }
 
     private static String cause(double starvation) {
         if (starvation < 0) return "; the load of the processors was not measured";
-        return starvation < STARVED_FROM ? "; the processors were not the cause"
+        return starvation < STARVED_FROM
+                ? "; the processors were not the cause"
                 : "; the processors were starved for " + Math.round(100 * starvation) + "% of that time";
     }
 

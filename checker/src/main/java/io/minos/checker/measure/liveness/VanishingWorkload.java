@@ -7,9 +7,12 @@ import java.time.Duration;
 
 /** Makes clients of the other workloads drop their connections in the middle of a request. */
 public record VanishingWorkload(
-        @Meaning("On average this often, a client disappears in the middle of a request.") Duration every,
+        @Meaning("On average this often, a client disappears in the middle of a request.")
+        Duration every,
+
         @Meaning("After the final reads, the store has this long to release what a vanished client held, such as a row"
-                + " lock.") Duration releaseWithin)
+                + " lock.")
+        Duration releaseWithin)
         implements CompanionWorkload {
     public static final String KIND = "vanishing";
     /** The error of a request whose client has vanished. */

@@ -67,7 +67,9 @@ final class CountedVotes {
         for (Line receipt : lines.receipts()) {
             Ballot ballot = Ballot.of(receipt.vote());
             Line other = first.putIfAbsent(ballot, receipt);
-            if (other != null && doubled.add(ballot)) countedTwice(other, receipt).ifPresent(excuses::add);
+            if (other != null && doubled.add(ballot)) {
+                countedTwice(other, receipt).ifPresent(excuses::add);
+            }
         }
         for (Line receipt : lines.showsVotesForOthers() ? lines.receipts() : List.<Line>of()) {
             Vote vote = receipt.vote();
@@ -84,9 +86,14 @@ final class CountedVotes {
         Optional<Excuse> damage = damage(vote.voter(), other.text(), nanos);
         if (damage.isEmpty() && !mayHaveLostUnsynced(vote.voter(), nanos)) {
             String voter = lines.name(vote.voter());
-            report(LoggedVotes.VOTED_TWICE, lines.name(vote.candidate()) + " and "
-                    + lines.name(other.vote().candidate()) + " both counted the vote of " + voter + " in term "
-                    + vote.term() + ".", List.of(one.quoted(), other.quoted()), voter, nanos);
+            report(
+                    LoggedVotes.VOTED_TWICE,
+                    lines.name(vote.candidate()) + " and "
+                            + lines.name(other.vote().candidate()) + " both counted the vote of " + voter + " in term "
+                            + vote.term() + ".",
+                    List.of(one.quoted(), other.quoted()),
+                    voter,
+                    nanos);
         }
         return damage;
     }
@@ -106,14 +113,18 @@ final class CountedVotes {
 
     private static List<List<Line>> processes(List<Line> log) {
         int[] bounds = IntStream.rangeClosed(0, log.size())
-                .filter(i -> i == 0 || i == log.size() || log.get(i).kind() == Kind.STARTS).toArray();
-        return IntStream.range(1, bounds.length).mapToObj(i -> log.subList(bounds[i - 1], bounds[i])).toList();
+                .filter(i -> i == 0 || i == log.size() || log.get(i).kind() == Kind.STARTS)
+                .toArray();
+        return IntStream.range(1, bounds.length)
+                .mapToObj(i -> log.subList(bounds[i - 1], bounds[i]))
+                .toList();
     }
 
     /** Returns whether the process began without the vote, although it would have remembered it. */
     private boolean showsNoEarlierVote(List<Line> process, Vote vote) {
-        boolean lacksIt = process.stream().anyMatch(line -> line.vote().term() < vote.term()
-                || (line.vote().term() == vote.term() && line.kind() != Kind.STARTS));
+        boolean lacksIt = process.stream()
+                .anyMatch(line -> line.vote().term() < vote.term()
+                        || (line.vote().term() == vote.term() && line.kind() != Kind.STARTS));
         if (!lacksIt) return false;
         Line first = process.get(0);
         return damage(vote.voter(), first.text(), latest(first)).isEmpty()
@@ -154,9 +165,11 @@ final class CountedVotes {
     }
 
     private boolean mayHaveLostUnsynced(String voter, long nanos) {
-        return !durable && (events.exits().stream().anyMatch(exit -> exit.nanos() <= nanos && mayBe(voter, exit.node()))
-                || lines.of(voter).stream().skip(1)
-                        .anyMatch(line -> line.kind() == Kind.STARTS && earliest(line) <= nanos));
+        return !durable
+                && (events.exits().stream().anyMatch(exit -> exit.nanos() <= nanos && mayBe(voter, exit.node()))
+                        || lines.of(voter).stream()
+                                .skip(1)
+                                .anyMatch(line -> line.kind() == Kind.STARTS && earliest(line) <= nanos));
     }
 
     private boolean mayBe(String member, String node) {
@@ -174,16 +187,27 @@ final class CountedVotes {
     private void reportNeverCast(Line receipt) {
         Vote vote = receipt.vote();
         List<Line> log = lines.of(vote.voter());
-        int before = (int) log.stream().takeWhile(line -> line.vote().term() < vote.term()).count();
+        int before = (int)
+                log.stream().takeWhile(line -> line.vote().term() < vote.term()).count();
         List<String> steps = new ArrayList<>(List.of(receipt.quoted()));
-        log.stream().skip(Math.max(0, before - 1)).map(Line::quoted).distinct().limit(2).forEach(steps::add);
-        report(NEVER_CAST, receipt.node() + " counted a vote of " + lines.name(vote.voter()) + " in term " + vote.term()
-                + ", which by its own log that member never cast.", steps, receipt.node(), latest(receipt));
+        log.stream()
+                .skip(Math.max(0, before - 1))
+                .map(Line::quoted)
+                .distinct()
+                .limit(2)
+                .forEach(steps::add);
+        report(
+                NEVER_CAST,
+                receipt.node() + " counted a vote of " + lines.name(vote.voter()) + " in term " + vote.term()
+                        + ", which by its own log that member never cast.",
+                steps,
+                receipt.node(),
+                latest(receipt));
     }
 
     private void report(String kind, String summary, List<String> steps, String node, long nanos) {
-        Anomaly anomaly = new Anomaly(kind, summary, null, List.of(), steps)
-                .at(lines.isNode(node) ? List.of(node) : List.of());
+        Anomaly anomaly =
+                new Anomaly(kind, summary, null, List.of(), steps).at(lines.isNode(node) ? List.of(node) : List.of());
         ruling.anomaly(nanos == Long.MAX_VALUE ? anomaly : anomaly.after(new Prelude(nanos, List.of())));
     }
 }

@@ -36,6 +36,7 @@ public final class CrashLog implements UnloggedExits.NodeLog {
     private static final int TAIL_LINES = 20;
     /** A shell echoes the command of a node, which may have a password. */
     private static final String START_COMMAND = "+ ";
+
     private static final int REPORTS_MAX = 2_000;
     /** The last words of a program in C, C++ or Rust that aborts. Other last lines say less than the signal. */
     private static final Pattern ABORTS = Pattern.compile("(?i)assert|panicked at|terminate called");
@@ -51,7 +52,10 @@ public final class CrashLog implements UnloggedExits.NodeLog {
     private CrashLog(History history, String node, Supplier<Stream<String>> log) {
         this.node = node;
         LogFormat format = StoreProfile.of(history).logs();
-        List<String> quotes = EventIndex.of(history).exits(node).stream().map(NodeExit::logged).distinct().toList();
+        List<String> quotes = EventIndex.of(history).exits(node).stream()
+                .map(NodeExit::logged)
+                .distinct()
+                .toList();
         boolean routine = NodeLogs.hasRoutineTraces(history);
         long exitNanos = -1;
         for (Event note : history.notes(F.NODE_STATE)) {
@@ -61,7 +65,10 @@ public final class CrashLog implements UnloggedExits.NodeLog {
         }
         LogClock clock = LogClock.of(history, node);
         try (Stream<String> lines = clock.lines(log)) {
-            read(lines.iterator(), format, clock,
+            read(
+                    lines.iterator(),
+                    format,
+                    clock,
                     report -> report.isFatal || !routine || quotes.stream().anyMatch(report::has));
         } catch (UncheckedIOException | LogPattern.TooSlow e) {
             // What was found so far stands. The check node-logs reports a log that cannot be read.
@@ -71,8 +78,8 @@ public final class CrashLog implements UnloggedExits.NodeLog {
     /** Returns a function that reads a node's whole log when it is first called for that node. Not thread-safe. */
     public static Function<String, CrashLog> byNode(History history, Map<String, Supplier<Stream<String>>> logs) {
         Map<String, CrashLog> read = new TreeMap<>();
-        return node -> read.computeIfAbsent(node,
-                absent -> new CrashLog(history, node, logs.getOrDefault(node, Stream::empty)));
+        return node -> read.computeIfAbsent(
+                node, absent -> new CrashLog(history, node, logs.getOrDefault(node, Stream::empty)));
     }
 
     private void read(Iterator<String> lines, LogFormat format, LogClock clock, Predicate<CrashReport> matters) {
@@ -92,7 +99,9 @@ public final class CrashLog implements UnloggedExits.NodeLog {
                 open.getValue().add(number, line);
             } else if (kind.isPresent()) {
                 if (open != null && !matters.test(open.getValue())) reports.remove(open.getKey());
-                List<String> before = tail.stream().skip(Math.max(0, tail.size() - LINES_BEFORE)).toList();
+                List<String> before = tail.stream()
+                        .skip(Math.max(0, tail.size() - LINES_BEFORE))
+                        .toList();
                 reports.put(number, new CrashReport(format, !isTrace, number, line, before, life));
             }
             if (!line.startsWith(START_COMMAND)) tail.addLast(line);
@@ -106,7 +115,9 @@ public final class CrashLog implements UnloggedExits.NodeLog {
     }
 
     private List<String> tail(long life) {
-        return tails.getOrDefault(life, new ArrayDeque<>()).stream().map(NodeLogs::shortened).toList();
+        return tails.getOrDefault(life, new ArrayDeque<>()).stream()
+                .map(NodeLogs::shortened)
+                .toList();
     }
 
     /** Returns the anomaly with the last lines of the node's last process, which has not crashed. */
@@ -124,7 +135,8 @@ public final class CrashLog implements UnloggedExits.NodeLog {
     }
 
     private Optional<CrashReport> reportAt(long number) {
-        return Optional.ofNullable(reports.floorEntry(number)).map(Map.Entry::getValue)
+        return Optional.ofNullable(reports.floorEntry(number))
+                .map(Map.Entry::getValue)
                 .filter(report -> report.lastLine() >= number);
     }
 
@@ -137,13 +149,20 @@ public final class CrashLog implements UnloggedExits.NodeLog {
     public Anomaly addTo(Anomaly anomaly, NodeExit exit, String quoted) {
         long life = life(exit.nanos());
         List<CrashReport> own = reports.descendingMap().values().stream()
-                .filter(one -> one.life.orElse(life) == life).toList();
-        Optional<CrashReport> report = own.stream().filter(one -> one.has(exit.logged())).findFirst()
-                .or(() -> own.stream().filter(one -> one.isFatal && one.life.isPresent()).findFirst())
+                .filter(one -> one.life.orElse(life) == life)
+                .toList();
+        Optional<CrashReport> report = own.stream()
+                .filter(one -> one.has(exit.logged()))
+                .findFirst()
+                .or(() -> own.stream()
+                        .filter(one -> one.isFatal && one.life.isPresent())
+                        .findFirst())
                 // The last lines before an immediate restart may be dated after it.
                 .or(() -> reports.values().stream()
-                        .filter(one -> one.life.orElse(life) == life + 1 && one.has(exit.logged())).findFirst());
-        boolean bySignal = ExcuseEngine.isCrash(exit) && !ABORTS.matcher(exit.logged()).find();
+                        .filter(one -> one.life.orElse(life) == life + 1 && one.has(exit.logged()))
+                        .findFirst());
+        boolean bySignal =
+                ExcuseEngine.isCrash(exit) && !ABORTS.matcher(exit.logged()).find();
         Anomaly typed = with(anomaly, report, bySignal ? exit.signal() : exit.logged(), quoted);
         return report.isPresent() ? typed : typed.showing(new NodeExcerpt(node, quoted, tail(life)), typed.crash());
     }
@@ -155,8 +174,9 @@ public final class CrashLog implements UnloggedExits.NodeLog {
     }
 
     private Anomaly with(Anomaly anomaly, Optional<CrashReport> report, String message, String quoted) {
-        var excerpt = new NodeExcerpt(node, quoted, report.map(CrashReport::lines).orElse(List.of()));
-        return anomaly.showing(excerpt,
-                report.map(CrashReport::crash).orElse(message.isEmpty() ? null : new Crash(message, "")));
+        var excerpt =
+                new NodeExcerpt(node, quoted, report.map(CrashReport::lines).orElse(List.of()));
+        return anomaly.showing(
+                excerpt, report.map(CrashReport::crash).orElse(message.isEmpty() ? null : new Crash(message, "")));
     }
 }

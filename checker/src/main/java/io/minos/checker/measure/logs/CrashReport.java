@@ -21,11 +21,13 @@ final class CrashReport {
     private static final Pattern OF_TRACE = Pattern.compile("\\s|$|goroutine \\d|runtime stack:|\\[signal |PC=0x|#"
             + "|created by |Caused by: |(?:panic|\\S+\\.\\S+)\\(.*\\)$|The above exception |During handling of "
             + "|(?:Previous )?(?i:read|write) at 0x|Goroutine \\d");
+
     private static final Pattern EXCEPTION = Pattern.compile("[\\w.$]*(?:Exception|Error|Throwable)[\\w$]*(?::|$)");
     /** Other threads may log so many lines before the rest of a report comes. */
     private static final int INTERRUPTION_MAX = 50;
     /** A reason may have so many lines before its trace begins. */
     private static final int REASON_LINES_MAX = 10;
+
     private static final int LINES_MAX = 30;
     /** An exit quotes a line that may have been cut. */
     private static final int QUOTE_COMPARED_MAX = 100;
@@ -33,11 +35,13 @@ final class CrashReport {
     final boolean isFatal;
     /** Which of the node's processes wrote it; empty if the log has no times. */
     final OptionalLong life;
+
     private final LogFormat format;
     private final StackFrames frames;
     private final List<String> lines;
     /** Its lines other than frames, as an exit quotes them. */
     private final List<String> texts = new ArrayList<>();
+
     private String message;
     private long last;
     private boolean hasPanicked;
@@ -49,8 +53,8 @@ final class CrashReport {
      * @param isFatal false if the first line only begins a stack trace
      * @param before the lines before the first, of which the last names the exception of a JVM's trace
      */
-    CrashReport(LogFormat format, boolean isFatal, long number, String line, Collection<String> before,
-            OptionalLong life) {
+    CrashReport(
+            LogFormat format, boolean isFatal, long number, String line, Collection<String> before, OptionalLong life) {
         this.format = format;
         this.isFatal = isFatal;
         this.life = life;
@@ -74,7 +78,8 @@ final class CrashReport {
 
     /** Go's loggers panic with the words that they have logged, and etcd may catch that and log it again. */
     private boolean repeatsReason(String line) {
-        String words = line.startsWith(GO_PANIC) ? line.substring(GO_PANIC.length()).replaceFirst(" \\[recovered.*", "")
+        String words = line.startsWith(GO_PANIC)
+                ? line.substring(GO_PANIC.length()).replaceFirst(" \\[recovered.*", "")
                 : json(line).path("panic").asText();
         return (!hasPanicked && !words.isBlank() && texts.stream().anyMatch(text -> text.contains(words.strip())))
                 || format.is(LineKind.REPEATS_CRASH, line);
@@ -86,7 +91,8 @@ final class CrashReport {
         boolean namesException = (inPythonTrace && !line.startsWith(" ")) || line.startsWith("Caused by: ");
         if (namesException && !isFatal) message = line;
         inPythonTrace = line.startsWith(NodeLogs.PYTHON_TRACE) || (inPythonTrace && !namesException);
-        awaitsPythonTrace = line.endsWith(" exception:") || line.endsWith(" exception occurred:")
+        awaitsPythonTrace = line.endsWith(" exception:")
+                || line.endsWith(" exception occurred:")
                 || (awaitsPythonTrace && line.isBlank());
         hasPanicked |= line.startsWith(GO_PANIC);
         hasTrace |= isFrame;
@@ -117,8 +123,11 @@ final class CrashReport {
 
     private static String text(String line) {
         JsonNode entry = json(line);
-        return (entry.has("msg") ? entry.get("msg").asText() + ": " + entry.path("error").asText() + " "
-                + entry.path("panic").asText() : line).replaceAll("\\p{Cntrl}", " ");
+        return (entry.has("msg")
+                        ? entry.get("msg").asText() + ": " + entry.path("error").asText() + " "
+                                + entry.path("panic").asText()
+                        : line)
+                .replaceAll("\\p{Cntrl}", " ");
     }
 
     private static JsonNode json(String line) {

@@ -22,6 +22,7 @@ public record DatedEntry(int number, long nanos, String text, String frame) {
     public static final long NO_TIME = Long.MIN_VALUE;
     /** A line is cut only after its passwords are masked, but no more than this is kept until then. */
     private static final int KEPT_MAX = 4_000;
+
     private static final int TEMPLATE_WORDS_MAX = 24;
     /** A structured entry has its variable parts in fields after the message. Only those of an error tell much. */
     private static final Pattern MESSAGE = Pattern.compile("(?:\"(?:msg|message)\": ?|\\bmsg=)\"[^\"]*+");
@@ -31,7 +32,13 @@ public record DatedEntry(int number, long nanos, String text, String frame) {
             + "|inf|info|I(?= \\|)|^I\\d{4})\\b");
 
     /** How grave the store itself says that an entry is. */
-    public enum Level { ERROR, WARNING, INFO, DEBUG, NONE }
+    public enum Level {
+        ERROR,
+        WARNING,
+        INFO,
+        DEBUG,
+        NONE
+    }
 
     /** An entry whose continuations are still being read. */
     private static final class Open {
@@ -60,7 +67,10 @@ public record DatedEntry(int number, long nanos, String text, String frame) {
         }
 
         DatedEntry close() {
-            return new DatedEntry(number, nanos, continuation.isEmpty() ? line : line + "\n" + continuation,
+            return new DatedEntry(
+                    number,
+                    nanos,
+                    continuation.isEmpty() ? line : line + "\n" + continuation,
                     frames == null ? "" : frames.frame());
         }
     }
@@ -80,9 +90,11 @@ public record DatedEntry(int number, long nanos, String text, String frame) {
                 String line = whole.substring(0, Math.min(whole.length(), KEPT_MAX));
                 long nanos = clock.nanos(line).orElse(NO_TIME);
                 if (line.startsWith("+ ")) continue; // Minos has written that line, the command of the node.
-                boolean continues = line.isBlank() || (!clock.hasTimestamp() && (hasTimestamps
-                        || Character.isWhitespace(line.charAt(0))
-                        || (open != null && open.awaitsException())));
+                boolean continues = line.isBlank()
+                        || (!clock.hasTimestamp()
+                                && (hasTimestamps
+                                        || Character.isWhitespace(line.charAt(0))
+                                        || (open != null && open.awaitsException())));
                 hasTimestamps |= clock.hasTimestamp();
                 if (continues) {
                     if (open != null) open.add(line, format);
@@ -98,15 +110,19 @@ public record DatedEntry(int number, long nanos, String text, String frame) {
     public Level level() {
         Matcher level = LEVEL.matcher(text);
         if (!level.find()) return Level.NONE;
-        return level.group("error") != null ? Level.ERROR : level.group("warning") != null ? Level.WARNING
-                : level.group("debug") != null ? Level.DEBUG : Level.INFO;
+        return level.group("error") != null
+                ? Level.ERROR
+                : level.group("warning") != null
+                        ? Level.WARNING
+                        : level.group("debug") != null ? Level.DEBUG : Level.INFO;
     }
 
     /** Returns the first words of each line, without numbers, ids and paths, which differ between nodes and runs. */
     public String template() {
         Matcher message = MESSAGE.matcher(text);
         int end = message.find() && text.lastIndexOf("error", message.start()) < 0 && !text.contains("\n")
-                ? message.end() : text.length();
+                ? message.end()
+                : text.length();
         var template = new StringBuilder();
         int start = 0;
         int words = 0;

@@ -25,7 +25,9 @@ import java.util.stream.Stream;
 final class ElectionLines {
     /** One line may be of several kinds, which then count in this order. */
     enum Kind {
-        STARTS(LineKind.STARTS), RECALLS(LineKind.RECALLS), CASTS(LineKind.CASTS),
+        STARTS(LineKind.STARTS),
+        RECALLS(LineKind.RECALLS),
+        CASTS(LineKind.CASTS),
         RECEIVES(LineKind.RECEIVES);
 
         private final LineKind logged;
@@ -91,7 +93,8 @@ final class ElectionLines {
     /** Returns the member's lines, or none unless exactly one node has logged under its id. */
     List<Line> of(String member) {
         List<List<Line>> found = byMember.values().stream()
-                .filter(log -> log.get(0).vote().voter().equals(member)).toList();
+                .filter(log -> log.get(0).vote().voter().equals(member))
+                .toList();
         return found.size() == 1 ? found.get(0) : List.of();
     }
 
@@ -103,13 +106,18 @@ final class ElectionLines {
 
     /** Returns the time of the node's first line of any kind after this time. The first call reads the log again. */
     OptionalLong firstLineAfter(String node, long nanos) {
-        return Arrays.stream(lineNanos.computeIfAbsent(node, this::times)).filter(time -> time > nanos).findFirst();
+        return Arrays.stream(lineNanos.computeIfAbsent(node, this::times))
+                .filter(time -> time > nanos)
+                .findFirst();
     }
 
     private long[] times(String node) {
         LogClock clock = LogClock.of(history, node);
         try (Stream<String> lines = clock.lines(Objects.requireNonNull(logs.get(node)))) {
-            return lines.map(clock::nanos).filter(time -> clock.isOurs()).flatMapToLong(OptionalLong::stream).toArray();
+            return lines.map(clock::nanos)
+                    .filter(time -> clock.isOurs())
+                    .flatMapToLong(OptionalLong::stream)
+                    .toArray();
         }
     }
 
@@ -130,8 +138,14 @@ final class ElectionLines {
 
     private void read(String node, String line, LogFormat format, LogClock clock) {
         for (Kind kind : Kind.values()) {
-            format.find(kind.logged, line).ifPresent(found -> term(found).ifPresent(term ->
-                    add(node, kind, found, term, clock.isOurs() ? clock.nanos(line) : OptionalLong.empty())));
+            format.find(kind.logged, line)
+                    .ifPresent(found -> term(found)
+                            .ifPresent(term -> add(
+                                    node,
+                                    kind,
+                                    found,
+                                    term,
+                                    clock.isOurs() ? clock.nanos(line) : OptionalLong.empty())));
         }
     }
 

@@ -23,12 +23,13 @@ public final class LogSearch {
     }
 
     /** As {@link #hits}, with a hit for every pattern that a line matches. */
-    public static List<Hit> allHits(History history, String node, Supplier<Stream<String>> log, List<LogPattern> wanted) {
+    public static List<Hit> allHits(
+            History history, String node, Supplier<Stream<String>> log, List<LogPattern> wanted) {
         return search(history, node, log, wanted, false);
     }
 
-    private static List<Hit> search(History history, String node, Supplier<Stream<String>> log, List<LogPattern> wanted,
-            boolean firstOnly) {
+    private static List<Hit> search(
+            History history, String node, Supplier<Stream<String>> log, List<LogPattern> wanted, boolean firstOnly) {
         List<Hit> hits = new ArrayList<>();
         LogClock clock = LogClock.of(history, node);
         try (Stream<String> lines = clock.lines(log)) {

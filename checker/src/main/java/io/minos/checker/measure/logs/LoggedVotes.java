@@ -50,7 +50,10 @@ final class LoggedVotes {
         lines.members().forEach(this::check);
         excuses.addAll(counted.check(doubled));
         Excuse.record(excuses, ruling);
-        return lines.members().stream().flatMap(List::stream).filter(line -> line.kind() == Kind.CASTS).count();
+        return lines.members().stream()
+                .flatMap(List::stream)
+                .filter(line -> line.kind() == Kind.CASTS)
+                .count();
     }
 
     private void check(List<Line> log) {
@@ -72,14 +75,16 @@ final class LoggedVotes {
             if (line.kind() == Kind.CASTS) {
                 binding = line;
                 restart = null;
-                boolean received = lastCast.getOrDefault(line.vote(), i) == i && lines.receipt(line.vote()).isPresent();
+                boolean received = lastCast.getOrDefault(line.vote(), i) == i
+                        && lines.receipt(line.vote()).isPresent();
                 if (received) onDisk = line;
             }
         }
     }
 
     private boolean isExcused(Line start) {
-        Optional<Excuse> excuse = engine.forVotes(start.node(), start.text(), start.nanos().orElse(Long.MAX_VALUE));
+        Optional<Excuse> excuse =
+                engine.forVotes(start.node(), start.text(), start.nanos().orElse(Long.MAX_VALUE));
         excuse.ifPresent(excuses::add);
         return excuse.isPresent();
     }
@@ -90,7 +95,9 @@ final class LoggedVotes {
         Vote now = later.vote();
         String when = restart == null ? "later" : "after a restart";
         if (later.kind() == Kind.STARTS) {
-            if (now.term() < vote.term()) report(TERM_FORGOTTEN, "restarted in term " + now.term(), cast, restart, later);
+            if (now.term() < vote.term()) {
+                report(TERM_FORGOTTEN, "restarted in term " + now.term(), cast, restart, later);
+            }
         } else if (now.term() == vote.term() && !now.equals(vote)) {
             if (now.candidate().equals(RaftLogs.NOBODY)) {
                 report(VOTE_FORGOTTEN, "had no vote in that term " + when, cast, restart, later);
@@ -105,9 +112,13 @@ final class LoggedVotes {
         Vote vote = cast.vote();
         List<String> steps = new ArrayList<>(List.of(cast.quoted()));
         lines.receipt(vote).ifPresent(steps::add);
-        Optional.ofNullable(restart).filter(start -> !start.equals(later)).map(Line::quoted).ifPresent(steps::add);
+        Optional.ofNullable(restart)
+                .filter(start -> !start.equals(later))
+                .map(Line::quoted)
+                .ifPresent(steps::add);
         steps.add(later.quoted());
-        String summary = cast.node() + " voted for " + candidate(vote) + " in term " + vote.term() + ", and " + then + ".";
+        String summary =
+                cast.node() + " voted for " + candidate(vote) + " in term " + vote.term() + ", and " + then + ".";
         Anomaly anomaly = new Anomaly(kind, summary, null, List.of(), steps).at(List.of(cast.node()));
         boolean isDated = later.nanos().isPresent();
         ruling.anomaly(isDated ? anomaly.after(new Prelude(later.nanos().getAsLong(), List.of())) : anomaly);

@@ -32,18 +32,21 @@ public record RepeatedLines(History history, Map<String, Supplier<Stream<String>
     private static final int COUNT_MIN = 3;
     /** Errors that come in one burst are the echo of one event. */
     private static final long SPAN_NANOS_MIN = 1_000_000_000L;
+
     private static final int NODES_SHOWN_MAX = 3;
     private static final int REMEMBERED_MAX = 10_000;
     private static final long UNDATED = Long.MIN_VALUE;
     /** These are blank lines, the frames of a stack trace, and the shell's echo of the start command. */
     private static final Pattern NO_MESSAGE = Pattern.compile("\\s|$|Traceback |\\+ ");
+
     private static final Pattern ERROR =
             Pattern.compile("\\b(ERROR|FATAL|SEVERE)\\b|\\w(Exception|Error)\\b|level\\W+(error|fatal)");
-    private static final Pattern FAILURE = Pattern.compile(
-            "(?i)\\b(error|fail|cannot|can't|could not|unable|refus|reject|corrupt|invalid|timed out)");
+    private static final Pattern FAILURE =
+            Pattern.compile("(?i)\\b(error|fail|cannot|can't|could not|unable|refus|reject|corrupt|invalid|timed out)");
     private static final Pattern WARNING = Pattern.compile("(?i)\\bwarn");
     private static final Comparator<Repeat> TELLS_MORE = Comparator.comparing(Repeat::complains)
-            .thenComparing(repeat -> !repeat.routine).thenComparing(Repeat::isError)
+            .thenComparing(repeat -> !repeat.routine)
+            .thenComparing(Repeat::isError)
             .thenComparingLong(repeat -> repeat.count);
 
     private static final class Repeat {
@@ -83,9 +86,18 @@ public record RepeatedLines(History history, Map<String, Supplier<Stream<String>
     public CheckResult addedTo(CheckResult result) {
         if (result.anomalies().isEmpty()) return result;
         List<Anomaly> anomalies = result.anomalies().stream().map(this::addedTo).toList();
-        String reason = result.reason().replace(result.anomalies().get(0).summary(), anomalies.get(0).summary());
-        return new CheckResult(result.check(), result.promise(), result.verdict(), reason, anomalies,
-                result.anomalyCount(), result.violations(), result.facts(), result.millis());
+        String reason = result.reason()
+                .replace(result.anomalies().get(0).summary(), anomalies.get(0).summary());
+        return new CheckResult(
+                result.check(),
+                result.promise(),
+                result.verdict(),
+                reason,
+                anomalies,
+                result.anomalyCount(),
+                result.violations(),
+                result.facts(),
+                result.millis());
     }
 
     /**
@@ -96,25 +108,39 @@ public record RepeatedLines(History history, Map<String, Supplier<Stream<String>
         EventIndex events = EventIndex.of(history);
         long healedNanos = events.allHealedNanos();
         if (healedNanos == 0 || healedNanos == Long.MAX_VALUE) return List.of();
-        long firstFaultNanos = events.faults().stream().mapToLong(RecordedFault::injectedNanos).min().orElse(0);
+        long firstFaultNanos = events.faults().stream()
+                .mapToLong(RecordedFault::injectedNanos)
+                .min()
+                .orElse(0);
         long servingNanos = Math.min(phaseNanos("resumed"), phaseNanos("final"));
-        return logs.keySet().stream().sorted()
+        return logs.keySet().stream()
+                .sorted()
                 .flatMap(node -> repeats(node, firstFaultNanos, healedNanos, phaseNanos("done")).stream()
                         .filter(repeat -> repeat.count >= COUNT_MIN && !repeat.routine && repeat.reportsFailure())
-                        .filter(repeat -> repeat.firstNanos != UNDATED && repeat.lastNanos >= servingNanos
+                        .filter(repeat -> repeat.firstNanos != UNDATED
+                                && repeat.lastNanos >= servingNanos
                                 && repeat.lastNanos - repeat.firstNanos >= SPAN_NANOS_MIN)
-                        .max(TELLS_MORE).stream())
-                .limit(NODES_SHOWN_MAX).map(repeat -> "After the last heal, " + repeat.sentence()).toList();
+                        .max(TELLS_MORE)
+                        .stream())
+                .limit(NODES_SHOWN_MAX)
+                .map(repeat -> "After the last heal, " + repeat.sentence())
+                .toList();
     }
 
     private long phaseNanos(String name) {
         return history.notes(F.PHASE).stream()
-                .filter(note -> note.value() != null && note.value().path("name").asText().equals(name))
-                .mapToLong(Event::timeNanos).findFirst().orElse(Long.MAX_VALUE);
+                .filter(note -> note.value() != null
+                        && note.value().path("name").asText().equals(name))
+                .mapToLong(Event::timeNanos)
+                .findFirst()
+                .orElse(Long.MAX_VALUE);
     }
 
     private Anomaly addedTo(Anomaly outage) {
-        List<Operation> shown = outage.operations().stream().map(history::operation).flatMap(Optional::stream).toList();
+        List<Operation> shown = outage.operations().stream()
+                .map(history::operation)
+                .flatMap(Optional::stream)
+                .toList();
         if (outage.crash() != null || shown.isEmpty()) return outage;
         long toNanos = shown.get(shown.size() - 1).invokedNanos();
         String quotation = outage.nodes().stream()
@@ -123,19 +149,39 @@ public record RepeatedLines(History history, Map<String, Supplier<Stream<String>
                     return repeats(node, fromNanos, fromNanos, toNanos).stream();
                 })
                 .filter(repeat -> repeat.count >= COUNT_MIN && (!repeat.routine || repeat.complains()))
-                .max(TELLS_MORE).map(repeat -> " " + repeat.sentence()).orElse("");
-        return new Anomaly(outage.kind(), outage.summary() + quotation, outage.key(), outage.operations(),
-                outage.steps(), outage.impasse(), outage.calls(), outage.shape(), outage.looksLike(),
-                outage.impossible(), outage.cycle(), outage.prelude(), outage.linearization(), outage.wording(),
-                outage.nodes(), outage.excerpt(), outage.crash(), outage.variant());
+                .max(TELLS_MORE)
+                .map(repeat -> " " + repeat.sentence())
+                .orElse("");
+        return new Anomaly(
+                outage.kind(),
+                outage.summary() + quotation,
+                outage.key(),
+                outage.operations(),
+                outage.steps(),
+                outage.impasse(),
+                outage.calls(),
+                outage.shape(),
+                outage.looksLike(),
+                outage.impossible(),
+                outage.cycle(),
+                outage.prelude(),
+                outage.linearization(),
+                outage.wording(),
+                outage.nodes(),
+                outage.excerpt(),
+                outage.crash(),
+                outage.variant());
     }
 
     /** An outage is counted from the last heal, but the node may have been stuck for much longer. */
     private long lastServedNanos(String node, Operation first) {
         return history.operations().stream()
                 .filter(one -> one.ok() && node.equals(one.node()) && one.index() < first.index())
-                .filter(one -> one.action().readOnly() == first.action().readOnly() && !one.action().serializable())
-                .mapToLong(Operation::invokedNanos).max().orElse(0);
+                .filter(one -> one.action().readOnly() == first.action().readOnly()
+                        && !one.action().serializable())
+                .mapToLong(Operation::invokedNanos)
+                .max()
+                .orElse(0);
     }
 
     /**
@@ -160,7 +206,9 @@ public record RepeatedLines(History history, Map<String, Supplier<Stream<String>
                     repeat.firstNanos = nanos;
                 }
                 repeat.lastNanos = nanos;
-                if (byWords.size() > REMEMBERED_MAX) byWords.remove(byWords.keySet().iterator().next());
+                if (byWords.size() > REMEMBERED_MAX) {
+                    byWords.remove(byWords.keySet().iterator().next());
+                }
             }
         } catch (UncheckedIOException e) {
             // The lines before the error count. The check node-logs reports a log that cannot be read.

@@ -24,6 +24,7 @@ public final class ThreadDump {
     static final String THREADS = "threads";
     /** The field of that event that is true if threads wait for a lock. */
     static final String BLOCKED = "blocked";
+
     private static final int BLOCKED_GROUPS_MAX = 4;
     private static final int OTHER_GROUPS_MAX = 3;
     private static final int FRAMES_MAX = 5;
@@ -49,7 +50,12 @@ public final class ThreadDump {
     private static final Pattern OF_GO_INPUT = Pattern.compile("(?:internal/poll|net)\\.");
 
     /** How much the state of a thread says about a hang, the most first. */
-    private enum Wait { LOCK, SEND, NONE, OTHER }
+    private enum Wait {
+        LOCK,
+        SEND,
+        NONE,
+        OTHER
+    }
 
     private static final class Stack {
         private final String noun;
@@ -67,13 +73,16 @@ public final class ThreadDump {
 
         Wait waits() {
             if (awaitsLock) return Wait.LOCK;
-            return state.startsWith("chan send") || holdsLock ? Wait.SEND
+            return state.startsWith("chan send") || holdsLock
+                    ? Wait.SEND
                     : state.matches("(?i)running|runnable") ? Wait.NONE : Wait.OTHER;
         }
 
         Stream<String> lines() {
             String what = awaitsLock ? "waiting for a lock" : state;
-            return Stream.concat(Stream.of(Quantity.of(count, noun) + (what.isEmpty() ? "" : ", " + what)
+            return Stream.concat(
+                    Stream.of(Quantity.of(count, noun)
+                            + (what.isEmpty() ? "" : ", " + what)
                             + (holdsLock ? ", holding a lock that others wait for:" : ":")),
                     frames.stream().limit(FRAMES_MAX).map(frame -> "    " + NodeLogs.shortened(frame)));
         }
@@ -90,8 +99,10 @@ public final class ThreadDump {
         this.format = format;
         this.text = text;
         // A JVM repeats the threads of a deadlock at the end.
-        text.lines().takeWhile(line -> !line.startsWith("Found one Java-level deadlock"))
-                .map(line -> line.substring(0, Math.min(line.length(), LINE_MAX))).forEach(this::read);
+        text.lines()
+                .takeWhile(line -> !line.startsWith("Found one Java-level deadlock"))
+                .map(line -> line.substring(0, Math.min(line.length(), LINE_MAX)))
+                .forEach(this::read);
         begin("", "");
     }
 
@@ -167,18 +178,29 @@ public final class ThreadDump {
      */
     public void summarizeIn(ObjectNode event, Collection<ThreadDump> others) {
         // The thread that holds the lock is often one that waits for another, deeper in the code than its victims.
-        List<Stack> blocked = groups.values().stream().filter(stack -> stack.waits() == Wait.LOCK)
-                .sorted(Comparator.comparing((Stack stack) -> !stack.holdsLock).thenComparing(stack -> stack.count > 1)
-                        .thenComparingInt(stack -> -stack.frames.size())).limit(BLOCKED_GROUPS_MAX).toList();
+        List<Stack> blocked = groups.values().stream()
+                .filter(stack -> stack.waits() == Wait.LOCK)
+                .sorted(Comparator.comparing((Stack stack) -> !stack.holdsLock)
+                        .thenComparing(stack -> stack.count > 1)
+                        .thenComparingInt(stack -> -stack.frames.size()))
+                .limit(BLOCKED_GROUPS_MAX)
+                .toList();
         List<Stack> unusual = groups.entrySet().stream()
                 .filter(group -> switch (group.getValue().waits()) {
                     case LOCK -> false;
                     case SEND, NONE -> true;
-                    case OTHER -> !others.isEmpty()
-                            && others.stream().noneMatch(other -> other.groups.containsKey(group.getKey()));
-                }).map(Map.Entry::getValue).sorted(Comparator.comparing(Stack::waits)).limit(OTHER_GROUPS_MAX).toList();
-        Stream.concat(blocked.stream(), unusual.stream()).sorted(Comparator.comparing(one -> one.waits() != Wait.SEND))
-                .flatMap(Stack::lines).forEach(line -> event.withArray(THREADS).add(line));
+                    case OTHER ->
+                        !others.isEmpty()
+                                && others.stream().noneMatch(other -> other.groups.containsKey(group.getKey()));
+                })
+                .map(Map.Entry::getValue)
+                .sorted(Comparator.comparing(Stack::waits))
+                .limit(OTHER_GROUPS_MAX)
+                .toList();
+        Stream.concat(blocked.stream(), unusual.stream())
+                .sorted(Comparator.comparing(one -> one.waits() != Wait.SEND))
+                .flatMap(Stack::lines)
+                .forEach(line -> event.withArray(THREADS).add(line));
         if (!blocked.isEmpty()) event.put(BLOCKED, true);
     }
 }

@@ -33,7 +33,8 @@ record TouchedFiles(String node, String message, List<String> lines) {
 
     List<Clue> clues(List<RecordedFault> faults) {
         List<Clue> clues = new ArrayList<>();
-        List<RecordedFault> cuts = faults.stream().filter(one -> one.hadOn(node, FaultTrait.LOSES_UNSYNCED_DATA))
+        List<RecordedFault> cuts = faults.stream()
+                .filter(one -> one.hadOn(node, FaultTrait.LOSES_UNSYNCED_DATA))
                 .toList();
         List<DroppedChange> dropped = dropped(faults);
         // A real file system does not tell what it has dropped.
@@ -42,24 +43,42 @@ record TouchedFiles(String node, String message, List<String> lines) {
                     + " dropped these unsynced changes on " + node + ": " + list(dropped) + "."));
         }
         List<String> quotations = faults.stream().flatMap(this::quotations).toList();
-        quotations.stream().skip(Math.max(0, quotations.size() - QUOTATIONS_MAX)).map(this::clue).forEach(clues::add);
+        quotations.stream()
+                .skip(Math.max(0, quotations.size() - QUOTATIONS_MAX))
+                .map(this::clue)
+                .forEach(clues::add);
         return clues;
     }
 
     private List<DroppedChange> dropped(List<RecordedFault> faults) {
-        return faults.stream().flatMap(fault -> fault.droppedChanges().stream()).filter(change -> change.node().equals(node)).toList();
+        return faults.stream()
+                .flatMap(fault -> fault.droppedChanges().stream())
+                .filter(change -> change.node().equals(node))
+                .toList();
     }
 
     /** Returns the one file that lost data and fits the last words best, unless these name it already. */
     Optional<String> culprit(List<RecordedFault> faults) {
         // A file that is written under a temporary name counts under the name that it was to get.
-        Map<String, String> renames = dropped(faults).stream().filter(change -> change.kind() == DroppedChange.Kind.RENAME)
+        Map<String, String> renames = dropped(faults).stream()
+                .filter(change -> change.kind() == DroppedChange.Kind.RENAME)
                 .collect(Collectors.toMap(DroppedChange::path, DroppedChange::to, (earlier, later) -> later));
-        Map.Entry<Integer, Set<String>> nearest = dropped(faults).stream().collect(Collectors.groupingBy(this::distance, TreeMap::new,
-                Collectors.mapping(change -> NodeLogs.withoutNumbers(renames.getOrDefault(change.pathAfterCrash(), change.pathAfterCrash())),
-                        Collectors.toSet()))).firstEntry();
-        return nearest == null || nearest.getKey() <= NAMED || nearest.getValue().size() > 1 ? Optional.empty()
-                : nearest.getValue().stream().filter(path -> !path.equals(DroppedChange.OTHER_FILES)).findFirst();
+        Map.Entry<Integer, Set<String>> nearest = dropped(faults).stream()
+                .collect(Collectors.groupingBy(
+                        this::distance,
+                        TreeMap::new,
+                        Collectors.mapping(
+                                change -> NodeLogs.withoutNumbers(
+                                        renames.getOrDefault(change.pathAfterCrash(), change.pathAfterCrash())),
+                                Collectors.toSet())))
+                .firstEntry();
+        return nearest == null
+                        || nearest.getKey() <= NAMED
+                        || nearest.getValue().size() > 1
+                ? Optional.empty()
+                : nearest.getValue().stream()
+                        .filter(path -> !path.equals(DroppedChange.OTHER_FILES))
+                        .findFirst();
     }
 
     private int distance(DroppedChange change) {
@@ -67,12 +86,16 @@ record TouchedFiles(String node, String message, List<String> lines) {
     }
 
     private Stream<String> quotations(RecordedFault fault) {
-        return fault.evidence().stream().filter(seen -> !seen.against() && !seen.malfunction())
-                .filter(seen -> seen.facts().kind() == EvidenceKind.SYSTEM_CALL ? seen.facts().node().equals(node)
-                        : fault.has(FaultTrait.DAMAGES_FILES) && seen.what().equals("files")
+        return fault.evidence().stream()
+                .filter(seen -> !seen.against() && !seen.malfunction())
+                .filter(seen -> seen.facts().kind() == EvidenceKind.SYSTEM_CALL
+                        ? seen.facts().node().equals(node)
+                        : fault.has(FaultTrait.DAMAGES_FILES)
+                                && seen.what().equals("files")
                                 && seen.detail().startsWith(node + ":"))
-                .limit(1).map(seen -> "The fault " + fault.record().kind() + " did this: "
-                        + NodeLogs.shortened(seen.detail()) + (seen.detail().endsWith(".") ? "" : "."));
+                .limit(1)
+                .map(seen -> "The fault " + fault.record().kind() + " did this: " + NodeLogs.shortened(seen.detail())
+                        + (seen.detail().endsWith(".") ? "" : "."));
     }
 
     private Clue clue(String sentence) {
@@ -83,24 +106,26 @@ record TouchedFiles(String node, String message, List<String> lines) {
         Map<String, List<DroppedChange>> byFile = dropped.stream()
                 .filter(change -> change.kind() != DroppedChange.Kind.UNKNOWN)
                 .sorted(Comparator.<DroppedChange>comparingInt(this::distance))
-                .collect(Collectors.groupingBy(DroppedChange::pathAfterCrash, LinkedHashMap::new,
-                        Collectors.toList()));
-        return byFile.entrySet().stream().limit(FILES_MAX).map(file ->
-                        (file.getKey().equals(DroppedChange.OTHER_FILES) ? "other files" : file.getKey())
-                        + file.getValue().stream().map(TouchedFiles::words)
-                                .collect(Collectors.joining(", ", " (", ")")))
-                .collect(Collectors.joining(", ")) + (byFile.size() <= FILES_MAX ? ""
-                        : " and " + Quantity.of(byFile.size() - FILES_MAX, "more file"));
+                .collect(Collectors.groupingBy(DroppedChange::pathAfterCrash, LinkedHashMap::new, Collectors.toList()));
+        return byFile.entrySet().stream()
+                        .limit(FILES_MAX)
+                        .map(file -> (file.getKey().equals(DroppedChange.OTHER_FILES) ? "other files" : file.getKey())
+                                + file.getValue().stream()
+                                        .map(TouchedFiles::words)
+                                        .collect(Collectors.joining(", ", " (", ")")))
+                        .collect(Collectors.joining(", "))
+                + (byFile.size() <= FILES_MAX ? "" : " and " + Quantity.of(byFile.size() - FILES_MAX, "more file"));
     }
 
     private static String words(DroppedChange change) {
         return switch (change.kind()) {
-            case WRITE -> Quantity.of(change.count(), "write") + " from byte " + change.firstByte();
-            case RENAME -> "its rename to " + change.to();
-            case RESIZE -> "its new size";
-            case ATTRIBUTE -> "its attributes";
-            default -> "its " + change.kind().text();
-        } + change.formerPath();
+                    case WRITE -> Quantity.of(change.count(), "write") + " from byte " + change.firstByte();
+                    case RENAME -> "its rename to " + change.to();
+                    case RESIZE -> "its new size";
+                    case ATTRIBUTE -> "its attributes";
+                    default -> "its " + change.kind().text();
+                }
+                + change.formerPath();
     }
 
     /**
@@ -114,12 +139,17 @@ record TouchedFiles(String node, String message, List<String> lines) {
         if (names(message, lasting)) return NAMED;
         if (lines.stream().anyMatch(line -> names(line, name))) return 2;
         String words = message.toLowerCase(Locale.ROOT);
-        return Pattern.compile("[^a-z]+").splitAsStream(path.toLowerCase(Locale.ROOT))
-                .anyMatch(stem -> stem.length() >= STEM_LENGTH_MIN && words.contains(stem)) ? 3 : 4;
+        return Pattern.compile("[^a-z]+")
+                        .splitAsStream(path.toLowerCase(Locale.ROOT))
+                        .anyMatch(stem -> stem.length() >= STEM_LENGTH_MIN && words.contains(stem))
+                ? 3
+                : 4;
     }
 
     private static boolean names(String line, String name) {
         return !name.isEmpty()
-                && Pattern.compile("(?<![\\w-])" + Pattern.quote(name) + "(?![\\w-])").matcher(line).find();
+                && Pattern.compile("(?<![\\w-])" + Pattern.quote(name) + "(?![\\w-])")
+                        .matcher(line)
+                        .find();
     }
 }

@@ -41,6 +41,7 @@ final class UnusualLines {
     private static final long SECOND_NANOS = 1_000_000_000L;
     /** An entry that returns after a longer silence has a new cause. */
     private static final long BURST_GAP_NANOS = 5 * SECOND_NANOS;
+
     private static final Pattern EXCEPTION = Pattern.compile("\\w(Exception|Error)\\b");
     private static final Pattern FAILURE = Pattern.compile("(?i)\\b(error|fail|cannot|can't|could not|unable|refus"
             + "|reject|corrupt|invalid|unexpected|mismatch|missing|inconsisten)");
@@ -53,6 +54,7 @@ final class UnusualLines {
         private final String template;
         /** Whether the node had logged nothing like it before. */
         private final boolean isNew;
+
         private final boolean isError;
         private final boolean complains;
         private long lastNanos;
@@ -64,10 +66,14 @@ final class UnusualLines {
             this.isNew = isNew;
             this.lastNanos = first.nanos();
             DatedEntry.Level level = first.level();
-            boolean counts = level != DatedEntry.Level.DEBUG && !OF_NETWORK.matcher(first.text()).find();
+            boolean counts = level != DatedEntry.Level.DEBUG
+                    && !OF_NETWORK.matcher(first.text()).find();
             boolean fails = FAILURE.matcher(first.text()).find();
-            isError = counts && (level == DatedEntry.Level.ERROR || (level == DatedEntry.Level.NONE && fails)
-                    || (level != DatedEntry.Level.INFO && EXCEPTION.matcher(first.text()).find()));
+            isError = counts
+                    && (level == DatedEntry.Level.ERROR
+                            || (level == DatedEntry.Level.NONE && fails)
+                            || (level != DatedEntry.Level.INFO
+                                    && EXCEPTION.matcher(first.text()).find()));
             complains = isError || (counts && fails);
         }
 
@@ -76,8 +82,15 @@ final class UnusualLines {
         }
 
         Clue.Line line() {
-            return new Clue.Line(first.nanos(), String.join(" ", first.text().lines().map(NodeLogs::shortened).toList())
-                    + (first.frame().isEmpty() ? "" : " (in " + first.frame() + ")"));
+            return new Clue.Line(
+                    first.nanos(),
+                    String.join(
+                                    " ",
+                                    first.text()
+                                            .lines()
+                                            .map(NodeLogs::shortened)
+                                            .toList())
+                            + (first.frame().isEmpty() ? "" : " (in " + first.frame() + ")"));
         }
 
         String times() {
@@ -97,15 +110,19 @@ final class UnusualLines {
     UnusualLines(History history, Map<String, Supplier<Stream<String>>> logs) {
         this.history = history;
         loadNanos = phaseNanos("load").orElse(0L);
-        firstFaultNanos = EventIndex.of(history).faults().stream().mapToLong(RecordedFault::injectedNanos).min()
+        firstFaultNanos = EventIndex.of(history).faults().stream()
+                .mapToLong(RecordedFault::injectedNanos)
+                .min()
                 .orElse(Long.MAX_VALUE);
         logs.forEach(this::read);
     }
 
     private Optional<Long> phaseNanos(String name) {
         return history.notes(F.PHASE).stream()
-                .filter(note -> note.value() != null && note.value().path("name").asText().equals(name))
-                .map(Event::timeNanos).findFirst();
+                .filter(note -> note.value() != null
+                        && note.value().path("name").asText().equals(name))
+                .map(Event::timeNanos)
+                .findFirst();
     }
 
     private void read(String node, Supplier<Stream<String>> log) {
@@ -138,16 +155,26 @@ final class UnusualLines {
 
     /** A crash is a violation of its own. */
     private static boolean isCrash(DatedEntry entry, LogFormat format) {
-        return entry.text().lines().flatMap(line -> format.crash(line).stream())
+        return entry.text()
+                .lines()
+                .flatMap(line -> format.crash(line).stream())
                 .anyMatch(sign -> !sign.kind().equals(NodeLogs.STACK_TRACE));
     }
 
     /** Returns the first unusual error of each node in the time in which a violation arose. */
     List<Clue> of(Anomaly anomaly) {
-        return origin(anomaly).stream().flatMap(span -> nodes(anomaly).flatMap(node -> firstError(anomaly,
-                unusual(node, span.wrongNanos()).filter(burst -> burst.isError
-                        && burst.overlaps(span.rightNanos() - SECOND_NANOS, span.wrongNanos())).toList(), node)
-                .stream())).limit(NODES_MAX).toList();
+        return origin(anomaly).stream()
+                .flatMap(span -> nodes(anomaly)
+                        .flatMap(node -> firstError(
+                                anomaly,
+                                unusual(node, span.wrongNanos())
+                                        .filter(burst -> burst.isError
+                                                && burst.overlaps(span.rightNanos() - SECOND_NANOS, span.wrongNanos()))
+                                        .toList(),
+                                node)
+                                .stream()))
+                .limit(NODES_MAX)
+                .toList();
     }
 
     /**
@@ -163,16 +190,27 @@ final class UnusualLines {
         List<Clue> clues = new ArrayList<>();
         nodes(anomaly).limit(NODES_MAX).forEach(node -> {
             boolean isStuck = anomaly.nodes().contains(node);
-            List<Burst> own = unusual(node, wrongNanos).filter(burst -> burst.first.nanos() <= endNanos).toList();
-            Optional<Clue> error = firstError(anomaly, own.stream().filter(burst -> burst.complains
-                    && burst.overlaps(isStuck && burst.isError ? 0 : rightNanos - SECOND_NANOS,
-                            wrongNanos + SECOND_NANOS)).toList(), node);
+            List<Burst> own = unusual(node, wrongNanos)
+                    .filter(burst -> burst.first.nanos() <= endNanos)
+                    .toList();
+            Optional<Clue> error = firstError(
+                    anomaly,
+                    own.stream()
+                            .filter(burst -> burst.complains
+                                    && burst.overlaps(
+                                            isStuck && burst.isError ? 0 : rightNanos - SECOND_NANOS,
+                                            wrongNanos + SECOND_NANOS))
+                            .toList(),
+                    node);
             error.ifPresent(clues::add);
-            own.stream().filter(burst -> burst.count >= LOOP_COUNT_MIN && burst.first.nanos() <= endNanos - SECOND_NANOS
+            own.stream()
+                    .filter(burst -> burst.count >= LOOP_COUNT_MIN
+                            && burst.first.nanos() <= endNanos - SECOND_NANOS
                             && burst.lastNanos >= wrongNanos + BURST_GAP_NANOS
                             && !OF_NETWORK.matcher(burst.first.text()).find())
                     .max(Comparator.comparing((Burst burst) -> burst.complains).thenComparingLong(burst -> burst.count))
-                    .filter(loop -> error.stream().noneMatch(said -> said.lines().contains(loop.line())))
+                    .filter(loop ->
+                            error.stream().noneMatch(said -> said.lines().contains(loop.line())))
                     .filter(loop -> !isQuotedBy(anomaly, loop))
                     .ifPresent(loop -> clues.add(clue(node, node + " kept logging this, " + loop.times(), loop)));
             if (isStuck && error.isEmpty()) lastEntries(node, own, wrongNanos).ifPresent(clues::add);
@@ -181,18 +219,26 @@ final class UnusualLines {
     }
 
     private static boolean isQuotedBy(Anomaly anomaly, Burst burst) {
-        String words = NodeLogs.withoutNumbers(NodeLogs.shortened(burst.first.text()).strip());
+        String words =
+                NodeLogs.withoutNumbers(NodeLogs.shortened(burst.first.text()).strip());
         Crash crash = anomaly.crash();
         return NodeLogs.withoutNumbers(anomaly.summary()).contains(words)
                 || (crash != null && words.contains(NodeLogs.withoutNumbers(crash.message())));
     }
 
     private static Optional<Clue> lastEntries(String node, List<Burst> own, long wrongNanos) {
-        List<Clue.Line> before = own.stream().filter(burst -> burst.first.nanos() <= wrongNanos
-                && !OF_NETWORK.matcher(burst.first.text()).find()).map(Burst::line).toList();
-        return before.isEmpty() ? Optional.empty() : Optional.of(new Clue(Clue.Topic.ONSET, node,
-                node + " logged no unusual error. Its last unusual lines before the failure were:",
-                before.subList(Math.max(0, before.size() - LAST_ENTRIES), before.size())));
+        List<Clue.Line> before = own.stream()
+                .filter(burst -> burst.first.nanos() <= wrongNanos
+                        && !OF_NETWORK.matcher(burst.first.text()).find())
+                .map(Burst::line)
+                .toList();
+        return before.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Clue(
+                        Clue.Topic.ONSET,
+                        node,
+                        node + " logged no unusual error. Its last unusual lines before the failure were:",
+                        before.subList(Math.max(0, before.size() - LAST_ENTRIES), before.size())));
     }
 
     private static Optional<Origin> origin(Anomaly anomaly) {
@@ -200,7 +246,8 @@ final class UnusualLines {
     }
 
     private Stream<String> nodes(Anomaly anomaly) {
-        return bursts.keySet().stream().sorted(Comparator.comparing(node -> !anomaly.nodes().contains(node)));
+        return bursts.keySet().stream()
+                .sorted(Comparator.comparing(node -> !anomaly.nodes().contains(node)));
     }
 
     /** If a violation comes before any fault, only what the cluster logged before the load is known to be harmless. */
@@ -213,13 +260,18 @@ final class UnusualLines {
     /** An error that has come and gone before says less than a new one. */
     private Optional<Clue> firstError(Anomaly anomaly, List<Burst> candidates, String node) {
         Set<String> passing = new HashSet<>();
-        bursts.getOrDefault(node, List.of()).stream().filter(burst -> !burst.isNew)
+        bursts.getOrDefault(node, List.of()).stream()
+                .filter(burst -> !burst.isNew)
                 .forEach(burst -> passing.add(burst.template));
-        return candidates.stream().filter(burst -> anomaly.crash() == null || !isQuotedBy(anomaly, burst))
+        return candidates.stream()
+                .filter(burst -> anomaly.crash() == null || !isQuotedBy(anomaly, burst))
                 .min(Comparator.comparing((Burst burst) -> !burst.isError)
                         .thenComparing(burst -> passing.contains(burst.template)))
-                .map(first -> clue(node, node + "'s first unusual " + (first.isError ? "error" : "warning")
-                        + (first.count == 1 ? "" : ", which it logged " + first.times()), first));
+                .map(first -> clue(
+                        node,
+                        node + "'s first unusual " + (first.isError ? "error" : "warning")
+                                + (first.count == 1 ? "" : ", which it logged " + first.times()),
+                        first));
     }
 
     private static Clue clue(String node, String words, Burst burst) {

@@ -21,8 +21,8 @@ import java.util.Map;
  * @param skipped about how many arrivals Minos was too late for; they are not in the history
  * @param lateMillisMax how far Minos fell behind its schedule
  */
-public record ArrivalAccount(long requests, long retries, int limit, int openMax, long unsent, long skipped,
-        long lateMillisMax) {
+public record ArrivalAccount(
+        long requests, long retries, int limit, int openMax, long unsent, long skipped, long lateMillisMax) {
     /** The field of the note, and the fact of a run, that holds this record. */
     public static final String FACT = "arrivalAccount";
     /** The error of an attempt for which no client was free. */
@@ -30,8 +30,8 @@ public record ArrivalAccount(long requests, long retries, int limit, int openMax
     /** Shorter delays come with every start of a JVM. The history still has them, as stalls. */
     public static final long LATE_MILLIS_MIN = 100;
 
-    private static final ObjectMapper JSON = new ObjectMapper()
-            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+    private static final ObjectMapper JSON =
+            new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
     public void writeTo(ObjectNode rate) {
         rate.set(FACT, JSON.valueToTree(this));
@@ -39,14 +39,19 @@ public record ArrivalAccount(long requests, long retries, int limit, int openMax
 
     /** Copies a history's account, if it has one, into the facts of its run. */
     public static void copy(History history, Map<String, Object> run) {
-        history.notes(F.RATE).stream().map(Event::value).filter(rate -> rate != null && rate.path(FACT).isObject())
-                .findFirst().ifPresent(rate -> run.put(FACT, JSON.convertValue(rate.get(FACT), Map.class)));
+        history.notes(F.RATE).stream()
+                .map(Event::value)
+                .filter(rate -> rate != null && rate.path(FACT).isObject())
+                .findFirst()
+                .ifPresent(rate -> run.put(FACT, JSON.convertValue(rate.get(FACT), Map.class)));
     }
 
     /** Returns the {@link #shortfalls} of the account in the facts of a run; none if they have no valid account. */
     public static List<String> shortfallsIn(Map<String, Object> run) {
         try {
-            return run.get(FACT) == null ? List.of() : JSON.convertValue(run.get(FACT), ArrivalAccount.class).shortfalls();
+            return run.get(FACT) == null
+                    ? List.of()
+                    : JSON.convertValue(run.get(FACT), ArrivalAccount.class).shortfalls();
         } catch (IllegalArgumentException e) {
             return List.of();
         }

@@ -25,15 +25,21 @@ import java.util.stream.Stream;
  * @param loadMillis the load after the episodes
  * @param unshownNodes the nodes that were not shown to have caught up, although their clients were served
  */
-public record PlanAccount(Tally episodes, Map<String, Tally> injections, long stretched, List<Stretch> mostStretched,
-        Tally recoveries, Tally loadMillis, List<String> unshownNodes) {
+public record PlanAccount(
+        Tally episodes,
+        Map<String, Tally> injections,
+        long stretched,
+        List<Stretch> mostStretched,
+        Tally recoveries,
+        Tally loadMillis,
+        List<String> unshownNodes) {
 
     /** The fact of a run that holds this record. */
     public static final String FACT = "planAccount";
 
     private static final int STRETCHES_MAX = 3;
-    private static final ObjectMapper JSON = new ObjectMapper()
-            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+    private static final ObjectMapper JSON =
+            new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
     /** More than was planned does not count, so that one part of a sum cannot make up for another. */
     public record Tally(long planned, long happened) {
@@ -58,7 +64,9 @@ public record PlanAccount(Tally episodes, Map<String, Tally> injections, long st
         Stream.of(episodes, recoveries, loadMillis).forEach(Objects::requireNonNull);
         injections = Collections.unmodifiableMap(new TreeMap<>(Map.copyOf(injections)));
         mostStretched = mostStretched.stream()
-                .sorted(Comparator.comparingLong(one -> one.plannedMillis() - one.millis())).limit(STRETCHES_MAX).toList();
+                .sorted(Comparator.comparingLong(one -> one.plannedMillis() - one.millis()))
+                .limit(STRETCHES_MAX)
+                .toList();
         unshownNodes = List.copyOf(unshownNodes);
     }
 
@@ -92,9 +100,14 @@ public record PlanAccount(Tally episodes, Map<String, Tally> injections, long st
     public PlanAccount plus(PlanAccount later, boolean laterHadFault) {
         Map<String, Tally> both = new TreeMap<>(injections);
         later.injections.forEach((kind, tally) -> both.merge(kind, tally, Tally::plus));
-        return new PlanAccount(episodes.plus(later.episodes), both, stretched + later.stretched,
-                Stream.concat(mostStretched.stream(), later.mostStretched.stream()).toList(),
-                recoveries.plus(later.recoveries), loadMillis.plus(later.loadMillis),
+        return new PlanAccount(
+                episodes.plus(later.episodes),
+                both,
+                stretched + later.stretched,
+                Stream.concat(mostStretched.stream(), later.mostStretched.stream())
+                        .toList(),
+                recoveries.plus(later.recoveries),
+                loadMillis.plus(later.loadMillis),
                 laterHadFault || !later.unshownNodes.isEmpty() ? later.unshownNodes : unshownNodes);
     }
 }

@@ -29,18 +29,24 @@ public record PlannedLoad(long episodes, Map<String, Long> injections, long mill
     }
 
     public void recordIn(Recorder recorder) {
-        ObjectNode value = JsonNodeFactory.instance.objectNode().put("episodes", episodes).put("millis", millis);
+        ObjectNode value =
+                JsonNodeFactory.instance.objectNode().put("episodes", episodes).put("millis", millis);
         injections.forEach(value.putObject("injections")::put);
         recorder.record(Event.RUNNER, null, Event.Type.INFO, EVENT, value, null, null);
     }
 
     /** Returns the sum of all rounds, or nothing for a history that has no plan. */
     public static Optional<PlannedLoad> of(History history) {
-        List<JsonNode> rounds = history.notes(EVENT).stream().map(Event::value).filter(Objects::nonNull).toList();
+        List<JsonNode> rounds = history.notes(EVENT).stream()
+                .map(Event::value)
+                .filter(Objects::nonNull)
+                .toList();
         Map<String, Long> injections = new TreeMap<>();
-        rounds.forEach(round -> round.path("injections").properties()
+        rounds.forEach(round -> round.path("injections")
+                .properties()
                 .forEach(kind -> injections.merge(kind.getKey(), kind.getValue().asLong(), Long::sum)));
-        return rounds.isEmpty() ? Optional.empty()
+        return rounds.isEmpty()
+                ? Optional.empty()
                 : Optional.of(new PlannedLoad(sum(rounds, "episodes"), injections, sum(rounds, "millis")));
     }
 

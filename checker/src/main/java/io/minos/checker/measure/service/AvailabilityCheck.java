@@ -28,20 +28,25 @@ public final class AvailabilityCheck implements Check {
 
     @Override
     public boolean concerns(History history) {
-        return !history.run().path(LIMITS).isEmpty() || !history.run().path(ServiceLimits.FIELD).isEmpty();
+        return !history.run().path(LIMITS).isEmpty()
+                || !history.run().path(ServiceLimits.FIELD).isEmpty();
     }
 
     @Override
     public CheckResult check(History history, Budget budget) {
         var ruling = new Ruling(NAME, "The service keeps the limits of the scenario.", history);
         ServiceCurves curves = ServiceCurves.of(history);
-        EventIndex.of(history).overdueNanos().ifPresent(nanos -> ruling.doubt(
-                "a heal failed at " + OutageTrial.time(nanos) + ", so later outages say nothing about the store"));
+        EventIndex.of(history)
+                .overdueNanos()
+                .ifPresent(nanos -> ruling.doubt("a heal failed at " + OutageTrial.time(nanos)
+                        + ", so later outages say nothing about the store"));
         List<String> measured = new ArrayList<>();
         for (Map.Entry<String, JsonNode> limit : history.run().path(LIMITS).properties()) {
             Optional<Measure> measure = Measure.of(limit.getKey());
             if (measure.isPresent() && limit.getValue().canConvertToLong()) {
-                new OutageTrial(curves, measure.get(), limit.getValue().asLong(), ruling).judge().ifPresent(measured::add);
+                new OutageTrial(curves, measure.get(), limit.getValue().asLong(), ruling)
+                        .judge()
+                        .ifPresent(measured::add);
             } else {
                 unreadable(limit.getKey() + ": " + limit.getValue(), ruling);
             }
@@ -55,11 +60,16 @@ public final class AvailabilityCheck implements Check {
     private static List<String> judge(ServiceLimits limits, ServiceCurves curves, Ruling ruling) {
         if (limits.isEmpty()) return List.of();
         Tally before = Tally.of(curves, curves.before());
-        var during = new LimitTrial(Tally.of(curves, curves.during()),
-                curves.faults().isEmpty() ? "during the load" : "during the faults", before, curves.interference());
+        var during = new LimitTrial(
+                Tally.of(curves, curves.during()),
+                curves.faults().isEmpty() ? "during the load" : "during the faults",
+                before,
+                curves.interference());
         long withinMillis = limits.within().toMillis();
-        var after = new LimitTrial(Tally.of(curves, curves.after(limits.within().toNanos())),
-                withinMillis == 0 ? "after the last heal" : "from " + withinMillis + " ms after the last heal on", before,
+        var after = new LimitTrial(
+                Tally.of(curves, curves.after(limits.within().toNanos())),
+                withinMillis == 0 ? "after the last heal" : "from " + withinMillis + " ms after the last heal on",
+                before,
                 curves.interference());
         List<String> held = new ArrayList<>();
         limits.during().forEach(limit -> report(during.judge(limit), kind(limit, false), ruling, held));
@@ -74,7 +84,8 @@ public final class AvailabilityCheck implements Check {
         } else if (finding.verdict() == Verdict.UNKNOWN) {
             ruling.doubt(text);
         } else {
-            ruling.anomaly(kind, Character.toUpperCase(text.charAt(0)) + text.substring(1) + ".", null, List.of(), List.of());
+            ruling.anomaly(
+                    kind, Character.toUpperCase(text.charAt(0)) + text.substring(1) + ".", null, List.of(), List.of());
         }
     }
 

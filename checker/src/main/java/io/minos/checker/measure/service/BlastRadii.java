@@ -35,15 +35,22 @@ public final class BlastRadii {
         Map<String, Periods> broken = new HashMap<>(hit);
         down.forEach((node, periods) -> broken.merge(node, periods, Periods::union));
         int mostBroken = mostAtOnce(broken.values());
-        return Optional.of(new BlastRadius(mostBroken, Math.max(mostBroken, header.nodes().size() + header.backends().size()),
-                toHitNodes, requests, List.copyOf(down.keySet())));
+        return Optional.of(new BlastRadius(
+                mostBroken,
+                Math.max(mostBroken, header.nodes().size() + header.backends().size()),
+                toHitNodes,
+                requests,
+                List.copyOf(down.keySet())));
     }
 
     private static Map<String, Periods> underFaults(List<FaultRecord> faults) {
         Map<String, List<Interval>> intervals = new HashMap<>();
         for (FaultRecord fault : faults) {
             var interval = new Interval(fault.injectedNanos(), FaultTimes.healNanos(fault));
-            fault.target().forEach(node -> intervals.computeIfAbsent(node, absent -> new ArrayList<>()).add(interval));
+            fault.target()
+                    .forEach(node -> intervals
+                            .computeIfAbsent(node, absent -> new ArrayList<>())
+                            .add(interval));
         }
         Map<String, Periods> periods = new HashMap<>();
         intervals.forEach((node, own) -> periods.put(node, Periods.of(own)));
@@ -54,7 +61,11 @@ public final class BlastRadii {
         long most = 0;
         for (Periods node : nodes) {
             for (Interval interval : node.intervals()) {
-                most = Math.max(most, nodes.stream().filter(other -> other.contains(interval.fromNanos())).count());
+                most = Math.max(
+                        most,
+                        nodes.stream()
+                                .filter(other -> other.contains(interval.fromNanos()))
+                                .count());
             }
         }
         return (int) most;

@@ -26,7 +26,8 @@ record Curve(List<Request> requests, Periods load, long startNanos, long endNano
 
     /** Leaves out the reads that a member may answer from its own state. */
     Curve reads() {
-        return only(request -> request.kind() == Request.Kind.READ && !request.operation().action().serializable());
+        return only(request -> request.kind() == Request.Kind.READ
+                && !request.operation().action().serializable());
     }
 
     /** Returns every time between two successes, and the times before the first and after the last, in order. */
@@ -47,8 +48,11 @@ record Curve(List<Request> requests, Periods load, long startNanos, long endNano
     /** One pass over the requests. */
     private final class Sweep {
         private final long[] firstInvocations = firstInvocations();
-        private final long[] arrivalsAfterLoad = requests.stream().mapToLong(Request::arrivedNanos)
-                .filter(nanos -> !load.contains(nanos)).sorted().toArray();
+        private final long[] arrivalsAfterLoad = requests.stream()
+                .mapToLong(Request::arrivedNanos)
+                .filter(nanos -> !load.contains(nanos))
+                .sorted()
+                .toArray();
         private final List<Outage> outages = new ArrayList<>();
         /** Once a probe has succeeded, only the nodes that lag are asked, so no outage begins until the next load. */
         private long probedUntil = -Periods.NEVER;
@@ -63,7 +67,9 @@ record Curve(List<Request> requests, Periods load, long startNanos, long endNano
                 from = to;
                 while (first < requests.size() && requests.get(first).endNanos() <= to) {
                     Request ended = requests.get(first++);
-                    if (ended.succeeded() && !load.contains(ended.arrivedNanos())) probedUntil = load.nextStart(ended.arrivedNanos());
+                    if (ended.succeeded() && !load.contains(ended.arrivedNanos())) {
+                        probedUntil = load.nextStart(ended.arrivedNanos());
+                    }
                 }
             }
             add(from, endNanos, first, requests.size());
@@ -90,7 +96,8 @@ record Curve(List<Request> requests, Periods load, long startNanos, long endNano
             for (int i = first; i < success; i++) {
                 if (requests.get(i).isError()) lastError = requests.get(i).endNanos();
             }
-            Interval lull = success == first ? Outage.NO_LULL
+            Interval lull = success == first
+                    ? Outage.NO_LULL
                     : new Interval(requests.get(success - 1).endNanos(), Math.min(to, firstInvocations[success]));
             return new Outage(from, to, ended, tried, lull, lastError);
         }

@@ -17,8 +17,12 @@ final class FaultTimes {
 
     FaultTimes(List<FaultRecord> faults) {
         all = faults;
-        byEffect = faults.stream().sorted(Comparator.comparingLong(FaultRecord::effectNanos)).toList();
-        byHeal = faults.stream().sorted(Comparator.comparingLong(FaultTimes::healNanos)).toList();
+        byEffect = faults.stream()
+                .sorted(Comparator.comparingLong(FaultRecord::effectNanos))
+                .toList();
+        byHeal = faults.stream()
+                .sorted(Comparator.comparingLong(FaultTimes::healNanos))
+                .toList();
         inForce = Periods.of(faults.stream().map(FaultTimes::interval).toList());
     }
 
@@ -76,8 +80,8 @@ final class FaultTimes {
         return later == 0 ? Optional.empty() : Optional.of(byHeal.get(later - 1));
     }
 
-    private static List<FaultRecord> between(List<FaultRecord> sorted, ToLongFunction<FaultRecord> time, long from,
-            long to) {
+    private static List<FaultRecord> between(
+            List<FaultRecord> sorted, ToLongFunction<FaultRecord> time, long from, long to) {
         int first = Sorted.firstNotBelow(from + 1, sorted, time);
         return sorted.subList(first, Math.max(first, Sorted.firstNotBelow(to, sorted, time)));
     }

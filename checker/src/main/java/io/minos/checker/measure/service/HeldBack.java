@@ -19,14 +19,21 @@ record HeldBack(long requests, long usualTotal) {
     /** Lets each bad request stand for the time until the next request to its node. */
     static HeldBack of(Tally part, Tally before, Predicate<Request> isBad) {
         boolean hasSteadyState = before.arrivals().size() >= LimitTrial.REQUESTS_MIN;
-        double usualTotal = Math.max(part.arrivals().size(),
-                hasSteadyState ? (double) before.arrivals().size() * part.periods().nanos() / before.periods().nanos() : 0);
+        double usualTotal = Math.max(
+                part.arrivals().size(),
+                hasSteadyState
+                        ? (double) before.arrivals().size()
+                                * part.periods().nanos()
+                                / before.periods().nanos()
+                        : 0);
         Map<String, List<Request>> usual = byNode(before);
         Map<String, List<Request>> nodes = byNode(part);
         double requests = 0;
         for (Map.Entry<String, List<Request>> node : nodes.entrySet()) {
-            double share = !hasSteadyState ? 1.0 / nodes.size()
-                    : (double) usual.getOrDefault(node.getKey(), List.of()).size() / before.arrivals().size();
+            double share = !hasSteadyState
+                    ? 1.0 / nodes.size()
+                    : (double) usual.getOrDefault(node.getKey(), List.of()).size()
+                            / before.arrivals().size();
             double expected = Math.max(node.getValue().size(), share * usualTotal);
             requests += atNode(node.getValue(), expected, part.periods(), isBad);
         }
@@ -40,7 +47,8 @@ record HeldBack(long requests, long usualTotal) {
             Request request = arrivals.get(i);
             if (!isBad.test(request)) continue;
             bad++;
-            badNanos += periods.overlapNanos(request.arrivedNanos(),
+            badNanos += periods.overlapNanos(
+                    request.arrivedNanos(),
                     i + 1 < arrivals.size() ? arrivals.get(i + 1).arrivedNanos() : request.endNanos());
         }
         double missing = expected * badNanos / periods.nanos() - bad;
@@ -48,7 +56,8 @@ record HeldBack(long requests, long usualTotal) {
     }
 
     private static Map<String, List<Request>> byNode(Tally tally) {
-        return tally.arrivals().stream().sorted(Comparator.comparingLong(Request::arrivedNanos))
+        return tally.arrivals().stream()
+                .sorted(Comparator.comparingLong(Request::arrivedNanos))
                 .collect(Collectors.groupingBy(Request::node));
     }
 

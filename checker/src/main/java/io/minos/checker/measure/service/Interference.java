@@ -33,10 +33,14 @@ record Interference(Map<String, Periods> causes, Periods all, Periods busy, Map<
         if (EventIndex.wasNeverSteady(history)) {
             causes.put("the cluster was not in its steady state", Periods.of(0, Periods.NEVER));
         }
-        EventIndex.of(history).overdueNanos()
+        EventIndex.of(history)
+                .overdueNanos()
                 .ifPresent(nanos -> causes.put("a heal had failed", Periods.of(nanos, Periods.NEVER)));
-        return new Interference(causes, causes.values().stream().reduce(Periods.NONE, Periods::union),
-                ending(history, F.PROCESSORS_BUSY), membersDown);
+        return new Interference(
+                causes,
+                causes.values().stream().reduce(Periods.NONE, Periods::union),
+                ending(history, F.PROCESSORS_BUSY),
+                membersDown);
     }
 
     /** Returns the clause of the cause that covers most of these times. */

@@ -24,6 +24,7 @@ final class Leadership {
     private final NavigableMap<Long, Long> firstSuccesses = new TreeMap<>();
     /** The requests that need a leader. */
     private final Curve linearizable;
+
     private final long[] firstInvocations;
     private long lastErrorNanos = Outage.NO_ERROR;
 
@@ -40,7 +41,9 @@ final class Leadership {
             if (request.isError()) lastErrorNanos = request.endNanos();
             if (request.succeeded() && term > 0) {
                 List<Success> successes = terms.computeIfAbsent(term, absent -> new ArrayList<>());
-                long led = successes.isEmpty() ? 0 : successes.get(successes.size() - 1).ledNanos();
+                long led = successes.isEmpty()
+                        ? 0
+                        : successes.get(successes.size() - 1).ledNanos();
                 successes.add(new Success(request.endNanos(), Math.max(led, operation.invokedNanos())));
             }
         }
@@ -70,7 +73,8 @@ final class Leadership {
         boolean isKnown = !terms.isEmpty() || (ended && to < healed);
         if (!isKnown || to <= from || from > healed) return Optional.empty();
         // The old leader may have gone on leading until a request waited for it in vain.
-        int unserved = Sorted.firstNotBelow(Math.max(from, last.endNanos()) + 1, linearizable.requests(), Request::endNanos);
+        int unserved =
+                Sorted.firstNotBelow(Math.max(from, last.endNanos()) + 1, linearizable.requests(), Request::endNanos);
         long tried = Math.min(to, Math.max(from, firstInvocations[unserved]));
         return Optional.of(new Outage(from, to, ended, tried, Outage.NO_LULL, lastErrorNanos));
     }
@@ -79,7 +83,9 @@ final class Leadership {
     private long replacedNanos(long term, int position) {
         long noted = changes.subList(position, changes.size()).stream()
                 .filter(change -> change.term() == 0 || change.term() > term)
-                .mapToLong(LeaderChange::timeNanos).findFirst().orElse(Periods.NEVER);
+                .mapToLong(LeaderChange::timeNanos)
+                .findFirst()
+                .orElse(Periods.NEVER);
         Map.Entry<Long, Long> served = term == 0 ? null : firstSuccesses.higherEntry(term);
         return served == null ? noted : Math.min(noted, served.getValue());
     }
@@ -95,7 +101,10 @@ final class Leadership {
         for (Event event : history.notes(F.LEADER)) {
             JsonNode value = event.value();
             if (value == null) continue;
-            var change = new LeaderChange(event.timeNanos(), value.path("node").asText(), value.path("term").asLong());
+            var change = new LeaderChange(
+                    event.timeNanos(),
+                    value.path("node").asText(),
+                    value.path("term").asLong());
             LeaderChange last = changes.isEmpty() ? null : changes.get(changes.size() - 1);
             if (last == null || !last.node().equals(change.node()) || last.term() != change.term()) changes.add(change);
         }

@@ -22,6 +22,7 @@ record LimitTrial(Tally part, String when, Tally before, Interference interferen
     static final long BUSY_DELAY_NANOS = 250_000_000;
     /** Requests come at random times, so a count may fall short by chance, by up to so many standard deviations. */
     static final int DEVIATIONS = 3;
+
     private static final String NO_FREE_CLIENT = "requests had to wait for a free client, so raise concurrency";
 
     /**
@@ -45,11 +46,14 @@ record LimitTrial(Tally part, String when, Tally before, Interference interferen
     Finding judge(ServiceLimit limit) {
         String key = limit.figure().key();
         if (part.periods().isEmpty()) {
-            return new Finding(Verdict.UNKNOWN, "the limit " + key + " was not tested, because there was no load " + when);
+            return new Finding(
+                    Verdict.UNKNOWN, "the limit " + key + " was not tested, because there was no load " + when);
         }
         if (limit.relative() && before.successes().size() < REQUESTS_MIN) {
-            return new Finding(Verdict.UNKNOWN, "the limit " + key + " needs a steady state to compare with, and "
-                    + tooFew(before.successes().size()) + " succeeded before the first fault");
+            return new Finding(
+                    Verdict.UNKNOWN,
+                    "the limit " + key + " needs a steady state to compare with, and "
+                            + tooFew(before.successes().size()) + " succeeded before the first fault");
         }
         return switch (limit.figure()) {
             case ERRORS -> errors(limit);
@@ -63,12 +67,16 @@ record LimitTrial(Tally part, String when, Tally before, Interference interferen
         if (requests < requestsMin) return untested(limit, requests);
         double most = limit.relative() ? limit.value() * before.errorShare() : limit.value();
         List<Request> errors = part.errors();
-        long certain = errors.stream().filter(request -> !request.isTurnedAway() && interferenceNanos(request) == 0).count();
+        long certain = errors.stream()
+                .filter(request -> !request.isTurnedAway() && interferenceNanos(request) == 0)
+                .count();
         String text = percent(part.errorShare()) + " of " + Quantity.of(requests, "request") + " failed " + when
                 + ", and the limit errors is " + bound(limit, percent(most));
         if ((double) errors.size() / requests <= most) {
             HeldBack heldBack = HeldBack.of(part, before, Request::isError);
-            return heldBack.badShare(errors.size(), requests) <= most ? new Finding(Verdict.VALID, text) : undecided(text, heldBack);
+            return heldBack.badShare(errors.size(), requests) <= most
+                    ? new Finding(Verdict.VALID, text)
+                    : undecided(text, heldBack);
         }
         return (double) certain / requests > most ? new Finding(Verdict.INVALID, text) : excused(text, cause(errors));
     }
@@ -79,25 +87,36 @@ record LimitTrial(Tally part, String when, Tally before, Interference interferen
         int permille = limit.figure().permille;
         long most = Math.round(limit.relative() ? limit.value() * before.latencyNanos(permille) : limit.value());
         long measured = part.latencyNanos(permille);
-        String text = "the " + limit.figure().key() + " of latency was " + millis(measured) + " " + when + ", and the limit is "
-                + bound(limit, millis(most));
+        String text = "the " + limit.figure().key() + " of latency was " + millis(measured) + " " + when
+                + ", and the limit is " + bound(limit, millis(most));
         if (measured <= most) return keptLatency(text, most, (1000 - permille) / 1000.0);
-        long[] certain = timed.stream().mapToLong(this::certainLatencyNanos).sorted().toArray();
-        return Distribution.rank(certain, permille / 1000.0) > most ? new Finding(Verdict.INVALID, text)
-                : excused(text, cause(timed.stream().filter(request -> request.latencyNanos() > most).toList()));
+        long[] certain =
+                timed.stream().mapToLong(this::certainLatencyNanos).sorted().toArray();
+        return Distribution.rank(certain, permille / 1000.0) > most
+                ? new Finding(Verdict.INVALID, text)
+                : excused(
+                        text,
+                        cause(timed.stream()
+                                .filter(request -> request.latencyNanos() > most)
+                                .toList()));
     }
 
     /** A request whose latency is not known counts as slow: it has timed out, or was never sent. */
     private Finding keptLatency(String text, long mostNanos, double slowShareMax) {
-        Predicate<Request> isSlow = request -> request.timedOut() || request.isTurnedAway()
+        Predicate<Request> isSlow = request -> request.timedOut()
+                || request.isTurnedAway()
                 || (request.hasLatency() && request.latencyNanos() > mostNanos);
         long slow = part.arrivals().stream().filter(isSlow).count();
         long turnedAway = part.arrivals().stream().filter(Request::isTurnedAway).count();
         long timed = part.timed().size();
-        if ((double) (slow - turnedAway) / timed > slowShareMax) return undecided(text, "too many requests timed out before that time");
+        if ((double) (slow - turnedAway) / timed > slowShareMax) {
+            return undecided(text, "too many requests timed out before that time");
+        }
         if ((double) slow / (timed + turnedAway) > slowShareMax) return undecided(text, NO_FREE_CLIENT);
         HeldBack heldBack = HeldBack.of(part, before, isSlow);
-        return heldBack.badShare(slow, timed + turnedAway) <= slowShareMax ? new Finding(Verdict.VALID, text) : undecided(text, heldBack);
+        return heldBack.badShare(slow, timed + turnedAway) <= slowShareMax
+                ? new Finding(Verdict.VALID, text)
+                : undecided(text, heldBack);
     }
 
     private Finding throughput(ServiceLimit limit) {
@@ -109,14 +128,21 @@ record LimitTrial(Tally part, String when, Tally before, Interference interferen
             return undecided(text, "that time is too short to tell: the limit amounts to " + tooFew((long) demanded));
         }
         if (part.successesPerSecond() >= least) return new Finding(Verdict.VALID, text);
-        if (!fallsShort(part.periods(), least, limit)) return undecided(text, "chance can explain so small a shortfall");
+        if (!fallsShort(part.periods(), least, limit)) {
+            return undecided(text, "chance can explain so small a shortfall");
+        }
         Periods undisturbed = part.periods().minus(interference.all());
-        if (!fallsShort(undisturbed, least, limit)) return undecided(text, interference.causeIn(part.periods()).orElseThrow());
+        if (!fallsShort(undisturbed, least, limit)) {
+            return undecided(text, interference.causeIn(part.periods()).orElseThrow());
+        }
         Periods idle = undisturbed.minus(interference.busy());
         if (!fallsShort(idle, least, limit)) return undecided(text, Interference.BUSY);
         long turnedAway = part.arrivals().stream()
-                .filter(request -> request.isTurnedAway() && idle.contains(request.arrivedNanos())).count();
-        return missingSuccesses(idle, least, limit) > turnedAway ? new Finding(Verdict.INVALID, text) : undecided(text, NO_FREE_CLIENT);
+                .filter(request -> request.isTurnedAway() && idle.contains(request.arrivedNanos()))
+                .count();
+        return missingSuccesses(idle, least, limit) > turnedAway
+                ? new Finding(Verdict.INVALID, text)
+                : undecided(text, NO_FREE_CLIENT);
     }
 
     /** Returns whether these times lack so many successes that the whole part misses the limit through them alone. */
@@ -127,14 +153,20 @@ record LimitTrial(Tally part, String when, Tally before, Interference interferen
     /** Returns by how many successes these times miss a rate, beyond what chance explains. */
     private double missingSuccesses(Periods times, double least, ServiceLimit limit) {
         double demanded = least * times.nanos() / 1e9;
-        double variance = demanded + (limit.relative() ? demanded * demanded / before.successes().size() : 0);
-        long successes = part.successes().stream().filter(request -> times.contains(request.endNanos())).count();
+        double variance = demanded
+                + (limit.relative() ? demanded * demanded / before.successes().size() : 0);
+        long successes = part.successes().stream()
+                .filter(request -> times.contains(request.endNanos()))
+                .count();
         return demanded - successes - DEVIATIONS * Math.sqrt(variance);
     }
 
     private long certainLatencyNanos(Request request) {
         long busy = interference.busy().overlapNanos(request.blamedFromNanos(), request.endNanos());
-        return request.endNanos() - request.blamedFromNanos() - interferenceNanos(request) - Math.min(busy, BUSY_DELAY_NANOS);
+        return request.endNanos()
+                - request.blamedFromNanos()
+                - interferenceNanos(request)
+                - Math.min(busy, BUSY_DELAY_NANOS);
     }
 
     private long interferenceNanos(Request request) {
@@ -144,14 +176,17 @@ record LimitTrial(Tally part, String when, Tally before, Interference interferen
     private String cause(List<Request> requests) {
         if (requests.stream().anyMatch(Request::isTurnedAway)) return NO_FREE_CLIENT;
         Periods waits = Periods.of(requests.stream()
-                .map(request -> new Interval(request.arrivedNanos(), request.endNanos() + 1)).toList());
+                .map(request -> new Interval(request.arrivedNanos(), request.endNanos() + 1))
+                .toList());
         boolean wasBusy = waits.minus(interference.busy()).nanos() < waits.nanos();
         return interference.causeIn(waits).orElse(wasBusy ? Interference.BUSY : NO_FREE_CLIENT);
     }
 
     private Finding untested(ServiceLimit limit, int requests) {
-        return new Finding(Verdict.UNKNOWN, "the limit " + limit.figure().key() + " was not tested, because "
-                + tooFew(requests) + " counted " + when);
+        return new Finding(
+                Verdict.UNKNOWN,
+                "the limit " + limit.figure().key() + " was not tested, because " + tooFew(requests) + " counted "
+                        + when);
     }
 
     private static Finding undecided(String text, String why) {
@@ -159,8 +194,10 @@ record LimitTrial(Tally part, String when, Tally before, Interference interferen
     }
 
     private static Finding undecided(String text, HeldBack heldBack) {
-        return undecided(text, "the clients held back about " + Quantity.of(heldBack.requests(), "request")
-                + " while they waited, so use arrivals: open-loop with a high concurrency");
+        return undecided(
+                text,
+                "the clients held back about " + Quantity.of(heldBack.requests(), "request")
+                        + " while they waited, so use arrivals: open-loop with a high concurrency");
     }
 
     private static Finding excused(String text, String excuse) {
@@ -189,7 +226,8 @@ record LimitTrial(Tally part, String when, Tally before, Interference interferen
 
     /** Returns about three significant digits, without zeros at the end of a fraction. */
     private static String digits(double number) {
-        String text = String.format(Locale.ROOT, number < 1 ? "%.3f" : number < 10 ? "%.2f" : number < 100 ? "%.1f" : "%.0f", number);
+        String text = String.format(
+                Locale.ROOT, number < 1 ? "%.3f" : number < 10 ? "%.2f" : number < 100 ? "%.1f" : "%.0f", number);
         return text.contains(".") ? text.replaceAll("\\.?0+$", "") : text;
     }
 }

@@ -15,6 +15,7 @@ import java.util.Set;
 public final class LiveService {
     /** The processes that wait for a request of the load. */
     private final Set<String> waiting = new HashSet<>();
+
     private long successes;
     private long errors;
 
@@ -43,9 +44,13 @@ public final class LiveService {
 
     /** Agrees with {@code Operation.ofLoad}. It adds test commands, and Maelstrom's untyped requests. */
     private static boolean isOfLoad(Event invocation) {
-        if (!(invocation.said() instanceof Action action)) return !invocation.f().equals(F.WATCH);
+        if (!(invocation.said() instanceof Action action)) {
+            return !invocation.f().equals(F.WATCH);
+        }
         if (action instanceof CustomAction custom && custom.workload().equals(F.TEST_COMMANDS)) return true;
         Effects effects = action.effects();
-        return !invocation.f().equals(F.FINAL_READ) && effects.subject() != Effects.Subject.CLUSTER && !effects.blocks();
+        return !invocation.f().equals(F.FINAL_READ)
+                && effects.subject() != Effects.Subject.CLUSTER
+                && !effects.blocks();
     }
 }

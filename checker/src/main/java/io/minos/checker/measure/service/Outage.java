@@ -14,8 +14,15 @@ import java.util.List;
  * @param excluded the part that a measure does not count
  * @param ambiguous the part that a measure counts, although another fault may explain it
  */
-record Outage(long fromNanos, long toNanos, boolean ended, long triedNanos, Interval lull, long lastErrorNanos,
-        Periods excluded, Periods ambiguous) {
+record Outage(
+        long fromNanos,
+        long toNanos,
+        boolean ended,
+        long triedNanos,
+        Interval lull,
+        long lastErrorNanos,
+        Periods excluded,
+        Periods ambiguous) {
     static final Interval NO_LULL = new Interval(0, 0);
     static final long NO_ERROR = Long.MIN_VALUE;
 
@@ -34,7 +41,9 @@ record Outage(long fromNanos, long toNanos, boolean ended, long triedNanos, Inte
 
     /** Returns the part in which requests were tried, and none succeeded. */
     Periods observed() {
-        return Periods.of(observedFromNanos(), toNanos).minus(Periods.of(List.of(lull))).minus(excluded);
+        return Periods.of(observedFromNanos(), toNanos)
+                .minus(Periods.of(List.of(lull)))
+                .minus(excluded);
     }
 
     long observedFromNanos() {

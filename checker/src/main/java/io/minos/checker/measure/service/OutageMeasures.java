@@ -29,18 +29,22 @@ record OutageMeasures(ServiceCurves curves) {
         if (faults.isEmpty() && measure != Measure.WITHOUT_SUCCESS) return;
         switch (measure) {
             case WITHOUT_SUCCESS -> curves.all().outages().forEach(outage -> visitor.visit(outage, null, ""));
-            case NEW_LEADER -> faults.forEach(fault ->
-                    curves.leadership().lostTo(fault).ifPresent(outage -> visitor.visit(outage, fault, "")));
+            case NEW_LEADER ->
+                faults.forEach(fault ->
+                        curves.leadership().lostTo(fault).ifPresent(outage -> visitor.visit(outage, fault, "")));
             case WRITES_AGAIN -> label(curves.all().writes(), faults, visitor);
-            case ELSEWHERE -> byTargets(faults).forEach((targets, alike) ->
-                    label(curves.all().only(request -> !targets.contains(request.node())), alike, visitor));
+            case ELSEWHERE ->
+                byTargets(faults)
+                        .forEach((targets, alike) ->
+                                label(curves.all().only(request -> !targets.contains(request.node())), alike, visitor));
             case EVERYWHERE_AFTER_HEAL -> curves.nodes().forEach(node -> afterHeals(node, visitor));
         }
     }
 
     private static Map<Set<String>, List<FaultRecord>> byTargets(List<FaultRecord> faults) {
         Map<Set<String>, List<FaultRecord>> groups = new LinkedHashMap<>();
-        faults.forEach(fault -> groups.computeIfAbsent(Set.copyOf(fault.target()), absent -> new ArrayList<>()).add(fault));
+        faults.forEach(fault -> groups.computeIfAbsent(Set.copyOf(fault.target()), absent -> new ArrayList<>())
+                .add(fault));
         return groups;
     }
 
@@ -77,17 +81,21 @@ record OutageMeasures(ServiceCurves curves) {
     private void afterHeal(Outage outage, String node, Visitor visitor) {
         FaultTimes faults = curves.faults();
         List<FaultRecord> healed = faults.healedBetween(outage.fromNanos(), outage.toNanos());
-        FaultRecord earlier = faults.inForce().contains(outage.fromNanos()) ? null
+        FaultRecord earlier = faults.inForce().contains(outage.fromNanos())
+                ? null
                 : faults.lastHealedBy(outage.fromNanos()).orElse(null);
         if (earlier == null && healed.isEmpty()) return;
         // A node that has served since the last heal is not down merely because no request goes to it.
-        long start = earlier == null ? FaultTimes.healNanos(healed.get(0))
+        long start = earlier == null
+                ? FaultTimes.healNanos(healed.get(0))
                 : healed.isEmpty() ? outage.observedFromNanos() : outage.fromNanos();
         List<Interval> own = new ArrayList<>();
         List<Interval> others = new ArrayList<>();
         // A fault that lasts from before the heal until the node serves again does not explain the outage.
-        List<FaultRecord> meanwhile = !outage.ended() ? faults.all()
-                : Stream.concat(healed.stream(), faults.begunBetween(start - 1, outage.toNanos()).stream()).toList();
+        List<FaultRecord> meanwhile = !outage.ended()
+                ? faults.all()
+                : Stream.concat(healed.stream(), faults.begunBetween(start - 1, outage.toNanos()).stream())
+                        .toList();
         for (FaultRecord fault : meanwhile) {
             boolean servesUnderIt = outage.ended() && FaultTimes.healNanos(fault) >= outage.toNanos();
             (fault.target().contains(node) && !servesUnderIt ? own : others).add(FaultTimes.interval(fault));

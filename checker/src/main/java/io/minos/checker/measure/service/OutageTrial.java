@@ -25,6 +25,7 @@ final class OutageTrial {
     private final Words words;
     /** The outages that do not certainly keep the limit. A node's curves may have the same outage several times. */
     private final Map<Place, Suspect> suspects = new LinkedHashMap<>();
+
     private long longestNanos = -1;
 
     private record Place(String node, long fromNanos) {}
@@ -35,13 +36,19 @@ final class OutageTrial {
     private record Words(String kind, String missing, String unmeasured) {
         static Words of(Measure measure) {
             return switch (measure) {
-                case WITHOUT_SUCCESS -> new Words("without-success", "no operation succeeded", "no operation succeeded at all");
-                case NEW_LEADER -> new Words("late-leader", "there was no new leader", "no fault was seen to depose a leader");
-                case WRITES_AGAIN -> new Words("late-writes", "no write succeeded", "no write was seen to succeed after a fault");
-                case ELSEWHERE -> new Words("late-elsewhere", "nothing succeeded elsewhere",
-                        "no success elsewhere was seen after a fault");
-                case EVERYWHERE_AFTER_HEAL -> new Words("late-everywhere", "was not back in service",
-                        "no success was seen after a heal");
+                case WITHOUT_SUCCESS ->
+                    new Words("without-success", "no operation succeeded", "no operation succeeded at all");
+                case NEW_LEADER ->
+                    new Words("late-leader", "there was no new leader", "no fault was seen to depose a leader");
+                case WRITES_AGAIN ->
+                    new Words("late-writes", "no write succeeded", "no write was seen to succeed after a fault");
+                case ELSEWHERE ->
+                    new Words(
+                            "late-elsewhere",
+                            "nothing succeeded elsewhere",
+                            "no success elsewhere was seen after a fault");
+                case EVERYWHERE_AFTER_HEAL ->
+                    new Words("late-everywhere", "was not back in service", "no success was seen after a heal");
             };
         }
     }
@@ -57,26 +64,37 @@ final class OutageTrial {
 
     /** Returns a clause with the longest outage if the limit has held. */
     Optional<String> judge() {
-        if (measure != Measure.WITHOUT_SUCCESS || curves.hasSuccess()) new OutageMeasures(curves).visit(measure, this::take);
+        if (measure != Measure.WITHOUT_SUCCESS || curves.hasSuccess()) {
+            new OutageMeasures(curves).visit(measure, this::take);
+        }
         suspects.values().forEach(this::report);
         if (longestNanos < 0) {
-            if (suspects.isEmpty()) ruling.doubt("nothing to measure for the limit " + measure.text() + ": " + words.unmeasured());
+            if (suspects.isEmpty()) {
+                ruling.doubt("nothing to measure for the limit " + measure.text() + ": " + words.unmeasured());
+            }
             return Optional.empty();
         }
         long longestMillis = longestNanos / NANOS_PER_MILLI;
         ruling.fact(measure.text() + "MillisMax", longestMillis);
-        return !suspects.isEmpty() ? Optional.empty()
-                : Optional.of(measure.text() + " took " + longestMillis + " ms at most, and may take " + limitMillis + " ms");
+        return !suspects.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        measure.text() + " took " + longestMillis + " ms at most, and may take " + limitMillis + " ms");
     }
 
     private void take(Outage outage, @Nullable FaultRecord fault, String node) {
         long nanos = outage.nanos();
         if (outage.ended() || longestNanos >= 0 || nanos > limitNanos) longestNanos = Math.max(longestNanos, nanos);
         if (nanos <= limitNanos && !outage.isOpen()) return;
-        Suspect suspect = suspects.merge(new Place(node, outage.fromNanos()), new Suspect(outage, node, new ArrayList<>()),
-                (known, other) -> curves.certainNanos(known.outage()) >= curves.certainNanos(outage) ? known
+        Suspect suspect = suspects.merge(
+                new Place(node, outage.fromNanos()),
+                new Suspect(outage, node, new ArrayList<>()),
+                (known, other) -> curves.certainNanos(known.outage()) >= curves.certainNanos(outage)
+                        ? known
                         : new Suspect(outage, node, known.faults()));
-        boolean isNew = fault != null && (suspect.faults().size() > FAULTS_NAMED_MAX || !suspect.faults().contains(fault));
+        boolean isNew = fault != null
+                && (suspect.faults().size() > FAULTS_NAMED_MAX
+                        || !suspect.faults().contains(fault));
         if (isNew) suspect.faults().add(fault);
     }
 
@@ -85,14 +103,23 @@ final class OutageTrial {
         Periods observed = outage.observed();
         String limit = "the limit " + measure.text() + " is " + limitMillis + " ms";
         if (curves.certainNanos(outage) > limitNanos) {
-            ruling.anomaly(words.kind(), "From " + describe(suspect, outage.observedFromNanos(), observed.nanos()) + "; " + limit + ".",
-                    null, List.of(), List.of("It began at " + time(outage.observedFromNanos()) + ".", outage.ended()
-                            ? "It was over at " + time(outage.toNanos()) + "."
-                            : "It was not over at " + time(outage.toNanos()) + ", when the clients stopped."));
+            ruling.anomaly(
+                    words.kind(),
+                    "From " + describe(suspect, outage.observedFromNanos(), observed.nanos()) + "; " + limit + ".",
+                    null,
+                    List.of(),
+                    List.of(
+                            "It began at " + time(outage.observedFromNanos()) + ".",
+                            outage.ended()
+                                    ? "It was over at " + time(outage.toNanos()) + "."
+                                    : "It was not over at " + time(outage.toNanos()) + ", when the clients stopped."));
         } else if (observed.nanos() > limitNanos) {
-            ruling.doubt("from " + describe(suspect, outage.observedFromNanos(), observed.nanos()) + ", and " + limit + "; but "
-                    + curves.interference().causeIn(observed).orElse(
-                            outage.ambiguous().isEmpty() ? "the load had ended" : "another fault was in force") + " meanwhile");
+            ruling.doubt("from " + describe(suspect, outage.observedFromNanos(), observed.nanos()) + ", and " + limit
+                    + "; but "
+                    + curves.interference()
+                            .causeIn(observed)
+                            .orElse(outage.ambiguous().isEmpty() ? "the load had ended" : "another fault was in force")
+                    + " meanwhile");
         } else if (outage.nanos() > limitNanos) {
             ruling.doubt("from " + describe(suspect, outage.fromNanos(), outage.nanos()) + ", and " + limit
                     + "; but such requests were tried for only " + observed.nanos() / NANOS_PER_MILLI
@@ -105,7 +132,8 @@ final class OutageTrial {
 
     private String describe(Suspect suspect, long fromNanos, long nanos) {
         return time(fromNanos) + " on" + labels(suspect) + " " + (suspect.node().isEmpty() ? "" : suspect.node() + " ")
-                + words.missing() + (suspect.outage().ended() ? " for " : " for at least ") + nanos / NANOS_PER_MILLI + " ms";
+                + words.missing() + (suspect.outage().ended() ? " for " : " for at least ") + nanos / NANOS_PER_MILLI
+                + " ms";
     }
 
     private String labels(Suspect suspect) {
@@ -114,7 +142,10 @@ final class OutageTrial {
         boolean isAfter = measure == Measure.EVERYWHERE_AFTER_HEAL
                 || FaultTimes.healNanos(faults.get(0)) <= suspect.outage().fromNanos();
         return (isAfter ? ", after the heal of " : ", under ")
-                + faults.stream().limit(FAULTS_NAMED_MAX).map(FaultRecord::describe).collect(Collectors.joining(", "))
+                + faults.stream()
+                        .limit(FAULTS_NAMED_MAX)
+                        .map(FaultRecord::describe)
+                        .collect(Collectors.joining(", "))
                 + (faults.size() > FAULTS_NAMED_MAX ? " and more faults," : ",");
     }
 

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 final class Periods {
     /** Later than any event, and small enough to add to. */
     static final long NEVER = Long.MAX_VALUE / 4;
+
     static final Periods NONE = new Periods(List.of());
 
     /** An interval that includes its start and excludes its end. */
@@ -56,7 +57,9 @@ final class Periods {
     }
 
     List<Interval> intervals() {
-        return IntStream.range(0, starts.length).mapToObj(i -> new Interval(starts[i], ends[i])).toList();
+        return IntStream.range(0, starts.length)
+                .mapToObj(i -> new Interval(starts[i], ends[i]))
+                .toList();
     }
 
     boolean isEmpty() {
@@ -89,7 +92,8 @@ final class Periods {
     }
 
     Periods union(Periods other) {
-        return of(Stream.concat(intervals().stream(), other.intervals().stream()).toList());
+        return of(
+                Stream.concat(intervals().stream(), other.intervals().stream()).toList());
     }
 
     Periods within(long fromNanos, long toNanos) {

@@ -17,7 +17,11 @@ record Request(long arrivedNanos, long endNanos, Kind kind, Result result, Opera
     /**
      * A conditional write whose condition failed is a read, because a store that takes no writes can still answer it.
      */
-    enum Kind { READ, WRITE, OTHER }
+    enum Kind {
+        READ,
+        WRITE,
+        OTHER
+    }
 
     enum Result {
         SUCCESS,
@@ -36,7 +40,8 @@ record Request(long arrivedNanos, long endNanos, Kind kind, Result result, Opera
 
     static Request of(Operation operation) {
         Result result = Result.of(operation.outcome(), operation.error() == null ? "" : operation.error());
-        long endNanos = result == Result.OPEN ? operation.invokedNanos()
+        long endNanos = result == Result.OPEN
+                ? operation.invokedNanos()
                 : Math.max(operation.invokedNanos(), operation.completedNanos());
         return new Request(operation.arrivedNanos(), endNanos, kind(operation.effects()), result, operation);
     }

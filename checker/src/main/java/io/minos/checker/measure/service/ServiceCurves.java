@@ -22,7 +22,12 @@ import java.util.Set;
  *     so {@code all} leaves them out.
  * @param drains the times after a load in which Minos only waited for the last responses
  */
-record ServiceCurves(Curve all, List<Request> turnedAway, Periods drains, FaultTimes faults, Interference interference,
+record ServiceCurves(
+        Curve all,
+        List<Request> turnedAway,
+        Periods drains,
+        FaultTimes faults,
+        Interference interference,
         Leadership leadership) {
     private static final Set<String> LOAD_PHASES = Set.of("load", "overtime");
 
@@ -47,14 +52,16 @@ record ServiceCurves(Curve all, List<Request> turnedAway, Periods drains, FaultT
         // Of the requests that end at one instant, the successes come last and end the outage of the others.
         requests.sort(Comparator.comparingLong(Request::endNanos).thenComparing(Request::succeeded));
         long end = requests.isEmpty() ? 0 : requests.get(requests.size() - 1).endNanos();
-        List<Request> turnedAway = requests.stream().filter(Request::isTurnedAway).toList();
+        List<Request> turnedAway =
+                requests.stream().filter(Request::isTurnedAway).toList();
         requests.removeIf(Request::isTurnedAway);
         var all = new Curve(requests, Periods.of(load), start, end);
         var faults = new FaultTimes(EventIndex.of(history).faultsAfterAgeing().stream()
                 .filter(RecordedFault::wasInjected)
-                .map(RecordedFault::record).toList());
-        return new ServiceCurves(all, turnedAway, Periods.of(drains), faults, Interference.of(history),
-                new Leadership(history, all));
+                .map(RecordedFault::record)
+                .toList());
+        return new ServiceCurves(
+                all, turnedAway, Periods.of(drains), faults, Interference.of(history), new Leadership(history, all));
     }
 
     private static List<Request> requests(History history) {
@@ -62,7 +69,8 @@ record ServiceCurves(Curve all, List<Request> turnedAway, Periods drains, FaultT
         // Beside test commands alone, the gaps between Minos's few probes are no outages.
         if (RunHeader.hasOnlyTestCommands(history)) return requests;
         long begun = history.phaseIndex("load").orElse(0);
-        long ended = Math.min(history.resumedIndex(), history.phaseIndex("final").orElse(Long.MAX_VALUE));
+        long ended =
+                Math.min(history.resumedIndex(), history.phaseIndex("final").orElse(Long.MAX_VALUE));
         for (Operation operation : history.operations()) {
             if (operation.index() >= begun && operation.index() < ended && operation.ofLoad()) {
                 requests.add(Request.of(operation));
@@ -77,7 +85,8 @@ record ServiceCurves(Curve all, List<Request> turnedAway, Periods drains, FaultT
         long since = history.phaseIndex("load").isPresent() ? Periods.NEVER : -Periods.NEVER;
         for (Event phase : history.notes(F.PHASE)) {
             phases.add(new Interval(since, phase.timeNanos()));
-            boolean isLoad = phase.value() != null && LOAD_PHASES.contains(phase.value().path("name").asText());
+            boolean isLoad = phase.value() != null
+                    && LOAD_PHASES.contains(phase.value().path("name").asText());
             since = isLoad ? phase.timeNanos() : Periods.NEVER;
         }
         phases.add(new Interval(since, Periods.NEVER));
@@ -105,11 +114,20 @@ record ServiceCurves(Curve all, List<Request> turnedAway, Periods drains, FaultT
 
     /** Returns the nodes to which a request was sent, by name. */
     List<String> nodes() {
-        return all.requests().stream().map(Request::node).distinct().filter(node -> !node.isEmpty()).sorted().toList();
+        return all.requests().stream()
+                .map(Request::node)
+                .distinct()
+                .filter(node -> !node.isEmpty())
+                .sorted()
+                .toList();
     }
 
     /** Returns how long an outage certainly was the store's: requests were tried, and nothing else interfered. */
     long certainNanos(Outage outage) {
-        return outage.observed().minus(outage.ambiguous()).minus(drains).minus(interference.all()).nanos();
+        return outage.observed()
+                .minus(outage.ambiguous())
+                .minus(drains)
+                .minus(interference.all())
+                .nanos();
     }
 }

@@ -18,7 +18,13 @@ public record ServiceLimit(Figure figure, String text, double value, boolean rel
     private static final Pattern FORM = Pattern.compile("(\\d{1,9}(?:\\.\\d{1,6})?) ?(%|x|/s)");
 
     public enum Figure {
-        ERRORS(0), P50(500), P90(900), P95(950), P99(990), P999(999), THROUGHPUT(0);
+        ERRORS(0),
+        P50(500),
+        P90(900),
+        P95(950),
+        P99(990),
+        P999(999),
+        THROUGHPUT(0);
 
         /** The rank of a percentile, in thousandths. */
         final int permille;
@@ -39,7 +45,8 @@ public record ServiceLimit(Figure figure, String text, double value, boolean rel
         /** Says how a bound of this figure is written. */
         public String forms() {
             return switch (this) {
-                case ERRORS -> "a share of the requests below 100%, such as 5%, or a multiple of the share before the faults such as 2x";
+                case ERRORS ->
+                    "a share of the requests below 100%, such as 5%, or a multiple of the share before the faults such as 2x";
                 case THROUGHPUT -> "a rate such as 100/s, or a share of the rate before the faults such as 80%";
                 default -> "a duration such as 200ms, or a multiple of the latency before the faults such as 2x";
             };

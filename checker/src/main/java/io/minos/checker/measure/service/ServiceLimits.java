@@ -20,6 +20,7 @@ public record ServiceLimits(List<ServiceLimit> during, List<ServiceLimit> after,
 
     /** The field of the run event that has these limits. */
     public static final String FIELD = "serviceLimits";
+
     private static final String DURING = "during";
     private static final String AFTER = "after";
     private static final String WITHIN = "withinMillis";
@@ -37,8 +38,10 @@ public record ServiceLimits(List<ServiceLimit> during, List<ServiceLimit> after,
     public void writeTo(ObjectNode run) {
         if (isEmpty()) return;
         ObjectNode limits = run.putObject(FIELD);
-        during.forEach(limit -> limits.withObjectProperty(DURING).put(limit.figure().key(), limit.text()));
-        after.forEach(limit -> limits.withObjectProperty(AFTER).put(limit.figure().key(), limit.text()));
+        during.forEach(
+                limit -> limits.withObjectProperty(DURING).put(limit.figure().key(), limit.text()));
+        after.forEach(
+                limit -> limits.withObjectProperty(AFTER).put(limit.figure().key(), limit.text()));
         if (!within.isZero()) limits.put(WITHIN, within.toMillis());
     }
 
@@ -46,12 +49,17 @@ public record ServiceLimits(List<ServiceLimit> during, List<ServiceLimit> after,
     static ServiceLimits read(JsonNode run, Consumer<String> unreadable) {
         JsonNode limits = run.path(FIELD);
         for (Map.Entry<String, JsonNode> part : limits.properties()) {
-            boolean isKnown = part.getKey().equals(WITHIN) ? part.getValue().canConvertToLong()
-                    : List.of(DURING, AFTER).contains(part.getKey()) && part.getValue().isObject();
+            boolean isKnown = part.getKey().equals(WITHIN)
+                    ? part.getValue().canConvertToLong()
+                    : List.of(DURING, AFTER).contains(part.getKey())
+                            && part.getValue().isObject();
             if (!isKnown) unreadable.accept(part.getKey() + ": " + part.getValue());
         }
-        return new ServiceLimits(list(limits.path(DURING), unreadable), list(limits.path(AFTER), unreadable),
-                Duration.ofMillis(Math.max(0, Math.min(WITHIN_MILLIS_MAX, limits.path(WITHIN).asLong()))));
+        return new ServiceLimits(
+                list(limits.path(DURING), unreadable),
+                list(limits.path(AFTER), unreadable),
+                Duration.ofMillis(Math.max(
+                        0, Math.min(WITHIN_MILLIS_MAX, limits.path(WITHIN).asLong()))));
     }
 
     private static List<ServiceLimit> list(JsonNode limits, Consumer<String> unreadable) {
@@ -60,7 +68,8 @@ public record ServiceLimits(List<ServiceLimit> during, List<ServiceLimit> after,
             int figure = Figure.keys().indexOf(limit.getKey());
             try {
                 if (figure < 0) throw new IllegalArgumentException(limit.getKey());
-                read.add(ServiceLimit.parse(Figure.values()[figure], limit.getValue().asText()));
+                read.add(ServiceLimit.parse(
+                        Figure.values()[figure], limit.getValue().asText()));
             } catch (IllegalArgumentException e) {
                 unreadable.accept(limit.getKey() + ": " + limit.getValue());
             }

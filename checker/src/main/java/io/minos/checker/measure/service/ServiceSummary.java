@@ -30,6 +30,7 @@ public final class ServiceSummary {
     private static final long SETTLE_NANOS_MIN = 1_000_000_000;
     /** A store is degraded if its median latency has grown by this factor, and by at least so many nanoseconds. */
     private static final int SLOWDOWN = 5;
+
     private static final long SLOWDOWN_NANOS_MIN = 20_000_000;
     /** The slower a store is, the fewer requests its waiting clients send, so a few must be enough. */
     private static final int SLOW_REQUESTS_MIN = 3;
@@ -49,7 +50,8 @@ public final class ServiceSummary {
         }
     }
 
-    private record Degradation(ServiceLevels.Period figures, @Nullable String excuse) {}
+    private record Degradation(
+            ServiceLevels.Period figures, @Nullable String excuse) {}
 
     private ServiceSummary(History history) {
         this.history = history;
@@ -95,17 +97,25 @@ public final class ServiceSummary {
     public Availability availability() {
         Tally before = Tally.of(curves, curves.before());
         Degradation degraded = degraded(before);
-        var levels = new ServiceLevels(longest, windows(curves.all().writes()), figures(before),
+        var levels = new ServiceLevels(
+                longest,
+                windows(curves.all().writes()),
+                figures(before),
                 curves.faults().isEmpty() ? null : figures(Tally.of(curves, curves.during())),
-                figures(Tally.of(curves, curves.after(0))), degraded == null ? null : degraded.figures(), unrecovered(),
+                figures(Tally.of(curves, curves.after(0))),
+                degraded == null ? null : degraded.figures(),
+                unrecovered(),
                 degraded == null ? null : degraded.excuse());
-        return new Availability(windows(curves.all()), curves.faults().all().stream().map(this::recovery).toList(),
-                curves.leadership().changes(), levels);
+        return new Availability(
+                windows(curves.all()),
+                curves.faults().all().stream().map(this::recovery).toList(),
+                curves.leadership().changes(),
+                levels);
     }
 
     /** Returns whether the store stayed much worse after the last heal, in a run that has no limits on that time. */
     public boolean isDegradedWithoutLimit() {
-        return ServiceLimits.read(history.run(), unreadable -> { }).after().isEmpty()
+        return ServiceLimits.read(history.run(), unreadable -> {}).after().isEmpty()
                 && degraded(Tally.of(curves, curves.before())) != null;
     }
 
@@ -116,8 +126,12 @@ public final class ServiceSummary {
 
     private Recovery recovery(FaultRecord fault) {
         Map<Measure, Span> spans = outagesOf(fault);
-        return new Recovery(fault.id(), millis(spans.get(Measure.NEW_LEADER)), millis(spans.get(Measure.ELSEWHERE)),
-                millis(spans.get(Measure.EVERYWHERE_AFTER_HEAL)), millis(spans.get(Measure.WRITES_AGAIN)));
+        return new Recovery(
+                fault.id(),
+                millis(spans.get(Measure.NEW_LEADER)),
+                millis(spans.get(Measure.ELSEWHERE)),
+                millis(spans.get(Measure.EVERYWHERE_AFTER_HEAL)),
+                millis(spans.get(Measure.WRITES_AGAIN)));
     }
 
     private static @Nullable Long millis(@Nullable Span span) {
@@ -126,8 +140,10 @@ public final class ServiceSummary {
 
     private static List<Window> windows(Curve curve) {
         return curve.outages().stream()
-                .filter(outage -> outage.nanos() >= LISTED_NANOS_MIN && outage.observed().nanos() >= LISTED_NANOS_MIN)
-                .map(outage -> new Window(outage.observedFromNanos(), outage.toNanos())).toList();
+                .filter(outage ->
+                        outage.nanos() >= LISTED_NANOS_MIN && outage.observed().nanos() >= LISTED_NANOS_MIN)
+                .map(outage -> new Window(outage.observedFromNanos(), outage.toNanos()))
+                .toList();
     }
 
     private static ServiceLevels.@Nullable Period figures(Tally tally) {
@@ -143,11 +159,16 @@ public final class ServiceSummary {
         Tally end = Tally.of(curves, curves.after(half));
         long median = before.latencyNanos(Figure.P50.permille);
         List<Finding> misses = Stream.of(
-                new LimitTrial(end, "", before, curves.interference(), SLOW_REQUESTS_MIN).judge(
-                        new ServiceLimit(Figure.P50, "", Math.max(SLOWDOWN * median, median + SLOWDOWN_NANOS_MIN), false)),
-                new LimitTrial(end, "", before, curves.interference()).judge(
-                        new ServiceLimit(Figure.ERRORS, "", before.errorShare() + ERROR_GROWTH, false)))
-                .filter(Finding::isMissed).toList();
+                        new LimitTrial(end, "", before, curves.interference(), SLOW_REQUESTS_MIN)
+                                .judge(new ServiceLimit(
+                                        Figure.P50,
+                                        "",
+                                        Math.max(SLOWDOWN * median, median + SLOWDOWN_NANOS_MIN),
+                                        false)),
+                        new LimitTrial(end, "", before, curves.interference())
+                                .judge(new ServiceLimit(Figure.ERRORS, "", before.errorShare() + ERROR_GROWTH, false)))
+                .filter(Finding::isMissed)
+                .toList();
         if (misses.isEmpty()) return null;
         boolean isCertain = misses.stream().anyMatch(miss -> miss.verdict() == Verdict.INVALID);
         return new Degradation(end.figures(), isCertain ? null : misses.get(0).excuse());

@@ -19,10 +19,15 @@ record Tally(Periods periods, List<Request> arrivals, List<Request> successes) {
 
     static Tally of(ServiceCurves curves, Periods periods) {
         List<Request> sent = curves.all().requests();
-        return new Tally(periods,
+        return new Tally(
+                periods,
                 Stream.concat(sent.stream(), curves.turnedAway().stream())
-                        .filter(request -> request.result() != Request.Result.OPEN && periods.contains(request.arrivedNanos())).toList(),
-                sent.stream().filter(request -> request.succeeded() && periods.contains(request.endNanos())).toList());
+                        .filter(request ->
+                                request.result() != Request.Result.OPEN && periods.contains(request.arrivedNanos()))
+                        .toList(),
+                sent.stream()
+                        .filter(request -> request.succeeded() && periods.contains(request.endNanos()))
+                        .toList());
     }
 
     List<Request> errors() {
@@ -50,14 +55,25 @@ record Tally(Periods periods, List<Request> arrivals, List<Request> successes) {
     ServiceLevels.Period figures() {
         long[] latencies = sortedLatencies();
         List<Request> errors = errors();
-        return new ServiceLevels.Period(periods.nanos(), arrivals.size(), errors.size(), successes.size(),
-                successes(Request.Kind.READ), successes(Request.Kind.WRITE),
-                Distribution.rank(latencies, 0.5), Distribution.rank(latencies, 0.99),
-                counts(errors, Tally::errorName), counts(errors, Request::node));
+        return new ServiceLevels.Period(
+                periods.nanos(),
+                arrivals.size(),
+                errors.size(),
+                successes.size(),
+                successes(Request.Kind.READ),
+                successes(Request.Kind.WRITE),
+                Distribution.rank(latencies, 0.5),
+                Distribution.rank(latencies, 0.99),
+                counts(errors, Tally::errorName),
+                counts(errors, Request::node));
     }
 
     private long[] sortedLatencies() {
-        return arrivals.stream().filter(Request::hasLatency).mapToLong(Request::latencyNanos).sorted().toArray();
+        return arrivals.stream()
+                .filter(Request::hasLatency)
+                .mapToLong(Request::latencyNanos)
+                .sorted()
+                .toArray();
     }
 
     private long successes(Request.Kind kind) {
@@ -70,7 +86,8 @@ record Tally(Periods periods, List<Request> arrivals, List<Request> successes) {
     }
 
     private static Map<String, Long> counts(List<Request> requests, Function<Request, String> name) {
-        Map<String, Long> counts = requests.stream().collect(Collectors.groupingBy(name, TreeMap::new, Collectors.counting()));
+        Map<String, Long> counts =
+                requests.stream().collect(Collectors.groupingBy(name, TreeMap::new, Collectors.counting()));
         counts.remove("");
         return counts;
     }

@@ -21,14 +21,23 @@ import java.util.stream.Stream;
  * @param missed why it ended before its last step; empty if it did not
  * @param recovered whether every node served afterwards
  */
-public record PlayedEpisode(int number, String name, boolean optional, long beganNanos, long endedNanos,
-        List<String> awaited, List<Sighting> signs, String missed, boolean recovered) {
+public record PlayedEpisode(
+        int number,
+        String name,
+        boolean optional,
+        long beganNanos,
+        long endedNanos,
+        List<String> awaited,
+        List<Sighting> signs,
+        String missed,
+        boolean recovered) {
     /** The {@code f} of its event. */
     public static final String EVENT = "episode";
     /** The fact of a run that lists its episodes. */
     public static final String FACT = "episodes";
-    private static final ObjectMapper JSON = new ObjectMapper()
-            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+
+    private static final ObjectMapper JSON =
+            new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
     /** A node has shown the sign of a state. */
     public record Sighting(String state, String node, String sign, long nanos) {
@@ -57,9 +66,13 @@ public record PlayedEpisode(int number, String name, boolean optional, long bega
         List<PlayedEpisode> all = of(history);
         if (all.isEmpty()) return;
         long millis = history.run().path("durationMillis").asLong()
-                + all.stream().mapToLong(episode -> episode.endedNanos - episode.beganNanos).sum() / 1_000_000;
+                + all.stream()
+                                .mapToLong(episode -> episode.endedNanos - episode.beganNanos)
+                                .sum()
+                        / 1_000_000;
         try {
-            facts.putAll(JSON.readValue(JSON.writeValueAsString(Map.of(FACT, all, "durationMillis", millis)),
+            facts.putAll(JSON.readValue(
+                    JSON.writeValueAsString(Map.of(FACT, all, "durationMillis", millis)),
                     new TypeReference<Map<String, Object>>() {}));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -70,7 +83,8 @@ public record PlayedEpisode(int number, String name, boolean optional, long bega
     private static List<PlayedEpisode> read(Object values) {
         try {
             return JSON.convertValue(values, new TypeReference<List<PlayedEpisode>>() {}).stream()
-                    .filter(Objects::nonNull).toList();
+                    .filter(Objects::nonNull)
+                    .toList();
         } catch (IllegalArgumentException e) {
             return List.of();
         }

@@ -65,8 +65,11 @@ public record StateReach(int visits, Map<String, Integer> overlaps, List<String>
 
     private static Map<String, StateReach> of(History history, Map<String, Supplier<Stream<String>>> logs) {
         Map<String, StateSign> signs = StoreProfile.of(history)
-                .states(history.run().path("target").asText(), history.run().path("targetVersion").asText());
-        LongSummaryStatistics load = history.operations().stream().mapToLong(Operation::invokedNanos).summaryStatistics();
+                .states(
+                        history.run().path("target").asText(),
+                        history.run().path("targetVersion").asText());
+        LongSummaryStatistics load =
+                history.operations().stream().mapToLong(Operation::invokedNanos).summaryStatistics();
         Map<String, StateReach> reach = new TreeMap<>();
         logs.forEach((node, log) -> {
             Map<String, NavigableMap<Long, Long>> states = StateVisits.of(history, node, log, signs);
@@ -79,14 +82,23 @@ public record StateReach(int visits, Map<String, Integer> overlaps, List<String>
                 Map<String, Integer> overlaps = new TreeMap<>();
                 actions.forEach((action, spans) -> overlaps.put(action, overlapping(visits, spans)));
                 overlaps.remove("state " + state);
-                List<String> settings = Optional.ofNullable(signs.get(state)).map(StateSign::settings).orElse(List.of());
+                List<String> settings = Optional.ofNullable(signs.get(state))
+                        .map(StateSign::settings)
+                        .orElse(List.of());
                 reach.merge(state, new StateReach(visits.size(), overlaps, settings), StateReach::plus);
             });
         });
         for (PlayedEpisode episode : PlayedEpisode.of(history)) {
             for (int step = 0; step < episode.awaited().size(); step++) {
-                reach.merge(episode.awaited().get(step),
-                        new StateReach(0, Map.of(), List.of(), 1, step < episode.signs().size() ? 1 : 0), StateReach::plus);
+                reach.merge(
+                        episode.awaited().get(step),
+                        new StateReach(
+                                0,
+                                Map.of(),
+                                List.of(),
+                                1,
+                                step < episode.signs().size() ? 1 : 0),
+                        StateReach::plus);
             }
         }
         return reach;
@@ -97,17 +109,22 @@ public record StateReach(int visits, Map<String, Integer> overlaps, List<String>
         Map<String, NavigableMap<Long, Long>> actions = new HashMap<>();
         ObjLongConsumer<String> add = (action, nanos) ->
                 actions.computeIfAbsent(action, absent -> new TreeMap<>()).put(nanos, nanos);
-        EventIndex.of(history).faultsOf(node).stream().map(RecordedFault::record).filter(fault -> fault.effective())
+        EventIndex.of(history).faultsOf(node).stream()
+                .map(RecordedFault::record)
+                .filter(fault -> fault.effective())
                 .forEach(fault -> add.accept("fault " + fault.kind(), fault.effectNanos()));
-        history.operations().stream().filter(request -> node.equals(request.node()))
+        history.operations().stream()
+                .filter(request -> node.equals(request.node()))
                 .forEach(request -> add.accept("request " + request.f(), request.invokedNanos()));
         return actions;
     }
 
     private static int overlapping(NavigableMap<Long, Long> visits, NavigableMap<Long, Long> spans) {
-        return (int) visits.entrySet().stream().filter(visit -> {
-            Map.Entry<Long, Long> last = spans.floorEntry(visit.getValue());
-            return last != null && last.getValue() >= visit.getKey();
-        }).count();
+        return (int) visits.entrySet().stream()
+                .filter(visit -> {
+                    Map.Entry<Long, Long> last = spans.floorEntry(visit.getValue());
+                    return last != null && last.getValue() >= visit.getKey();
+                })
+                .count();
     }
 }

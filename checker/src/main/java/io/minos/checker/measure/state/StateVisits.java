@@ -29,6 +29,7 @@ public final class StateVisits {
 
     /** How long a state counts of which only the beginning was seen. */
     private static final Duration SIGHTING = Duration.ofMillis(200);
+
     private final History history;
     private final String node;
     private final NavigableSet<Long> exits = new TreeSet<>();
@@ -42,19 +43,23 @@ public final class StateVisits {
     }
 
     /** A sign of the profile replaces the general one of the same name. */
-    public static Map<String, NavigableMap<Long, Long>> of(History history, String node, Supplier<Stream<String>> log,
-            Map<String, StateSign> signs) {
+    public static Map<String, NavigableMap<Long, Long>> of(
+            History history, String node, Supplier<Stream<String>> log, Map<String, StateSign> signs) {
         var visits = new StateVisits(history, node);
         visits.fromHistory();
         List<LogPattern> patterns = signs.values().stream()
-                .flatMap(sign -> Stream.concat(sign.from().stream(), sign.until().stream())).toList();
+                .flatMap(sign -> Stream.concat(sign.from().stream(), sign.until().stream()))
+                .toList();
         Map<LogPattern, NavigableSet<Long>> lines = new HashMap<>();
         if (!patterns.isEmpty()) {
-            LogSearch.allHits(history, node, log, patterns).forEach(hit -> times(lines, hit.pattern()).add(hit.nanos()));
+            LogSearch.allHits(history, node, log, patterns)
+                    .forEach(hit -> times(lines, hit.pattern()).add(hit.nanos()));
         }
-        signs.forEach((state, sign) -> visits.put(state,
+        signs.forEach((state, sign) -> visits.put(
+                state,
                 sign.from().map(from -> times(lines, from)).orElseGet(TreeSet::new),
-                sign.until().map(until -> times(lines, until)).orElseGet(TreeSet::new), sign.length()));
+                sign.until().map(until -> times(lines, until)).orElseGet(TreeSet::new),
+                sign.length()));
         visits.fromEpisodes(signs);
         return visits.byState;
     }
@@ -68,18 +73,28 @@ public final class StateVisits {
         Map<String, NavigableSet<Long>> seen = new HashMap<>();
         for (PlayedEpisode episode : PlayedEpisode.of(history)) {
             episode.awaited().forEach(state -> times(seen, state));
-            episode.signs().stream().filter(sign -> sign.node().equals(node))
+            episode.signs().stream()
+                    .filter(sign -> sign.node().equals(node))
                     .forEach(sign -> times(seen, sign.state()).add(sign.nanos()));
         }
         seen.forEach((state, beginnings) -> {
             if (!signs.containsKey(state) && Set.of(ELECTED, DEPOSED).contains(state)) {
                 // The history learns of a new leader later than the episode does.
                 byState.getOrDefault(state, new TreeMap<>()).keySet().stream()
-                        .filter(at -> beginnings.subSet(at - 2 * StateSign.USUAL_LENGTH.toNanos(),
-                                at + StateSign.USUAL_LENGTH.toNanos()).isEmpty()).toList().forEach(beginnings::add);
+                        .filter(at -> beginnings
+                                .subSet(
+                                        at - 2 * StateSign.USUAL_LENGTH.toNanos(),
+                                        at + StateSign.USUAL_LENGTH.toNanos())
+                                .isEmpty())
+                        .toList()
+                        .forEach(beginnings::add);
                 put(state, beginnings, new TreeSet<>(), StateSign.USUAL_LENGTH);
             } else if (byState.getOrDefault(state, new TreeMap<>()).isEmpty()) {
-                put(state, beginnings, new TreeSet<>(), signs.containsKey(state) ? signs.get(state).length() : SIGHTING);
+                put(
+                        state,
+                        beginnings,
+                        new TreeSet<>(),
+                        signs.containsKey(state) ? signs.get(state).length() : SIGHTING);
             }
         });
     }
@@ -113,7 +128,8 @@ public final class StateVisits {
     private void put(String state, NavigableSet<Long> beginnings, NavigableSet<Long> ends, Duration length) {
         NavigableMap<Long, Long> visits = new TreeMap<>();
         for (long from : beginnings) {
-            long latest = Math.min(Objects.requireNonNullElse(exits.ceiling(from), Long.MAX_VALUE),
+            long latest = Math.min(
+                    Objects.requireNonNullElse(exits.ceiling(from), Long.MAX_VALUE),
                     Objects.requireNonNullElse(beginnings.higher(from), Long.MAX_VALUE) - 1);
             Long end = ends.ceiling(from);
             visits.put(from, end != null && end <= latest ? end : Math.min(latest, from + length.toNanos()));

@@ -17,8 +17,12 @@ public final class PorcupineFiles {
 
     /** Returns the spans of a Jepsen log of one compare-and-set register, which a failed cas has looked at. */
     public static List<Span<Register.Action>> registerLog(List<String> lines) {
-        return Registers.CAS_REGISTER.spans(HistoryFile.read(lines, Format.JEPSEN_LOG), Refusals.byDefault(Format.JEPSEN_LOG))
-                .values().stream().flatMap(List::stream).toList();
+        return Registers.CAS_REGISTER
+                .spans(HistoryFile.read(lines, Format.JEPSEN_LOG), Refusals.byDefault(Format.JEPSEN_LOG))
+                .values()
+                .stream()
+                .flatMap(List::stream)
+                .toList();
     }
 
     /** Returns the spans of each key of an EDN history of get, put and append. */

@@ -34,6 +34,7 @@ public final class Bank implements Promise {
     private final Set<String> used = new HashSet<>();
     /** The acknowledged transfers that moved money. */
     private final List<Long> transfers = new ArrayList<>();
+
     private final List<Read> reads;
     private final @Nullable Long expected;
     private final boolean overdrafts;
@@ -47,7 +48,10 @@ public final class Bank implements Promise {
 
     private @Nullable Read read(Recorded operation) {
         if (operation.f().equals("transfer")) {
-            if (operation.argument() instanceof Datum.Fields transfer) used.addAll(List.of(transfer.field("from").toString(), transfer.field("to").toString()));
+            if (operation.argument() instanceof Datum.Fields transfer) {
+                used.addAll(List.of(
+                        transfer.field("from").toString(), transfer.field("to").toString()));
+            }
             if (operation.ok() && movesMoney(operation.argument())) transfers.add(operation.index());
             return null;
         }
@@ -57,7 +61,8 @@ public final class Bank implements Promise {
     }
 
     private static boolean movesMoney(Datum request) {
-        return request instanceof Datum.Fields transfer && !transfer.field("from").equals(transfer.field("to"))
+        return request instanceof Datum.Fields transfer
+                && !transfer.field("from").equals(transfer.field("to"))
                 && !transfer.field("amount").toString().equals("0");
     }
 
@@ -69,16 +74,26 @@ public final class Bank implements Promise {
     }
 
     private void compare(Ruling ruling) {
-        BigInteger total = expected != null ? BigInteger.valueOf(expected) : reads.get(0).total();
+        BigInteger total =
+                expected != null ? BigInteger.valueOf(expected) : reads.get(0).total();
         if (total.bitLength() < Long.SIZE) ruling.fact("total", total.longValue());
         if (expected == null && total.signum() == 0 && !overdrafts && !transfers.isEmpty()) {
-            Read empty = reads.stream().filter(read -> read.total().signum() == 0).findFirst().orElseThrow();
-            ruling.anomaly("wrong-total", "#" + empty.operation() + " read a total of 0, although #" + transfers.get(0)
-                    + " moved money and no account may be overdrawn.", null,
-                    Stream.of(empty.operation(), transfers.get(0)).sorted().toList(), List.of());
+            Read empty = reads.stream()
+                    .filter(read -> read.total().signum() == 0)
+                    .findFirst()
+                    .orElseThrow();
+            ruling.anomaly(
+                    "wrong-total",
+                    "#" + empty.operation() + " read a total of 0, although #" + transfers.get(0)
+                            + " moved money and no account may be overdrawn.",
+                    null,
+                    Stream.of(empty.operation(), transfers.get(0)).sorted().toList(),
+                    List.of());
         }
-        if (transfers.size() >= UNSEEN_MIN && reads.size() > 1
-                && reads.stream().allMatch(read -> read.balances().equals(reads.get(0).balances()))) {
+        if (transfers.size() >= UNSEEN_MIN
+                && reads.size() > 1
+                && reads.stream()
+                        .allMatch(read -> read.balances().equals(reads.get(0).balances()))) {
             ruling.doubt("all reads have the same balances, so none shows one of " + transfers.size() + " transfers");
         }
         findUnknownAccounts(ruling);
@@ -86,15 +101,27 @@ public final class Bank implements Promise {
             String saw = "#" + read.operation() + " read ";
             if (!read.total().equals(total) && expected == null) {
                 long first = reads.get(0).operation();
-                ruling.anomaly("wrong-total", saw + "a total of " + read.total() + ", but #" + first + " read " + total
-                        + ", and no transfer changes the total.", null, List.of(first, read.operation()), List.of());
+                ruling.anomaly(
+                        "wrong-total",
+                        saw + "a total of " + read.total() + ", but #" + first + " read " + total
+                                + ", and no transfer changes the total.",
+                        null,
+                        List.of(first, read.operation()),
+                        List.of());
             } else if (!read.total().equals(total)) {
                 String wrong = saw + "a total of " + read.total() + ", where the accounts hold " + total + ".";
                 ruling.anomaly("wrong-total", wrong, null, List.of(read.operation()), List.of(saw + read.balances()));
             }
             if (overdrafts) continue;
             read.balances().forEach((account, balance) -> {
-                if (balance < 0) ruling.anomaly("overdrawn", saw + balance + " in account " + account + ".", account, List.of(read.operation()), List.of(saw + read.balances()));
+                if (balance < 0) {
+                    ruling.anomaly(
+                            "overdrawn",
+                            saw + balance + " in account " + account + ".",
+                            account,
+                            List.of(read.operation()),
+                            List.of(saw + read.balances()));
+                }
             });
         }
     }
@@ -102,12 +129,21 @@ public final class Bank implements Promise {
     /** An account exists if a transfer names it, the first read has money in it, or at least half of the reads have it. */
     private void findUnknownAccounts(Ruling ruling) {
         Map<String, Integer> readsWith = new HashMap<>();
-        for (Read read : reads) for (String account : read.balances().keySet()) readsWith.merge(account, 1, Integer::sum);
-        for (Read read : reads) for (String account : read.balances().keySet()) {
-            if (used.contains(account) || 2 * readsWith.get(account) >= reads.size()) continue;
-            if (reads.get(0).balances().getOrDefault(account, 0L) != 0) continue;
-            ruling.anomaly("unexpected-account", "#" + read.operation() + " read account " + account + ", which no transfer names and most reads do not have.", account,
-                    List.of(read.operation()), List.of());
+        for (Read read : reads) {
+            for (String account : read.balances().keySet()) readsWith.merge(account, 1, Integer::sum);
+        }
+        for (Read read : reads) {
+            for (String account : read.balances().keySet()) {
+                if (used.contains(account) || 2 * readsWith.get(account) >= reads.size()) continue;
+                if (reads.get(0).balances().getOrDefault(account, 0L) != 0) continue;
+                ruling.anomaly(
+                        "unexpected-account",
+                        "#" + read.operation() + " read account " + account
+                                + ", which no transfer names and most reads do not have.",
+                        account,
+                        List.of(read.operation()),
+                        List.of());
+            }
         }
     }
 }

@@ -37,9 +37,13 @@ import java.util.function.Predicate;
  */
 public final class BankCheck extends WorkloadCheck {
     public BankCheck() {
-        super("bank", "Every read of a bank's accounts shows the total that they were opened with, "
-                + "and no account is overdrawn.",
-                ObjectAction.OpenAccounts.class, ObjectAction.Transfer.class, ObjectAction.Balances.class);
+        super(
+                "bank",
+                "Every read of a bank's accounts shows the total that they were opened with, "
+                        + "and no account is overdrawn.",
+                ObjectAction.OpenAccounts.class,
+                ObjectAction.Transfer.class,
+                ObjectAction.Balances.class);
     }
 
     @Override
@@ -55,20 +59,28 @@ public final class BankCheck extends WorkloadCheck {
         List<Performed> evidence = new ArrayList<>();
         Predicate<Operation> isFinal = SettledReads.finalAmong(operations.all(), history);
         for (List<Performed> bank : banks.values()) {
-            ObjectAction.OpenAccounts opened = (ObjectAction.OpenAccounts) bank.get(0).action();
-            if (total(opened).bitLength() < Long.SIZE) ruling.fact("total", total(opened).longValue());
+            ObjectAction.OpenAccounts opened =
+                    (ObjectAction.OpenAccounts) bank.get(0).action();
+            if (total(opened).bitLength() < Long.SIZE) {
+                ruling.fact("total", total(opened).longValue());
+            }
             List<Anomaly> anomalies = new ArrayList<>();
             for (Performed one : bank) {
                 if (one.action() instanceof ObjectAction.Balances read) {
-                    boolean atomic = level.keepsTotals() || (isFinal.test(one.operation())
-                            && FinalStates.of(history).reads().contains(one.operation().index()));
+                    boolean atomic = level.keepsTotals()
+                            || (isFinal.test(one.operation())
+                                    && FinalStates.of(history)
+                                            .reads()
+                                            .contains(one.operation().index()));
                     anomalies.addAll(judge(one.operation(), read, opened, atomic, LossWindows.of(history)));
                 }
             }
             anomalies.forEach(ruling::anomaly);
             // A read of some accounts cannot show a wrong total, so it is no evidence that the total is right.
-            List<Performed> whole = bank.stream().filter(one -> !(one.action() instanceof ObjectAction.Balances read)
-                    || Set.copyOf(read.keys()).containsAll(opened.keys())).toList();
+            List<Performed> whole = bank.stream()
+                    .filter(one -> !(one.action() instanceof ObjectAction.Balances read)
+                            || Set.copyOf(read.keys()).containsAll(opened.keys()))
+                    .toList();
             if (whole.stream().noneMatch(one -> one.action() instanceof ObjectAction.Balances)) {
                 ruling.doubt("no read of the accounts was answered");
             }
@@ -109,7 +121,8 @@ public final class BankCheck extends WorkloadCheck {
                 if (concerns(one)) bank.add(one);
             } else if (!operations.planned() && !one.operation().failed()) {
                 // Without this operation the balances of the others would seem wrong.
-                ruling.doubt("#" + one.operation().index() + " uses accounts that no earlier open-accounts opened together");
+                ruling.doubt(
+                        "#" + one.operation().index() + " uses accounts that no earlier open-accounts opened together");
                 return Map.of();
             }
         }
@@ -118,17 +131,23 @@ public final class BankCheck extends WorkloadCheck {
 
     /** A guarded transaction that fails says nothing of the funds, so only a store's own refusals count. */
     private static boolean concerns(Performed one) {
-        return one.action() instanceof ObjectAction.Balances || one.action().writes()
+        return one.action() instanceof ObjectAction.Balances
+                || one.action().writes()
                 || one.operation().action() instanceof ObjectAction.Transfer;
     }
 
     private static BigInteger total(ObjectAction.OpenAccounts opened) {
-        return BigInteger.valueOf(opened.balance()).multiply(BigInteger.valueOf(Set.copyOf(opened.keys()).size()));
+        return BigInteger.valueOf(opened.balance())
+                .multiply(BigInteger.valueOf(Set.copyOf(opened.keys()).size()));
     }
 
     /** Returns what is wrong with one read by itself. */
-    private static List<Anomaly> judge(Operation operation, ObjectAction.Balances read,
-            ObjectAction.OpenAccounts opened, boolean atomic, LossWindows windows) {
+    private static List<Anomaly> judge(
+            Operation operation,
+            ObjectAction.Balances read,
+            ObjectAction.OpenAccounts opened,
+            boolean atomic,
+            LossWindows windows) {
         List<Anomaly> anomalies = new ArrayList<>();
         List<Long> index = List.of(operation.index());
         List<String> steps = List.of(operation.describe() + ".");
@@ -139,23 +158,47 @@ public final class BankCheck extends WorkloadCheck {
         List<ObjectAction.Balance> shown = Objects.requireNonNull(read.balances());
         BigInteger sum =
                 shown.stream().map(one -> BigInteger.valueOf(one.balance())).reduce(BigInteger.ZERO, BigInteger::add);
-        boolean whole = shown.stream().map(ObjectAction.Balance::account).toList().containsAll(opened.keys());
+        boolean whole =
+                shown.stream().map(ObjectAction.Balance::account).toList().containsAll(opened.keys());
         int excess = sum.compareTo(total(opened));
         if (atomic && (whole ? excess != 0 : neverNegative && excess > 0)) {
-            anomalies.add(new Anomaly("wrong-total", saw + "a total of " + sum + (whole ? ", where the accounts hold "
-                    : " in some of the accounts, where all of them hold ") + total(opened) + ".", null, index, steps));
-        } else if (atomic && neverNegative && !whole && !shown.isEmpty()
+            anomalies.add(new Anomaly(
+                    "wrong-total",
+                    saw + "a total of " + sum
+                            + (whole
+                                    ? ", where the accounts hold "
+                                    : " in some of the accounts, where all of them hold ")
+                            + total(opened) + ".",
+                    null,
+                    index,
+                    steps));
+        } else if (atomic
+                && neverNegative
+                && !whole
+                && !shown.isEmpty()
                 && read.keys().containsAll(opened.keys())) {
-            anomalies.add(new Anomaly("missing-account", saw + "only some of the accounts that were opened together.",
-                    null, index, steps));
+            anomalies.add(new Anomaly(
+                    "missing-account",
+                    saw + "only some of the accounts that were opened together.",
+                    null,
+                    index,
+                    steps));
         }
         for (ObjectAction.Balance one : shown) {
             if (!opened.keys().contains(one.account())) {
-                anomalies.add(new Anomaly("unexpected-account", saw + "account " + one.account()
-                        + ", which was not opened with the others.", one.account(), index, steps));
+                anomalies.add(new Anomaly(
+                        "unexpected-account",
+                        saw + "account " + one.account() + ", which was not opened with the others.",
+                        one.account(),
+                        index,
+                        steps));
             } else if (neverNegative && one.balance() < 0) {
-                anomalies.add(new Anomaly("overdrawn", saw + one.balance() + " in account " + one.account() + ".",
-                        one.account(), index, steps));
+                anomalies.add(new Anomaly(
+                        "overdrawn",
+                        saw + one.balance() + " in account " + one.account() + ".",
+                        one.account(),
+                        index,
+                        steps));
             }
         }
         return anomalies;
@@ -169,24 +212,40 @@ public final class BankCheck extends WorkloadCheck {
     private static List<ObjectAction> balances(Action.Txn txn) {
         Map<String, Map<String, Seen>> banks = new TreeMap<>();
         // The accounts of one bank share their keys up to the last slash.
-        WorkloadOperations.values(txn).forEach((key, seen) -> banks
-                .computeIfAbsent(key.substring(0, key.lastIndexOf('/') + 1), absent -> new TreeMap<>()).put(key, seen));
-        return banks.values().stream().<ObjectAction>map(bank -> new ObjectAction.Balances(List.copyOf(bank.keySet()),
-                bank.entrySet().stream().filter(account -> !account.getValue().missing()).map(account ->
-                        new ObjectAction.Balance(account.getKey(), StoredValues.number(account.getValue().value())))
-                        .toList())).toList();
+        WorkloadOperations.values(txn)
+                .forEach((key, seen) -> banks.computeIfAbsent(
+                                key.substring(0, key.lastIndexOf('/') + 1), absent -> new TreeMap<>())
+                        .put(key, seen));
+        return banks.values().stream()
+                .<ObjectAction>map(bank -> new ObjectAction.Balances(
+                        List.copyOf(bank.keySet()),
+                        bank.entrySet().stream()
+                                .filter(account -> !account.getValue().missing())
+                                .map(account -> new ObjectAction.Balance(
+                                        account.getKey(),
+                                        StoredValues.number(account.getValue().value())))
+                                .toList()))
+                .toList();
     }
 
     private static List<ObjectAction> opening(Action.Txn txn) {
         Map<String, Long> balances = WorkloadOperations.differences(txn);
-        return balances.values().stream().limit(1).<ObjectAction>map(balance ->
-                new ObjectAction.OpenAccounts(List.copyOf(balances.keySet()), balance)).toList();
+        return balances.values().stream()
+                .limit(1)
+                .<ObjectAction>map(balance -> new ObjectAction.OpenAccounts(List.copyOf(balances.keySet()), balance))
+                .toList();
     }
 
     private static List<ObjectAction> transfer(Action.Txn txn) {
-        List<Map.Entry<String, Long>> changes =
-                WorkloadOperations.differences(txn).entrySet().stream().sorted(Map.Entry.comparingByValue()).toList();
-        return changes.size() != 2 ? List.of() : List.of(new ObjectAction.Transfer(changes.get(0).getKey(),
-                changes.get(1).getKey(), changes.get(1).getValue(), txn.succeeded()));
+        List<Map.Entry<String, Long>> changes = WorkloadOperations.differences(txn).entrySet().stream()
+                .sorted(Map.Entry.comparingByValue())
+                .toList();
+        return changes.size() != 2
+                ? List.of()
+                : List.of(new ObjectAction.Transfer(
+                        changes.get(0).getKey(),
+                        changes.get(1).getKey(),
+                        changes.get(1).getValue(),
+                        txn.succeeded()));
     }
 }

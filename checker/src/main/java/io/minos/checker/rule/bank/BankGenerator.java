@@ -13,8 +13,9 @@ import java.util.stream.IntStream;
  * @param prefix of all its keys; an account's key is {@code prefix}, the bank's number, a slash and its own number
  * @param balance of each new account
  */
-public record BankGenerator(String prefix, int accounts, int balance, int maxTransfer, int operationsPerBank,
-        State state) implements OperationGenerator {
+public record BankGenerator(
+        String prefix, int accounts, int balance, int maxTransfer, int operationsPerBank, State state)
+        implements OperationGenerator {
     /**
      * @param accounts of the bank in use; empty before the first is open
      * @param used operations on that bank
@@ -23,17 +24,19 @@ public record BankGenerator(String prefix, int accounts, int balance, int maxTra
     record State(List<String> accounts, long used, boolean opening, long nextBank) {}
 
     public static BankGenerator of(String prefix, int accounts, int balance, int maxTransfer, int operationsPerBank) {
-        return new BankGenerator(prefix, accounts, balance, maxTransfer, operationsPerBank,
-                new State(List.of(), 0, false, 0));
+        return new BankGenerator(
+                prefix, accounts, balance, maxTransfer, operationsPerBank, new State(List.of(), 0, false, 0));
     }
 
     @Override
     public Step next(RandomGenerator random, long nowNanos) {
         List<String> open = state.accounts();
         if (open.isEmpty() || needsBank() && !state.opening()) {
-            List<String> keys =
-                    IntStream.range(0, accounts).mapToObj(i -> prefix + state.nextBank() + "/" + i).toList();
-            return new Step(new ObjectAction.OpenAccounts(keys, balance),
+            List<String> keys = IntStream.range(0, accounts)
+                    .mapToObj(i -> prefix + state.nextBank() + "/" + i)
+                    .toList();
+            return new Step(
+                    new ObjectAction.OpenAccounts(keys, balance),
                     in(new State(open, state.used(), true, state.nextBank() + 1)));
         }
         OperationGenerator next = in(new State(open, state.used() + 1, state.opening(), state.nextBank()));
@@ -50,7 +53,8 @@ public record BankGenerator(String prefix, int accounts, int balance, int maxTra
         if (!(completion.request() instanceof ObjectAction.OpenAccounts opened)) {
             return this;
         }
-        return completion.ok() && needsBank() ? in(new State(opened.keys(), 0, false, state.nextBank()))
+        return completion.ok() && needsBank()
+                ? in(new State(opened.keys(), 0, false, state.nextBank()))
                 : in(new State(state.accounts(), state.used(), false, state.nextBank()));
     }
 

@@ -18,11 +18,17 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Transfers between accounts, and reads of all balances. */
-public record BankWorkload(int share,
-        @Meaning(min = 2, max = 64, value = "A bank has this many accounts.") int accounts,
+public record BankWorkload(
+        int share,
+
+        @Meaning(min = 2, max = 64, value = "A bank has this many accounts.")
+        int accounts,
+
         @Meaning("Each account starts with this balance.") int balance,
         @Meaning("A transfer moves at most this amount.") int maxTransfer,
-        @Meaning("Each bank is replaced after this many operations.") int operationsPerBank)
+
+        @Meaning("Each bank is replaced after this many operations.")
+        int operationsPerBank)
         implements ObjectWorkload {
     public BankWorkload {
         WorkloadBounds.positive("share", share);
@@ -77,8 +83,8 @@ public record BankWorkload(int share,
     }
 
     @Override
-    public Optional<String> whyUnjudged(Guarantees guarantees, Collection<String> notJudged,
-            Predicate<String> supports) {
+    public Optional<String> whyUnjudged(
+            Guarantees guarantees, Collection<String> notJudged, Predicate<String> supports) {
         return RequiredGuarantee.NO_LOST_UPDATES.unmetBy(guarantees);
     }
 

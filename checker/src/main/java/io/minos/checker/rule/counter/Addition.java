@@ -29,7 +29,13 @@ public record Addition(long operation, long invoked, long returned, long amount)
     private static @Nullable Addition of(Recorded operation) {
         if (operation.f().equals("read")) return null;
         Words.only(operation, "add");
-        return operation.failed() ? null : new Addition(operation.index(), operation.invoked(), operation.returned(), Words.whole(operation.argument()));
+        return operation.failed()
+                ? null
+                : new Addition(
+                        operation.index(),
+                        operation.invoked(),
+                        operation.returned(),
+                        Words.whole(operation.argument()));
     }
 
     boolean certain() {

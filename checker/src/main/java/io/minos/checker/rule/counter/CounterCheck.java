@@ -22,8 +22,11 @@ import java.util.stream.Collectors;
 /** Judges the workload {@code counter} with {@link LedgerJudge}. */
 public final class CounterCheck extends WorkloadCheck {
     public CounterCheck() {
-        super("counter", "A counter shows every acknowledged addition once, and nothing that was never added.",
-                ObjectAction.CounterAdd.class, ObjectAction.CounterRead.class);
+        super(
+                "counter",
+                "A counter shows every acknowledged addition once, and nothing that was never added.",
+                ObjectAction.CounterAdd.class,
+                ObjectAction.CounterRead.class);
     }
 
     @Override
@@ -40,9 +43,12 @@ public final class CounterCheck extends WorkloadCheck {
                 .filter(one -> !(one.action() instanceof ObjectAction.CounterRead read && read.value() == null))
                 .collect(Collectors.groupingBy(one -> one.action().firstKey(), TreeMap::new, Collectors.toList()));
         // Operations that are built from transactions have the isolation level.
-        LedgerJudge judge = new LedgerJudge(operations, history,
+        LedgerJudge judge = new LedgerJudge(
+                operations,
+                history,
                 operations.usesGuards() ? LedgerLevel.of(guarantees.isolation()) : LedgerLevel.of(guarantees.reads()),
-                ruling, budget);
+                ruling,
+                budget);
         counters.values().forEach(judge::judge);
         String judged = judge.finish();
         long additions = requireWrites(performed, ObjectAction.CounterAdd.class, "addition", ruling);
@@ -57,17 +63,22 @@ public final class CounterCheck extends WorkloadCheck {
 
     /** Returns the operations with a read for each counter of a range; none if Minos builds additions from guards. */
     public static List<Performed> nativeOperations(History history) {
-        var all = new WorkloadOperations(history, "counter",
+        var all = new WorkloadOperations(
+                history,
+                "counter",
                 action -> action instanceof ObjectAction.CounterAdd || action instanceof ObjectAction.CounterRead);
         return all.usesGuards() ? List.of() : all.performed(CounterCheck::meaning);
     }
 
     private static List<ObjectAction> meaning(Action.Txn txn) {
         return txn.readOnly()
-                ? WorkloadOperations.values(txn).entrySet().stream().<ObjectAction>map(read ->
-                        new ObjectAction.CounterRead(read.getKey(), StoredValues.number(read.getValue().value())))
+                ? WorkloadOperations.values(txn).entrySet().stream()
+                        .<ObjectAction>map(read -> new ObjectAction.CounterRead(
+                                read.getKey(),
+                                StoredValues.number(read.getValue().value())))
                         .toList()
-                : WorkloadOperations.differences(txn).entrySet().stream().<ObjectAction>map(change ->
-                        new ObjectAction.CounterAdd(change.getKey(), change.getValue())).toList();
+                : WorkloadOperations.differences(txn).entrySet().stream()
+                        .<ObjectAction>map(change -> new ObjectAction.CounterAdd(change.getKey(), change.getValue()))
+                        .toList();
     }
 }

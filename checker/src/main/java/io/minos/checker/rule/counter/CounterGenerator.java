@@ -19,7 +19,8 @@ public record CounterGenerator(String prefix, int operationsPerCounter, long iss
     @Override
     public Step next(RandomGenerator random, long nowNanos) {
         String key = prefix + issued / operationsPerCounter;
-        Action action = random.nextBoolean() ? new ObjectAction.CounterRead(key)
+        Action action = random.nextBoolean()
+                ? new ObjectAction.CounterRead(key)
                 : new ObjectAction.CounterAdd(key, 1 + random.nextInt(DELTA_MAX));
         return new Step(action, new CounterGenerator(prefix, operationsPerCounter, issued + 1));
     }
@@ -28,11 +29,15 @@ public record CounterGenerator(String prefix, int operationsPerCounter, long iss
     @Override
     public OperationGenerator observe(Completion completion) {
         long counter = issued / operationsPerCounter;
-        if (completion.ok() || completion.failed() || completion.request().readOnly()
+        if (completion.ok()
+                || completion.failed()
+                || completion.request().readOnly()
                 || !completion.request().firstKey().equals(prefix + counter)) {
             return this;
         }
-        return new CounterGenerator(prefix, operationsPerCounter,
+        return new CounterGenerator(
+                prefix,
+                operationsPerCounter,
                 Math.min((counter + 1) * operationsPerCounter, issued + operationsPerCounter / INDETERMINATE_MAX));
     }
 }

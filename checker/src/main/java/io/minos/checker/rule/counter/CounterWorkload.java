@@ -13,9 +13,11 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Additions to a counter, and reads of it. */
-public record CounterWorkload(int share,
-        @Meaning("Each counter is replaced after this many operations.") int operationsPerCounter)
-        implements ObjectWorkload {
+public record CounterWorkload(
+        int share,
+
+        @Meaning("Each counter is replaced after this many operations.")
+        int operationsPerCounter) implements ObjectWorkload {
     public CounterWorkload {
         WorkloadBounds.positive("share", share);
         WorkloadBounds.positive("operationsPerCounter", operationsPerCounter);

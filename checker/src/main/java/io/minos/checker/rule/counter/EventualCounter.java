@@ -24,6 +24,7 @@ public final class EventualCounter implements Promise {
     private static final int SUMS_MAX = 1 << 20;
     /** With more possible sums than this, few values within the bounds are impossible. */
     private static final int EARLIER_SUMS_MAX = 256;
+
     private static final int SHOWN_MAX = 5;
 
     private final List<Addition> additions;
@@ -41,25 +42,45 @@ public final class EventualCounter implements Promise {
     @Override
     public String judge(Ruling ruling) {
         Set<Long> indices = finals.reads().stream().map(Recorded::index).collect(Collectors.toSet());
-        List<Reading> last = readings.stream().filter(read -> indices.contains(read.operation())).toList();
+        List<Reading> last = readings.stream()
+                .filter(read -> indices.contains(read.operation()))
+                .toList();
         TreeSet<Long> possible = possibleSums(additions);
         finals.missing().forEach(ruling::doubt);
         if (possible.size() > SUMS_MAX) ruling.doubt("too many additions are indeterminate");
         else for (Reading read : last) judge(read, possible, ruling);
-        last.stream().filter(read -> read.value() != last.get(0).value()).findFirst().ifPresent(other -> ruling.doubt(
-                "the final reads disagree: #" + last.get(0).operation() + " saw " + last.get(0).shown() + " and #"
-                + other.operation() + " saw " + other.shown()));
-        judgeEarlier(readings.stream().filter(read -> !indices.contains(read.operation())).toList(), ruling);
-        return Quantity.of(last.size(), "final read") + " of " + Quantity.of(additions.size(), "addition") + ", each the sum";
+        last.stream()
+                .filter(read -> read.value() != last.get(0).value())
+                .findFirst()
+                .ifPresent(other ->
+                        ruling.doubt("the final reads disagree: #" + last.get(0).operation() + " saw "
+                                + last.get(0).shown() + " and #" + other.operation() + " saw " + other.shown()));
+        judgeEarlier(
+                readings.stream()
+                        .filter(read -> !indices.contains(read.operation()))
+                        .toList(),
+                ruling);
+        return Quantity.of(last.size(), "final read") + " of " + Quantity.of(additions.size(), "addition")
+                + ", each the sum";
     }
 
     private void judge(Reading read, TreeSet<Long> possible, Ruling ruling) {
         if (possible.contains(read.value())) return;
-        String sums = possible.size() == 1 ? "the sum of all additions is " + possible.first() : "what was added makes "
-                + (possible.size() <= SHOWN_MAX ? String.join(" or ", possible.stream().map(String::valueOf).toList())
-                        : "one of " + possible.size() + " sums from " + possible.first() + " to " + possible.last());
-        report("wrong-sum", "#" + read.operation() + ", the final read of process " + read.process() + ", saw " + read.shown() + ", where " + sums + ".",
-                read, ruling);
+        String sums = possible.size() == 1
+                ? "the sum of all additions is " + possible.first()
+                : "what was added makes "
+                        + (possible.size() <= SHOWN_MAX
+                                ? String.join(
+                                        " or ",
+                                        possible.stream().map(String::valueOf).toList())
+                                : "one of " + possible.size() + " sums from " + possible.first() + " to "
+                                        + possible.last());
+        report(
+                "wrong-sum",
+                "#" + read.operation() + ", the final read of process " + read.process() + ", saw " + read.shown()
+                        + ", where " + sums + ".",
+                read,
+                ruling);
     }
 
     private void report(String kind, String summary, Reading read, Ruling ruling) {
@@ -67,12 +88,16 @@ public final class EventualCounter implements Promise {
     }
 
     private void judgeEarlier(List<Reading> earlier, Ruling ruling) {
-        List<Addition> requested = additions.stream().sorted(Comparator.comparingLong(Addition::invoked)).toList();
+        List<Addition> requested = additions.stream()
+                .sorted(Comparator.comparingLong(Addition::invoked))
+                .toList();
         Set<Long> sums = new HashSet<>(Set.of(0L));
         long least = 0;
         long most = 0;
         int next = 0;
-        for (Reading read : earlier.stream().sorted(Comparator.comparingLong(Reading::returned)).toList()) {
+        for (Reading read : earlier.stream()
+                .sorted(Comparator.comparingLong(Reading::returned))
+                .toList()) {
             while (next < requested.size() && requested.get(next).invoked() < read.returned()) {
                 long amount = requested.get(next++).amount();
                 least += Math.min(0, amount);
@@ -81,18 +106,27 @@ public final class EventualCounter implements Promise {
             }
             String saw = "#" + read.operation() + " read " + read.shown();
             if (read.value() < least || read.value() > most) {
-                report("out-of-bounds", saw + ", where the additions requested by then allow " + least + " to "
-                        + most + ".", read, ruling);
+                report(
+                        "out-of-bounds",
+                        saw + ", where the additions requested by then allow " + least + " to " + most + ".",
+                        read,
+                        ruling);
             } else if (sums.size() <= EARLIER_SUMS_MAX && !sums.contains(read.value())) {
-                report("impossible-sum", saw + ", which no combination of the additions requested by then gives.",
-                        read, ruling);
+                report(
+                        "impossible-sum",
+                        saw + ", which no combination of the additions requested by then gives.",
+                        read,
+                        ruling);
             }
         }
     }
 
     /** Stops at more than {@link #SUMS_MAX}. */
     private static TreeSet<Long> possibleSums(List<Addition> additions) {
-        TreeSet<Long> sums = new TreeSet<>(List.of(additions.stream().filter(Addition::certain).mapToLong(Addition::amount).sum()));
+        TreeSet<Long> sums = new TreeSet<>(List.of(additions.stream()
+                .filter(Addition::certain)
+                .mapToLong(Addition::amount)
+                .sum()));
         for (Addition addition : additions) {
             if (addition.certain() || sums.size() > SUMS_MAX) continue;
             for (long sum : List.copyOf(sums)) sums.add(sum + addition.amount());

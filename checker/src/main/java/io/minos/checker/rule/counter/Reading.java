@@ -12,8 +12,13 @@ public record Reading(long operation, String process, long invoked, long returne
     }
 
     private static Reading of(Recorded operation) {
-        return new Reading(operation.index(), operation.process(), operation.invoked(), operation.returned(),
-                operation.answered().number(0), operation.answered().equals(Datum.NIL));
+        return new Reading(
+                operation.index(),
+                operation.process(),
+                operation.invoked(),
+                operation.returned(),
+                operation.answered().number(0),
+                operation.answered().equals(Datum.NIL));
     }
 
     String shown() {

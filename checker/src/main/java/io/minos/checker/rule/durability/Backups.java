@@ -36,6 +36,7 @@ public final class Backups implements Check {
     private static final int DIFFERENCES_MAX = 10;
     /** Keeps an event within the limits of a history's line. */
     private static final int KEYS_PER_EVENT = 5000;
+
     private static final String MISSING = "missing";
 
     private record Backup(String fault, String node) {}
@@ -52,8 +53,12 @@ public final class Backups implements Check {
         List<String> sorted = keys.keySet().stream().sorted().toList();
         List<ObjectNode> events = new ArrayList<>();
         for (int from = 0; from == 0 || from < sorted.size(); from += KEYS_PER_EVENT) {
-            ObjectNode event = JsonNodeFactory.instance.objectNode().put("node", node).put("restored", restored)
-                    .put("revision", revision).put("count", sorted.size());
+            ObjectNode event = JsonNodeFactory.instance
+                    .objectNode()
+                    .put("node", node)
+                    .put("restored", restored)
+                    .put("revision", revision)
+                    .put("count", sorted.size());
             ArrayNode pairs = event.putArray("keys");
             sorted.subList(from, Math.min(sorted.size(), from + KEYS_PER_EVENT))
                     .forEach(key -> pairs.addArray().add(key).add(keys.get(key)));
@@ -74,17 +79,21 @@ public final class Backups implements Check {
 
     @Override
     public CheckResult check(History history, Budget budget) {
-        Ruling ruling = new Ruling(name(),
+        Ruling ruling = new Ruling(
+                name(),
                 "A node that is restored from a backup holds everything that was acknowledged before the backup began.",
                 history);
         List<String> differences = new ArrayList<>(evidence(history, EvidenceKind.BACKUP_DIFFERS));
         Map<Backup, Side> copies = sides(history, true);
         sides(history, false).forEach((backup, original) -> {
             Side copy = copies.get(backup);
-            if (copy == null || copy.keys().size() != copy.count() || original.keys().size() != original.count()) {
+            if (copy == null
+                    || copy.keys().size() != copy.count()
+                    || original.keys().size() != original.count()) {
                 ruling.doubt("the history has only a part of the backup of " + backup.node());
             } else {
-                differences(original, copy).limit(DIFFERENCES_MAX)
+                differences(original, copy)
+                        .limit(DIFFERENCES_MAX)
                         .forEach(how -> differences.add("The backup of " + backup.node() + " " + how + "."));
             }
         });
@@ -100,9 +109,13 @@ public final class Backups implements Check {
         for (Event note : history.notes(F.BACKUP_CONTENTS)) {
             JsonNode value = note.value();
             if (value == null || value.path("restored").asBoolean() != restored) continue;
-            Side side = sides.computeIfAbsent(new Backup(value.path("id").asText(), value.path("node").asText()),
-                    absent -> new Side(value.path("revision").asLong(), value.path("count").asLong(), new HashMap<>()));
-            value.path("keys").forEach(pair -> side.keys().put(pair.path(0).asText(), pair.path(1).asText()));
+            Side side = sides.computeIfAbsent(
+                    new Backup(value.path("id").asText(), value.path("node").asText()),
+                    absent -> new Side(
+                            value.path("revision").asLong(), value.path("count").asLong(), new HashMap<>()));
+            value.path("keys")
+                    .forEach(pair ->
+                            side.keys().put(pair.path(0).asText(), pair.path(1).asText()));
         }
         return sides;
     }
@@ -112,15 +125,20 @@ public final class Backups implements Check {
             return Stream.of("ends at revision " + copy.revision() + ", and revision " + original.revision()
                     + " was read before it began");
         }
-        return Stream.concat(original.keys().keySet().stream(), copy.keys().keySet().stream()).distinct().sorted()
-                .filter(key -> !Objects.equals(original.keys().get(key), copy.keys().get(key)))
+        return Stream.concat(original.keys().keySet().stream(), copy.keys().keySet().stream())
+                .distinct()
+                .sorted()
+                .filter(key ->
+                        !Objects.equals(original.keys().get(key), copy.keys().get(key)))
                 .map(key -> "differs at revision " + original.revision() + ": " + key + " was "
                         + original.keys().getOrDefault(key, MISSING) + " and is "
                         + copy.keys().getOrDefault(key, MISSING));
     }
 
     private static List<String> evidence(History history, EvidenceKind wanted) {
-        return EventIndex.of(history).faults().stream().flatMap(fault -> fault.evidence(wanted).stream())
-                .map(RecordedFault.Observation::detail).toList();
+        return EventIndex.of(history).faults().stream()
+                .flatMap(fault -> fault.evidence(wanted).stream())
+                .map(RecordedFault.Observation::detail)
+                .toList();
     }
 }

@@ -13,12 +13,23 @@ import java.util.stream.IntStream;
 
 /** Many keys that are written before the load, left cold, and read back at the end. */
 public record BallastWorkload(
-        @Meaning(max = BallastWorkload.KEYS_MAX, value = "The workload writes this many keys, and overwrites or"
-                + " deletes some. An existing cluster gets at most 1,000 keys of 1 KiB.") int keys,
-        @Meaning(min = 0, max = BallastWorkload.VALUE_BYTES_MAX, value = "Values are padded to this size. All values"
-                + " together may have at most 128 MiB.") int valueBytes,
-        @Meaning(min = 10, max = 10_000, value = "One final read covers up to this many keys.") int keysPerRange,
-        @Meaning("The writing stops after this time, even if keys are still missing.") Duration within)
+        @Meaning(
+                max = BallastWorkload.KEYS_MAX,
+                value = "The workload writes this many keys, and overwrites or"
+                        + " deletes some. An existing cluster gets at most 1,000 keys of 1 KiB.")
+        int keys,
+
+        @Meaning(
+                min = 0,
+                max = BallastWorkload.VALUE_BYTES_MAX,
+                value = "Values are padded to this size. All values" + " together may have at most 128 MiB.")
+        int valueBytes,
+
+        @Meaning(min = 10, max = 10_000, value = "One final read covers up to this many keys.")
+        int keysPerRange,
+
+        @Meaning("The writing stops after this time, even if keys are still missing.")
+        Duration within)
         implements CompanionWorkload, ShapedWorkload {
     public static final String KIND = F.BALLAST;
     static final String PREFIX = KIND + "/";
@@ -27,12 +38,14 @@ public record BallastWorkload(
     private static final int VALUE_BYTES_MAX = 16 << 10;
     /** The history has each value several times over. */
     private static final long BYTES_MAX = 128 << 20;
+
     private static final int DRAWN_BYTES_MAX = 8 << 20;
     private static final int RANGE_BYTES_MAX = 1 << 20;
     /** A store that cannot list its keys is asked for each of them, within the timeout of the range. */
     private static final int UNLISTED_KEYS_MAX = 100;
     /** A slow store gets no further than these. They have small ranges, which are read at the same time. */
     private static final int EARLY_KEYS = 1_500;
+
     private static final int GUEST_KEYS_MAX = 1_000;
     private static final int GUEST_VALUE_BYTES_MAX = 1 << 10;
 
@@ -81,16 +94,18 @@ public record BallastWorkload(
     @Override
     public WorkloadDefinition fittedTo(Conditions conditions) {
         int perRange = conditions.supports().test(F.MEMBERS) ? keysPerRange : Math.min(keysPerRange, UNLISTED_KEYS_MAX);
-        return !conditions.existingCluster() ? new BallastWorkload(keys, valueBytes, perRange, within)
-                : new BallastWorkload(Math.min(keys, GUEST_KEYS_MAX), Math.min(valueBytes, GUEST_VALUE_BYTES_MAX),
-                        perRange, within);
+        return !conditions.existingCluster()
+                ? new BallastWorkload(keys, valueBytes, perRange, within)
+                : new BallastWorkload(
+                        Math.min(keys, GUEST_KEYS_MAX), Math.min(valueBytes, GUEST_VALUE_BYTES_MAX), perRange, within);
     }
 
     @Override
     public Optional<String> differenceTo(WorkloadDefinition fitted) {
         return fitted instanceof BallastWorkload less && (less.keys < keys || less.valueBytes < valueBytes)
                 ? Optional.of("On an existing cluster, the ballast has at most " + GUEST_KEYS_MAX + " keys of "
-                        + GUEST_VALUE_BYTES_MAX + " bytes.") : Optional.empty();
+                        + GUEST_VALUE_BYTES_MAX + " bytes.")
+                : Optional.empty();
     }
 
     @Override

@@ -39,6 +39,7 @@ public final class DurableWrites implements Check {
 
     /** These levels order the writes, and let any read but a final one be stale. */
     private static final ConsistencyModel REAL_TIME = ConsistencyModel.STRONG_READ_COMMITTED;
+
     private static final ConsistencyModel SESSIONS = ConsistencyModel.STRONG_SESSION_READ_COMMITTED;
 
     @Override
@@ -48,13 +49,18 @@ public final class DurableWrites implements Check {
 
     @Override
     public boolean concerns(History history) {
-        return Guarantees.of(history).stated() && hasFinalReads(history) && !writes(history).isEmpty();
+        return Guarantees.of(history).stated()
+                && hasFinalReads(history)
+                && !writes(history).isEmpty();
     }
 
     /** Returns whether the history guarantees durable writes, and has no final reads to check that by. */
     public static boolean lacksFinalReads(History history) {
         Guarantees guarantees = Guarantees.of(history);
-        return guarantees.stated() && guarantees.durable() && !hasFinalReads(history) && !writes(history).isEmpty();
+        return guarantees.stated()
+                && guarantees.durable()
+                && !hasFinalReads(history)
+                && !writes(history).isEmpty();
     }
 
     private static boolean hasFinalReads(History history) {
@@ -63,8 +69,10 @@ public final class DurableWrites implements Check {
 
     @Override
     public CheckResult check(History history, Budget budget) {
-        Ruling ruling = new Ruling(NAME, "No acknowledged write is lost: the final reads show it or a value that can"
-                + " have come after it.", history);
+        Ruling ruling = new Ruling(
+                NAME,
+                "No acknowledged write is lost: the final reads show it or a value that can" + " have come after it.",
+                history);
         Guarantees guarantees = Guarantees.of(history);
         Map<String, List<Changes.Change>> writes = acknowledgedWrites(history);
         long judged = 0;
@@ -89,8 +97,8 @@ public final class DurableWrites implements Check {
     }
 
     /** Returns how many keys a final read covers. */
-    private static long judgeTransactions(Map<String, List<Changes.Change>> writes, History history, Ruling ruling,
-            Budget budget) {
+    private static long judgeTransactions(
+            Map<String, List<Changes.Change>> writes, History history, Ruling ruling, Budget budget) {
         ConsistencyModel level = Guarantees.of(history).isStrictlySerializable() ? REAL_TIME : SESSIONS;
         long judged = 0;
         for (List<Changes.Change> ofKey : writes.values()) {
@@ -103,7 +111,9 @@ public final class DurableWrites implements Check {
     /** Returns the writes of the keys that have an acknowledged one. */
     private static Map<String, List<Changes.Change>> acknowledgedWrites(History history) {
         Map<String, List<Changes.Change>> writes = writes(history);
-        writes.values().removeIf(ofKey -> ofKey.stream().noneMatch(write -> write.operation().ok()));
+        writes.values()
+                .removeIf(ofKey ->
+                        ofKey.stream().noneMatch(write -> write.operation().ok()));
         return writes;
     }
 
@@ -114,7 +124,8 @@ public final class DurableWrites implements Check {
         for (Changes.Change change : Changes.of(history)) {
             if (Stream.of(workloads.registers(), workloads.sets(), workloads.txns())
                     .anyMatch(workload -> workload.keys().contains(change.key()))) {
-                writes.computeIfAbsent(change.key(), absent -> new ArrayList<>()).add(change);
+                writes.computeIfAbsent(change.key(), absent -> new ArrayList<>())
+                        .add(change);
             }
         }
         Leases.of(history).keys().forEach(writes::remove); // a lease may take its keys away
@@ -123,7 +134,8 @@ public final class DurableWrites implements Check {
 
     /** Returns the levels to try in turn, so that a read which violates the first does not hide a lost write. */
     private static List<ConsistencyModel> levels(Guarantees guarantees) {
-        return guarantees.hasLinearizableReads() ? List.of(REAL_TIME)
+        return guarantees.hasLinearizableReads()
+                ? List.of(REAL_TIME)
                 : List.of(WeakReads.levelOfKey(guarantees.reads()), SESSIONS);
     }
 
@@ -131,22 +143,32 @@ public final class DurableWrites implements Check {
     private static AccessHistory ofTransactions(List<Changes.Change> writes, History history) {
         String key = writes.get(0).key();
         FinalValues finals = FinalValues.of(history);
-        Operation last = writes.stream().map(Changes.Change::operation).filter(Operation::ok)
-                .max(Comparator.comparingLong(Operation::completed)).orElseThrow();
+        Operation last = writes.stream()
+                .map(Changes.Change::operation)
+                .filter(Operation::ok)
+                .max(Comparator.comparingLong(Operation::completed))
+                .orElseThrow();
         List<RegisterAccess> accesses = new ArrayList<>();
         writes.forEach(write ->
                 accesses.add(new RegisterAccess(write.operation(), key, Condition.NONE, null, true, write.value())));
-        finals.of(key).stream().filter(shown -> shown.read().index() > last.completed() && (shown.value() == null
-                || writes.stream().anyMatch(write -> shown.value().equals(write.value())))).forEach(shown ->
-                accesses.add(new RegisterAccess(shown.read(), key, Condition.EQUAL, shown.value(), false, null)));
-        return new AccessHistory(history, accesses, access -> !access.writes(),
-                read -> finals.isDue(last, read.operation()));
+        finals.of(key).stream()
+                .filter(shown -> shown.read().index() > last.completed()
+                        && (shown.value() == null
+                                || writes.stream()
+                                        .anyMatch(write -> shown.value().equals(write.value()))))
+                .forEach(shown -> accesses.add(
+                        new RegisterAccess(shown.read(), key, Condition.EQUAL, shown.value(), false, null)));
+        return new AccessHistory(
+                history, accesses, access -> !access.writes(), read -> finals.isDue(last, read.operation()));
     }
 
     /** Returns whether a final read covers the key. */
     private static boolean judge(AccessHistory key, List<ConsistencyModel> levels, Ruling ruling, Budget budget) {
         Runnable report = null;
-        for (String value : key.finalReads().stream().map(RegisterAccess::expected).distinct().toList()) {
+        for (String value : key.finalReads().stream()
+                .map(RegisterAccess::expected)
+                .distinct()
+                .toList()) {
             AccessHistory ending = key.withFinalReads(read -> Objects.equals(read.expected(), value));
             Explanation explanation = explain(ending, levels, budget);
             if (explanation.cause() == Cause.NONE || explanation.cause() == Cause.RESPONSES) {

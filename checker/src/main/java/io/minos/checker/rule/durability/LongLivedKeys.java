@@ -28,7 +28,8 @@ public final class LongLivedKeys implements Check {
 
     @Override
     public CheckResult check(History history, Budget budget) {
-        Ruling ruling = new Ruling(name(), "Every node still holds the keys that earlier segments wrote, unchanged.", history);
+        Ruling ruling =
+                new Ruling(name(), "Every node still holds the keys that earlier segments wrote, unchanged.", history);
         Optional<SegmentEnd> end = SegmentEnd.of(history);
         List<Kv> kept = end.map(SegmentEnd::kept).orElse(List.of());
         Map<String, List<Kv>> seen = end.map(SegmentEnd::seen).orElse(Map.of());
@@ -52,18 +53,22 @@ public final class LongLivedKeys implements Check {
         for (Kv found : shown) {
             Kv written = expected.remove(found.key());
             if (written == null) {
-                ruling.anomaly("unexpected", node + " shows " + whole(found) + ", which it should not hold.", found.key());
+                ruling.anomaly(
+                        "unexpected", node + " shows " + whole(found) + ", which it should not hold.", found.key());
             } else if (!written.equals(found)) {
-                ruling.anomaly("changed", "An earlier segment wrote " + whole(written) + ", and " + node + " now shows "
-                        + whole(found) + ".", found.key());
+                ruling.anomaly(
+                        "changed",
+                        "An earlier segment wrote " + whole(written) + ", and " + node + " now shows " + whole(found)
+                                + ".",
+                        found.key());
             }
         }
-        expected.forEach((key, written) ->
-                ruling.anomaly("lost", "An earlier segment wrote " + written + ", and " + node + " no longer has it.", key));
+        expected.forEach((key, written) -> ruling.anomaly(
+                "lost", "An earlier segment wrote " + written + ", and " + node + " no longer has it.", key));
     }
 
     private static String whole(Kv kv) {
-        return kv.key() + "=" + kv.value() + " (mod " + kv.mod() + ", create " + kv.create() + ", version " + kv.version()
-                + (kv.lease() == 0 ? "" : ", lease " + kv.lease()) + ")";
+        return kv.key() + "=" + kv.value() + " (mod " + kv.mod() + ", create " + kv.create() + ", version "
+                + kv.version() + (kv.lease() == 0 ? "" : ", lease " + kv.lease()) + ")";
     }
 }

@@ -11,8 +11,14 @@ public final class AuthErrors {
     /** The errors that any request of a user can get. */
     public static final Set<String> OF_CALLER = Set.of(DENIED, NO_USER, OLD_REVISION, INVALID_TOKEN);
     /** The errors of the Auth service itself. */
-    public static final Set<String> OF_SERVICE = Set.of("login-failed", "user-exists", "user-not-found", "role-exists",
-            "role-not-found", "role-not-granted", "permission-not-granted");
+    public static final Set<String> OF_SERVICE = Set.of(
+            "login-failed",
+            "user-exists",
+            "user-not-found",
+            "role-exists",
+            "role-not-found",
+            "role-not-granted",
+            "permission-not-granted");
 
     private AuthErrors() {}
 

@@ -21,7 +21,9 @@ import java.util.stream.Stream;
 
 /** Jepsen's comments test: a read that has a write also has every write that had completed before that one began. */
 final class CommentOrder implements Promise {
-    private static final AnomalyKind REVERSED = new AnomalyKind("causal-reverse", "Causal reverse",
+    private static final AnomalyKind REVERSED = new AnomalyKind(
+            "causal-reverse",
+            "Causal reverse",
             "a read has a later write without an earlier one",
             "A read that has a write must have every write that completed before it began.");
 
@@ -29,6 +31,7 @@ final class CommentOrder implements Promise {
 
     /** The first write of each id that did not fail. */
     private final Map<Datum, Recorded> writes = new HashMap<>();
+
     private final List<Recorded> acknowledged = new ArrayList<>();
     private final List<Read> reads;
 
@@ -44,7 +47,9 @@ final class CommentOrder implements Promise {
     }
 
     private static List<Datum> ids(Datum response) {
-        return response.itemsOrNone().stream().map(id -> Datum.of(id.someText())).toList();
+        return response.itemsOrNone().stream()
+                .map(id -> Datum.of(id.someText()))
+                .toList();
     }
 
     @Override
@@ -60,17 +65,32 @@ final class CommentOrder implements Promise {
     }
 
     private void judge(Recorded read, Set<Datum> ids, Ruling ruling) {
-        Recorded missed = acknowledged.stream().filter(one -> !ids.contains(one.argument())).findFirst().orElse(null);
+        Recorded missed = acknowledged.stream()
+                .filter(one -> !ids.contains(one.argument()))
+                .findFirst()
+                .orElse(null);
         for (Datum id : ids) {
             Recorded write = writes.get(id);
             if (write == null || write.invoked() > read.returned()) {
-                ruling.anomaly("phantom", "#" + read.index() + " read " + id + ", which no operation had written.",
-                        id.toString(), List.of(read.index()), List.of());
+                ruling.anomaly(
+                        "phantom",
+                        "#" + read.index() + " read " + id + ", which no operation had written.",
+                        id.toString(),
+                        List.of(read.index()),
+                        List.of());
             } else if (missed != null && missed.returned() < write.invoked()) {
-                ruling.anomaly(new Anomaly(REVERSED, "#" + read.index() + " read " + id + " without "
-                        + missed.argument() + ", although #" + missed.index() + " had written " + missed.argument()
-                        + " before #" + write.index() + " began to write " + id + ".", read.key(),
-                        Stream.of(read, missed, write).map(Recorded::index).sorted().toList(), List.of())
+                ruling.anomaly(new Anomaly(
+                                REVERSED,
+                                "#" + read.index() + " read " + id + " without "
+                                        + missed.argument() + ", although #" + missed.index() + " had written "
+                                        + missed.argument()
+                                        + " before #" + write.index() + " began to write " + id + ".",
+                                read.key(),
+                                Stream.of(read, missed, write)
+                                        .map(Recorded::index)
+                                        .sorted()
+                                        .toList(),
+                                List.of())
                         .with(new Impossible(read.index(), null, null)));
                 return;
             }

@@ -39,7 +39,8 @@ final class CommittedOffsets {
 
     /** Returns -1 if nothing had been committed. */
     private long committedBefore(String key, long time) {
-        Map.Entry<Long, Long> last = commits.getOrDefault(key, Collections.emptyNavigableMap()).lowerEntry(time);
+        Map.Entry<Long, Long> last =
+                commits.getOrDefault(key, Collections.emptyNavigableMap()).lowerEntry(time);
         return last == null ? -1 : last.getValue();
     }
 
@@ -50,10 +51,15 @@ final class CommittedOffsets {
         // Where an empty log will start is not known: some number their messages from 1.
         long highest = next != null ? next.offset() : committed < 0 ? 1 : committed + 1;
         if (listed <= highest) return;
-        String fact = committed < 0 ? "nothing had been committed"
-                : "no offset above " + committed + " had been committed";
-        ruling.anomaly("uncommitted-offset", "#" + list.index() + " observed that the committed offset of " + key
-                + " is "
-                + listed + ", but " + fact + ".", key, List.of(list.index()), List.of());
+        String fact =
+                committed < 0 ? "nothing had been committed" : "no offset above " + committed + " had been committed";
+        ruling.anomaly(
+                "uncommitted-offset",
+                "#" + list.index() + " observed that the committed offset of " + key
+                        + " is "
+                        + listed + ", but " + fact + ".",
+                key,
+                List.of(list.index()),
+                List.of());
     }
 }

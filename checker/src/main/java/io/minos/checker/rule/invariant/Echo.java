@@ -26,7 +26,12 @@ final class Echo implements Promise {
             if (one.asked().equals(Datum.NIL)) {
                 ruling.doubt("the history does not record the request");
             } else if (!echoes(one)) {
-                ruling.anomaly("other", "#" + one.index() + " said " + one.asked() + " and was answered " + one.answered() + ".", null, List.of(one.index()), List.of());
+                ruling.anomaly(
+                        "other",
+                        "#" + one.index() + " said " + one.asked() + " and was answered " + one.answered() + ".",
+                        null,
+                        List.of(one.index()),
+                        List.of());
             }
         }
         ruling.proved();
@@ -37,7 +42,8 @@ final class Echo implements Promise {
     /** Maelstrom records the whole body of the response. */
     private static boolean echoes(Recorded operation) {
         if (operation.answered().equals(operation.asked())) return true;
-        return operation.answered() instanceof Datum.Fields body && body.field("echo").equals(operation.asked())
+        return operation.answered() instanceof Datum.Fields body
+                && body.field("echo").equals(operation.asked())
                 && (body.field("type").equals(Datum.NIL) || body.field("type").equals(Datum.of("echo_ok")));
     }
 }

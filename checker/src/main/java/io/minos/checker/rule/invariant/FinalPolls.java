@@ -27,10 +27,18 @@ final class FinalPolls {
      * @param rewound those that its consumer has been reading from the beginning since the last send
      * @param seek the operation that rewound them
      */
-    private record Poll(LogOperation operation, @Nullable Set<String> keys, Set<String> rewound, long seek,
+    private record Poll(
+            LogOperation operation,
+            @Nullable Set<String> keys,
+            Set<String> rewound,
+            long seek,
             Map<String, List<LogOperation.Entry>> byKey) {
         Poll(LogOperation operation, @Nullable Set<String> keys, Set<String> rewound, long seek) {
-            this(operation, keys, rewound, seek,
+            this(
+                    operation,
+                    keys,
+                    rewound,
+                    seek,
                     operation.polled().stream().collect(Collectors.groupingBy(LogOperation.Entry::key)));
         }
 
@@ -59,8 +67,13 @@ final class FinalPolls {
         this.logs = logs;
         this.hidesPolls = hidesPolls;
         this.ruling = ruling;
-        sharesLogs = hidesPolls || operations.stream().filter(LogOperation::subscribes)
-                .map(subscribe -> subscribe.recorded().process()).distinct().count() > 1;
+        sharesLogs = hidesPolls
+                || operations.stream()
+                                .filter(LogOperation::subscribes)
+                                .map(subscribe -> subscribe.recorded().process())
+                                .distinct()
+                                .count()
+                        > 1;
         long lastSend = lastSend(operations, Recorded::ok);
         // A seek marks the final polls only if the load is over.
         Predicate<LogOperation> isMark = one -> one.recorded().finalPhase()
@@ -78,8 +91,10 @@ final class FinalPolls {
             if (isMark.test(operation)) finalProcesses.add(process);
             if (operation.assigns() && recorded.ok()) {
                 assigned.put(process, operation.assigned());
-                Set<String> kept = new HashSet<>(operation.seeksToBeginning() && isMark.test(operation)
-                        ? operation.assigned() : rewound.getOrDefault(process, Set.of()));
+                Set<String> kept = new HashSet<>(
+                        operation.seeksToBeginning() && isMark.test(operation)
+                                ? operation.assigned()
+                                : rewound.getOrDefault(process, Set.of()));
                 kept.retainAll(operation.subscribes() ? Set.of() : operation.assigned());
                 rewound.put(process, kept);
                 if (operation.seeksToBeginning()) seeks.put(process, operation.index());
@@ -87,17 +102,24 @@ final class FinalPolls {
             if (operation.hidesPolls()) rewound.remove(process);
             boolean isFinal = recorded.invoked() > quiet && (!marked || finalProcesses.contains(process));
             if (!operation.polls() || !isFinal || !recorded.ok() || !operation.hasPollResults()) continue;
-            polls.add(operation.from().isEmpty()
-                    ? new Poll(operation, assigned.get(process), rewound.getOrDefault(process, Set.of()),
-                            seeks.getOrDefault(process, -1L))
-                    : new Poll(operation, operation.from().keySet(), Set.of(), -1));
+            polls.add(
+                    operation.from().isEmpty()
+                            ? new Poll(
+                                    operation,
+                                    assigned.get(process),
+                                    rewound.getOrDefault(process, Set.of()),
+                                    seeks.getOrDefault(process, -1L))
+                            : new Poll(operation, operation.from().keySet(), Set.of(), -1));
         }
         Collections.reverse(polls);
     }
 
     private static long lastSend(List<LogOperation> operations, Predicate<Recorded> outcome) {
-        return operations.stream().filter(send -> outcome.test(send.recorded()) && !send.sent().isEmpty())
-                .mapToLong(send -> send.recorded().returned()).max().orElse(Long.MIN_VALUE);
+        return operations.stream()
+                .filter(send -> outcome.test(send.recorded()) && !send.sent().isEmpty())
+                .mapToLong(send -> send.recorded().returned())
+                .max()
+                .orElse(Long.MIN_VALUE);
     }
 
     /**
@@ -105,18 +127,20 @@ final class FinalPolls {
      * together.
      */
     void judge(List<String> nodes) {
-        Map<String, List<Poll>> byNode = polls.stream().collect(
-                Collectors.groupingBy(poll -> String.valueOf(poll.operation().recorded().node()), TreeMap::new,
-                        Collectors.toList()));
+        Map<String, List<Poll>> byNode = polls.stream()
+                .collect(Collectors.groupingBy(
+                        poll -> String.valueOf(poll.operation().recorded().node()), TreeMap::new, Collectors.toList()));
         FinalReadSelection.unread(nodes, byNode.keySet()).forEach(ruling::doubt);
-        boolean fromBeginning = polls.stream().allMatch(poll -> poll.operation().recorded().finalPhase()
-                && !poll.operation().from().isEmpty());
+        boolean fromBeginning = polls.stream()
+                .allMatch(poll -> poll.operation().recorded().finalPhase()
+                        && !poll.operation().from().isEmpty());
         if (!nodes.isEmpty() && !polls.isEmpty() && fromBeginning) byNode.forEach(this::judgeNode);
         else logs.forEach(this::judgeLog);
     }
 
     private void judgeLog(String key, MessageLog log) {
-        List<Poll> rewound = polls.stream().filter(poll -> poll.rewound().contains(key)).toList();
+        List<Poll> rewound =
+                polls.stream().filter(poll -> poll.rewound().contains(key)).toList();
         if (!rewound.isEmpty() && rewound.get(0).returnedNothingOf(key)) {
             judgeRewound(key, log, rewound);
         } else if (!marked && !log.unseen().isEmpty() && sharesLogs) {
@@ -131,11 +155,21 @@ final class FinalPolls {
     private void judgeRewound(String key, MessageLog log, List<Poll> rewound) {
         Set<String> seen = messages(rewound, key);
         // Without hidden polls, the log itself reports the messages that every consumer skipped.
-        judgeMissing(key, log.committed().stream().filter(send -> !seen.contains(send.message())
-                && (hidesPolls || !log.isSkippedByAll(send))).toList(), rewound, "");
+        judgeMissing(
+                key,
+                log.committed().stream()
+                        .filter(send -> !seen.contains(send.message()) && (hidesPolls || !log.isSkippedByAll(send)))
+                        .toList(),
+                rewound,
+                "");
         Poll last = rewound.get(0);
         int behind = seen.size()
-                - messages(rewound.stream().filter(poll -> poll.seek() == last.seek()).toList(), key).size();
+                - messages(
+                                rewound.stream()
+                                        .filter(poll -> poll.seek() == last.seek())
+                                        .toList(),
+                                key)
+                        .size();
         if (behind > 0) {
             ruling.doubt("the last final poll, #" + last.operation().index() + ", may have lagged: its consumer lacks "
                     + Quantity.of(behind, "message") + " of log " + key + " that other final polls returned");
@@ -143,15 +177,18 @@ final class FinalPolls {
     }
 
     private static Set<String> messages(List<Poll> polls, String key) {
-        return polls.stream().flatMap(poll -> poll.byKey().getOrDefault(key, List.of()).stream())
-                .map(LogOperation.Entry::message).collect(Collectors.toSet());
+        return polls.stream()
+                .flatMap(poll -> poll.byKey().getOrDefault(key, List.of()).stream())
+                .map(LogOperation.Entry::message)
+                .collect(Collectors.toSet());
     }
 
     private void judgeNode(String node, List<Poll> ofNode) {
         logs.forEach((key, log) -> {
             Set<String> messages = messages(ofNode, key);
             List<MessageLog.Sent> missing = log.committed().stream()
-                    .filter(send -> send.operation().ok() && !messages.contains(send.message())).toList();
+                    .filter(send -> send.operation().ok() && !messages.contains(send.message()))
+                    .toList();
             judgeMissing(key, missing, ofNode, " of " + node);
         });
     }
@@ -174,17 +211,25 @@ final class FinalPolls {
         for (MessageLog.Sent send : missing) {
             // An indeterminate poll has no known end, but the load is over when marked polls begin.
             boolean isPartOfLoad = marked && send.committedAt() == Recorded.NEVER;
-            if (!isPartOfLoad && send.committedAt() > ofKey.get(0).operation().recorded().invoked()) {
+            if (!isPartOfLoad
+                    && send.committedAt() > ofKey.get(0).operation().recorded().invoked()) {
                 ruling.doubt(logs.get(key).describe(send) + ", but perhaps only after the final polls");
                 continue;
             }
             long offset = send.offset() == null ? Long.MAX_VALUE : send.offset();
             Poll due = ofKey.stream()
                     .filter(poll -> poll.operation().from().getOrDefault(key, Long.MIN_VALUE) <= offset)
-                    .findFirst().orElse(ofKey.get(0));
+                    .findFirst()
+                    .orElse(ofKey.get(0));
             String summary = logs.get(key).describe(send) + ", and the final polls" + whose
-                    + " reached the end of that log without it (#" + due.operation().index() + ").";
-            ruling.anomaly("lost", summary, key, List.of(send.operation().index(), due.operation().index()), List.of());
+                    + " reached the end of that log without it (#"
+                    + due.operation().index() + ").";
+            ruling.anomaly(
+                    "lost",
+                    summary,
+                    key,
+                    List.of(send.operation().index(), due.operation().index()),
+                    List.of());
         }
     }
 }

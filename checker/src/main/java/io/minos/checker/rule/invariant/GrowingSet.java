@@ -58,9 +58,14 @@ final class GrowingSet implements Promise {
     }
 
     private @Nullable Read told(Recorded operation) {
-        if (operation.f().equals("read")) return operation.ok() ? new Read(operation, operation.answered().itemsOrNone()) : null;
+        if (operation.f().equals("read")) {
+            return operation.ok() ? new Read(operation, operation.answered().itemsOrNone()) : null;
+        }
         if (!operation.f().equals("broadcast")) Words.only(operation, "add");
-        if (!operation.failed()) elements.computeIfAbsent(operation.argument(), absent -> new Element(operation)).shownBy(operation);
+        if (!operation.failed()) {
+            elements.computeIfAbsent(operation.argument(), absent -> new Element(operation))
+                    .shownBy(operation);
+        }
         return null;
     }
 
@@ -70,21 +75,27 @@ final class GrowingSet implements Promise {
         FinalReadSelection finals = FinalReadSelection.of(recording, everyProcess);
         finals.missing().forEach(ruling::doubt);
         Set<Datum> lost = new HashSet<>();
-        for (Recorded read : finals.reads().isEmpty() ? lastInPlaceOfFinal() : finals.reads()) findLost(read, lost, ruling);
+        for (Recorded read : finals.reads().isEmpty() ? lastInPlaceOfFinal() : finals.reads()) {
+            findLost(read, lost, ruling);
+        }
         findDisagreement(finals.reads(), ruling);
-        long stable = elements.values().stream().filter(element -> element.lastReads > 0).count();
+        long stable = elements.values().stream()
+                .filter(element -> element.lastReads > 0)
+                .count();
         ruling.proved();
         ruling.fact("elements", elements.size());
         ruling.fact("lost", (long) lost.size());
         if (stable > 0 && reads.get(0).operation().returnedNanos() > 0) delays(ruling);
         if (stable == 0 && !reads.isEmpty()) ruling.doubt("no read saw what was added");
-        return Quantity.of(stable, "element") + ", none lost in " + Quantity.of(finals.reads().size(), "final read") + " of " + reads.size();
+        return Quantity.of(stable, "element") + ", none lost in "
+                + Quantity.of(finals.reads().size(), "final read") + " of " + reads.size();
     }
 
     /** An indeterminate addition may have landed between two final reads, or may never reach the first node. */
     private static void findDisagreement(List<Recorded> finalReads, Ruling ruling) {
         Map<Set<Datum>, Long> firstReads = new LinkedHashMap<>();
-        finalReads.forEach(read -> firstReads.putIfAbsent(new HashSet<>(read.answered().itemsOrNone()), read.index()));
+        finalReads.forEach(
+                read -> firstReads.putIfAbsent(new HashSet<>(read.answered().itemsOrNone()), read.index()));
         List<Long> differing = List.copyOf(firstReads.values());
         if (differing.size() > 1) {
             ruling.doubt("the final reads disagree: #" + differing.get(0) + " and #" + differing.get(1)
@@ -100,20 +111,33 @@ final class GrowingSet implements Promise {
 
     private void findLost(Recorded read, Set<Datum> lost, Ruling ruling) {
         Set<Datum> present = new HashSet<>(read.answered().itemsOrNone());
-        String reader = read.node() != null ? "the final read of " + read.node()
+        String reader = read.node() != null
+                ? "the final read of " + read.node()
                 : everyProcess || read.finalPhase() ? "the final read of process " + read.process() : "the last read";
         elements.forEach((name, element) -> {
             Recorded knownBy = element.knownBy;
-            if (knownBy == null || knownBy.returned() > read.invoked() || present.contains(name) || !lost.add(name)) return;
+            if (knownBy == null || knownBy.returned() > read.invoked() || present.contains(name) || !lost.add(name)) {
+                return;
+            }
             String shown = knownBy == element.add ? "" : "#" + knownBy.index() + " saw it, ";
-            ruling.anomaly("lost", "#" + element.add.index() + " added " + name + ", " + shown + "and " + reader + ", #" + read.index() + ", does not have it.",
-                    name.toString(), List.of(element.add.index(), knownBy.index(), read.index()), List.of());
+            ruling.anomaly(
+                    "lost",
+                    "#" + element.add.index() + " added " + name + ", " + shown + "and " + reader + ", #" + read.index()
+                            + ", does not have it.",
+                    name.toString(),
+                    List.of(element.add.index(), knownBy.index(), read.index()),
+                    List.of());
         });
     }
 
     /** From when an element was known to the begin of the last read that did not have it: how long somebody could miss it. */
     private void delays(Ruling ruling) {
-        long[] millis = elements.values().stream().filter(element -> element.lastReads > 0).mapToLong(this::delayNanos).map(nanos -> nanos / MILLI).sorted().toArray();
+        long[] millis = elements.values().stream()
+                .filter(element -> element.lastReads > 0)
+                .mapToLong(this::delayNanos)
+                .map(nanos -> nanos / MILLI)
+                .sorted()
+                .toArray();
         ruling.fact("medianUntilInEveryReadMillis", millis[millis.length / 2]);
         ruling.fact("maxUntilInEveryReadMillis", millis[millis.length - 1]);
     }
@@ -129,12 +153,26 @@ final class GrowingSet implements Promise {
         for (Datum name : reads.get(place).elements()) {
             Element element = elements.get(name);
             if (!once.add(name)) {
-                ruling.anomaly("duplicate", "#" + read.index() + " read " + name + " twice.", name.toString(), List.of(read.index()), List.of());
+                ruling.anomaly(
+                        "duplicate",
+                        "#" + read.index() + " read " + name + " twice.",
+                        name.toString(),
+                        List.of(read.index()),
+                        List.of());
             } else if (element == null) {
-                ruling.anomaly("phantom", "#" + read.index() + " read " + name + ", which no operation added.", name.toString(), List.of(read.index()), List.of());
+                ruling.anomaly(
+                        "phantom",
+                        "#" + read.index() + " read " + name + ", which no operation added.",
+                        name.toString(),
+                        List.of(read.index()),
+                        List.of());
             } else if (element.add.invoked() > read.returned()) {
-                ruling.anomaly("future-read", "#" + read.index() + " read " + name + " before #" + element.add.index() + " asked to add it.", name.toString(),
-                        List.of(read.index(), element.add.index()), List.of());
+                ruling.anomaly(
+                        "future-read",
+                        "#" + read.index() + " read " + name + " before #" + element.add.index() + " asked to add it.",
+                        name.toString(),
+                        List.of(read.index(), element.add.index()),
+                        List.of());
             } else {
                 if (element.lastReads == place) element.lastReads++;
                 element.shownBy(read);

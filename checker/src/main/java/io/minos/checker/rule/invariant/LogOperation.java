@@ -20,8 +20,13 @@ import org.jspecify.annotations.Nullable;
  * @param offsets those that a {@code commit} commits, or that an {@code assign} found committed
  * @param rebalanced the logs that the consumer's group took from it or gave to it during the operation
  */
-record LogOperation(Recorded recorded, List<Entry> sent, List<List<Entry>> batches, Map<String, Long> from,
-        Map<String, Long> offsets, Set<String> rebalanced) {
+record LogOperation(
+        Recorded recorded,
+        List<Entry> sent,
+        List<List<Entry>> batches,
+        Map<String, Long> from,
+        Map<String, Long> offsets,
+        Set<String> rebalanced) {
     /** A message of one log; a send without a response has no offset. */
     record Entry(String key, String message, @Nullable Long offset) {}
 
@@ -66,7 +71,8 @@ record LogOperation(Recorded recorded, List<Entry> sent, List<List<Entry>> batch
             String f = part.isEmpty() ? "" : part.get(0).toString();
             if (f.equals("send") && part.size() == 3) {
                 Datum value = part.get(2);
-                boolean placed = value instanceof Datum.Items pair && pair.items().size() == 2;
+                boolean placed =
+                        value instanceof Datum.Items pair && pair.items().size() == 2;
                 sent.add(entry(part.get(1).toString(), placed ? value : Datum.of(Datum.NIL, value)));
             } else if (f.equals("poll")) {
                 List<Entry> polled = new ArrayList<>();
@@ -74,19 +80,21 @@ record LogOperation(Recorded recorded, List<Entry> sent, List<List<Entry>> batch
                 if (!operation.ok() && part.size() > 1) addPlaced(part.get(1), polled);
                 batches.add(polled);
             } else {
-                throw new IllegalArgumentException(part
-                        + " is not part of an operation on logs: it is [send key value] or [poll]");
+                throw new IllegalArgumentException(
+                        part + " is not part of an operation on logs: it is [send key value] or [poll]");
             }
         }
         List<List<Datum>> request = Accesses.micros(operation.asked());
-        boolean namesOffsets = !batches.isEmpty() && request.size() == 1 && request.get(0).size() == 2;
+        boolean namesOffsets =
+                !batches.isEmpty() && request.size() == 1 && request.get(0).size() == 2;
         Map<String, Long> from = namesOffsets ? offsets(request.get(0).get(1)) : Map.of();
         return new LogOperation(operation, sent, batches, from, Map.of(), rebalanced(operation));
     }
 
     private static Set<String> rebalanced(Recorded operation) {
         return annotation(operation, "rebalance-log").itemsOrNone().stream()
-                .flatMap(event -> event.field("keys").itemsOrNone().stream()).map(Datum::toString)
+                .flatMap(event -> event.field("keys").itemsOrNone().stream())
+                .map(Datum::toString)
                 .collect(Collectors.toSet());
     }
 
@@ -99,8 +107,12 @@ record LogOperation(Recorded recorded, List<Entry> sent, List<List<Entry>> batch
         if (!(logs instanceof Datum.Fields byKey)) return;
         byKey.fields().forEach((key, messages) -> {
             if (!(messages instanceof Datum.Items pairs)) return;
-            pairs.items().stream().filter(pair -> pair instanceof Datum.Items both && both.items().size() == 2)
-                    .map(pair -> entry(key, pair)).filter(entry -> entry.offset() != null).forEach(into::add);
+            pairs.items().stream()
+                    .filter(pair ->
+                            pair instanceof Datum.Items both && both.items().size() == 2)
+                    .map(pair -> entry(key, pair))
+                    .filter(entry -> entry.offset() != null)
+                    .forEach(into::add);
         });
     }
 
@@ -118,8 +130,10 @@ record LogOperation(Recorded recorded, List<Entry> sent, List<List<Entry>> batch
 
     private static Entry entry(String key, Datum offsetAndMessage) {
         List<Datum> pair = offsetAndMessage.items(2);
-        return new Entry(key, pair.get(1).toString(), pair.get(0).equals(Datum.NIL) ? null
-                : (Long) pair.get(0).number(0));
+        return new Entry(
+                key,
+                pair.get(1).toString(),
+                pair.get(0).equals(Datum.NIL) ? null : (Long) pair.get(0).number(0));
     }
 
     boolean polls() {
@@ -127,7 +141,9 @@ record LogOperation(Recorded recorded, List<Entry> sent, List<List<Entry>> batch
     }
 
     List<Entry> polled() {
-        return batches.size() == 1 ? batches.get(0) : batches.stream().flatMap(List::stream).toList();
+        return batches.size() == 1
+                ? batches.get(0)
+                : batches.stream().flatMap(List::stream).toList();
     }
 
     /** Returns whether its consumer may have moved past messages that the history does not show. */
@@ -137,8 +153,10 @@ record LogOperation(Recorded recorded, List<Entry> sent, List<List<Entry>> batch
 
     /** Returns whether each poll has a result. Maelstrom records none for a consumer that has no log to poll. */
     boolean hasPollResults() {
-        return recorded.answered() instanceof Datum.Items && Accesses.micros(recorded.answered()).stream()
-                .filter(Accesses::isMicroRead).allMatch(poll -> poll.size() > 1 && !poll.get(1).equals(Datum.NIL));
+        return recorded.answered() instanceof Datum.Items
+                && Accesses.micros(recorded.answered()).stream()
+                        .filter(Accesses::isMicroRead)
+                        .allMatch(poll -> poll.size() > 1 && !poll.get(1).equals(Datum.NIL));
     }
 
     long index() {
@@ -155,12 +173,14 @@ record LogOperation(Recorded recorded, List<Entry> sent, List<List<Entry>> batch
     }
 
     boolean seeksToBeginning() {
-        return recorded.f().equals("assign") && annotation(recorded, "seek-to-beginning?").equals(Datum.of("true"));
+        return recorded.f().equals("assign")
+                && annotation(recorded, "seek-to-beginning?").equals(Datum.of("true"));
     }
 
     /** Returns the keys of an assign or a subscribe. */
     Set<String> assigned() {
         return recorded.argument() instanceof Datum.Items keys
-                ? keys.items().stream().map(Datum::toString).collect(Collectors.toSet()) : Set.of();
+                ? keys.items().stream().map(Datum::toString).collect(Collectors.toSet())
+                : Set.of();
     }
 }

@@ -21,15 +21,19 @@ import java.util.stream.Collectors;
  * Kafka lets the sends of transactions interleave.
  */
 final class LogTransactions {
-    private static final AnomalyKind PRECOMMITTED = new AnomalyKind("precommitted-read", "Read of an uncommitted send",
+    private static final AnomalyKind PRECOMMITTED = new AnomalyKind(
+            "precommitted-read",
+            "Read of an uncommitted send",
             "a transaction polls a message that it has sent itself",
             "A message must be invisible to all consumers until its transaction commits.");
 
     private LogTransactions() {}
 
     static void judge(List<LogOperation> operations, Ruling ruling) {
-        if (operations.stream().allMatch(one -> one.sent().isEmpty() || one.polled().isEmpty())) return;
-        Map<String, Long> sends = operations.stream().filter(one -> !one.recorded().failed())
+        if (operations.stream()
+                .allMatch(one -> one.sent().isEmpty() || one.polled().isEmpty())) return;
+        Map<String, Long> sends = operations.stream()
+                .filter(one -> !one.recorded().failed())
                 .flatMap(one -> one.sent().stream())
                 .collect(Collectors.groupingBy(LogTransactions::name, Collectors.counting()));
         var numbers = new Numbering();
@@ -39,15 +43,25 @@ final class LogTransactions {
             Recorded one = operation.recorded();
             // A poll counts whatever becomes of its transaction, so one that aborts is taken for a read-only one.
             boolean counts = one.ok() || one.failed() || !operation.polled().isEmpty();
-            txns.begin(one.index(), numbers.ofProcess(one.process()), one.invoked(), one.returned(),
-                    counts ? Txns.Outcome.OK : Txns.Outcome.INFO, 0);
-            List<String> own = one.failed() ? List.of()
+            txns.begin(
+                    one.index(),
+                    numbers.ofProcess(one.process()),
+                    one.invoked(),
+                    one.returned(),
+                    counts ? Txns.Outcome.OK : Txns.Outcome.INFO,
+                    0);
+            List<String> own = one.failed()
+                    ? List.of()
                     : operation.sent().stream().map(LogTransactions::name).toList();
             for (LogOperation.Entry entry : operation.polled()) {
                 if (sends.getOrDefault(name(entry), 0L) != 1) continue;
                 if (own.contains(name(entry))) {
-                    ruling.anomaly(new Anomaly(PRECOMMITTED, "#" + one.index() + " polled its own " + name(entry)
-                            + " before it committed.", entry.key(), List.of(one.index()), List.of()));
+                    ruling.anomaly(new Anomaly(
+                            PRECOMMITTED,
+                            "#" + one.index() + " polled its own " + name(entry) + " before it committed.",
+                            entry.key(),
+                            List.of(one.index()),
+                            List.of()));
                 } else {
                     txns.read(numbers.ofKey(name(entry)), sent, 0);
                 }

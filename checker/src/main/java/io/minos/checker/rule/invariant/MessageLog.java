@@ -19,7 +19,8 @@ final class MessageLog {
      *     transaction was polled
      * @param committedAt the place in the history from which that is known
      */
-    record Sent(Recorded operation, String message, @Nullable Long offset, boolean committed, long committedAt) {}
+    record Sent(
+            Recorded operation, String message, @Nullable Long offset, boolean committed, long committedAt) {}
 
     /** @param operation the first that told of it */
     record Placed(String message, long offset, long operation) {}
@@ -33,6 +34,7 @@ final class MessageLog {
     private final Map<String, Recorded> polled = new LinkedHashMap<>();
     /** The messages of the polls that did not fail. */
     private final Set<String> consumed = new HashSet<>();
+
     private long polledTo = -1;
     private long polledToBy;
 
@@ -43,8 +45,12 @@ final class MessageLog {
     void sent(Sent send, Ruling ruling) {
         Sent before = sent.get(send.message());
         if (before != null && !before.operation().failed() && !send.operation().failed()) sentAgain.add(send.message());
-        if (before == null || before.operation().failed() || send.committed() && !before.committed()) sent.put(send.message(), send);
-        if (send.offset() != null && send.committed()) place(send.operation().index(), send.offset(), send.message(), ruling);
+        if (before == null || before.operation().failed() || send.committed() && !before.committed()) {
+            sent.put(send.message(), send);
+        }
+        if (send.offset() != null && send.committed()) {
+            place(send.operation().index(), send.offset(), send.message(), ruling);
+        }
     }
 
     /** A poll returns only committed messages, whatever becomes of its own transaction. */
@@ -62,23 +68,35 @@ final class MessageLog {
         Placed now = new Placed(message, offset, operation);
         Placed before = placed.putIfAbsent(offset, now);
         if (before != null && !before.message().equals(message)) {
-            tell(ruling, "inconsistent-offsets", "#" + before.operation() + " observed that offset " + offset + " of " + key + " has " + before.message()
-                    + ", and #" + operation + " that it has " + message + ".", before.operation(), operation);
+            tell(
+                    ruling,
+                    "inconsistent-offsets",
+                    "#" + before.operation() + " observed that offset " + offset + " of " + key + " has "
+                            + before.message() + ", and #" + operation + " that it has " + message + ".",
+                    before.operation(),
+                    operation);
         }
         Placed other = places.putIfAbsent(message, now);
         if (other != null && other.offset() != offset) {
-            tell(ruling, "duplicate", message + " is in " + key + " twice, at offsets " + other.offset() + " and " + offset + ".", other.operation(), operation);
+            tell(
+                    ruling,
+                    "duplicate",
+                    message + " is in " + key + " twice, at offsets " + other.offset() + " and " + offset + ".",
+                    other.operation(),
+                    operation);
         }
     }
 
     /** The first message after this offset that certainly is there; null: none is. */
-    @Nullable Placed after(long offset) {
+    @Nullable
+    Placed after(long offset) {
         Map.Entry<Long, Placed> next = placed.higherEntry(offset);
         return next == null ? null : next.getValue();
     }
 
     /** Returns where a poll found the message of a send that got no offset; null if that is not known. */
-    @Nullable Long offsetOf(String message) {
+    @Nullable
+    Long offsetOf(String message) {
         Placed place = sentAgain.contains(message) ? null : places.get(message);
         return place == null ? null : (Long) place.offset();
     }
@@ -95,7 +113,9 @@ final class MessageLog {
 
     /** Those of them that no poll returned, and none passed over. */
     List<Sent> unseen() {
-        return committed().stream().filter(send -> !consumed.contains(send.message()) && !passedOver(send)).toList();
+        return committed().stream()
+                .filter(send -> !consumed.contains(send.message()) && !passedOver(send))
+                .toList();
     }
 
     boolean isSkippedByAll(Sent send) {
@@ -114,9 +134,19 @@ final class MessageLog {
             if (send == null) {
                 tell(ruling, "phantom", polls + ", which no operation sent.", reader.index(), reader.index());
             } else if (send.operation().failed()) {
-                tell(ruling, "aborted-read", polls + ", though #" + send.operation().index() + " failed to send it.", send.operation().index(), reader.index());
+                tell(
+                        ruling,
+                        "aborted-read",
+                        polls + ", though #" + send.operation().index() + " failed to send it.",
+                        send.operation().index(),
+                        reader.index());
             } else if (send.operation().invoked() > reader.returned()) {
-                tell(ruling, "future-read", polls + " before #" + send.operation().index() + " sent it.", send.operation().index(), reader.index());
+                tell(
+                        ruling,
+                        "future-read",
+                        polls + " before #" + send.operation().index() + " sent it.",
+                        send.operation().index(),
+                        reader.index());
             }
         });
         for (Sent send : committed()) {
@@ -126,16 +156,23 @@ final class MessageLog {
             if (hidesPolls) {
                 ruling.doubt(missed + ", unless one without a recorded result did");
             } else {
-                tell(ruling, "lost", missed + ", though #" + polledToBy + " got as far as " + polledTo + ".",
-                        send.operation().index(), polledToBy);
+                tell(
+                        ruling,
+                        "lost",
+                        missed + ", though #" + polledToBy + " got as far as " + polledTo + ".",
+                        send.operation().index(),
+                        polledToBy);
             }
         }
     }
 
     /** {@code #4 sent 7 to k at offset 2}. */
     String describe(Sent send) {
-        return "#" + send.operation().index() + " sent " + send.message() + " to " + key + (send.offset() == null ? "" : " at offset " + send.offset())
-                + (send.operation().ok() ? "" : " in a transaction that has committed, since one of its messages was polled");
+        return "#" + send.operation().index() + " sent " + send.message() + " to " + key
+                + (send.offset() == null ? "" : " at offset " + send.offset())
+                + (send.operation().ok()
+                        ? ""
+                        : " in a transaction that has committed, since one of its messages was polled");
     }
 
     long messages() {

@@ -33,30 +33,49 @@ final class MessageLogs implements Promise {
         new FinalPolls(operations, logs, hidesPolls, ruling).judge(nodes);
         ruling.noAnomalyFound();
         long messages = logs.values().stream().mapToLong(MessageLog::messages).sum();
-        if (operations.stream().allMatch(operation -> !operation.recorded().ok() || operation.polled().isEmpty())) {
+        if (operations.stream()
+                .allMatch(operation ->
+                        !operation.recorded().ok() || operation.polled().isEmpty())) {
             ruling.doubt("nothing was polled");
         }
-        return Quantity.of(messages, "message") + " in " + Quantity.of(logs.size(), "log") + ", none lost, duplicated or out of order";
+        return Quantity.of(messages, "message") + " in " + Quantity.of(logs.size(), "log")
+                + ", none lost, duplicated or out of order";
     }
 
     private Map<String, MessageLog> logs(Ruling ruling) {
         Map<List<String>, Long> polledAt = new HashMap<>();
         for (LogOperation poll : operations) {
-            poll.polled().forEach(entry -> polledAt.merge(identity(entry), poll.recorded().returned(), Math::min));
+            poll.polled()
+                    .forEach(entry ->
+                            polledAt.merge(identity(entry), poll.recorded().returned(), Math::min));
         }
         Map<String, MessageLog> logs = new TreeMap<>();
         for (LogOperation operation : operations) {
             Recorded recorded = operation.recorded();
             // A transaction is atomic: if one of its messages was polled, all of them were committed.
-            Optional<Long> committedAt = recorded.ok() ? Optional.of(recorded.returned())
-                    : recorded.failed() ? Optional.empty() : operation.sent().stream().map(MessageLogs::identity)
-                            .map(polledAt::get).filter(Objects::nonNull).min(Long::compare);
+            Optional<Long> committedAt = recorded.ok()
+                    ? Optional.of(recorded.returned())
+                    : recorded.failed()
+                            ? Optional.empty()
+                            : operation.sent().stream()
+                                    .map(MessageLogs::identity)
+                                    .map(polledAt::get)
+                                    .filter(Objects::nonNull)
+                                    .min(Long::compare);
             for (LogOperation.Entry entry : operation.sent()) {
-                logs.computeIfAbsent(entry.key(), MessageLog::new).sent(new MessageLog.Sent(recorded, entry.message(),
-                        entry.offset(), committedAt.isPresent(), committedAt.orElse(Recorded.NEVER)), ruling);
+                logs.computeIfAbsent(entry.key(), MessageLog::new)
+                        .sent(
+                                new MessageLog.Sent(
+                                        recorded,
+                                        entry.message(),
+                                        entry.offset(),
+                                        committedAt.isPresent(),
+                                        committedAt.orElse(Recorded.NEVER)),
+                                ruling);
             }
             for (LogOperation.Entry entry : operation.polled()) {
-                logs.computeIfAbsent(entry.key(), MessageLog::new).polled(recorded, Objects.requireNonNull(entry.offset()), entry.message(), ruling);
+                logs.computeIfAbsent(entry.key(), MessageLog::new)
+                        .polled(recorded, Objects.requireNonNull(entry.offset()), entry.message(), ruling);
             }
         }
         return logs;

@@ -20,7 +20,12 @@ import org.jspecify.annotations.Nullable;
  * @param words its operations, one a line: {@code transfer {from, to, amount}}
  * @param maker takes what was told of one object
  */
-public record NamedCheck(String name, String description, String promise, List<String> words, BiFunction<Recording, Terms, Promise> maker) {
+public record NamedCheck(
+        String name,
+        String description,
+        String promise,
+        List<String> words,
+        BiFunction<Recording, Terms, Promise> maker) {
     public NamedCheck {
         words = List.copyOf(words);
     }
@@ -41,17 +46,29 @@ public record NamedCheck(String name, String description, String promise, List<S
      * @throws io.minos.checker.history.HarnessFailure one line with the place of an operation that is none of {@link #words}
      */
     public Check of(Recording recording, Terms terms) {
-        return new Told(name, promise, recording.objects().stream().map(object -> maker.apply(object, terms)).toList());
+        return new Told(
+                name,
+                promise,
+                recording.objects().stream()
+                        .map(object -> maker.apply(object, terms))
+                        .toList());
     }
 
     private record Told(String name, String promise, List<Promise> objects) implements Check {
         @Override
         public CheckResult check(History history, Budget budget) {
             Ruling ruling = new Ruling(name, promise, history);
-            List<String> judged = objects.stream().map(object -> object.judge(ruling)).toList();
-            if (judged.isEmpty()) ruling.doubt("no response shows anything of the state, so there was nothing to check");
-            else if (objects.stream().allMatch(Promise::isVacuous)) ruling.doubt("no read shows a write");
-            return ruling.result(judged.size() == 1 ? judged.get(0) : Quantity.of(judged.size(), "object") + ", each without a violation");
+            List<String> judged =
+                    objects.stream().map(object -> object.judge(ruling)).toList();
+            if (judged.isEmpty()) {
+                ruling.doubt("no response shows anything of the state, so there was nothing to check");
+            } else if (objects.stream().allMatch(Promise::isVacuous)) {
+                ruling.doubt("no read shows a write");
+            }
+            return ruling.result(
+                    judged.size() == 1
+                            ? judged.get(0)
+                            : Quantity.of(judged.size(), "object") + ", each without a violation");
         }
     }
 }

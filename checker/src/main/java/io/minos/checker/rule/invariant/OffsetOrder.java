@@ -62,8 +62,11 @@ final class OffsetOrder {
         client.polls.keySet().retainAll(client.assigned);
         client.subscribes = operation.subscribes();
         if (!operation.seeksToBeginning()) return;
-        var beginning = new Position(Long.MIN_VALUE, operation.index(),
-                () -> "after #" + operation.index() + " had rewound it to the beginning", true);
+        var beginning = new Position(
+                Long.MIN_VALUE,
+                operation.index(),
+                () -> "after #" + operation.index() + " had rewound it to the beginning",
+                true);
         client.assigned.forEach(key -> client.polls.put(key, beginning));
     }
 
@@ -83,17 +86,28 @@ final class OffsetOrder {
     }
 
     private static Position after(LogOperation operation, long offset) {
-        return new Position(offset, operation.index(),
-                () -> "after process " + operation.recorded().process() + " had been at " + offset, true);
+        return new Position(
+                offset,
+                operation.index(),
+                () -> "after process " + operation.recorded().process() + " had been at " + offset,
+                true);
     }
 
     private void judgePolls(LogOperation operation, Client client) {
         Map<String, Position> positions = client.polls;
         // An indeterminate transaction lacks the results of its last polls, but any other may lack those of its first.
-        boolean mayHaveMoved = client.subscribes || (operation.hidesPolls() && operation.recorded().ok());
+        boolean mayHaveMoved = client.subscribes
+                || (operation.hidesPolls() && operation.recorded().ok());
         if (mayHaveMoved || !operation.from().isEmpty()) positions.clear();
-        operation.from().forEach((key, from) -> positions.put(key, new Position(from - 1, operation.index(),
-                () -> "when it asked for the messages from offset " + from, true)));
+        operation
+                .from()
+                .forEach((key, from) -> positions.put(
+                        key,
+                        new Position(
+                                from - 1,
+                                operation.index(),
+                                () -> "when it asked for the messages from offset " + from,
+                                true)));
         Map<String, Position> afterAbort = new HashMap<>();
         for (List<LogOperation.Entry> batch : operation.batches()) {
             positions.keySet().removeAll(operation.rebalanced());
@@ -104,7 +118,10 @@ final class OffsetOrder {
                 if (before != null) {
                     judgeStep(operation, entry, before);
                 } else if (!operation.from().isEmpty()) {
-                    anomaly("unrequested-key", polled(operation, entry) + ", but did not ask for that key.", entry,
+                    anomaly(
+                            "unrequested-key",
+                            polled(operation, entry) + ", but did not ask for that key.",
+                            entry,
                             operation.index());
                 }
             }
@@ -112,22 +129,31 @@ final class OffsetOrder {
         if (operation.recorded().failed()) positions.putAll(afterAbort);
         if (operation.hidesPolls()) positions.clear();
         // A request for a log that gave nothing does not say where the next poll starts.
-        operation.from().keySet().stream().filter(key -> !afterAbort.containsKey(key)).forEach(positions::remove);
+        operation.from().keySet().stream()
+                .filter(key -> !afterAbort.containsKey(key))
+                .forEach(positions::remove);
     }
 
     /** Returns where an abort leaves a consumer whose transaction first polled this offset. */
     private static Position rewound(LogOperation aborted, long offset, @Nullable Position before) {
         boolean isExact = before != null && before.isExact();
-        return new Position(isExact ? before.offset() : offset - 1, aborted.index(),
-                () -> "after #" + aborted.index() + " had polled from offset " + offset + " and aborted", isExact);
+        return new Position(
+                isExact ? before.offset() : offset - 1,
+                aborted.index(),
+                () -> "after #" + aborted.index() + " had polled from offset " + offset + " and aborted",
+                isExact);
     }
 
     private void judgeStep(LogOperation operation, LogOperation.Entry entry, Position before) {
         long offset = Objects.requireNonNull(entry.offset());
         MessageLog.Placed next = logs.get(entry.key()).after(before.offset());
         if (offset <= before.offset() && before.isExact()) {
-            anomaly("nonmonotonic-poll", polled(operation, entry) + ", " + before.reason().get() + ".", entry,
-                    before.operation(), operation.index());
+            anomaly(
+                    "nonmonotonic-poll",
+                    polled(operation, entry) + ", " + before.reason().get() + ".",
+                    entry,
+                    before.operation(),
+                    operation.index());
         } else if (next != null && next.offset() < offset) {
             String summary = polled(operation, entry) + ", " + before.reason().get() + ": it skipped " + next.message()
                     + " at offset " + next.offset() + ".";

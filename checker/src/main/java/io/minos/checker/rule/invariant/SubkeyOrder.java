@@ -23,7 +23,9 @@ import java.util.regex.Pattern;
 
 /** Jepsen's sequential test: one client inserts the subkeys of a key in order, and others read them newest first. */
 final class SubkeyOrder implements Promise {
-    private static final AnomalyKind TRAILING_NIL = new AnomalyKind("trailing-nil", "Sequential consistency violation",
+    private static final AnomalyKind TRAILING_NIL = new AnomalyKind(
+            "trailing-nil",
+            "Sequential consistency violation",
             "a client sees a later insert, and then misses an earlier one",
             "A client that has seen an insert must see the earlier inserts of the same writer.");
     /** Jepsen names the subkeys of 7 {@code 7_0}, {@code 7_1} and so on. */
@@ -36,6 +38,7 @@ final class SubkeyOrder implements Promise {
     private final Map<String, Long> begun = new HashMap<>();
     /** For each key, the operations that add a subkey by its name. */
     private final Map<String, Map<Datum, List<Recorded>>> adds = new HashMap<>();
+
     private final Set<Datum> named = new HashSet<>();
     private final List<Read> reads;
 
@@ -47,7 +50,8 @@ final class SubkeyOrder implements Promise {
                 if (one.argument() instanceof Datum.Items pair) {
                     named.add(pair.items().get(1));
                     adds.computeIfAbsent(key, absent -> new LinkedHashMap<>())
-                            .computeIfAbsent(pair.items().get(1), absent -> new ArrayList<>()).add(one);
+                            .computeIfAbsent(pair.items().get(1), absent -> new ArrayList<>())
+                            .add(one);
                 }
                 return null;
             }
@@ -64,7 +68,8 @@ final class SubkeyOrder implements Promise {
         List<Datum> pair = one.answered().items(2);
         // Readers may ask for the key nil until enough keys have been written.
         String key = Objects.requireNonNullElse(pair.get(0).text(), Datum.NIL.toString());
-        List<Datum> subkeys = pair.get(1).itemsOrNone().stream().dropWhile(Datum.NIL::equals).toList();
+        List<Datum> subkeys =
+                pair.get(1).itemsOrNone().stream().dropWhile(Datum.NIL::equals).toList();
         for (Datum subkey : subkeys) {
             if (!subkey.equals(Datum.NIL) && subkey.someText().matches("true|false")) {
                 throw new IllegalArgumentException(subkey + " is neither a subkey nor nil");
@@ -78,8 +83,7 @@ final class SubkeyOrder implements Promise {
     @Override
     public String judge(Ruling ruling) {
         List<String> doubts = new ArrayList<>();
-        boolean countsFromZero = reads.stream()
-                .anyMatch(read -> read.subkeys().contains(Datum.of(read.key() + "_0")));
+        boolean countsFromZero = reads.stream().anyMatch(read -> read.subkeys().contains(Datum.of(read.key() + "_0")));
         for (Read read : reads) {
             if (!read.subkeys().isEmpty() && hasOwnSubkeys(read, ruling, doubts)) {
                 judgePrefix(read, countsFromZero, ruling, doubts);
@@ -111,11 +115,16 @@ final class SubkeyOrder implements Promise {
                 return false;
             }
             long end = read.operation().returned();
-            boolean isWritten = named.contains(subkey) ? firstAdd(read.key(), subkey) < end
+            boolean isWritten = named.contains(subkey)
+                    ? firstAdd(read.key(), subkey) < end
                     : name.group(1).equals(read.key()) && begun.getOrDefault(read.key(), Long.MAX_VALUE) < end;
             if (!isWritten) {
-                ruling.anomaly("phantom", "#" + index + " read " + subkey + ", which no operation had written to "
-                        + read.key() + ".", read.key(), List.of(index), List.of());
+                ruling.anomaly(
+                        "phantom",
+                        "#" + index + " read " + subkey + ", which no operation had written to " + read.key() + ".",
+                        read.key(),
+                        List.of(index),
+                        List.of());
                 return false;
             }
         }
@@ -124,14 +133,19 @@ final class SubkeyOrder implements Promise {
 
     /** Returns when the first add of a subkey began that did not fail. */
     private long firstAdd(String key, Datum subkey) {
-        return adds.getOrDefault(key, Map.of()).getOrDefault(subkey, List.of()).stream().filter(add -> !add.failed())
-                .mapToLong(Recorded::invoked).min().orElse(Long.MAX_VALUE);
+        return adds.getOrDefault(key, Map.of()).getOrDefault(subkey, List.of()).stream()
+                .filter(add -> !add.failed())
+                .mapToLong(Recorded::invoked)
+                .min()
+                .orElse(Long.MAX_VALUE);
     }
 
     /** A missing subkey may be nil, or not be listed at all. */
     private void judgePrefix(Read read, boolean countsFromZero, Ruling ruling, List<String> doubts) {
         Datum newest = read.subkeys().get(0);
-        int found = (int) read.subkeys().stream().filter(subkey -> !subkey.equals(Datum.NIL)).count();
+        int found = (int) read.subkeys().stream()
+                .filter(subkey -> !subkey.equals(Datum.NIL))
+                .count();
         int nils = read.subkeys().size() - found;
         boolean hasGap;
         if (named.contains(newest)) {
@@ -143,14 +157,21 @@ final class SubkeyOrder implements Promise {
         }
         if (!hasGap) return;
         long index = read.operation().index();
-        ruling.anomaly(new Anomaly(TRAILING_NIL, "#" + index + " read " + newest
-                + ", and then missed an earlier subkey of " + read.key() + ".", read.key(), List.of(index), List.of()));
+        ruling.anomaly(new Anomaly(
+                TRAILING_NIL,
+                "#" + index + " read " + newest + ", and then missed an earlier subkey of " + read.key() + ".",
+                read.key(),
+                List.of(index),
+                List.of()));
     }
 
     /** An add that need not precede the subkeys which the read found explains one nil. */
     private boolean missesAdd(Read read, int nils) {
-        long newest = read.subkeys().stream().mapToLong(subkey -> firstAdd(read.key(), subkey))
-                .filter(invoked -> invoked < Long.MAX_VALUE).max().orElseThrow();
+        long newest = read.subkeys().stream()
+                .mapToLong(subkey -> firstAdd(read.key(), subkey))
+                .filter(invoked -> invoked < Long.MAX_VALUE)
+                .max()
+                .orElseThrow();
         Set<Datum> found = new HashSet<>(read.subkeys());
         int unexplained = nils;
         for (Map.Entry<Datum, List<Recorded>> subkey : adds.get(read.key()).entrySet()) {

@@ -22,6 +22,7 @@ final class TotalQueue implements Promise {
         private int asked;
         /** Of those that were acknowledged. */
         private int in;
+
         private int out;
         private long operation;
         private long firstInvoked = Long.MAX_VALUE;
@@ -41,21 +42,31 @@ final class TotalQueue implements Promise {
     TotalQueue(Recording recording) {
         taken = recording.each(this::told);
         isOneOfMany = recording.format() == Format.MINOS;
-        indeterminateDequeues = !isOneOfMany ? 0 : recording.operations().stream()
-                .filter(operation -> operation.f().equals("dequeue") && !operation.ok() && !operation.failed()).count();
+        indeterminateDequeues = !isOneOfMany
+                ? 0
+                : recording.operations().stream()
+                        .filter(operation -> operation.f().equals("dequeue") && !operation.ok() && !operation.failed())
+                        .count();
     }
 
     private @Nullable Taken told(Recorded operation) {
         switch (operation.f()) {
             case "enqueue" -> enqueued(operation);
             case "dequeue" -> {
-                if (operation.ok() && !operation.answered().equals(Datum.NIL)) return new Taken(operation.index(), operation.returned(), List.of(operation.answered()));
+                if (operation.ok() && !operation.answered().equals(Datum.NIL)) {
+                    return new Taken(operation.index(), operation.returned(), List.of(operation.answered()));
+                }
                 if (operation.ok() || operation.failed() && Refusals.mayBeAnswer(operation)) emptiedBy(operation);
             }
             case "drain" -> {
                 drainIsIndeterminate |= !operation.ok() && !operation.failed();
                 if (operation.ok()) emptiedBy(operation);
-                if (operation.ok()) return new Taken(operation.index(), operation.returned(), operation.answered().itemsOrNone());
+                if (operation.ok()) {
+                    return new Taken(
+                            operation.index(),
+                            operation.returned(),
+                            operation.answered().itemsOrNone());
+                }
             }
             default -> throw new IllegalArgumentException(operation.f() + " is not an operation of this model");
         }
@@ -81,31 +92,61 @@ final class TotalQueue implements Promise {
     @Override
     public String judge(Ruling ruling) {
         Map<String, Long> phantoms = new HashMap<>();
-        for (Taken each : taken) for (Datum datum : each.values()) {
-            Value value = values.get(datum.toString());
-            if (value != null && value.firstInvoked > each.returned()) {
-                ruling.anomaly("future-read", "#" + each.operation() + " took " + datum + " before #" + value.operation + " put it in.", datum.toString(),
-                        List.of(each.operation(), value.operation), List.of());
-            }
-            if (value != null) value.out++;
-            else if (phantoms.putIfAbsent(datum.toString(), each.operation()) == null) {
-                ruling.anomaly("phantom", "#" + each.operation() + " took " + datum + ", which no operation enqueued.", datum.toString(), List.of(each.operation()), List.of());
+        for (Taken each : taken) {
+            for (Datum datum : each.values()) {
+                Value value = values.get(datum.toString());
+                if (value != null && value.firstInvoked > each.returned()) {
+                    ruling.anomaly(
+                            "future-read",
+                            "#" + each.operation() + " took " + datum + " before #" + value.operation + " put it in.",
+                            datum.toString(),
+                            List.of(each.operation(), value.operation),
+                            List.of());
+                }
+                if (value != null) value.out++;
+                else if (phantoms.putIfAbsent(datum.toString(), each.operation()) == null) {
+                    ruling.anomaly(
+                            "phantom",
+                            "#" + each.operation() + " took " + datum + ", which no operation enqueued.",
+                            datum.toString(),
+                            List.of(each.operation()),
+                            List.of());
+                }
             }
         }
-        boolean mayAllBeTaken = values.values().stream().filter(value -> value.lastAcknowledged <= lastEmptied)
-                .mapToLong(value -> Math.max(0, value.in - value.out)).sum() <= indeterminateDequeues;
+        boolean mayAllBeTaken = values.values().stream()
+                        .filter(value -> value.lastAcknowledged <= lastEmptied)
+                        .mapToLong(value -> Math.max(0, value.in - value.out))
+                        .sum()
+                <= indeterminateDequeues;
         values.forEach((name, value) -> {
-            if (mayAllBeTaken || value.out >= value.in || drainIsIndeterminate || value.lastAcknowledged > lastEmptied) return;
+            if (mayAllBeTaken
+                    || value.out >= value.in
+                    || drainIsIndeterminate
+                    || value.lastAcknowledged > lastEmptied) {
+                return;
+            }
             String times = value.in == 1 ? "" : " " + value.in + " times, and it came out " + value.out;
-            ruling.anomaly("lost", "#" + value.operation + " put in " + name + (times.isEmpty() ? ", which was never dequeued." : times + "."), name, List.of(value.operation), List.of());
+            ruling.anomaly(
+                    "lost",
+                    "#" + value.operation + " put in " + name
+                            + (times.isEmpty() ? ", which was never dequeued." : times + "."),
+                    name,
+                    List.of(value.operation),
+                    List.of());
         });
         long in = values.values().stream().mapToLong(value -> value.in).sum();
         ruling.proved();
         ruling.fact("acknowledged", in);
-        ruling.fact("doubled", values.values().stream().filter(value -> value.out > value.asked).count());
+        ruling.fact(
+                "doubled",
+                values.values().stream()
+                        .filter(value -> value.out > value.asked)
+                        .count());
         if (drainIsIndeterminate) ruling.doubt("a drain is indeterminate, so what it took is not known");
         if (taken.isEmpty() && !isOneOfMany) ruling.doubt("nothing was dequeued");
-        else if (values.values().stream().anyMatch(value -> value.out < value.in && (!mayAllBeTaken || value.lastAcknowledged > lastEmptied))) {
+        else if (values.values().stream()
+                .anyMatch(value -> value.out < value.in && (!mayAllBeTaken || value.lastAcknowledged > lastEmptied))) {
             ruling.doubt("the queue was not drained after the last enqueue, so values may still be in it");
         }
         return Quantity.of(in, "value") + " were enqueued and dequeued";

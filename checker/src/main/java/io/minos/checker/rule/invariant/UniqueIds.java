@@ -24,7 +24,9 @@ final class UniqueIds implements Promise {
 
     private static @Nullable Given given(Recorded operation) {
         Words.only(operation, "generate");
-        if (operation.ok() && operation.answered().equals(Datum.NIL)) throw new IllegalArgumentException("nil is not an id");
+        if (operation.ok() && operation.answered().equals(Datum.NIL)) {
+            throw new IllegalArgumentException("nil is not an id");
+        }
         return operation.ok() ? new Given(operation.index(), operation.answered()) : null;
     }
 
@@ -33,7 +35,14 @@ final class UniqueIds implements Promise {
         Map<Datum, Long> first = new HashMap<>();
         for (Given one : given) {
             Long before = first.putIfAbsent(one.id(), one.operation());
-            if (before != null) ruling.anomaly("duplicate", "#" + before + " and #" + one.operation() + " were both given " + one.id() + ".", null, List.of(before, one.operation()), List.of());
+            if (before != null) {
+                ruling.anomaly(
+                        "duplicate",
+                        "#" + before + " and #" + one.operation() + " were both given " + one.id() + ".",
+                        null,
+                        List.of(before, one.operation()),
+                        List.of());
+            }
         }
         ruling.proved();
         if (given.isEmpty()) ruling.doubt("no id was generated");

@@ -16,7 +16,16 @@ import io.minos.checker.history.LockAction;
  * @param fenced whether his next write is
  * @param dozing whether he sleeps until somebody else has the lock and writes what he means to
  */
-record Contender(String lock, String data, long lease, Phase phase, boolean busy, long create, int rounds, boolean fenced, boolean dozing) {
+record Contender(
+        String lock,
+        String data,
+        long lease,
+        Phase phase,
+        boolean busy,
+        long create,
+        int rounds,
+        boolean fenced,
+        boolean dozing) {
     enum Phase {
         /** Without a lease. */
         OUTSIDE,
@@ -53,7 +62,8 @@ record Contender(String lock, String data, long lease, Phase phase, boolean busy
         } else if (operation instanceof LockAction.GuardedRead read) {
             return read.holder().equals(key());
         }
-        return operation instanceof LockAction.GuardedWrite write && write.holder().equals(key());
+        return operation instanceof LockAction.GuardedWrite write
+                && write.holder().equals(key());
     }
 
     Contender begun() {
@@ -90,7 +100,9 @@ record Contender(String lock, String data, long lease, Phase phase, boolean busy
 
     /** After a grant, a read or a release that was answered. */
     Contender afterAnswer(Action operation) {
-        Phase next = operation instanceof LeaseAction.Grant ? Phase.WAITING : operation instanceof LockAction.GuardedRead ? Phase.READ : Phase.RELEASED;
+        Phase next = operation instanceof LeaseAction.Grant
+                ? Phase.WAITING
+                : operation instanceof LockAction.GuardedRead ? Phase.READ : Phase.RELEASED;
         return new Contender(lock, data, lease, next, false, create, rounds, fenced, dozing);
     }
 }

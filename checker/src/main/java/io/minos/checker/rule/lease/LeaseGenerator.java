@@ -22,10 +22,18 @@ import org.jspecify.annotations.Nullable;
  * @param fresh number of the next lease and of the next value
  * @param wholeApi whether it also asks for times to live and lists, lets the server choose ids, and renews at the moment of expiry
  */
-public record LeaseGenerator(String prefix, long ttlSeconds, int keysPerLease, int operationsPerLease, List<Slot> slots, Fresh fresh, boolean wholeApi)
+public record LeaseGenerator(
+        String prefix,
+        long ttlSeconds,
+        int keysPerLease,
+        int operationsPerLease,
+        List<Slot> slots,
+        Fresh fresh,
+        boolean wholeApi)
         implements OperationGenerator {
     /** So that no other workload's lease has the same id. */
     private static final long IDS_FROM = 1_000_000;
+
     private static final int PUT_PERCENT = 20;
     private static final int AGAIN_PERCENT = 3;
     private static final int EAGER_PERCENT = 35;
@@ -39,14 +47,24 @@ public record LeaseGenerator(String prefix, long ttlSeconds, int keysPerLease, i
     /** How many more operations name a lease after it was revoked. */
     private static final int AFTERWARDS = 4;
 
-    enum Phase { NEW, ASKED_FOR, HELD, REVOKED }
+    enum Phase {
+        NEW,
+        ASKED_FOR,
+        HELD,
+        REVOKED
+    }
 
     /**
      * @param lease 0 while the server chooses it
      * @param renewPercent of its operations that are keep-alives
      * @param lateNanos when its first renewal is due, close to its expiry; null if it waits for none
      */
-    record Slot(long lease, Phase phase, int renewPercent, int used, @Nullable Long lateNanos) {
+    record Slot(
+            long lease,
+            Phase phase,
+            int renewPercent,
+            int used,
+            @Nullable Long lateNanos) {
         Slot(long lease, Phase phase, int renewPercent, int used) {
             this(lease, phase, renewPercent, used, null);
         }
@@ -61,14 +79,18 @@ public record LeaseGenerator(String prefix, long ttlSeconds, int keysPerLease, i
     public LeaseGenerator {
         slots = List.copyOf(slots);
         if (ttlSeconds < 1 || keysPerLease < 1 || operationsPerLease < 1) {
-            throw new IllegalArgumentException("ttlSeconds, keysPerLease and operationsPerLease must be positive: " + ttlSeconds + ", " + keysPerLease + ", " + operationsPerLease);
+            throw new IllegalArgumentException("ttlSeconds, keysPerLease and operationsPerLease must be positive: "
+                    + ttlSeconds + ", " + keysPerLease + ", " + operationsPerLease);
         }
     }
 
-    public static LeaseGenerator of(String prefix, int leases, long ttlSeconds, int keysPerLease,
-            int operationsPerLease, boolean wholeApi) {
-        List<Slot> slots = LongStream.range(0, leases).mapToObj(i -> new Slot(IDS_FROM + i, Phase.NEW, 0, 0)).toList();
-        return new LeaseGenerator(prefix, ttlSeconds, keysPerLease, operationsPerLease, slots, new Fresh(IDS_FROM + leases, 0), wholeApi);
+    public static LeaseGenerator of(
+            String prefix, int leases, long ttlSeconds, int keysPerLease, int operationsPerLease, boolean wholeApi) {
+        List<Slot> slots = LongStream.range(0, leases)
+                .mapToObj(i -> new Slot(IDS_FROM + i, Phase.NEW, 0, 0))
+                .toList();
+        return new LeaseGenerator(
+                prefix, ttlSeconds, keysPerLease, operationsPerLease, slots, new Fresh(IDS_FROM + leases, 0), wholeApi);
     }
 
     @Override
@@ -76,7 +98,10 @@ public record LeaseGenerator(String prefix, long ttlSeconds, int keysPerLease, i
         for (int i = 0; i < slots.size(); i++) {
             Slot late = slots.get(i);
             if (late.phase() == Phase.HELD && late.lateNanos() != null && nowNanos - late.lateNanos() >= 0) {
-                return step(new LeaseAction.KeepAlive(late.lease()), i, new Slot(late.lease(), Phase.HELD, LAZY_PERCENT, 0));
+                return step(
+                        new LeaseAction.KeepAlive(late.lease()),
+                        i,
+                        new Slot(late.lease(), Phase.HELD, LAZY_PERCENT, 0));
             }
         }
         int index = random.nextInt(slots.size());
@@ -90,11 +115,13 @@ public record LeaseGenerator(String prefix, long ttlSeconds, int keysPerLease, i
     }
 
     private Step grant(int index, Slot slot, RandomGenerator random, long nowNanos) {
-        long id = !wholeApi ? slot.lease()
+        long id = !wholeApi
+                ? slot.lease()
                 : random.nextInt(100) < SERVERS_ID_PERCENT ? 0 : Magnitudes.spread(slot.lease(), random);
         Slot after = new Slot(id, Phase.ASKED_FOR, random.nextBoolean() ? EAGER_PERCENT : LAZY_PERCENT, 0);
         if (wholeApi && random.nextInt(100) < LATE_PERCENT) {
-            // A leader looks for expired leases every 500 ms, so some renewals aim between the expiry and the revocation.
+            // A leader looks for expired leases every 500 ms, so some renewals aim between the expiry and the
+            // revocation.
             long offsetMillis = random.nextBoolean() ? random.nextInt(-60, 20) : random.nextInt(-20, 520);
             after = new Slot(id, Phase.ASKED_FOR, 0, 0, nowNanos + ttlSeconds * SECOND + offsetMillis * MILLISECOND);
         }
@@ -103,12 +130,15 @@ public record LeaseGenerator(String prefix, long ttlSeconds, int keysPerLease, i
 
     private Step held(int index, Slot slot, RandomGenerator random) {
         if (slot.used() >= operationsPerLease && slot.lateNanos() == null) {
-            return random.nextBoolean() ? step(new LeaseAction.Revoke(slot.lease()), index, slot.in(Phase.REVOKED)) : new Step(new Action.Range(prefix), renewed(index));
+            return random.nextBoolean()
+                    ? step(new LeaseAction.Revoke(slot.lease()), index, slot.in(Phase.REVOKED))
+                    : new Step(new Action.Range(prefix), renewed(index));
         }
         Slot after = new Slot(slot.lease(), Phase.HELD, slot.renewPercent(), slot.used() + 1, slot.lateNanos());
         int percent = random.nextInt(100);
         if (percent < PUT_PERCENT) {
-            Action put = new LeaseAction.Put(slot.lease(), own(slot) + random.nextInt(keysPerLease), "v" + fresh.value());
+            Action put =
+                    new LeaseAction.Put(slot.lease(), own(slot) + random.nextInt(keysPerLease), "v" + fresh.value());
             return new Step(put, with(index, after, new Fresh(fresh.lease(), fresh.value() + 1)));
         } else if (percent < PUT_PERCENT + AGAIN_PERCENT) {
             return step(new LeaseAction.Grant(slot.lease(), ttlSeconds), index, after);
@@ -121,7 +151,9 @@ public record LeaseGenerator(String prefix, long ttlSeconds, int keysPerLease, i
     /** A renewal may be on its way, or come too late: it must not bring the lease back. */
     private Step revoked(int index, Slot slot, RandomGenerator random) {
         Action operation = random.nextBoolean() ? new LeaseAction.KeepAlive(slot.lease()) : look(slot, random);
-        return slot.used() + 1 < AFTERWARDS ? step(operation, index, new Slot(slot.lease(), Phase.REVOKED, 0, slot.used() + 1)) : new Step(operation, renewed(index));
+        return slot.used() + 1 < AFTERWARDS
+                ? step(operation, index, new Slot(slot.lease(), Phase.REVOKED, 0, slot.used() + 1))
+                : new Step(operation, renewed(index));
     }
 
     /** At its own keys, or at all, those of leases that were let go among them. */
@@ -163,7 +195,8 @@ public record LeaseGenerator(String prefix, long ttlSeconds, int keysPerLease, i
             // Whether the id has one lease or two is not known any more, or there is none.
             return first || !refused ? renewed(index) : this;
         }
-        boolean gone = completion.response() instanceof LeaseAction.KeepAlive alive && alive.ttl() != null && alive.ttl() == 0;
+        boolean gone =
+                completion.response() instanceof LeaseAction.KeepAlive alive && alive.ttl() != null && alive.ttl() == 0;
         return gone && slot.phase() == Phase.HELD ? renewed(index) : this;
     }
 

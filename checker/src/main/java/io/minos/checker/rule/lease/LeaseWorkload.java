@@ -11,11 +11,18 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /** Leases with keys, renewed or not, revoked or left to run out. */
-public record LeaseWorkload(int share,
+public record LeaseWorkload(
+        int share,
         @Meaning("This many leases are in use at a time.") int held,
-        @Meaning("Clients request leases with this time to live. A store may grant more.") int ttlSeconds,
-        @Meaning("Clients attach up to this many keys to a lease.") int keysPerLease,
-        @Meaning("A lease is revoked or left to expire after at most this many operations.") int operationsPerLease)
+
+        @Meaning("Clients request leases with this time to live. A store may grant more.")
+        int ttlSeconds,
+
+        @Meaning("Clients attach up to this many keys to a lease.")
+        int keysPerLease,
+
+        @Meaning("A lease is revoked or left to expire after at most this many operations.")
+        int operationsPerLease)
         implements ShapedWorkload {
     public LeaseWorkload {
         WorkloadBounds.positive("share", share);
@@ -41,15 +48,22 @@ public record LeaseWorkload(int share,
 
     @Override
     public OperationGenerator generator(Predicate<String> supports) {
-        return LeaseGenerator.of(prefix(), held, ttlSeconds, keysPerLease, operationsPerLease,
+        return LeaseGenerator.of(
+                prefix(),
+                held,
+                ttlSeconds,
+                keysPerLease,
+                operationsPerLease,
                 supports.test(F.LEASE_TIME_TO_LIVE) && supports.test(F.LEASES));
     }
 
     /** The simulator checks liveness by itself, so there the check sets no limit to the time of an expiry. */
     @Override
     public List<OwnCheck> checks() {
-        return List.of(new OwnCheck(drift -> drift.isEmpty() ? new LeaseCheck()
-                : new LeaseCheck(drift.getAsDouble(), Duration.ofDays(1)), F.LEASE_GRANT, List.of()));
+        return List.of(new OwnCheck(
+                drift -> drift.isEmpty() ? new LeaseCheck() : new LeaseCheck(drift.getAsDouble(), Duration.ofDays(1)),
+                F.LEASE_GRANT,
+                List.of()));
     }
 
     @Override
@@ -64,13 +78,23 @@ public record LeaseWorkload(int share,
 
     @Override
     public Draw huntDraw() {
-        return new Draw(5, 0.45, dice -> new LeaseWorkload(dice.between(2, 4), dice.between(3, 10),
-                dice.pick(List.of(2, 2, 2, 3, 5)), dice.between(1, 4), (int) dice.scaled(15, 80)));
+        return new Draw(
+                5,
+                0.45,
+                dice -> new LeaseWorkload(
+                        dice.between(2, 4),
+                        dice.between(3, 10),
+                        dice.pick(List.of(2, 2, 2, 3, 5)),
+                        dice.between(1, 4),
+                        (int) dice.scaled(15, 80)));
     }
 
     @Override
     public Draw simulationDraw() {
-        return new Draw(0.25, dice -> new LeaseWorkload(dice.between(1, 3), dice.between(1, 8), dice.between(1, 4),
-                dice.between(1, 4), (int) dice.scaled(10, 80)));
+        return new Draw(
+                0.25,
+                dice -> new LeaseWorkload(
+                        dice.between(1, 3), dice.between(1, 8), dice.between(1, 4), dice.between(1, 4), (int)
+                                dice.scaled(10, 80)));
     }
 }

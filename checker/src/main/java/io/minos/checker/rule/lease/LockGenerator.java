@@ -24,10 +24,18 @@ import java.util.stream.IntStream;
  * @param nextLease id of the next lease
  * @param nextValue number of the next value
  */
-public record LockGenerator(String prefix, long ttlSeconds, int dozePercent, boolean guardsData, List<Contender> contenders, long nextLease, long nextValue)
+public record LockGenerator(
+        String prefix,
+        long ttlSeconds,
+        int dozePercent,
+        boolean guardsData,
+        List<Contender> contenders,
+        long nextLease,
+        long nextValue)
         implements OperationGenerator {
     /** So that no other workload's lease has the same id. */
     private static final long IDS_FROM = 2_000_000;
+
     private static final int RENEW_PERCENT = 15;
     private static final int RELEASE_PERCENT = 70;
     private static final int ROUNDS_MAX = 3;
@@ -35,13 +43,17 @@ public record LockGenerator(String prefix, long ttlSeconds, int dozePercent, boo
     public LockGenerator {
         contenders = List.copyOf(contenders);
         if (ttlSeconds < 1 || dozePercent < 0 || dozePercent > 100) {
-            throw new IllegalArgumentException("ttlSeconds must be positive, and dozePercent 0 to 100: " + ttlSeconds + ", " + dozePercent);
+            throw new IllegalArgumentException(
+                    "ttlSeconds must be positive, and dozePercent 0 to 100: " + ttlSeconds + ", " + dozePercent);
         }
     }
 
-    public static LockGenerator of(String prefix, int locks, int contendersPerLock, long ttlSeconds, int dozePercent,
-            boolean guardsData) {
-        List<Contender> contenders = IntStream.range(0, locks * contendersPerLock).mapToObj(i -> Contender.outside(prefix + "locks/" + i % locks + "/", prefix + "data/" + i % locks + "/")).toList();
+    public static LockGenerator of(
+            String prefix, int locks, int contendersPerLock, long ttlSeconds, int dozePercent, boolean guardsData) {
+        List<Contender> contenders = IntStream.range(0, locks * contendersPerLock)
+                .mapToObj(
+                        i -> Contender.outside(prefix + "locks/" + i % locks + "/", prefix + "data/" + i % locks + "/"))
+                .toList();
         return new LockGenerator(prefix, ttlSeconds, dozePercent, guardsData, contenders, IDS_FROM, 0);
     }
 
@@ -62,20 +74,39 @@ public record LockGenerator(String prefix, long ttlSeconds, int dozePercent, boo
         // The locks cannot be read, so another contender joins. There are never more than one for each client.
         List<Contender> more = new ArrayList<>(contenders);
         more.add(contenders.get(from).goneOutside());
-        return new LockGenerator(prefix, ttlSeconds, dozePercent, false, more, nextLease, nextValue).next(random, nowNanos);
+        return new LockGenerator(prefix, ttlSeconds, dozePercent, false, more, nextLease, nextValue)
+                .next(random, nowNanos);
     }
 
     private Step step(int index, Contender contender, RandomGenerator random) {
-        boolean renews = contender.phase() != Phase.OUTSIDE && contender.phase() != Phase.RELEASED && random.nextInt(100) < RENEW_PERCENT;
+        boolean renews = contender.phase() != Phase.OUTSIDE
+                && contender.phase() != Phase.RELEASED
+                && random.nextInt(100) < RENEW_PERCENT;
         if (renews) {
             return new Step(new LeaseAction.KeepAlive(contender.lease()), with(index, contender.begun()));
         }
         return switch (contender.phase()) {
-            case OUTSIDE -> new Step(new LeaseAction.Grant(nextLease, ttlSeconds),
-                    new LockGenerator(prefix, ttlSeconds, dozePercent, guardsData, with(index, contender.under(nextLease).begun()).contenders, nextLease + 1, nextValue));
-            case WAITING -> new Step(new LockAction.Try(contender.lock(), contender.key(), contender.lease()), with(index, contender.begun()));
-            case HOLDING -> !guardsData ? hold(index, contender, random)
-                    : contender.rounds() < 1 + random.nextInt(ROUNDS_MAX) ? read(index, contender, random) : leave(index, contender, random);
+            case OUTSIDE ->
+                new Step(
+                        new LeaseAction.Grant(nextLease, ttlSeconds),
+                        new LockGenerator(
+                                prefix,
+                                ttlSeconds,
+                                dozePercent,
+                                guardsData,
+                                with(index, contender.under(nextLease).begun()).contenders,
+                                nextLease + 1,
+                                nextValue));
+            case WAITING ->
+                new Step(
+                        new LockAction.Try(contender.lock(), contender.key(), contender.lease()),
+                        with(index, contender.begun()));
+            case HOLDING ->
+                !guardsData
+                        ? hold(index, contender, random)
+                        : contender.rounds() < 1 + random.nextInt(ROUNDS_MAX)
+                                ? read(index, contender, random)
+                                : leave(index, contender, random);
             case READ -> write(index, contender);
             case RELEASED -> new Step(new LeaseAction.Revoke(contender.lease()), with(index, contender.begun()));
         };
@@ -85,7 +116,9 @@ public record LockGenerator(String prefix, long ttlSeconds, int dozePercent, boo
         if (random.nextBoolean()) {
             return new Step(new LeaseAction.KeepAlive(contender.lease()), with(index, contender.begun()));
         }
-        return random.nextInt(100) < dozePercent ? step(index, contender.goneOutside(), random) : leave(index, contender, random);
+        return random.nextInt(100) < dozePercent
+                ? step(index, contender.goneOutside(), random)
+                : leave(index, contender, random);
     }
 
     private Step read(int index, Contender contender, RandomGenerator random) {
@@ -94,13 +127,25 @@ public record LockGenerator(String prefix, long ttlSeconds, int dozePercent, boo
     }
 
     private Step write(int index, Contender contender) {
-        Action write = new LockAction.GuardedWrite(contender.guarded(), "v" + nextValue, contender.key(), contender.create(), contender.fenced());
-        return new Step(write, new LockGenerator(prefix, ttlSeconds, dozePercent, guardsData, with(index, contender.begun()).contenders, nextLease, nextValue + 1));
+        Action write = new LockAction.GuardedWrite(
+                contender.guarded(), "v" + nextValue, contender.key(), contender.create(), contender.fenced());
+        return new Step(
+                write,
+                new LockGenerator(
+                        prefix,
+                        ttlSeconds,
+                        dozePercent,
+                        guardsData,
+                        with(index, contender.begun()).contenders,
+                        nextLease,
+                        nextValue + 1));
     }
 
     /** The key goes, and the lease later; or the key goes with the lease. */
     private Step leave(int index, Contender contender, RandomGenerator random) {
-        Action way = random.nextInt(100) < RELEASE_PERCENT ? new LockAction.Release(contender.key()) : new LeaseAction.Revoke(contender.lease());
+        Action way = random.nextInt(100) < RELEASE_PERCENT
+                ? new LockAction.Release(contender.key())
+                : new LeaseAction.Revoke(contender.lease());
         return new Step(way, with(index, contender.begun()));
     }
 
@@ -126,7 +171,9 @@ public record LockGenerator(String prefix, long ttlSeconds, int dozePercent, boo
             return with(index, attempt.owns() ? contender.holding(attempt.create()) : contender);
         } else if (completion.response() instanceof LockAction.GuardedWrite write) {
             boolean succeeded = Boolean.TRUE.equals(write.succeeded());
-            return succeeded ? with(index, contender.afterRound()).woken(write.key()) : with(index, contender.goneOutside());
+            return succeeded
+                    ? with(index, contender.afterRound()).woken(write.key())
+                    : with(index, contender.goneOutside());
         } else if (completion.request() instanceof LeaseAction.Revoke) {
             return with(index, contender.goneOutside());
         }
@@ -135,7 +182,9 @@ public record LockGenerator(String prefix, long ttlSeconds, int dozePercent, boo
 
     /** Somebody else has written there, so that who still means to has lost the lock. */
     private LockGenerator woken(String written) {
-        List<Contender> next = contenders.stream().map(contender -> contender.guarded().equals(written) ? contender.awake() : contender).toList();
+        List<Contender> next = contenders.stream()
+                .map(contender -> contender.guarded().equals(written) ? contender.awake() : contender)
+                .toList();
         return new LockGenerator(prefix, ttlSeconds, dozePercent, guardsData, next, nextLease, nextValue);
     }
 

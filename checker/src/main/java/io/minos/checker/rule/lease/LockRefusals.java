@@ -40,6 +40,7 @@ final class LockRefusals {
     private final Holdings holdings;
     /** A refusal that only a late expiry or a stale read explains. */
     private @Nullable Operation overdue;
+
     private boolean freedLate;
 
     LockRefusals(History history, Holdings holdings, Ruling ruling) {
@@ -55,19 +56,24 @@ final class LockRefusals {
         Map<String, List<Operation>> byLock = new TreeMap<>();
         for (Operation request : history.operations(LockAction.Try.class)) {
             if (request.failed()) continue;
-            byLock.computeIfAbsent(attempt(request).lock(), absent -> new ArrayList<>()).add(request);
+            byLock.computeIfAbsent(attempt(request).lock(), absent -> new ArrayList<>())
+                    .add(request);
             if (current && isGranted(request)) judgeRelease(request, drift);
         }
         byLock.values().forEach(this::judgeLock);
         if (current) judgeUnlocks();
         if (overdue != null && !freedLate) {
-            ruling.doubt("#" + overdue.index() + " was refused a lock that should have been free, and no client got that"
-                    + " lock afterwards; a longer run shows whether it is ever freed");
+            ruling.doubt(
+                    "#" + overdue.index() + " was refused a lock that should have been free, and no client got that"
+                            + " lock afterwards; a longer run shows whether it is ever freed");
         }
     }
 
     private void judgeLock(List<Operation> requests) {
-        long lastGranted = requests.stream().filter(LockRefusals::isGranted).mapToLong(Operation::completed).max()
+        long lastGranted = requests.stream()
+                .filter(LockRefusals::isGranted)
+                .mapToLong(Operation::completed)
+                .max()
                 .orElse(-1);
         List<Claim> claims = new ArrayList<>();
         int next = 0;
@@ -76,10 +82,12 @@ final class LockRefusals {
             while (next < requests.size() && requests.get(next).index() < refusal.completed()) {
                 claims.add(claim(requests.get(next++)));
             }
-            claims.removeIf(claim -> claim.endIndex() < refusal.index()
-                    || hasExpired(claim, refusal, LeaseCheck.END_BOUND.toNanos()));
-            List<Claim> others = claims.stream().filter(claim -> claim.request().index() != refusal.index()
-                    && claim.request().index() < refusal.completed()).toList();
+            claims.removeIf(claim ->
+                    claim.endIndex() < refusal.index() || hasExpired(claim, refusal, LeaseCheck.END_BOUND.toNanos()));
+            List<Claim> others = claims.stream()
+                    .filter(claim -> claim.request().index() != refusal.index()
+                            && claim.request().index() < refusal.completed())
+                    .toList();
             if (others.isEmpty() && current) {
                 reportRefusal(refusal, requests.subList(0, next));
             } else if (others.stream().allMatch(claim -> hasExpired(claim, refusal, 0))) {
@@ -100,10 +108,15 @@ final class LockRefusals {
             ruling.anomaly("wrong-refusal", summary + ".", lock, refusal);
             return;
         }
-        String end = claim(holder).endIndex() < refusal.index() ? "had released it"
+        String end = claim(holder).endIndex() < refusal.index()
+                ? "had released it"
                 : "had a lease that should have expired more than " + LeaseCheck.END_BOUND.toSeconds() + " s before";
-        ruling.anomaly("wrong-refusal", summary + ": its last holder, #" + holder.index() + ", " + end + ".", lock,
-                holder, refusal);
+        ruling.anomaly(
+                "wrong-refusal",
+                summary + ": its last holder, #" + holder.index() + ", " + end + ".",
+                lock,
+                holder,
+                refusal);
     }
 
     private Claim claim(Operation request) {
@@ -112,12 +125,18 @@ final class LockRefusals {
         if (lease == null || lease.grants.size() != 1) return new Claim(request, Operation.NEVER, 0, 0);
         List<Operation> released = holdings.releasesAfter(request);
         // A request without an answer may take effect after a release, but not after the end of its lease.
-        long end = Stream.concat(lease.revokes.stream(),
+        long end = Stream.concat(
+                        lease.revokes.stream(),
                         released.stream().filter(release -> release.index() > request.completed()))
-                .filter(Operation::ok).mapToLong(Operation::completed).min().orElse(Operation.NEVER);
+                .filter(Operation::ok)
+                .mapToLong(Operation::completed)
+                .min()
+                .orElse(Operation.NEVER);
         // Some stores take any request for a sign of life.
-        long used = Stream.concat(Stream.of(request), released.stream()).map(Operation::completedNanos)
-                .max(Comparator.naturalOrder()).orElseThrow();
+        long used = Stream.concat(Stream.of(request), released.stream())
+                .map(Operation::completedNanos)
+                .max(Comparator.naturalOrder())
+                .orElseThrow();
         return new Claim(request, end, Math.max(used, lease.lastRenewedNanos()), lease.ttlSeconds());
     }
 
@@ -134,11 +153,19 @@ final class LockRefusals {
         Operation release = released.get(0);
         if (released.size() > 1 && released.get(1).index() < release.completed()) return;
         boolean refused = release.ok() && Long.valueOf(0).equals(((LockAction.Release) release.action()).deleted());
-        if (refused && granted.completed() < release.index() && release.completed() < lease.mayBeRevokedFrom()
-                && lease.cover(drift).filter(cover -> release.completedNanos() < cover.untilNanos()).isPresent()) {
-            ruling.anomaly("not-held", "#" + release.index() + " was refused because it does not hold the lock "
-                    + attempt.lock() + ", which #" + granted.index() + " had acquired under a lease that was still live.",
-                    attempt.lock(), granted, release);
+        if (refused
+                && granted.completed() < release.index()
+                && release.completed() < lease.mayBeRevokedFrom()
+                && lease.cover(drift)
+                        .filter(cover -> release.completedNanos() < cover.untilNanos())
+                        .isPresent()) {
+            ruling.anomaly(
+                    "not-held",
+                    "#" + release.index() + " was refused because it does not hold the lock " + attempt.lock()
+                            + ", which #" + granted.index() + " had acquired under a lease that was still live.",
+                    attempt.lock(),
+                    granted,
+                    release);
         }
     }
 
@@ -148,11 +175,17 @@ final class LockRefusals {
         for (Operation release : history.operations(LockAction.Release.class)) {
             if (!release.ok() || !Long.valueOf(1).equals(((LockAction.Release) release.action()).deleted())) continue;
             List<Operation> requests = byKey.getOrDefault(release.action().firstKey(), List.of()).stream()
-                    .filter(request -> request.index() < release.completed()).toList();
+                    .filter(request -> request.index() < release.completed())
+                    .toList();
             if (requests.isEmpty() || requests.stream().anyMatch(request -> mayUndo(release, request))) continue;
             Operation last = requests.get(requests.size() - 1);
-            ruling.anomaly("foreign-unlock", "#" + release.index() + " released the lock " + attempt(last).lock()
-                    + " with lease " + attempt(last).lease() + ", which did not hold it.", attempt(last).lock(), last,
+            ruling.anomaly(
+                    "foreign-unlock",
+                    "#" + release.index() + " released the lock "
+                            + attempt(last).lock() + " with lease "
+                            + attempt(last).lease() + ", which did not hold it.",
+                    attempt(last).lock(),
+                    last,
                     release);
         }
     }

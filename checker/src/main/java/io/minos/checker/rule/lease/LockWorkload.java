@@ -13,15 +13,27 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Locks that are built from leases and keys, and writes that they guard. */
-public record LockWorkload(int share,
+public record LockWorkload(
+        int share,
         @Meaning("This many locks are in use at a time.") int locks,
-        @Meaning(min = 2, value = "This many contenders compete for each lock.") int contendersPerLock,
-        @Meaning("The contenders' leases have this time to live.") int ttlSeconds,
-        @Meaning(min = 0, max = 100, value = "This percentage of a lock's owners sleeps until another owner has"
-                + " written the guarded value. The sleeper's late write must fail if it is fenced, that is,"
-                + " conditional on still owning the lock.") int dozePercent,
+
+        @Meaning(min = 2, value = "This many contenders compete for each lock.")
+        int contendersPerLock,
+
+        @Meaning("The contenders' leases have this time to live.")
+        int ttlSeconds,
+
+        @Meaning(
+                min = 0,
+                max = 100,
+                value = "This percentage of a lock's owners sleeps until another owner has"
+                        + " written the guarded value. The sleeper's late write must fail if it is fenced, that is,"
+                        + " conditional on still owning the lock.")
+        int dozePercent,
+
         @Meaning("With `true`, a late write that is not fenced and succeeds is a violation. By default it is allowed,"
-                + " because no lock with a lease can prevent it.") boolean strict)
+                + " because no lock with a lease can prevent it.")
+        boolean strict)
         implements WorkloadDefinition {
     public LockWorkload {
         WorkloadBounds.positive("share", share);
@@ -51,14 +63,21 @@ public record LockWorkload(int share,
 
     @Override
     public OperationGenerator generator(Predicate<String> supports) {
-        return LockGenerator.of(prefix(), locks, contendersPerLock, ttlSeconds, dozePercent,
+        return LockGenerator.of(
+                prefix(),
+                locks,
+                contendersPerLock,
+                ttlSeconds,
+                dozePercent,
                 Stream.of(F.GUARDED_READ, F.GUARDED_WRITE, F.RANGE).allMatch(supports));
     }
 
     @Override
     public List<OwnCheck> checks() {
-        return List.of(new OwnCheck(drift -> drift.isEmpty() ? new LockCheck() : new LockCheck(drift.getAsDouble()),
-                F.LOCK_TRY, List.of()));
+        return List.of(new OwnCheck(
+                drift -> drift.isEmpty() ? new LockCheck() : new LockCheck(drift.getAsDouble()),
+                F.LOCK_TRY,
+                List.of()));
     }
 
     @Override
@@ -78,13 +97,23 @@ public record LockWorkload(int share,
 
     @Override
     public Draw huntDraw() {
-        return new Draw(9, 0.1, dice -> new LockWorkload(2, dice.between(1, 2), dice.between(2, 4), 2,
-                dice.pick(List.of(0, 0, 10)), false));
+        return new Draw(
+                9,
+                0.1,
+                dice -> new LockWorkload(
+                        2, dice.between(1, 2), dice.between(2, 4), 2, dice.pick(List.of(0, 0, 10)), false));
     }
 
     @Override
     public Draw simulationDraw() {
-        return new Draw(0.25, dice -> new LockWorkload(dice.between(1, 3), dice.between(1, 2), dice.between(2, 4),
-                dice.between(1, 3), dice.between(0, 20), false));
+        return new Draw(
+                0.25,
+                dice -> new LockWorkload(
+                        dice.between(1, 3),
+                        dice.between(1, 2),
+                        dice.between(2, 4),
+                        dice.between(1, 3),
+                        dice.between(0, 20),
+                        false));
     }
 }

@@ -31,7 +31,8 @@ record Ledger(List<String> keys, boolean ofAccounts, List<Posting> postings, Los
 
     Ledger {
         postings = postings.stream()
-                .sorted(Comparator.comparingLong(Posting::completed).thenComparingLong(Posting::invoked)).toList();
+                .sorted(Comparator.comparingLong(Posting::completed).thenComparingLong(Posting::invoked))
+                .toList();
     }
 
     /**
@@ -39,16 +40,22 @@ record Ledger(List<String> keys, boolean ofAccounts, List<Posting> postings, Los
      * @throws ArithmeticException if a sum of the changes may exceed 64 bits
      */
     static Ledger of(List<Performed> operations, Set<Long> finalReads, LossWindows windows) {
-        List<String> keys =
-                operations.stream().flatMap(one -> one.action().keys().stream()).distinct().sorted().toList();
+        List<String> keys = operations.stream()
+                .flatMap(one -> one.action().keys().stream())
+                .distinct()
+                .sorted()
+                .toList();
         Map<String, Integer> numbers = new TreeMap<>();
         keys.forEach(key -> numbers.put(key, numbers.size()));
         List<Posting> postings = new ArrayList<>();
         long[] magnitudes = new long[keys.size()];
         for (Performed one : operations) {
             if (one.operation().failed()) continue;
-            Posting posting = new Posting(one.operation(), conditions(one.action(), numbers),
-                    changes(one.action(), numbers), finalReads.contains(one.operation().index()));
+            Posting posting = new Posting(
+                    one.operation(),
+                    conditions(one.action(), numbers),
+                    changes(one.action(), numbers),
+                    finalReads.contains(one.operation().index()));
             for (Change change : posting.changes()) {
                 magnitudes[change.key()] = Math.addExact(magnitudes[change.key()], Math.absExact(change.amount()));
             }
@@ -63,17 +70,22 @@ record Ledger(List<String> keys, boolean ofAccounts, List<Posting> postings, Los
             return List.of(Condition.exactly(first, Objects.requireNonNull(read.value())));
         }
         if (action instanceof ObjectAction.Transfer transfer) {
-            return List.of(transfer.writes() ? new Condition(first, transfer.amount(), Long.MAX_VALUE, false)
-                    : new Condition(first, Long.MIN_VALUE, Math.subtractExact(transfer.amount(), 1), true));
+            return List.of(
+                    transfer.writes()
+                            ? new Condition(first, transfer.amount(), Long.MAX_VALUE, false)
+                            : new Condition(first, Long.MIN_VALUE, Math.subtractExact(transfer.amount(), 1), true));
         }
         if (!(action instanceof ObjectAction.Balances read)) return List.of();
         Map<String, Long> shown = new TreeMap<>();
         Objects.requireNonNull(read.balances()).forEach(one -> shown.put(one.account(), one.balance()));
-        return read.keys().stream().distinct().map(account -> {
-            int key = Objects.requireNonNull(numbers.get(account));
-            Long balance = shown.get(account);
-            return balance == null ? Condition.missing(key) : Condition.exactly(key, balance);
-        }).toList();
+        return read.keys().stream()
+                .distinct()
+                .map(account -> {
+                    int key = Objects.requireNonNull(numbers.get(account));
+                    Long balance = shown.get(account);
+                    return balance == null ? Condition.missing(key) : Condition.exactly(key, balance);
+                })
+                .toList();
     }
 
     private static List<Change> changes(ObjectAction action, Map<String, Integer> numbers) {
@@ -86,8 +98,12 @@ record Ledger(List<String> keys, boolean ofAccounts, List<Posting> postings, Los
             amounts.put(transfer.from(), Math.negateExact(transfer.amount()));
             amounts.merge(transfer.to(), transfer.amount(), Long::sum);
         }
-        return amounts.entrySet().stream().map(one -> new Change(Objects.requireNonNull(numbers.get(one.getKey())),
-                one.getValue(), action instanceof ObjectAction.OpenAccounts)).toList();
+        return amounts.entrySet().stream()
+                .map(one -> new Change(
+                        Objects.requireNonNull(numbers.get(one.getKey())),
+                        one.getValue(),
+                        action instanceof ObjectAction.OpenAccounts))
+                .toList();
     }
 
     /** Returns one ledger with the keys and postings of all. */
@@ -98,7 +114,11 @@ record Ledger(List<String> keys, boolean ofAccounts, List<Posting> postings, Los
             ledger.postings().forEach(posting -> postings.add(posting.shifted(keys.size())));
             keys.addAll(ledger.keys());
         }
-        return new Ledger(keys, ledgers.get(0).ofAccounts(), postings, ledgers.get(0).windows(),
+        return new Ledger(
+                keys,
+                ledgers.get(0).ofAccounts(),
+                postings,
+                ledgers.get(0).windows(),
                 ledgers.stream().flatMap(ledger -> ledger.opened().stream()).toList());
     }
 
@@ -112,9 +132,13 @@ record Ledger(List<String> keys, boolean ofAccounts, List<Posting> postings, Los
 
     /** Returns this ledger with a posting for each key of each read, so that each may have a point of its own. */
     Ledger keyByKey() {
-        return with(postings.stream().flatMap(one -> one.writes() ? Stream.of(one)
-                : one.conditions().stream().map(condition ->
-                        new Posting(one.operation(), List.of(condition), List.of(), one.isFinal()))).toList());
+        return with(postings.stream()
+                .flatMap(one -> one.writes()
+                        ? Stream.of(one)
+                        : one.conditions().stream()
+                                .map(condition ->
+                                        new Posting(one.operation(), List.of(condition), List.of(), one.isFinal())))
+                .toList());
     }
 
     long[] initialState() {
@@ -140,7 +164,8 @@ record Ledger(List<String> keys, boolean ofAccounts, List<Posting> postings, Los
 
     /** Returns the state of the keys that the posting reads, as in {@code a=3, b is missing}. */
     String describe(long[] state, Posting reader) {
-        return reader.conditions().stream().map(Condition::key)
+        return reader.conditions().stream()
+                .map(Condition::key)
                 .map(key -> keys.get(key) + (state[2 * key + 1] == 0 ? " is missing" : "=" + state[2 * key]))
                 .collect(Collectors.joining(", "));
     }

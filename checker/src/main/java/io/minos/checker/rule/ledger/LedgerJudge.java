@@ -61,13 +61,16 @@ public final class LedgerJudge {
     private boolean inRealTime = true;
     private boolean hasEarlyFinalRead;
 
-    public LedgerJudge(WorkloadOperations operations, History history, LedgerLevel level, Ruling ruling,
-            Budget budget) {
-        List<Operation> requests = operations.all().stream().map(LedgerJudge::refusalAsRead).toList();
+    public LedgerJudge(
+            WorkloadOperations operations, History history, LedgerLevel level, Ruling ruling, Budget budget) {
+        List<Operation> requests =
+                operations.all().stream().map(LedgerJudge::refusalAsRead).toList();
         markedReads = indices(requests, read -> read.f().equals(F.FINAL_READ));
         // In real-time order, the windows alone say when an undo can come.
-        finalReads = indices(requests, SettledReads.finalAmong(requests, history)
-                .and(read -> !level.realTime() || markedReads.contains(read.index())));
+        finalReads = indices(
+                requests,
+                SettledReads.finalAmong(requests, history)
+                        .and(read -> !level.realTime() || markedReads.contains(read.index())));
         windows = LossWindows.of(history);
         this.level = level;
         this.ruling = ruling;
@@ -89,12 +92,16 @@ public final class LedgerJudge {
      *
      * @param found gets the order, if there is one
      */
-    public static Optional<Boolean> isLinearizable(List<Operation> operations, LossWindows windows, Budget budget,
-            Consumer<List<OrderedStep>> found) {
+    public static Optional<Boolean> isLinearizable(
+            List<Operation> operations, LossWindows windows, Budget budget, Consumer<List<OrderedStep>> found) {
         LedgerLevel level = LedgerLevel.of(Guarantees.Reads.LINEARIZABLE);
         try {
-            Ledger ledger = Ledger.of(operations.stream()
-                    .map(one -> new Performed(one, (ObjectAction) one.action(), false)).toList(), Set.of(), windows);
+            Ledger ledger = Ledger.of(
+                    operations.stream()
+                            .map(one -> new Performed(one, (ObjectAction) one.action(), false))
+                            .toList(),
+                    Set.of(),
+                    windows);
             if (!anomalies(SumBounds.of(ledger, level), SumBounds::outOfBounds).isEmpty()) return Optional.of(false);
             // The two efforts guess differently which of the indeterminate additions took effect.
             LedgerFinding finding = LedgerSearch.decide(ledger, level, RealTime.ALL, 2, budget.share(2));
@@ -109,15 +116,28 @@ public final class LedgerJudge {
     private static List<OrderedStep> order(Explained explained, Ledger ledger, List<Operation> operations) {
         Map<Operation, Integer> positions = new IdentityHashMap<>();
         operations.forEach(operation -> positions.put(operation, positions.size()));
-        return explained.order().stream().map(move -> new OrderedStep(
-                Objects.requireNonNull(positions.get(ledger.postings().get(move.posting()).operation())), move.undo()))
+        return explained.order().stream()
+                .map(move -> new OrderedStep(
+                        Objects.requireNonNull(positions.get(
+                                ledger.postings().get(move.posting()).operation())),
+                        move.undo()))
                 .toList();
     }
 
     private static Operation refusalAsRead(Operation one) {
         return one.action() instanceof ObjectAction.Transfer transfer && !transfer.writes()
-                ? new Operation(one.index(), one.completed(), one.invokedNanos(), one.completedNanos(), one.process(),
-                        one.node(), one.f(), one.outcome(), new ObjectAction.Balances(transfer.keys()), null, null)
+                ? new Operation(
+                        one.index(),
+                        one.completed(),
+                        one.invokedNanos(),
+                        one.completedNanos(),
+                        one.process(),
+                        one.node(),
+                        one.f(),
+                        one.outcome(),
+                        new ObjectAction.Balances(transfer.keys()),
+                        null,
+                        null)
                 : one;
     }
 
@@ -136,7 +156,8 @@ public final class LedgerJudge {
             Ledger marked = Ledger.of(operations, markedReads, windows);
             finding = lacksFinalRead(marked) ? null : decide(marked);
             if (finding == null || finding instanceof Refuted) {
-                ruling.doubt("no final read of " + (ledger.ofAccounts() ? "the balances" : ledger.keys().get(0))
+                ruling.doubt("no final read of "
+                        + (ledger.ofAccounts() ? "the balances" : ledger.keys().get(0))
                         + " came late enough for the store to have caught up");
             } else {
                 ledger = marked;
@@ -160,8 +181,10 @@ public final class LedgerJudge {
 
     /** Returns the ledger in which the final reads that came too early are ordinary reads. */
     private Ledger withoutEarlyFinalReads(Ledger ledger) {
-        return ledger.with(ledger.postings().stream().map(one -> new Posting(one.operation(), one.conditions(),
-                one.changes(), finalReads.contains(one.invoked()))).toList());
+        return ledger.with(ledger.postings().stream()
+                .map(one -> new Posting(
+                        one.operation(), one.conditions(), one.changes(), finalReads.contains(one.invoked())))
+                .toList());
     }
 
     private static Set<Long> indices(List<Operation> operations, Predicate<Operation> chosen) {
@@ -170,9 +193,11 @@ public final class LedgerJudge {
 
     /** Without real-time order only a final read of all keys shows a lost write. */
     private static boolean lacksFinalRead(Ledger ledger) {
-        return ledger.postings().stream().anyMatch(one -> one.writes() && one.operation().ok())
+        return ledger.postings().stream()
+                        .anyMatch(one -> one.writes() && one.operation().ok())
                 && ledger.postings().stream()
-                        .noneMatch(read -> read.isFinal() && read.conditions().size() == ledger.keys().size());
+                        .noneMatch(read -> read.isFinal()
+                                && read.conditions().size() == ledger.keys().size());
     }
 
     private void record(LedgerFinding finding) {
@@ -188,8 +213,11 @@ public final class LedgerJudge {
         if (ledger.postings().size() <= BEGINNING) return Optional.empty();
         long end = ledger.postings().get(BEGINNING).invoked();
         Ledger beginning = ledger.with(ledger.postings().stream()
-                .filter(one -> (one.writes() ? one.invoked() : one.completed()) < end).toList());
-        return Optional.of(anomalies(SumBounds.of(beginning, level), SumBounds::outOfBounds)).filter(found -> !found.isEmpty()).map(Refuted::new);
+                .filter(one -> (one.writes() ? one.invoked() : one.completed()) < end)
+                .toList());
+        return Optional.of(anomalies(SumBounds.of(beginning, level), SumBounds::outOfBounds))
+                .filter(found -> !found.isEmpty())
+                .map(Refuted::new);
     }
 
     /** A loss is claimed only if the history has no explanation without one. */
@@ -204,7 +232,8 @@ public final class LedgerJudge {
     /** The loss is certain, so a gate must learn of it. The writes that other searches identify replace these facts. */
     private void noteUnidentifiedLoss(Ledger ledger) {
         ruling.fact(Ruling.LOST_WRITE_COUNT, 1);
-        ruling.fact(Ruling.LOST_WRITES,
+        ruling.fact(
+                Ruling.LOST_WRITES,
                 List.of("at least one write to " + ledger.subject(0) + ", which the search did not identify"));
     }
 
@@ -221,8 +250,10 @@ public final class LedgerJudge {
     }
 
     private static List<Anomaly> anomalies(List<SumBounds> bounds, Function<SumBounds, List<Anomaly>> find) {
-        return bounds.stream().flatMap(one -> find.apply(one).stream())
-                .sorted(Comparator.comparing(anomaly -> Collections.max(anomaly.operations()))).toList();
+        return bounds.stream()
+                .flatMap(one -> find.apply(one).stream())
+                .sorted(Comparator.comparing(anomaly -> Collections.max(anomaly.operations())))
+                .toList();
     }
 
     /** Snapshots satisfy every level with an order, and what reads key by key cannot explain violates each. */
@@ -230,7 +261,8 @@ public final class LedgerJudge {
         LedgerFinding finding = searchOrders(ledger, level);
         if (finding instanceof Explained || level.view() == View.SNAPSHOT) return finding;
         finding = searchOrders(ledger.keyByKey(), new LedgerLevel(level.name(), View.PER_KEY, false, false));
-        return finding instanceof Refuted || level.view() == View.PER_KEY ? finding
+        return finding instanceof Refuted || level.view() == View.PER_KEY
+                ? finding
                 : new ViewSearch(ledger, level, budget).decide();
     }
 
@@ -254,7 +286,11 @@ public final class LedgerJudge {
         for (Ledger ledger : postponed) {
             add(ledger, undecided > 0 || ruling.hasAnomalies() ? new Undecided() : decide(ledger));
         }
-        if (level.session() && level.view() != View.ANY_SUBSET && !inRealTime && ledgers.size() > 1 && undecided == 0
+        if (level.session()
+                && level.view() != View.ANY_SUBSET
+                && !inRealTime
+                && ledgers.size() > 1
+                && undecided == 0
                 && !ruling.hasAnomalies()) {
             Ledger joint = Ledger.joined(ledgers);
             LedgerFinding finding = search(lost.isEmpty() ? joint.withoutLosses() : joint);
@@ -266,7 +302,8 @@ public final class LedgerJudge {
                 ruling.unfinished("each of " + ledgers.size() + " objects is " + level.name()
                         + " by itself, but the search for one order of all gave up");
             }
-            if (finding instanceof Refuted && hasEarlyFinalRead
+            if (finding instanceof Refuted
+                    && hasEarlyFinalRead
                     && !(search(withoutEarlyFinalReads(joint)) instanceof Refuted)) {
                 ruling.doubt("the objects have no common order, but their final reads came too early for the store"
                         + " to have caught up");
@@ -284,7 +321,6 @@ public final class LedgerJudge {
                     + Quantity.of(ledgers.size(), ledgers.get(0).ofAccounts() ? "bank" : "counter")
                     + ", although no single read is too low or too high");
         }
-        return "; " + (level.realTime() ? "linearizable" : level.name())
-                + (lost.isEmpty() ? "" : ", with lost writes");
+        return "; " + (level.realTime() ? "linearizable" : level.name()) + (lost.isEmpty() ? "" : ", with lost writes");
     }
 }

@@ -48,7 +48,10 @@ public record LedgerLevel(String name, View view, boolean session, boolean realT
         } else if (model.contains(ConsistencyModel.UPDATE_ATOMIC)) {
             view = View.ATOMIC;
         }
-        return new LedgerLevel(model.toString(), view, model.contains(ConsistencyModel.STRONG_SESSION_READ_COMMITTED),
+        return new LedgerLevel(
+                model.toString(),
+                view,
+                model.contains(ConsistencyModel.STRONG_SESSION_READ_COMMITTED),
                 model.contains(ConsistencyModel.STRONG_READ_COMMITTED));
     }
 
@@ -60,7 +63,11 @@ public record LedgerLevel(String name, View view, boolean session, boolean realT
     /** Returns whether the first operation precedes the second in session or real-time order, where that counts. */
     boolean orders(Posting first, Posting second) {
         return first.completed() < second.invoked()
-                && (realTime || (session && first.operation().process().equals(second.operation().process())));
+                && (realTime
+                        || (session
+                                && first.operation()
+                                        .process()
+                                        .equals(second.operation().process())));
     }
 
     /**
@@ -68,8 +75,9 @@ public record LedgerLevel(String name, View view, boolean session, boolean realT
      * write comes after the read, unless it can be undone before it.
      */
     boolean precedes(Posting first, Posting second, Ledger ledger) {
-        return orders(first, second) || (first.completed() < second.invoked()
-                && ((first.readsKeyOf(second) && second.losableSince() > ledger.losableUntil(first.completed()))
-                        || (second.isFinal() && first.writes())));
+        return orders(first, second)
+                || (first.completed() < second.invoked()
+                        && ((first.readsKeyOf(second) && second.losableSince() > ledger.losableUntil(first.completed()))
+                                || (second.isFinal() && first.writes())));
     }
 }

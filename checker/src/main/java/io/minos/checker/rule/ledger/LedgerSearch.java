@@ -29,15 +29,22 @@ import org.jspecify.annotations.Nullable;
  */
 final class LedgerSearch {
     /** The operations that the search keeps in real-time order, beyond what the level demands. */
-    enum RealTime { ALL, WRITES, NONE }
+    enum RealTime {
+        ALL,
+        WRITES,
+        NONE
+    }
 
-    private static final AnomalyKind NO_ORDER = new AnomalyKind("unordered-sums", "Inconsistent sums",
+    private static final AnomalyKind NO_ORDER = new AnomalyKind(
+            "unordered-sums",
+            "Inconsistent sums",
             "no order of the operations explains the sums that they read",
             "The writes must have an order in which each read sees what the guaranteed level allows.");
     private static final long WORK_MIN = 3_000_000;
     private static final long WORK_PER_POSTING = 2_000;
     /** The work, and the words of memory, that a node and a candidate are charged with. */
     private static final int NODE_COST = 30;
+
     private static final int CANDIDATE_COST = 10;
     private static final int PRECEDING_SHOWN = 3;
     // A node's score is the number of its acknowledged operations, less these costs.
@@ -92,7 +99,8 @@ final class LedgerSearch {
     }
 
     /** @param optional null if the node is to be expanded, and otherwise a move that is yet to be made from it */
-    private record Candidate(double score, long number, Node node, @Nullable Move optional, double cost) {}
+    private record Candidate(
+            double score, long number, Node node, @Nullable Move optional, double cost) {}
 
     private final Ledger ledger;
     private final LedgerLevel level;
@@ -105,18 +113,21 @@ final class LedgerSearch {
     private final long[] firstInvocationFrom;
     /** Postings with the same conditions and changes have the same number. */
     private final int[] kinds;
+
     private final int[] writesLatestFirst;
     private final double meanAmount;
     private final boolean onlyGrows;
     private final Set<Placed> visited = new HashSet<>();
-    private final PriorityQueue<Candidate> queue = new PriorityQueue<>(
-            Comparator.comparingDouble(Candidate::score).thenComparingLong(Candidate::number).reversed());
+    private final PriorityQueue<Candidate> queue = new PriorityQueue<>(Comparator.comparingDouble(Candidate::score)
+            .thenComparingLong(Candidate::number)
+            .reversed());
     private final Map<Integer, TreeSet<Long>> invocationsByKind = new HashMap<>();
     private boolean prefersRecent;
     private long candidates;
     private long work;
     /** The latest posting at which an order ended, and the first node that ended there. */
     private int blocked = -1;
+
     private Node deadEnd;
 
     private LedgerSearch(Ledger ledger, LedgerLevel level, RealTime realTime, double lossCost, Budget budget) {
@@ -126,22 +137,35 @@ final class LedgerSearch {
         this.lossCost = lossCost;
         this.budget = budget.limited(Long.MAX_VALUE);
         postings = ledger.postings();
-        acknowledged = (int) postings.stream().filter(one -> one.operation().ok()).count();
+        acknowledged =
+                (int) postings.stream().filter(one -> one.operation().ok()).count();
         firstInvocationFrom = new long[acknowledged + 1];
         firstInvocationFrom[acknowledged] = Long.MAX_VALUE;
         for (int i = acknowledged - 1; i >= 0; i--) {
             firstInvocationFrom[i] = Math.min(postings.get(i).invoked(), firstInvocationFrom[i + 1]);
         }
         Map<List<?>, Integer> numbers = new HashMap<>();
-        kinds = postings.stream().mapToInt(one -> !one.writes() ? 0
-                : numbers.computeIfAbsent(List.of(one.conditions(), one.changes()), absent -> numbers.size()))
+        kinds = postings.stream()
+                .mapToInt(one -> !one.writes()
+                        ? 0
+                        : numbers.computeIfAbsent(List.of(one.conditions(), one.changes()), absent -> numbers.size()))
                 .toArray();
         ToLongFunction<Posting> time = this.realTime == RealTime.NONE ? Posting::invoked : Posting::losableSince;
-        writesLatestFirst = IntStream.range(0, postings.size()).filter(i -> postings.get(i).writes()).boxed()
-                .sorted(Comparator.comparingLong(i -> -time.applyAsLong(postings.get(i)))).mapToInt(i -> i).toArray();
-        meanAmount = Math.max(1, postings.stream().filter(one -> one.writes() && !one.changes().get(0).opens())
-                .mapToDouble(one -> one.changes().stream().mapToDouble(change -> Math.abs(change.amount())).sum())
-                .average().orElse(1));
+        writesLatestFirst = IntStream.range(0, postings.size())
+                .filter(i -> postings.get(i).writes())
+                .boxed()
+                .sorted(Comparator.comparingLong(i -> -time.applyAsLong(postings.get(i))))
+                .mapToInt(i -> i)
+                .toArray();
+        meanAmount = Math.max(
+                1,
+                postings.stream()
+                        .filter(one -> one.writes() && !one.changes().get(0).opens())
+                        .mapToDouble(one -> one.changes().stream()
+                                .mapToDouble(change -> Math.abs(change.amount()))
+                                .sum())
+                        .average()
+                        .orElse(1));
         onlyGrows = !ledger.ofAccounts()
                 && postings.stream().flatMap(one -> one.changes().stream()).allMatch(change -> change.amount() >= 0);
         deadEnd = new Node(ledger.initialState());
@@ -151,14 +175,17 @@ final class LedgerSearch {
     static LedgerFinding decide(Ledger ledger, LedgerLevel level, RealTime realTime, int effort, Budget budget) {
         LedgerFinding finding = new LedgerSearch(ledger, level, realTime, LOSS_COST, budget).run(effort);
         return finding instanceof LedgerFinding.Undecided && !ledger.windows().isEmpty()
-                ? new LedgerSearch(ledger, level, realTime, 0, budget).run(effort) : finding;
+                ? new LedgerSearch(ledger, level, realTime, 0, budget).run(effort)
+                : finding;
     }
 
     private LedgerFinding run(int effort) {
         // The counters of other tools live long, and gather many old timeouts. A second search guesses the other way.
         prefersRecent = ledger.opened().isEmpty() == (effort > 1);
         for (int i = acknowledged; i < postings.size(); i++) {
-            invocationsByKind.computeIfAbsent(kinds[i], absent -> new TreeSet<>()).add(postings.get(i).invoked());
+            invocationsByKind
+                    .computeIfAbsent(kinds[i], absent -> new TreeSet<>())
+                    .add(postings.get(i).invoked());
         }
         offer(deadEnd);
         long workMax = effort * (WORK_MIN + WORK_PER_POSTING * postings.size());
@@ -190,7 +217,9 @@ final class LedgerSearch {
             if (read.writes()) continue;
             if (read.holds(node.state)) {
                 if (isEnabled(read, node) && !endsUndos(read, node)) make(new Move(i, false), node);
-            } else if (onlyGrows && node.state[2 * read.conditions().get(0).key()] > read.conditions().get(0).most()
+            } else if (onlyGrows
+                    && node.state[2 * read.conditions().get(0).key()]
+                            > read.conditions().get(0).most()
                     && !mayUndo(read.completed(), node)) {
                 overshot = i;
                 break;
@@ -303,7 +332,8 @@ final class LedgerSearch {
     }
 
     private boolean isPlaced(int posting, Node node) {
-        return posting >= acknowledged ? node.placed.committed().get(posting - acknowledged)
+        return posting >= acknowledged
+                ? node.placed.committed().get(posting - acknowledged)
                 : posting < node.placed.first() || node.placed.ahead().get(posting - node.placed.first());
     }
 
@@ -314,7 +344,9 @@ final class LedgerSearch {
 
     /** Returns the first completion of an operation that is not placed. */
     private long horizon(Node node) {
-        return node.placed.first() == acknowledged ? Long.MAX_VALUE : postings.get(node.placed.first()).completed();
+        return node.placed.first() == acknowledged
+                ? Long.MAX_VALUE
+                : postings.get(node.placed.first()).completed();
     }
 
     /** Returns false if no acknowledged posting from this one on can come next. */
@@ -376,7 +408,8 @@ final class LedgerSearch {
         for (Condition condition : target == null ? List.<Condition>of() : target.conditions()) {
             if (condition.holds(state)) continue;
             double sum = state[2 * condition.key()];
-            distance += condition.requiresMissing() ? meanAmount
+            distance += condition.requiresMissing()
+                    ? meanAmount
                     : Math.max(1, Math.max(condition.least() - sum, sum - condition.most()));
         }
         return distance / meanAmount;
@@ -394,10 +427,13 @@ final class LedgerSearch {
     private LedgerFinding explained(Node last) {
         List<Move> order = order(last);
         if (!LedgerVerifier.accepts(ledger, level, order)) {
-            throw new IllegalStateException("The verifier rejects the order for " + ledger.keys().get(0));
+            throw new IllegalStateException(
+                    "The verifier rejects the order for " + ledger.keys().get(0));
         }
-        List<Long> lost =
-                order.stream().filter(Move::undo).map(move -> postings.get(move.posting()).invoked()).toList();
+        List<Long> lost = order.stream()
+                .filter(Move::undo)
+                .map(move -> postings.get(move.posting()).invoked())
+                .toList();
         return new LedgerFinding.Explained(lost, true, realTime == RealTime.ALL, order);
     }
 
@@ -408,8 +444,9 @@ final class LedgerSearch {
         Set<Long> involved = new HashSet<>(Set.of(culprit.invoked()));
         List<String> steps = new ArrayList<>();
         // A much later read may have been placed, because an old state happened to be the one that it saw.
-        List<Move> related =
-                order.stream().filter(move -> postings.get(move.posting()).invoked() < culprit.completed()).toList();
+        List<Move> related = order.stream()
+                .filter(move -> postings.get(move.posting()).invoked() < culprit.completed())
+                .toList();
         for (Move move : related.subList(Math.max(0, related.size() - PRECEDING_SHOWN), related.size())) {
             Posting posting = postings.get(move.posting());
             if (!involved.add(posting.invoked()) && !move.undo()) continue;
@@ -421,12 +458,14 @@ final class LedgerSearch {
         int number = culprit.conditions().get(0).key();
         String key = ledger.keys().get(number);
         String summary = "No order of the operations on " + ledger.subject(number)
-                + (level.realTime() ? ""
+                + (level.realTime()
+                        ? ""
                         : level.session() ? " that keeps each client's order" : " that satisfies " + level.name())
                 + " explains both the response to #" + culprit.invoked() + " and the responses before it"
                 + (ledger.windows().isEmpty() ? "." : ", whichever writes the faults undid.");
         List<Long> operations = involved.stream().sorted().toList();
-        Anomaly anomaly = level.realTime() ? new Anomaly("nonlinearizable", summary, key, operations, steps)
+        Anomaly anomaly = level.realTime()
+                ? new Anomaly("nonlinearizable", summary, key, operations, steps)
                 : new Anomaly(NO_ORDER, summary, key, operations, steps);
         return anomaly.with(new Impossible(culprit.invoked(), null, state));
     }

@@ -16,7 +16,8 @@ final class LedgerVerifier {
     private LedgerVerifier() {}
 
     static boolean accepts(Ledger ledger, LedgerLevel level, List<Move> order) {
-        return explainsResponses(ledger, order) && keepsOrder(ledger, level, order)
+        return explainsResponses(ledger, order)
+                && keepsOrder(ledger, level, order)
                 && undoesInWindows(ledger, level, order);
     }
 
@@ -26,14 +27,16 @@ final class LedgerVerifier {
         BitSet undone = new BitSet();
         for (Move move : order) {
             Posting posting = ledger.postings().get(move.posting());
-            boolean legal = move.undo() ? committed.get(move.posting()) && !undone.get(move.posting())
+            boolean legal = move.undo()
+                    ? committed.get(move.posting()) && !undone.get(move.posting())
                     : !committed.get(move.posting()) && posting.holds(state);
             if (!legal) return false;
             (move.undo() ? undone : committed).set(move.posting());
             state = posting.applied(state, move.undo());
         }
         int missing = committed.nextClearBit(0);
-        return missing == ledger.postings().size() || !ledger.postings().get(missing).operation().ok();
+        return missing == ledger.postings().size()
+                || !ledger.postings().get(missing).operation().ok();
     }
 
     /** An operation must not complete before the invocation of one that it follows, where the level compares them. */
@@ -42,12 +45,14 @@ final class LedgerVerifier {
         long lastFinalRead = -1;
         Map<String, Long> lastOfProcess = new HashMap<>();
         // For each key, the invocations of the writes that are in effect.
-        List<TreeSet<Long>> writes = ledger.keys().stream().map(key -> new TreeSet<Long>()).toList();
+        List<TreeSet<Long>> writes =
+                ledger.keys().stream().map(key -> new TreeSet<Long>()).toList();
         BitSet finallyRead = new BitSet();
         for (Move move : order) {
             Posting posting = ledger.postings().get(move.posting());
             for (Change change : posting.changes()) {
-                if (finallyRead.get(change.key()) && (move.undo() || posting.operation().ok())) return false;
+                if (finallyRead.get(change.key())
+                        && (move.undo() || posting.operation().ok())) return false;
                 if (move.undo()) writes.get(change.key()).remove(posting.invoked());
                 else writes.get(change.key()).add(posting.invoked());
             }
@@ -70,8 +75,9 @@ final class LedgerVerifier {
         long[] firstCompletionAfter = new long[order.size() + 1];
         firstCompletionAfter[order.size()] = Long.MAX_VALUE;
         for (int i = order.size() - 1; i >= 0; i--) {
-            long completed =
-                    order.get(i).undo() ? Long.MAX_VALUE : ledger.postings().get(order.get(i).posting()).completed();
+            long completed = order.get(i).undo()
+                    ? Long.MAX_VALUE
+                    : ledger.postings().get(order.get(i).posting()).completed();
             firstCompletionAfter[i] = Math.min(completed, firstCompletionAfter[i + 1]);
         }
         long lastInvoked = -1;

@@ -6,6 +6,7 @@ import java.util.Arrays;
 final class PossibleSums {
     /** The first and the last sum of each run of consecutive sums, in ascending order. */
     private long[] runs = {0, 0};
+
     private long fixed;
 
     void require(long amount) {

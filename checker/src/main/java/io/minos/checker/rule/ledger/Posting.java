@@ -41,10 +41,15 @@ record Posting(Operation operation, List<Condition> conditions, List<Change> cha
 
     /** Returns the same posting in a ledger that has so many more keys before its own. */
     Posting shifted(int keys) {
-        return new Posting(operation,
-                conditions.stream().map(one ->
-                        new Condition(one.key() + keys, one.least(), one.most(), one.allowsMissing())).toList(),
-                changes.stream().map(one -> new Change(one.key() + keys, one.amount(), one.opens())).toList(), isFinal);
+        return new Posting(
+                operation,
+                conditions.stream()
+                        .map(one -> new Condition(one.key() + keys, one.least(), one.most(), one.allowsMissing()))
+                        .toList(),
+                changes.stream()
+                        .map(one -> new Change(one.key() + keys, one.amount(), one.opens()))
+                        .toList(),
+                isFinal);
     }
 
     long invoked() {

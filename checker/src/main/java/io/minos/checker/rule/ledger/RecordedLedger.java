@@ -38,6 +38,7 @@ public final class RecordedLedger {
     private static final Pattern NO_FUNDS = Pattern.compile("(?i)^\\W*negative\\W*$|\\[:?negative(\\]| [^\\]]*\\d\\])"
             + "|(type|error) :?negative[,}]|negative.?(balance|funds)|(balance|account)\\b.{0,30}\\bnegative\\b"
             + "|insufficient.?(funds|balance)|overdra");
+
     private static final int OPENINGS_MAX = 1 << 12;
 
     private final boolean isBank;
@@ -48,6 +49,7 @@ public final class RecordedLedger {
     private final List<Posting> postings;
     /** The number of accounts that some read shows. */
     private final int read;
+
     private long magnitude;
 
     /**
@@ -61,15 +63,20 @@ public final class RecordedLedger {
     RecordedLedger(Recording object, boolean isBank, boolean overdrafts, boolean failuresAreRefusals) {
         this.isBank = isBank;
         this.overdrafts = overdrafts;
-        isRefusal = one -> failuresAreRefusals ? Refusals.mayBeAnswer(one)
+        isRefusal = one -> failuresAreRefusals
+                ? Refusals.mayBeAnswer(one)
                 : NO_FUNDS.matcher(one.error().toString()).find()
                         || NO_FUNDS.matcher(one.answered().toString()).find();
         name = object.operations().get(0).key();
         if (isBank) object.each(RecordedLedger::accountsOf).forEach(named -> named.forEach(this::number));
         read = accounts.size();
-        long quiet = object.operations().stream().filter(one -> one.ok() && Accesses.writes(one))
-                .mapToLong(Recorded::returned).max().orElse(-1);
-        postings = object.each(one -> one.f().equals("read") ? read(one, one.finalPhase() && one.invoked() > quiet)
+        long quiet = object.operations().stream()
+                .filter(one -> one.ok() && Accesses.writes(one))
+                .mapToLong(Recorded::returned)
+                .max()
+                .orElse(-1);
+        postings = object.each(one -> one.f().equals("read")
+                ? read(one, one.finalPhase() && one.invoked() > quiet)
                 : isBank ? transfer(one) : addition(one));
     }
 
@@ -79,7 +86,8 @@ public final class RecordedLedger {
         Map<String, Datum> shown = new TreeMap<>();
         if (read instanceof Datum.Items vector) {
             for (Datum item : vector.items()) {
-                List<Datum> pair = item instanceof Datum.Items ? item.items(2)
+                List<Datum> pair = item instanceof Datum.Items
+                        ? item.items(2)
                         : List.of(Datum.of(Integer.toString(shown.size())), item);
                 if (shown.put(pair.get(0).someText(), pair.get(1)) != null) {
                     throw new ImpossibleResponse("account " + pair.get(0) + " has two balances");
@@ -107,15 +115,22 @@ public final class RecordedLedger {
     /** Some stores delete an empty account, so a missing one holds 0. */
     private @Nullable Posting read(Recorded read, boolean isFinal) {
         if (!read.ok()) return null;
-        if (!isBank) return posting(read, List.of(Condition.exactly(0, read.answered().number(0))), List.of(), isFinal);
+        if (!isBank) {
+            return posting(read, List.of(Condition.exactly(0, read.answered().number(0))), List.of(), isFinal);
+        }
         Map<String, Long> shown = balances(read.answered());
-        return posting(read, accounts.entrySet().stream().map(account ->
-                Condition.exactly(account.getValue(), shown.getOrDefault(account.getKey(), 0L))).toList(),
-                List.of(), isFinal);
+        return posting(
+                read,
+                accounts.entrySet().stream()
+                        .map(account -> Condition.exactly(account.getValue(), shown.getOrDefault(account.getKey(), 0L)))
+                        .toList(),
+                List.of(),
+                isFinal);
     }
 
     private @Nullable Posting addition(Recorded add) {
-        return add.failed() ? null
+        return add.failed()
+                ? null
                 : posting(add, List.of(), List.of(new Change(0, Words.whole(add.argument()), false)), false);
     }
 
@@ -131,19 +146,36 @@ public final class RecordedLedger {
         int payer = amount > 0 ? from : to;
         long due = Math.abs(amount);
         if (transfer.failed()) {
-            return overdrafts ? null
+            return overdrafts
+                    ? null
                     : posting(transfer, List.of(new Condition(payer, Long.MIN_VALUE, due - 1, true)), List.of(), false);
         }
-        return posting(transfer, overdrafts ? List.of() : List.of(new Condition(payer, due, Long.MAX_VALUE, false)),
-                List.of(new Change(from, -amount, false), new Change(to, amount, false)), false);
+        return posting(
+                transfer,
+                overdrafts ? List.of() : List.of(new Condition(payer, due, Long.MAX_VALUE, false)),
+                List.of(new Change(from, -amount, false), new Change(to, amount, false)),
+                false);
     }
 
     /** A refusal is a response, so it has a place in the order. */
     private static Posting posting(Recorded one, List<Condition> conditions, List<Change> changes, boolean isFinal) {
         var words = new Action.Other(TextNode.valueOf(one.words() + (one.failed() ? " → refused" : "")));
-        return new Posting(new Operation(one.invoked(), one.returned(), one.invokedNanos(), one.returnedNanos(),
-                one.process(), one.node(), one.f(), one.failed() ? Event.Type.OK : one.outcome(), words, null, null),
-                conditions, changes, isFinal);
+        return new Posting(
+                new Operation(
+                        one.invoked(),
+                        one.returned(),
+                        one.invokedNanos(),
+                        one.returnedNanos(),
+                        one.process(),
+                        one.node(),
+                        one.f(),
+                        one.failed() ? Event.Type.OK : one.outcome(),
+                        words,
+                        null,
+                        null),
+                conditions,
+                changes,
+                isFinal);
     }
 
     /**
@@ -155,11 +187,18 @@ public final class RecordedLedger {
     Openings openings(@Nullable Datum initial, LedgerLevel level) {
         if (!isBank) return new Openings(List.of(List.of(initial == null ? 0 : Words.whole(initial))), true);
         if (initial != null) {
-            return new Openings(List.of(accounts.keySet().stream().map(account -> initial instanceof Datum.Scalar
-                    ? Words.whole(initial) : balances(initial).getOrDefault(account, 0L)).toList()), true);
+            return new Openings(
+                    List.of(accounts.keySet().stream()
+                            .map(account -> initial instanceof Datum.Scalar
+                                    ? Words.whole(initial)
+                                    : balances(initial).getOrDefault(account, 0L))
+                            .toList()),
+                    true);
         }
-        Posting first = postings.stream().filter(one -> one.operation().f().equals("read"))
-                .min(Comparator.comparingLong(Posting::completed)).orElse(null);
+        Posting first = postings.stream()
+                .filter(one -> one.operation().f().equals("read"))
+                .min(Comparator.comparingLong(Posting::completed))
+                .orElse(null);
         if (first == null || first.conditions().isEmpty()) return new Openings(List.of(), false);
         List<Long> seen = new ArrayList<>(Collections.nCopies(accounts.size(), 0L));
         first.conditions().forEach(one -> seen.set(one.key(), one.least()));
@@ -176,13 +215,18 @@ public final class RecordedLedger {
         }
         // Jepsen's tests put all money into the first account, or the same amount into each.
         long total = seen.stream().mapToLong(Long::longValue).sum();
-        Stream<List<Long>> usual = Stream.of(Collections.nCopies(seen.size(), total / seen.size()),
-                IntStream.range(0, seen.size()).mapToObj(account -> account == 0 ? total : 0).toList());
+        Stream<List<Long>> usual = Stream.of(
+                Collections.nCopies(seen.size(), total / seen.size()),
+                IntStream.range(0, seen.size())
+                        .mapToObj(account -> account == 0 ? total : 0)
+                        .toList());
         boolean listed = possible.size() <= OPENINGS_MAX;
         List<List<Long>> all = (listed ? Stream.concat(usual.filter(possible::contains), possible.stream()) : usual)
-                .distinct().filter(balances -> overdrafts || Collections.min(balances) >= 0).toList();
-        return new Openings(all.isEmpty() ? List.of(seen) : all,
-                listed && (level.keepsTotals() || possible.size() == 1));
+                .distinct()
+                .filter(balances -> overdrafts || Collections.min(balances) >= 0)
+                .toList();
+        return new Openings(
+                all.isEmpty() ? List.of(seen) : all, listed && (level.keepsTotals() || possible.size() == 1));
     }
 
     /** Returns an account that transfers name and no read shows, as when they number the accounts differently. */
@@ -191,8 +235,14 @@ public final class RecordedLedger {
     }
 
     Ledger opening(List<Long> opened) {
-        List<String> keys = accounts.keySet().stream().map(one -> name == null ? one : name + "/" + one).toList();
-        return new Ledger(isBank ? keys : List.of(Objects.requireNonNullElse(name, "the counter")), isBank, postings,
-                LossWindows.NONE, opened);
+        List<String> keys = accounts.keySet().stream()
+                .map(one -> name == null ? one : name + "/" + one)
+                .toList();
+        return new Ledger(
+                isBank ? keys : List.of(Objects.requireNonNullElse(name, "the counter")),
+                isBank,
+                postings,
+                LossWindows.NONE,
+                opened);
     }
 }

@@ -34,14 +34,20 @@ public final class RecordedLedgerCheck implements Check {
     private final List<RecordedLedger> objects;
 
     /** @param invariant Jepsen's check of totals or bounds, whose violations are the easiest to read */
-    public RecordedLedgerCheck(Check invariant, Recording recording, ConsistencyModel level, @Nullable Datum initial,
-            boolean overdrafts, boolean failuresAreRefusals) {
+    public RecordedLedgerCheck(
+            Check invariant,
+            Recording recording,
+            ConsistencyModel level,
+            @Nullable Datum initial,
+            boolean overdrafts,
+            boolean failuresAreRefusals) {
         this.invariant = invariant;
         this.level = LedgerLevel.of(level);
         this.initial = initial;
         isBank = invariant.name().equals("bank");
         objects = recording.objects().stream()
-                .map(object -> new RecordedLedger(object, isBank, overdrafts, failuresAreRefusals)).toList();
+                .map(object -> new RecordedLedger(object, isBank, overdrafts, failuresAreRefusals))
+                .toList();
         try {
             if (initial != null) objects.forEach(object -> object.openings(initial, this.level));
         } catch (IllegalArgumentException e) {
@@ -104,16 +110,23 @@ public final class RecordedLedgerCheck implements Check {
         } else {
             Anomaly small = ruling.hasAnomalies() ? latest : shrunk(likeliest, latest, ruling, budget.share(SHRINKING));
             if (small.operations().size() == 1) small = SumEvidence.addedTo(small, List.of(likeliest));
-            String start = !isBank ? "" : " The accounts " + likeliest.keys() + " are taken to begin with "
-                    + likeliest.opened() + (initial != null ? "." : "; no other balances explain the history.");
-            ruling.anomaly(retold(small, small.summary() + start + " The level is " + level.name() + ".",
-                    small.operations(), small.steps()).with(small.impossible()));
+            String start = !isBank
+                    ? ""
+                    : " The accounts " + likeliest.keys() + " are taken to begin with " + likeliest.opened()
+                            + (initial != null ? "." : "; no other balances explain the history.");
+            ruling.anomaly(retold(
+                            small,
+                            small.summary() + start + " The level is " + level.name() + ".",
+                            small.operations(),
+                            small.steps())
+                    .with(small.impossible()));
         }
     }
 
     private static Anomaly retold(Anomaly anomaly, String summary, List<Long> operations, List<String> steps) {
         AnomalyKind wording = anomaly.wording();
-        return wording == null ? new Anomaly(anomaly.kind(), summary, anomaly.key(), operations, steps)
+        return wording == null
+                ? new Anomaly(anomaly.kind(), summary, anomaly.key(), operations, steps)
                 : new Anomaly(wording, summary, anomaly.key(), operations, steps);
     }
 
@@ -125,24 +138,35 @@ public final class RecordedLedgerCheck implements Check {
     private Anomaly shrunk(Ledger ledger, Anomaly found, Ruling ruling, Budget budget) {
         if (found.operations().size() == 1) return found;
         var judge = new LedgerJudge(level, ruling, budget);
-        List<Posting> writes = ledger.postings().stream().filter(Posting::writes).toList();
-        List<Posting> reads = ledger.postings().stream().filter(one -> !one.writes()).toList();
+        List<Posting> writes =
+                ledger.postings().stream().filter(Posting::writes).toList();
+        List<Posting> reads =
+                ledger.postings().stream().filter(one -> !one.writes()).toList();
         for (int size = Integer.highestOneBit(reads.size()); size > 0; size /= 2) {
             for (int end = reads.size(); end > 0 && budget.lasts(); end -= size) {
                 List<Posting> fewer = new ArrayList<>(reads);
                 fewer.subList(Math.max(0, end - size), end).clear();
-                Ledger part = ledger.with(Stream.concat(writes.stream(), fewer.stream()).toList());
+                Ledger part = ledger.with(
+                        Stream.concat(writes.stream(), fewer.stream()).toList());
                 if (judge.decide(part) instanceof LedgerFinding.Refuted) reads = fewer;
             }
         }
         if (reads.isEmpty() || reads.size() > SHOWN_MAX) return found;
         Posting last = reads.get(reads.size() - 1);
-        List<Posting> earlier = writes.stream().filter(write -> write.invoked() < last.completed()).toList();
+        List<Posting> earlier = writes.stream()
+                .filter(write -> write.invoked() < last.completed())
+                .toList();
         String summary = "No order of the " + Quantity.of(earlier.size(), isBank ? "transfer" : "addition")
-                + " by then explains " + reads.stream().map(read -> "#" + read.invoked() + " ("
-                        + read.operation().says() + ")").collect(Collectors.joining(" together with ")) + ".";
+                + " by then explains "
+                + reads.stream()
+                        .map(read ->
+                                "#" + read.invoked() + " (" + read.operation().says() + ")")
+                        .collect(Collectors.joining(" together with "))
+                + ".";
         List<Long> shown = Stream.concat(reads.stream(), earlier.size() > SHOWN_MAX ? Stream.of() : earlier.stream())
-                .map(Posting::invoked).sorted().toList();
+                .map(Posting::invoked)
+                .sorted()
+                .toList();
         return retold(found, summary, shown, List.of()).with(new Impossible(last.invoked(), null, null));
     }
 }

@@ -31,7 +31,11 @@ final class SumBounds {
     private record Read(Posting posting, Condition condition) {}
 
     /** What is assumed of an acknowledged write that a fault may undo. */
-    private enum Fate { OPEN, KEPT, LOST }
+    private enum Fate {
+        OPEN,
+        KEPT,
+        LOST
+    }
 
     /** The positive and the negative amounts of writes, each summed up to an event. */
     private static final class Totals {
@@ -54,8 +58,10 @@ final class SumBounds {
         /** Returns the sum of the amounts of one sign whose events lie strictly between the two. */
         long between(long after, long before, boolean positive) {
             long[] sums = positive ? up : down;
-            return after >= before ? 0 : sums[Sorted.firstNotBelow(before, writes, event)]
-                    - sums[Sorted.firstNotBelow(after + 1, writes, event)];
+            return after >= before
+                    ? 0
+                    : sums[Sorted.firstNotBelow(before, writes, event)]
+                            - sums[Sorted.firstNotBelow(after + 1, writes, event)];
         }
     }
 
@@ -67,6 +73,7 @@ final class SumBounds {
     private final List<Read> reads = new ArrayList<>();
     /** In the order of invocation, and without the opening. */
     private final List<Write> writes = new ArrayList<>();
+
     private final @Nullable Write opening;
     private final long openedBefore;
     private final Totals requested;
@@ -92,12 +99,16 @@ final class SumBounds {
         writes.sort(Comparator.comparingLong(write -> write.posting().invoked()));
         requested = new Totals(writes, Posting::invoked);
         acknowledged = new Totals(writes, Posting::completed);
-        writes.stream().collect(Collectors.groupingBy(write -> write.posting().operation().process()))
+        writes.stream()
+                .collect(Collectors.groupingBy(
+                        write -> write.posting().operation().process()))
                 .forEach((process, made) -> own.put(process, new Totals(made, Posting::completed)));
     }
 
     static List<SumBounds> of(Ledger ledger, LedgerLevel level) {
-        return IntStream.range(0, ledger.keys().size()).mapToObj(key -> new SumBounds(ledger, level, key)).toList();
+        return IntStream.range(0, ledger.keys().size())
+                .mapToObj(key -> new SumBounds(ledger, level, key))
+                .toList();
     }
 
     /** Returns the reads and refusals that lie outside the least and the greatest sum. It takes O(n log n) steps. */
@@ -112,11 +123,17 @@ final class SumBounds {
             long most = bound(read, true);
             if (condition.requiresMissing()) {
                 Posting opened = Objects.requireNonNull(opening).posting();
-                anomalies.add(anomaly("missing-account", "#" + read.posting().invoked() + " did not find the account "
-                        + key + ", which #" + opened.invoked() + " had opened.", opened, read.posting()));
+                anomalies.add(anomaly(
+                        "missing-account",
+                        "#" + read.posting().invoked() + " did not find the account " + key + ", which #"
+                                + opened.invoked() + " had opened.",
+                        opened,
+                        read.posting()));
             } else if (condition.allowsMissing() && least > condition.most()) {
-                anomalies.add(anomaly("wrong-refusal", "#" + read.posting().invoked() + " was refused a transfer of "
-                        + (condition.most() + 1) + " from " + key + ", which held at least " + least + ".",
+                anomalies.add(anomaly(
+                        "wrong-refusal",
+                        "#" + read.posting().invoked() + " was refused a transfer of " + (condition.most() + 1)
+                                + " from " + key + ", which held at least " + least + ".",
                         read.posting()));
             } else if (least > condition.most() || most < condition.least()) {
                 anomalies.add(outside(read, least, most));
@@ -128,7 +145,8 @@ final class SumBounds {
     private long bound(Read read, boolean greatest) {
         Posting posting = read.posting();
         Totals due = level.realTime() || posting.isFinal() ? acknowledged : level.session() ? own(posting) : NO_WRITES;
-        return initial() + requested.between(-1, posting.completed(), greatest)
+        return initial()
+                + requested.between(-1, posting.completed(), greatest)
                 + due.between(ledger.losableUntil(posting.completed()), posting.invoked(), !greatest);
     }
 
@@ -148,33 +166,46 @@ final class SumBounds {
         boolean lossy = ledger.losableUntil(posting.completed()) >= 0;
         String variant = value < lowest || value > highest ? "never-added" : null;
         if (lossy && variant != null) {
-            return anomaly("never-added", says(read) + ", where only " + lowest + " to " + highest
-                    + " were possible, even with lost " + noun() + ".", posting);
+            return anomaly(
+                    "never-added",
+                    says(read) + ", where only " + lowest + " to " + highest + " were possible, even with lost "
+                            + noun() + ".",
+                    posting);
         }
         if (variant == null && posting.isFinal() && ledger.ofAccounts()) variant = LedgerJudge.FINAL_BALANCE;
         boolean onlyGrows = !ledger.ofAccounts() && !lossy && lowest == 0 && initial() == 0;
         if (onlyGrows && (level.realTime() || posting.isFinal())) {
-            return anomaly(level.realTime() ? "out-of-bounds" : "wrong-sum",
-                    SumEvidence.outOfBounds(key, posting.invoked(), posting.isFinal(), value, least, most), posting)
+            return anomaly(
+                            level.realTime() ? "out-of-bounds" : "wrong-sum",
+                            SumEvidence.outOfBounds(key, posting.invoked(), posting.isFinal(), value, least, most),
+                            posting)
                     .ofVariant(variant);
         }
         String despite = lossy ? ", whichever of them the faults undid." : ".";
         if (posting.isFinal() && !level.realTime()) {
             String possible = least == most ? Long.toString(least) : "between " + least + " and " + most;
-            return wrongEnd(read, (ledger.ofAccounts() ? "the transfers leave " : "the sum of all additions is ")
-                    + possible + despite).ofVariant(variant);
+            return wrongEnd(
+                            read,
+                            (ledger.ofAccounts() ? "the transfers leave " : "the sum of all additions is ")
+                                    + possible
+                                    + despite)
+                    .ofVariant(variant);
         }
-        String possible = !level.realTime() ? "the " + noun() + " requested by then"
-                + (level.session() ? ", with all of its own process's," : "")
-                + " allow " + least + " to " + most + despite
+        String possible = !level.realTime()
+                ? "the " + noun() + " requested by then"
+                        + (level.session() ? ", with all of its own process's," : "")
+                        + " allow " + least + " to " + most + despite
                 : (least == most ? "only " + least + " was possible" : least + " to " + most + " were possible")
                         + (lossy ? ", even with lost " + noun() + "." : ".");
-        return anomaly("out-of-bounds", says(read) + ", where " + possible, posting).ofVariant(variant);
+        return anomaly("out-of-bounds", says(read) + ", where " + possible, posting)
+                .ofVariant(variant);
     }
 
     private Anomaly wrongEnd(Read read, String possible) {
-        return anomaly(ledger.ofAccounts() ? "wrong-balance" : "wrong-sum",
-                "The final read " + says(read) + ", where " + possible, read.posting());
+        return anomaly(
+                ledger.ofAccounts() ? "wrong-balance" : "wrong-sum",
+                "The final read " + says(read) + ", where " + possible,
+                read.posting());
     }
 
     /** Returns the overdrafts, the reads that go back, and the sums that no combination of the writes gives. */
@@ -183,9 +214,15 @@ final class SumBounds {
         Map<String, Read> previous = new HashMap<>();
         for (Read read : reads) {
             Posting posting = read.posting();
-            if (posting.writes() && posting.operation().ok() && bound(read, true) < read.condition().least()) {
-                anomalies.add(anomaly("overdrawn", "#" + posting.invoked() + " transferred " + read.condition().least()
-                        + " from " + key + ", which held at most " + bound(read, true) + ".", posting));
+            if (posting.writes()
+                    && posting.operation().ok()
+                    && bound(read, true) < read.condition().least()) {
+                anomalies.add(anomaly(
+                        "overdrawn",
+                        "#" + posting.invoked() + " transferred "
+                                + read.condition().least() + " from " + key + ", which held at most "
+                                + bound(read, true) + ".",
+                        posting));
             } else if (isExact(read) && level.session() && level.view() != LedgerLevel.View.ANY_SUBSET) {
                 Read earlier = previous.put(posting.operation().process(), read);
                 if (earlier != null && ledger.losableUntil(posting.completed()) < 0) compare(earlier, read, anomalies);
@@ -202,24 +239,42 @@ final class SumBounds {
     private void compareInRealTime(List<Anomaly> anomalies) {
         List<Read> exact = reads.stream().filter(SumBounds::isExact).toList();
         for (Read later : exact) {
-            int before = Sorted.firstNotBelow(later.posting().invoked(), exact, read -> read.posting().completed()) - 1;
+            int before = Sorted.firstNotBelow(
+                            later.posting().invoked(),
+                            exact,
+                            read -> read.posting().completed())
+                    - 1;
             if (before < 0) continue;
             Posting earlier = exact.get(before).posting();
             if (ledger.losableUntil(later.posting().completed()) >= earlier.invoked()) continue;
             long first = exact.get(before).condition().least();
-            long least = first + requested.between(-1, later.posting().completed(), false) - acknowledged.between(-1, earlier.invoked(), false);
-            long most = first + requested.between(-1, later.posting().completed(), true) - acknowledged.between(-1, earlier.invoked(), true);
-            for (Write write : writes.subList(Sorted.firstNotBelow(earlier.completed(), writes, one -> one.posting().invoked()),
-                    Sorted.firstNotBelow(later.posting().invoked(), writes, one -> one.posting().invoked()))) {
+            long least = first
+                    + requested.between(-1, later.posting().completed(), false)
+                    - acknowledged.between(-1, earlier.invoked(), false);
+            long most = first
+                    + requested.between(-1, later.posting().completed(), true)
+                    - acknowledged.between(-1, earlier.invoked(), true);
+            for (Write write : writes.subList(
+                    Sorted.firstNotBelow(
+                            earlier.completed(), writes, one -> one.posting().invoked()),
+                    Sorted.firstNotBelow(
+                            later.posting().invoked(),
+                            writes,
+                            one -> one.posting().invoked()))) {
                 if (write.posting().completed() > later.posting().invoked()) continue;
                 least += Math.max(0, write.amount());
                 most += Math.min(0, write.amount());
             }
             long value = later.condition().least();
             if (least <= value && value <= most) continue;
-            anomalies.add(anomaly("non-monotonic-read", says(later) + ", where #" + earlier.invoked() + " had read " + first
-                    + " and the " + noun() + " since then leave " + (value < least ? "at least " + least : "at most " + most)
-                    + ". No fault between them can undo a write.", earlier, later.posting()));
+            anomalies.add(anomaly(
+                    "non-monotonic-read",
+                    says(later) + ", where #" + earlier.invoked() + " had read " + first
+                            + " and the " + noun() + " since then leave "
+                            + (value < least ? "at least " + least : "at most " + most)
+                            + ". No fault between them can undo a write.",
+                    earlier,
+                    later.posting()));
         }
     }
 
@@ -228,8 +283,10 @@ final class SumBounds {
     }
 
     private List<Read> finalFirst() {
-        return reads.stream().filter(SumBounds::isExact)
-                .sorted(Comparator.comparing(read -> !read.posting().isFinal())).toList();
+        return reads.stream()
+                .filter(SumBounds::isExact)
+                .sorted(Comparator.comparing(read -> !read.posting().isFinal()))
+                .toList();
     }
 
     /**
@@ -242,22 +299,30 @@ final class SumBounds {
         long[] bounds = new long[2];
         for (int i = 0; i < 2; i++) {
             boolean greatest = i == 1;
-            bounds[i] = earlier.condition().least() + made.between(since, later.posting().invoked(), !greatest)
-                    + requested.between(-1, later.posting().completed(), greatest) - made.between(-1, since, greatest);
+            bounds[i] = earlier.condition().least()
+                    + made.between(since, later.posting().invoked(), !greatest)
+                    + requested.between(-1, later.posting().completed(), greatest)
+                    - made.between(-1, since, greatest);
         }
         long value = later.condition().least();
         if (bounds[0] <= value && value <= bounds[1]) return;
-        anomalies.add(anomaly("non-monotonic-read", says(later) + ", where the same process had read "
-                + earlier.condition().least() + " in #" + since + " and so must see "
-                + (value < bounds[0] ? "at least " + bounds[0] : "at most " + bounds[1]) + ".",
-                earlier.posting(), later.posting()));
+        anomalies.add(anomaly(
+                "non-monotonic-read",
+                says(later) + ", where the same process had read "
+                        + earlier.condition().least() + " in #" + since + " and so must see "
+                        + (value < bounds[0] ? "at least " + bounds[0] : "at most " + bounds[1]) + ".",
+                earlier.posting(),
+                later.posting()));
     }
 
     private boolean mustSee(Read read, Write write, Fate fate) {
         Posting posting = write.posting();
-        boolean follows =
-                level.orders(posting, read.posting()) || (read.posting().isFinal() && posting.operation().ok());
-        return follows && (fate == Fate.KEPT || posting.completed() > ledger.losableUntil(read.posting().completed()));
+        boolean follows = level.orders(posting, read.posting())
+                || (read.posting().isFinal() && posting.operation().ok());
+        return follows
+                && (fate == Fate.KEPT
+                        || posting.completed()
+                                > ledger.losableUntil(read.posting().completed()));
     }
 
     /** Returns true also if the limit of work is reached. */
@@ -283,8 +348,10 @@ final class SumBounds {
     private Anomaly impossible(Read read) {
         return read.posting().isFinal() && !level.realTime()
                 ? wrongEnd(read, "no combination of the " + noun() + " that may be missing gives this sum.")
-                : anomaly("impossible-sum", says(read) + ", which no combination of the " + noun()
-                        + " requested by then gives.", read.posting());
+                : anomaly(
+                        "impossible-sum",
+                        says(read) + ", which no combination of the " + noun() + " requested by then gives.",
+                        read.posting());
     }
 
     /**
@@ -292,10 +359,16 @@ final class SumBounds {
      * which writes are lost, since these are lost for good.
      */
     LedgerFinding chooseLosses(Budget budget) {
-        List<Long> losable = writes.stream().map(Write::posting).filter(write -> write.operation().ok()
-                && !ledger.windows().mayUndo(write.operation()).isEmpty()).map(Posting::invoked).toList();
+        List<Long> losable = writes.stream()
+                .map(Write::posting)
+                .filter(write -> write.operation().ok()
+                        && !ledger.windows().mayUndo(write.operation()).isEmpty())
+                .map(Posting::invoked)
+                .toList();
         // Another read is no harder to explain if a write is lost.
-        List<Read> bound = finalFirst().stream().filter(read -> read.posting().isFinal() || level.session()).toList();
+        List<Read> bound = finalFirst().stream()
+                .filter(read -> read.posting().isFinal() || level.session())
+                .toList();
         Map<Long, Fate> fates = new HashMap<>();
         int next = 0;
         while (next >= 0 && next < losable.size() && !gaveUp(budget)) {
@@ -310,9 +383,14 @@ final class SumBounds {
         if (gaveUp(budget)) return new LedgerFinding.Undecided();
         if (next >= 0) {
             return new LedgerFinding.Explained(
-                    losable.stream().filter(write -> fates.get(write) == Fate.LOST).toList(), true, false);
+                    losable.stream()
+                            .filter(write -> fates.get(write) == Fate.LOST)
+                            .toList(),
+                    true,
+                    false);
         }
-        List<Posting> shown = bound.stream().map(Read::posting).filter(Posting::isFinal).toList();
+        List<Posting> shown =
+                bound.stream().map(Read::posting).filter(Posting::isFinal).toList();
         String summary = "The final read #" + shown.get(0).invoked() + " of " + key + " contradicts its other reads,"
                 + " whichever additions the faults lost.";
         return new LedgerFinding.Refuted(List.of(anomaly("wrong-sum", summary, shown.toArray(Posting[]::new))));
@@ -329,7 +407,13 @@ final class SumBounds {
 
     private Anomaly anomaly(String kind, String summary, Posting... postings) {
         List<Posting> shown = List.of(postings);
-        return new Anomaly(kind, summary, key, shown.stream().map(Posting::invoked).sorted().toList(),
-                shown.stream().map(posting -> posting.operation().describe() + ".").toList());
+        return new Anomaly(
+                kind,
+                summary,
+                key,
+                shown.stream().map(Posting::invoked).sorted().toList(),
+                shown.stream()
+                        .map(posting -> posting.operation().describe() + ".")
+                        .toList());
     }
 }

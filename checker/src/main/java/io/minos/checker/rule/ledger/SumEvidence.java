@@ -55,8 +55,10 @@ public final class SumEvidence {
     public SumEvidence(String noun, long initial, List<Term> writes, List<Term> reads) {
         this.noun = noun;
         this.initial = initial;
-        this.writes = writes.stream().sorted(Comparator.comparingLong(Term::invoked)).toList();
-        this.reads = reads.stream().sorted(Comparator.comparingLong(Term::completed)).toList();
+        this.writes =
+                writes.stream().sorted(Comparator.comparingLong(Term::invoked)).toList();
+        this.reads =
+                reads.stream().sorted(Comparator.comparingLong(Term::completed)).toList();
     }
 
     /** @param operations the additions and the answered reads of one counter */
@@ -71,7 +73,8 @@ public final class SumEvidence {
             }
         }
         var evidence = new SumEvidence("addition", 0, writes, reads);
-        operations.stream().filter(one -> one.f().equals(F.FINAL_READ))
+        operations.stream()
+                .filter(one -> one.f().equals(F.FINAL_READ))
                 .forEach(one -> evidence.finalReads.add(one.index()));
         return evidence;
     }
@@ -89,20 +92,25 @@ public final class SumEvidence {
                 if (change.key() == key && change.opens()) initial = change.amount();
                 else if (change.key() == key) writes.add(term(posting.operation(), change.amount()));
             }
-            posting.conditions().stream().filter(one -> one.key() == key && one.least() == one.most())
+            posting.conditions().stream()
+                    .filter(one -> one.key() == key && one.least() == one.most())
                     .forEach(one -> reads.add(term(posting.operation(), one.least())));
         }
         return new SumEvidence(ledger.ofAccounts() ? "transfer" : "addition", initial, writes, reads);
     }
 
     static CheckResult addedTo(CheckResult result, List<Ledger> ledgers) {
-        return result.with(result.anomalies().stream().map(anomaly -> addedTo(anomaly, ledgers)).toList());
+        return result.with(result.anomalies().stream()
+                .map(anomaly -> addedTo(anomaly, ledgers))
+                .toList());
     }
 
     static Anomaly addedTo(Anomaly anomaly, List<Ledger> ledgers) {
         String key = anomaly.key();
         for (Ledger ledger : key == null ? List.<Ledger>of() : ledgers) {
-            if (ledger.keys().contains(key)) return of(ledger, ledger.keys().indexOf(key)).addedTo(anomaly);
+            if (ledger.keys().contains(key)) {
+                return of(ledger, ledger.keys().indexOf(key)).addedTo(anomaly);
+            }
         }
         return anomaly;
     }
@@ -112,29 +120,44 @@ public final class SumEvidence {
      *
      * @param key null if the history has one counter, without a name
      */
-    public static String outOfBounds(@Nullable String key, long read, boolean isFinal, long value, long least,
-            long most) {
+    public static String outOfBounds(
+            @Nullable String key, long read, boolean isFinal, long value, long least, long most) {
         String counter = key == null ? "counter" : "counter " + key;
-        String seen = isFinal ? "The " + counter + " ended at " + value
+        String seen = isFinal
+                ? "The " + counter + " ended at " + value
                 : "#" + read + " read " + value + " in the " + counter;
         if (value < 0) return seen + ", although nothing had been subtracted.";
-        return seen + ", although " + (value < least
-                ? "additions of " + least + (isFinal ? " were acknowledged." : " had been acknowledged before.")
-                : "additions of only " + most + (isFinal ? " can have succeeded." : " can have succeeded by then."));
+        return seen + ", although "
+                + (value < least
+                        ? "additions of " + least + (isFinal ? " were acknowledged." : " had been acknowledged before.")
+                        : "additions of only " + most
+                                + (isFinal ? " can have succeeded." : " can have succeeded by then."));
     }
 
     /** Returns the anomaly of a counter with a summary that states its numbers, and with its evidence. */
     public Anomaly retold(Anomaly anomaly) {
-        return culprit(anomaly).map(read -> {
-            Bounds bounds = bounds(read);
-            String seen = "#" + read.operation() + " read " + read.number() + " in the counter " + anomaly.key();
-            String summary = !bounds.admit(read) && writes.stream().allMatch(write -> write.number() >= 0)
-                    ? outOfBounds(anomaly.key(), read.operation(), finalReads.contains(read.operation()), read.number(),
-                            bounds.least(), bounds.most())
-                    : seen + before(read).stream().findFirst().map(one -> " after a read of " + one.number()).orElse("")
-                            + ", and Minos found no order of the additions that gives this sum.";
-            return addedTo(with(anomaly, summary, anomaly.steps()));
-        }).orElse(anomaly);
+        return culprit(anomaly)
+                .map(read -> {
+                    Bounds bounds = bounds(read);
+                    String seen =
+                            "#" + read.operation() + " read " + read.number() + " in the counter " + anomaly.key();
+                    String summary = !bounds.admit(read) && writes.stream().allMatch(write -> write.number() >= 0)
+                            ? outOfBounds(
+                                    anomaly.key(),
+                                    read.operation(),
+                                    finalReads.contains(read.operation()),
+                                    read.number(),
+                                    bounds.least(),
+                                    bounds.most())
+                            : seen
+                                    + before(read).stream()
+                                            .findFirst()
+                                            .map(one -> " after a read of " + one.number())
+                                            .orElse("")
+                                    + ", and Minos found no order of the additions that gives this sum.";
+                    return addedTo(with(anomaly, summary, anomaly.steps()));
+                })
+                .orElse(anomaly);
     }
 
     /** Adds the evidence only to as many anomalies as a result lists, since each takes a pass over the history. */
@@ -151,7 +174,8 @@ public final class SumEvidence {
     private Anomaly addedTo(Anomaly anomaly) {
         Term culprit = culprit(anomaly).orElse(null);
         if (culprit == null) return anomaly;
-        Term firstWrong = before(culprit).stream().takeWhile(read -> !bounds(read).admit(read))
+        Term firstWrong = before(culprit).stream()
+                .takeWhile(read -> !bounds(read).admit(read))
                 .reduce(culprit, (later, earlier) -> earlier);
         Term lastRight = lastRight(firstWrong);
         List<String> steps = new ArrayList<>(anomaly.steps());
@@ -161,16 +185,21 @@ public final class SumEvidence {
         if (lastRight != null) shown.add(lastRight.operation());
         List<Term> between = between(lastRight, firstWrong);
         // Where the sum has stopped growing or has fallen, the last writes before the wrong read matter most.
-        for (int i = between.size() - 1; i >= 0 && shown.size() < SHOWN_MAX; i--) shown.add(between.get(i).operation());
+        for (int i = between.size() - 1; i >= 0 && shown.size() < SHOWN_MAX; i--) {
+            shown.add(between.get(i).operation());
+        }
         if (firstWrong != culprit) steps.add("The sum was already wrong in " + name(firstWrong) + ".");
         if (lastRight != null) steps.add(change(lastRight, firstWrong, between));
-        long hidden = between.stream().filter(write -> !shown.contains(write.operation())).count();
+        long hidden = between.stream()
+                .filter(write -> !shown.contains(write.operation()))
+                .count();
         if (hidden > 0) steps.add("The picture leaves out " + Quantity.of(hidden, "earlier " + noun) + ".");
         shown.removeAll(anomaly.operations());
-        Impossible wrong = Objects.requireNonNullElse(anomaly.impossible(),
-                new Impossible(culprit.operation(), null, null));
-        return with(anomaly, anomaly.summary(), steps).with(new Impossible(wrong.operation(), wrong.line(),
-                wrong.possible(), wrong.symptom(), List.copyOf(shown)));
+        Impossible wrong =
+                Objects.requireNonNullElse(anomaly.impossible(), new Impossible(culprit.operation(), null, null));
+        return with(anomaly, anomaly.summary(), steps)
+                .with(new Impossible(
+                        wrong.operation(), wrong.line(), wrong.possible(), wrong.symptom(), List.copyOf(shown)));
     }
 
     /**
@@ -181,7 +210,8 @@ public final class SumEvidence {
         Term latest = null;
         for (Term read : before(wrong)) {
             if (!bounds(read).admit(read)) continue;
-            if (!bounds(read.number(), read.completed(), between(read, wrong), wrong).admit(wrong)) return read;
+            if (!bounds(read.number(), read.completed(), between(read, wrong), wrong)
+                    .admit(wrong)) return read;
             if (latest == null) latest = read;
         }
         return bounds(wrong).admit(wrong) ? latest : null;
@@ -189,15 +219,20 @@ public final class SumEvidence {
 
     /** Returns the reads that had ended when this one began, the latest first. */
     private List<Term> before(Term read) {
-        return reads.stream().filter(one -> one.completed() < read.invoked())
-                .sorted(Comparator.comparingLong(Term::completed).reversed()).limit(READS_MAX).toList();
+        return reads.stream()
+                .filter(one -> one.completed() < read.invoked())
+                .sorted(Comparator.comparingLong(Term::completed).reversed())
+                .limit(READS_MAX)
+                .toList();
     }
 
     /** Returns the writes that were under way at some time from one read to the other. */
     private List<Term> between(@Nullable Term first, Term last) {
         long since = first == null ? -1 : first.invoked();
-        return writes.stream().filter(write -> write.invoked() < last.completed()
-                && (write.completed() == Operation.NEVER ? write.invoked() : write.completed()) > since).toList();
+        return writes.stream()
+                .filter(write -> write.invoked() < last.completed()
+                        && (write.completed() == Operation.NEVER ? write.invoked() : write.completed()) > since)
+                .toList();
     }
 
     private Bounds bounds(Term read) {
@@ -218,14 +253,21 @@ public final class SumEvidence {
     }
 
     private List<String> totals(Term read) {
-        List<Term> certain = writes.stream().filter(write -> write.completed() < read.invoked()).toList();
+        List<Term> certain = writes.stream()
+                .filter(write -> write.completed() < read.invoked())
+                .toList();
         List<Term> open = writes.stream()
-                .filter(write -> write.invoked() < read.completed() && write.completed() > read.invoked()).toList();
-        return Stream.of(initial == 0 ? "" : "The sum began at " + initial + ".",
-                "Before #" + read.operation() + " began, the store had acknowledged " + counted(certain) + ".",
-                open.isEmpty() ? "" : "The read may also see " + counted(open) + ", which "
-                        + (open.size() == 1 ? "was" : "were") + " concurrent or indeterminate.")
-                .filter(sentence -> !sentence.isEmpty()).toList();
+                .filter(write -> write.invoked() < read.completed() && write.completed() > read.invoked())
+                .toList();
+        return Stream.of(
+                        initial == 0 ? "" : "The sum began at " + initial + ".",
+                        "Before #" + read.operation() + " began, the store had acknowledged " + counted(certain) + ".",
+                        open.isEmpty()
+                                ? ""
+                                : "The read may also see " + counted(open) + ", which "
+                                        + (open.size() == 1 ? "was" : "were") + " concurrent or indeterminate.")
+                .filter(sentence -> !sentence.isEmpty())
+                .toList();
     }
 
     private String change(Term first, Term last, List<Term> between) {
@@ -238,13 +280,31 @@ public final class SumEvidence {
     }
 
     private String counted(List<Term> some) {
-        return some.isEmpty() ? "no " + noun : Quantity.of(some.size(), noun) + " of "
-                + some.stream().mapToLong(Term::number).sum() + (some.size() == 1 ? "" : " in all");
+        return some.isEmpty()
+                ? "no " + noun
+                : Quantity.of(some.size(), noun) + " of "
+                        + some.stream().mapToLong(Term::number).sum() + (some.size() == 1 ? "" : " in all");
     }
 
     private static Anomaly with(Anomaly one, String summary, List<String> steps) {
-        return new Anomaly(one.kind(), summary, one.key(), one.operations(), steps, one.impasse(), one.calls(),
-                one.shape(), one.looksLike(), one.impossible(), one.cycle(), one.prelude(), one.linearization(),
-                one.wording(), one.nodes(), one.excerpt(), one.crash(), one.variant());
+        return new Anomaly(
+                one.kind(),
+                summary,
+                one.key(),
+                one.operations(),
+                steps,
+                one.impasse(),
+                one.calls(),
+                one.shape(),
+                one.looksLike(),
+                one.impossible(),
+                one.cycle(),
+                one.prelude(),
+                one.linearization(),
+                one.wording(),
+                one.nodes(),
+                one.excerpt(),
+                one.crash(),
+                one.variant());
     }
 }

@@ -17,8 +17,11 @@ import java.util.stream.Collectors;
 final class ViewSearch {
     /** Sets of moves are the bits of a {@code long}, and a write may move twice. */
     private static final int POSTINGS_MAX = Long.SIZE / 2;
+
     private static final long WORK_MAX = 500_000;
-    private static final AnomalyKind FRACTURED = new AnomalyKind("fractured-balances", "Fractured read",
+    private static final AnomalyKind FRACTURED = new AnomalyKind(
+            "fractured-balances",
+            "Fractured read",
             "a read sees a transfer, and misses what it must see with it",
             "A read that sees a transfer in one account must see it, and what it depends on, in the others.");
 
@@ -46,14 +49,24 @@ final class ViewSearch {
         if (postings.size() > POSTINGS_MAX) return new LedgerFinding.Undecided();
         if (extend(0, 0)) {
             return new LedgerFinding.Explained(
-                    order.stream().filter(Step::undo).map(step -> step.posting().invoked()).toList(), false, false);
+                    order.stream()
+                            .filter(Step::undo)
+                            .map(step -> step.posting().invoked())
+                            .toList(),
+                    false,
+                    false);
         }
         if (work > WORK_MAX || budget.exhausted()) return new LedgerFinding.Undecided();
-        List<Posting> reads = postings.stream().filter(one -> !one.writes() && one.completed() <= blocked.completed())
-                .sorted(Comparator.comparingLong(Posting::invoked)).toList();
-        return new LedgerFinding.Refuted(List.of(new Anomaly(FRACTURED, "No order of the transfers lets "
-                + reads.stream().map(read -> "#" + read.invoked()).collect(Collectors.joining(", "))
-                + " see the balances that were read, under " + level.name() + ".", ledger.keys().get(0),
+        List<Posting> reads = postings.stream()
+                .filter(one -> !one.writes() && one.completed() <= blocked.completed())
+                .sorted(Comparator.comparingLong(Posting::invoked))
+                .toList();
+        return new LedgerFinding.Refuted(List.of(new Anomaly(
+                FRACTURED,
+                "No order of the transfers lets "
+                        + reads.stream().map(read -> "#" + read.invoked()).collect(Collectors.joining(", "))
+                        + " see the balances that were read, under " + level.name() + ".",
+                ledger.keys().get(0),
                 reads.stream().map(Posting::invoked).toList(),
                 reads.stream().map(read -> read.operation().describe() + ".").toList())));
     }
@@ -70,7 +83,9 @@ final class ViewSearch {
         for (int i = 0; i < postings.size(); i++) {
             Posting next = postings.get(i);
             if (has(placed, i)) {
-                if (next.writes() && !has(undone, i) && mayUndo(next, pending)
+                if (next.writes()
+                        && !has(undone, i)
+                        && mayUndo(next, pending)
                         && write(next, true, placed, undone | (1L << i))) {
                     return true;
                 }
@@ -94,8 +109,8 @@ final class ViewSearch {
 
     /** A write need not wait for an earlier read of its keys, because the read can choose a point before it. */
     private boolean waits(Posting next, List<Posting> pending) {
-        return pending.stream().anyMatch(one -> one.writes() ? level.precedes(one, next, ledger)
-                : level.orders(one, next));
+        return pending.stream()
+                .anyMatch(one -> one.writes() ? level.precedes(one, next, ledger) : level.orders(one, next));
     }
 
     /** Returns whether the state after the position satisfies the condition, with no write from the reader's future. */
@@ -124,7 +139,9 @@ final class ViewSearch {
 
     private boolean mayUndo(Posting write, List<Posting> pending) {
         return write.losableSince() <= ledger.losableUntil(pending.get(0).completed())
-                && order.stream().noneMatch(step -> step.posting().isFinal() && step.posting().readsKeyOf(write));
+                && order.stream()
+                        .noneMatch(step ->
+                                step.posting().isFinal() && step.posting().readsKeyOf(write));
     }
 
     private boolean write(Posting write, boolean undo, long placed, long undone) {
@@ -156,7 +173,8 @@ final class ViewSearch {
         int settled = -1;
         for (int at = 0; read.isFinal() && at < order.size(); at++) {
             Step step = order.get(at);
-            if (step.undo() || (step.posting().writes() && step.posting().operation().ok())) settled = at;
+            if (step.undo()
+                    || (step.posting().writes() && step.posting().operation().ok())) settled = at;
         }
         for (int i = 0; i < points.length; i++) {
             for (int later = points[i] + 1; later < order.size(); later++) {
@@ -169,8 +187,10 @@ final class ViewSearch {
     }
 
     private long pastOfSession(Posting posting) {
-        return order.stream().filter(step -> !step.undo() && level.orders(step.posting(), posting))
-                .mapToLong(Step::past).reduce(0, (one, other) -> one | other);
+        return order.stream()
+                .filter(step -> !step.undo() && level.orders(step.posting(), posting))
+                .mapToLong(Step::past)
+                .reduce(0, (one, other) -> one | other);
     }
 
     private boolean place(Posting posting, boolean undo, long past, long placed, long undone) {

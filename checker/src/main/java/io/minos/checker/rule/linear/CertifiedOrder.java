@@ -25,32 +25,48 @@ import java.util.stream.Collectors;
  * searched. Otherwise each group of keys is searched by its values, for a counterexample that needs no revisions.
  */
 final class CertifiedOrder {
-    private static final Set<Mismatch.Field> OF_ORDER = Set.of(Mismatch.Field.REVISION, Mismatch.Field.MOD,
-            Mismatch.Field.PRESENCE, Mismatch.Field.VALUE);
+    private static final Set<Mismatch.Field> OF_ORDER =
+            Set.of(Mismatch.Field.REVISION, Mismatch.Field.MOD, Mismatch.Field.PRESENCE, Mismatch.Field.VALUE);
 
     private CertifiedOrder() {}
 
-    static <S, A> CheckResult judge(OperationFamily family, Workloads.Workload workload,
-            Supplier<List<LinearJudge.Named<S, A>>> groups, Ruling ruling, History history, Budget budget) {
+    static <S, A> CheckResult judge(
+            OperationFamily family,
+            Workloads.Workload workload,
+            Supplier<List<LinearJudge.Named<S, A>>> groups,
+            Ruling ruling,
+            History history,
+            Budget budget) {
         RunSearch search = RunSearch.of(history, budget.share(2));
         List<Operation> operations = workload.operations();
         if (search.proves(family)) {
-            long judged = operations.stream().filter(one -> !one.failed() && !one.action().serializable()).count();
+            long judged = operations.stream()
+                    .filter(one -> !one.failed() && !one.action().serializable())
+                    .count();
             Set<Long> lost = new HashSet<>(search.lostWrites());
-            lost.retainAll(operations.stream().filter(Operation::ok).map(Operation::index).collect(Collectors.toSet()));
+            lost.retainAll(operations.stream()
+                    .filter(Operation::ok)
+                    .map(Operation::index)
+                    .collect(Collectors.toSet()));
             ruling.proved();
             ruling.lost(lost);
             ruling.fact("operations", judged);
-            return ruling.result(Quantity.of(judged, "operation") + " on " + Quantity.of(workload.keys().under("").size(), "key") + ", linearizable"
+            return ruling.result(Quantity.of(judged, "operation") + " on "
+                    + Quantity.of(workload.keys().under("").size(), "key") + ", linearizable"
                     + (lost.isEmpty() ? "" : " only because faults may undo writes"));
         }
         var judge = new LinearJudge(history, ruling, budget);
         List<LinearJudge.Named<S, A>> all = groups.get();
         judge.judge(all, operations);
-        if (all.isEmpty()) ruling.doubt(family == OperationFamily.REGISTERS ? "no operation on a register" : "no transaction");
+        if (all.isEmpty()) {
+            ruling.doubt(family == OperationFamily.REGISTERS ? "no operation on a register" : "no transaction");
+        }
         Optional<DeadEnd> deadEnd = search.deadEnd().filter(one -> isOfOrder(one, family, workload));
         if (!ruling.hasAnomalies() && deadEnd.isPresent()) {
-            Anomaly found = deadEnd.get().anomaly("revision-order", "The values could be linearizable, but not in the order that the revisions give.");
+            Anomaly found = deadEnd.get()
+                    .anomaly(
+                            "revision-order",
+                            "The values could be linearizable, but not in the order that the revisions give.");
             ruling.anomaly(found.shaped(Contradiction.shape(found.operations(), history))
                     .ordered(RevisionOrder.of(found.operations(), history).orElse(null)));
         }
@@ -60,7 +76,11 @@ final class CertifiedOrder {
     private static boolean isOfOrder(DeadEnd deadEnd, OperationFamily family, Workloads.Workload workload) {
         RecordedOperation culprit = deadEnd.operation();
         boolean isOwn = culprit.family() == family
-                || (culprit.family() == OperationFamily.LISTINGS && workload.keys().contains(deadEnd.mismatch().cell().toString()));
-        return isOwn && culprit.revision() != 0 && !culprit.serializable() && OF_ORDER.contains(deadEnd.mismatch().field());
+                || (culprit.family() == OperationFamily.LISTINGS
+                        && workload.keys().contains(deadEnd.mismatch().cell().toString()));
+        return isOwn
+                && culprit.revision() != 0
+                && !culprit.serializable()
+                && OF_ORDER.contains(deadEnd.mismatch().field());
     }
 }

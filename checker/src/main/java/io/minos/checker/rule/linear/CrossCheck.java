@@ -16,7 +16,8 @@ import java.util.Optional;
  * @param tooLarge those that the second engine was not given
  * @param failure why the second engine could not go on; empty if it did not fail
  */
-public record CrossCheck(String engine, long histories, long judged, long disagreements, long tooLarge, String failure) {
+public record CrossCheck(
+        String engine, long histories, long judged, long disagreements, long tooLarge, String failure) {
     static final String KNOSSOS = "Knossos";
 
     private static final String ENGINE = "crossCheckEngine";
@@ -32,9 +33,14 @@ public record CrossCheck(String engine, long histories, long judged, long disagr
     /** Returns the cross-check of a result, if it had one. */
     public static Optional<CrossCheck> of(CheckResult result) {
         Map<String, Object> facts = result.facts();
-        return Optional.ofNullable(facts.get(ENGINE)).map(engine -> new CrossCheck(engine.toString(),
-                count(facts, HISTORIES), count(facts, JUDGED), count(facts, ModelCheck.DISAGREEMENTS),
-                count(facts, TOO_LARGE), facts.getOrDefault(FAILURE, "").toString()));
+        return Optional.ofNullable(facts.get(ENGINE))
+                .map(engine -> new CrossCheck(
+                        engine.toString(),
+                        count(facts, HISTORIES),
+                        count(facts, JUDGED),
+                        count(facts, ModelCheck.DISAGREEMENTS),
+                        count(facts, TOO_LARGE),
+                        facts.getOrDefault(FAILURE, "").toString()));
     }
 
     /** Returns the cross-checks of all results that had one. */
@@ -59,8 +65,12 @@ public record CrossCheck(String engine, long histories, long judged, long disagr
 
     /** Returns the sum of this cross-check and that of a later segment. */
     public CrossCheck plus(CrossCheck later) {
-        return new CrossCheck(engine, histories + later.histories, judged + later.judged,
-                disagreements + later.disagreements, tooLarge + later.tooLarge,
+        return new CrossCheck(
+                engine,
+                histories + later.histories,
+                judged + later.judged,
+                disagreements + later.disagreements,
+                tooLarge + later.tooLarge,
                 failure.isEmpty() ? later.failure : failure);
     }
 
@@ -75,10 +85,12 @@ public record CrossCheck(String engine, long histories, long judged, long disagr
 
     /** Says how many histories the engine judged, whether it agreed, and what became of the others. */
     public String sentence() {
-        String outcome = isDisputed() ? " and contradicted Minos on " + disagreements
+        String outcome = isDisputed()
+                ? " and contradicted Minos on " + disagreements
                 : judged == 0 ? "" : " and agreed with Minos" + (judged == 1 ? "" : " on each");
         long undecided = histories - judged - tooLarge;
-        return engine + " judged " + judged + " of " + histories + (histories == 1 ? " history" : " histories") + outcome
+        return engine + " judged " + judged + " of " + histories + (histories == 1 ? " history" : " histories")
+                + outcome
                 + (tooLarge == 0 ? "" : "; " + were(tooLarge) + " too large")
                 + (undecided == 0 || !failure.isEmpty() ? "" : "; " + were(undecided) + " not decided in time")
                 + "." + (failure.isEmpty() ? "" : " " + failure);

@@ -34,7 +34,10 @@ record LatestChanges<S, A>(List<Span<A>> all, Model<S, A> model) {
     /** Returns the span that cannot come next. */
     static <A> Span<A> blocked(Counterexample<A> small) {
         long id = small.finding().blocked().get(0).id();
-        return small.spans().stream().filter(span -> span.id() == id).findFirst().orElseThrow();
+        return small.spans().stream()
+                .filter(span -> span.id() == id)
+                .findFirst()
+                .orElseThrow();
     }
 
     /**
@@ -73,14 +76,16 @@ record LatestChanges<S, A>(List<Span<A>> all, Model<S, A> model) {
 
     /** Returns the history up to the counterexample's end, with only its responses and those of these changes. */
     private List<Span<A>> restored(Counterexample<A> small, Set<Long> changes) {
-        Map<Long, Long> returns = small.spans().stream().filter(span -> !span.optional())
+        Map<Long, Long> returns = small.spans().stream()
+                .filter(span -> !span.optional())
                 .collect(Collectors.toMap(Span::id, Span::returned, Math::max));
         long end = Collections.max(returns.values());
         List<Span<A>> spans = new ArrayList<>();
         for (Span<A> span : all) {
             if (span.invoked() > end) continue;
             A unanswered = model.unanswered(span.action());
-            if (span.optional() || changes.contains(span.id())
+            if (span.optional()
+                    || changes.contains(span.id())
                     || returns.getOrDefault(span.id(), Span.NEVER) == span.returned()) {
                 spans.add(span);
             } else if (unanswered != null) {
@@ -94,8 +99,13 @@ record LatestChanges<S, A>(List<Span<A>> all, Model<S, A> model) {
     private record Keeping(Set<Long> ids, Engine engine) implements Engine {
         @Override
         public <T, B> Finding check(List<Span<B>> spans, Model<T, B> model, Budget budget) {
-            return spans.stream().filter(span -> !span.optional()).map(Span::id).toList().containsAll(ids)
-                    ? engine.check(spans, model, budget) : new Finding.Undecided(0, 0, 0);
+            return spans.stream()
+                            .filter(span -> !span.optional())
+                            .map(Span::id)
+                            .toList()
+                            .containsAll(ids)
+                    ? engine.check(spans, model, budget)
+                    : new Finding.Undecided(0, 0, 0);
         }
     }
 }

@@ -20,7 +20,8 @@ final class LinearizationReplay {
      */
     static <S, A> boolean holds(List<Long> order, List<Span<A>> spans, Model<S, A> model) {
         Map<Long, List<Span<A>>> unplaced = new HashMap<>();
-        spans.forEach(span -> unplaced.computeIfAbsent(span.id(), absent -> new ArrayList<>()).add(span));
+        spans.forEach(span ->
+                unplaced.computeIfAbsent(span.id(), absent -> new ArrayList<>()).add(span));
         // The certificate does not copy a large state in every step, but it needs an id for each span.
         if (unplaced.size() == spans.size()) {
             return Certificate.holds(order, spans, model);

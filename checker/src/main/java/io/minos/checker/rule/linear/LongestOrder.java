@@ -23,6 +23,7 @@ public final class LongestOrder<S, A> {
     private static final int STATES_MAX = 5;
     /** The search is bounded by steps, so that the same history gives the same result on every machine. */
     private static final long SEARCH_STEPS_MAX = 200_000;
+
     private static final long SEARCH_WORDS_MAX = 1 << 20;
 
     private final Model<S, A> model;
@@ -42,7 +43,8 @@ public final class LongestOrder<S, A> {
         List<Span<A>> reduced = Reductions.apply(spans, model);
         Finding finding = new Wgl().check(reduced, model, Budget.ofSteps(SEARCH_STEPS_MAX, SEARCH_WORDS_MAX));
         return finding instanceof Finding.NotLinearizable stuck
-                ? new LongestOrder<>(spans, reduced, model).replay(stuck) : Optional.empty();
+                ? new LongestOrder<>(spans, reduced, model).replay(stuck)
+                : Optional.empty();
     }
 
     private Optional<Linearization> replay(Finding.NotLinearizable stuck) {
@@ -64,7 +66,9 @@ public final class LongestOrder<S, A> {
             if (i == order.size() - 1) states.addAll(stuck.states());
             steps.add(new Linearization.Step(span.id(), List.copyOf(states)));
         }
-        List<Impasse.Next> blocked = stuck.blocked().stream().map(one -> new Impasse.Next(one.id(), one.why())).toList();
+        List<Impasse.Next> blocked = stuck.blocked().stream()
+                .map(one -> new Impasse.Next(one.id(), one.why()))
+                .toList();
         return Optional.of(new Linearization(omitted, model.describe(before), steps, blocked));
     }
 

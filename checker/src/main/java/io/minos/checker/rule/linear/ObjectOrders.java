@@ -41,7 +41,8 @@ public final class ObjectOrders {
             if (spans.size() > room) continue;
             room -= spans.size();
             Budget budget = Budget.ofSteps(SEARCH_STEPS_MAX / objects.size() + 100L * spans.size(), SEARCH_WORDS_MAX);
-            Model<S, A> model = named.of(object.getKey(), spans.stream().map(Span::action).toList());
+            Model<S, A> model =
+                    named.of(object.getKey(), spans.stream().map(Span::action).toList());
             search.order(spans, model, budget).ifPresent(orders::add);
         }
         return orders;

@@ -48,7 +48,8 @@ public final class RegisterCrossCheck {
     private RegisterCrossCheck(History history, CheckResult result) {
         this.registers = Spans.registers(Workloads.of(history).registers());
         this.result = result;
-        this.claimsEveryKey = result.verdict() == Verdict.VALID && !result.facts().containsKey(Excuse.EXCUSED)
+        this.claimsEveryKey = result.verdict() == Verdict.VALID
+                && !result.facts().containsKey(Excuse.EXCUSED)
                 && LossWindows.of(history).isEmpty();
     }
 
@@ -58,26 +59,36 @@ public final class RegisterCrossCheck {
      * @param knossos is asked only if there is a small history, and may throw a {@link HarnessFailure}
      * @param budget is asked once Knossos is loaded
      */
-    public static List<CheckResult> addTo(List<CheckResult> results, History history, Supplier<Engine> knossos,
-            Supplier<Budget> budget) {
+    public static List<CheckResult> addTo(
+            List<CheckResult> results, History history, Supplier<Engine> knossos, Supplier<Budget> budget) {
         History checked = Guarantees.of(history).replicas().isPresent() ? PrimaryCheck.viewOf(history) : history;
         String name = new LinearizableRegister().name();
-        return results.stream().map(result -> !result.check().equals(name) || result.crashed() ? result
-                : new RegisterCrossCheck(checked, result).perform(knossos, budget)).toList();
+        return results.stream()
+                .map(result -> !result.check().equals(name) || result.crashed()
+                        ? result
+                        : new RegisterCrossCheck(checked, result).perform(knossos, budget))
+                .toList();
     }
 
     private CheckResult perform(Supplier<Engine> knossos, Supplier<Budget> budget) {
         if (registers.isEmpty()) return result;
-        List<String> small = registers.keySet().stream().filter(key -> registers.get(key).size() <= OPERATIONS_MAX)
-                .sorted(Comparator.comparingInt(key -> registers.get(key).size())).toList();
+        List<String> small = registers.keySet().stream()
+                .filter(key -> registers.get(key).size() <= OPERATIONS_MAX)
+                .sorted(Comparator.comparingInt(key -> registers.get(key).size()))
+                .toList();
         String failure = "";
         try {
             if (!small.isEmpty()) compareAll(small, knossos.get(), budget.get());
         } catch (HarnessFailure e) {
             failure = e.getMessage();
         }
-        return with(new CrossCheck(CrossCheck.KNOSSOS, registers.size(), judged, disputed.size(),
-                registers.size() - small.size(), failure));
+        return with(new CrossCheck(
+                CrossCheck.KNOSSOS,
+                registers.size(),
+                judged,
+                disputed.size(),
+                registers.size() - small.size(),
+                failure));
     }
 
     private void compareAll(List<String> keys, Engine knossos, Budget budget) {
@@ -85,8 +96,10 @@ public final class RegisterCrossCheck {
             if (!budget.lasts()) return;
             var model = new Register(key);
             List<Span<Register.Action>> spans = registers.get(key);
-            Finding ours = claimsEveryKey ? new Finding.Linearizable(List.of(), 0)
-                    : new UniqueValues(JustInTime.both()).check(Reductions.apply(spans, model), model, budget.share(SHARES));
+            Finding ours = claimsEveryKey
+                    ? new Finding.Linearizable(List.of(), 0)
+                    : new UniqueValues(JustInTime.both())
+                            .check(Reductions.apply(spans, model), model, budget.share(SHARES));
             if (ours instanceof Finding.Undecided) continue;
             Finding theirs = knossos.check(spans, model, budget.share(SHARES));
             if (theirs instanceof Finding.Undecided) continue;
@@ -112,7 +125,15 @@ public final class RegisterCrossCheck {
                 reason = doubt;
             }
         }
-        return new CheckResult(result.check(), result.promise(), verdict, reason, result.anomalies(),
-                result.anomalyCount(), result.violations(), facts, result.millis());
+        return new CheckResult(
+                result.check(),
+                result.promise(),
+                verdict,
+                reason,
+                result.anomalies(),
+                result.anomalyCount(),
+                result.violations(),
+                facts,
+                result.millis());
     }
 }

@@ -16,19 +16,29 @@ final class RevisionOrder {
 
     /** Returns empty if the revisions of these operations agree with real time. */
     static Optional<Linearization> of(Collection<Long> indices, History history) {
-        List<Operation> answered = indices.stream().distinct().map(history::operation).flatMap(Optional::stream)
+        List<Operation> answered = indices.stream()
+                .distinct()
+                .map(history::operation)
+                .flatMap(Optional::stream)
                 .filter(operation -> operation.ok() && operation.revision() > 0)
-                .sorted(Comparator.comparingLong(Operation::completed)).toList();
+                .sorted(Comparator.comparingLong(Operation::completed))
+                .toList();
         for (Operation next : answered) {
-            List<Operation> before = answered.stream().filter(other -> other.completed() < next.index())
+            List<Operation> before = answered.stream()
+                    .filter(other -> other.completed() < next.index())
                     .sorted(Comparator.comparingLong(Operation::revision)
-                            .thenComparing(other -> !Changes.madeRevision(other))).toList();
+                            .thenComparing(other -> !Changes.madeRevision(other)))
+                    .toList();
             long reached = before.isEmpty() ? 0 : before.get(before.size() - 1).revision();
             if (next.revision() < reached || (next.revision() == reached && Changes.madeRevision(next))) {
                 List<Linearization.Step> steps = before.stream()
-                        .map(step -> new Linearization.Step(step.index(), List.of(state(step.revision())))).toList();
+                        .map(step -> new Linearization.Step(step.index(), List.of(state(step.revision()))))
+                        .toList();
                 String why = next.says() + " at revision " + next.revision() + " is impossible: " + state(reached);
-                return Optional.of(new Linearization(0, "the revision is at most " + before.get(0).revision(), steps,
+                return Optional.of(new Linearization(
+                        0,
+                        "the revision is at most " + before.get(0).revision(),
+                        steps,
                         List.of(new Impasse.Next(next.index(), why))));
             }
         }

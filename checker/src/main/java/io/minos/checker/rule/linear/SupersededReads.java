@@ -40,11 +40,15 @@ final class SupersededReads<A> {
         var index = new SupersededReads<>(model);
         spans.stream().sorted(Comparator.comparingLong(Span::invoked)).forEach(index::addWrite);
         boolean repeats = index.writes.values().stream().anyMatch(ofValue -> ofValue.size() > 1);
-        for (Span<A> span : spans.stream().filter(one -> !one.optional())
-                .sorted(Comparator.comparingLong(Span::returned)).toList()) {
+        for (Span<A> span : spans.stream()
+                .filter(one -> !one.optional())
+                .sorted(Comparator.comparingLong(Span::returned))
+                .toList()) {
             for (Fact found : model.footprint(span.action()).observes()) {
                 Optional<Counterexample<A>> violation = index.refute(span, found);
-                if (violation.isPresent()) return violation.filter(small -> repeats || small.spans().size() == 1);
+                if (violation.isPresent()) {
+                    return violation.filter(small -> repeats || small.spans().size() == 1);
+                }
                 // The register may have had an initial value, as the search will suggest at once.
                 if (found.value() != null && index.lastWrite(found, span) == null) return Optional.empty();
             }
@@ -55,20 +59,28 @@ final class SupersededReads<A> {
 
     private Optional<Counterexample<A>> refute(Span<A> reader, Fact found) {
         Map.Entry<Long, List<Span<A>>> before = settled.lowerEntry(reader.invoked());
-        Span<A> other = before == null ? null
-                : before.getValue().stream().filter(one -> !found.equals(left(one))).findFirst().orElse(null);
+        Span<A> other = before == null
+                ? null
+                : before.getValue().stream()
+                        .filter(one -> !found.equals(left(one)))
+                        .findFirst()
+                        .orElse(null);
         Span<A> write = lastWrite(found, reader);
         if (other == null || (write != null && write.returned() >= other.invoked())) return Optional.empty();
         boolean unwritten = write == null && found.value() != null;
         String why = "#" + reader.id() + " found " + text(found) + ", but #" + other.id()
                 + (model.footprint(other.action()).pure() ? " had read " : " had written ")
                 + text(Objects.requireNonNull(left(other))) + " before it began, and "
-                + (write == null ? "nothing had written " + text(found)
+                + (write == null
+                        ? "nothing had written " + text(found)
                         : "the last write of " + text(found) + ", #" + write.id() + ", had completed before that");
-        List<Span<A>> shown = unwritten ? List.of(reader) : write == null ? List.of(other, reader)
-                : List.of(write, other, reader);
-        return Optional.of(new Counterexample<>(shown, new Finding.NotLinearizable(List.of(), List.of(),
-                List.of(new Finding.Blocked(reader.id(), why)), settled.size()), true));
+        List<Span<A>> shown =
+                unwritten ? List.of(reader) : write == null ? List.of(other, reader) : List.of(write, other, reader);
+        return Optional.of(new Counterexample<>(
+                shown,
+                new Finding.NotLinearizable(
+                        List.of(), List.of(), List.of(new Finding.Blocked(reader.id(), why)), settled.size()),
+                true));
     }
 
     private @Nullable Span<A> lastWrite(Fact value, Span<A> reader) {
@@ -86,7 +98,8 @@ final class SupersededReads<A> {
 
     private void settle(Span<A> span) {
         if (left(span) == null) return;
-        List<Span<A>> latest = new ArrayList<>(settled.isEmpty() ? List.of() : settled.lastEntry().getValue());
+        List<Span<A>> latest = new ArrayList<>(
+                settled.isEmpty() ? List.of() : settled.lastEntry().getValue());
         latest.add(span);
         latest.sort(Comparator.comparingLong(one -> -one.invoked()));
         Set<Fact> values = new HashSet<>();

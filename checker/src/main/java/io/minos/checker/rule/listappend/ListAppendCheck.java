@@ -38,7 +38,9 @@ public final class ListAppendCheck extends WorkloadCheck {
     private static final String NAME = "list-append";
 
     public ListAppendCheck() {
-        super(NAME, "Transactions on lists have the guaranteed isolation level, and no append is lost.",
+        super(
+                NAME,
+                "Transactions on lists have the guaranteed isolation level, and no append is lost.",
                 ObjectAction.ListTxn.class);
     }
 
@@ -54,12 +56,23 @@ public final class ListAppendCheck extends WorkloadCheck {
     }
 
     private static TxnsCheck isolation(List<Performed> performed, History history) {
-        Predicate<Operation> isSettled = SettledReads.finalAmong(performed.stream().map(Performed::operation).toList(), history);
-        List<Recorded> txns = performed.stream().filter(one -> one.action() instanceof ObjectAction.ListTxn)
-                .map(one -> new Performed(one.operation(), one.action(), one.isFinalRead() || isSettled.test(one.operation())))
-                .map(one -> one.recorded("txn", null, micros(one, false), micros(one, true))).toList();
-        List<String> nodes = txns.stream().map(Recorded::node).filter(Objects::nonNull).distinct().toList();
-        return new TxnsCheck(NAME, WorkloadOperations.recording(txns, nodes), Transactions.Kind.LISTS,
+        Predicate<Operation> isSettled = SettledReads.finalAmong(
+                performed.stream().map(Performed::operation).toList(), history);
+        List<Recorded> txns = performed.stream()
+                .filter(one -> one.action() instanceof ObjectAction.ListTxn)
+                .map(one -> new Performed(
+                        one.operation(), one.action(), one.isFinalRead() || isSettled.test(one.operation())))
+                .map(one -> one.recorded("txn", null, micros(one, false), micros(one, true)))
+                .toList();
+        List<String> nodes = txns.stream()
+                .map(Recorded::node)
+                .filter(Objects::nonNull)
+                .distinct()
+                .toList();
+        return new TxnsCheck(
+                NAME,
+                WorkloadOperations.recording(txns, nodes),
+                Transactions.Kind.LISTS,
                 List.of(Guarantees.of(history).isolation()));
     }
 
@@ -77,7 +90,9 @@ public final class ListAppendCheck extends WorkloadCheck {
         if (isolation.verdict() == Verdict.INVALID) {
             // The search shows one contradiction, and a fault that the guarantees exclude may excuse just that one.
             boolean onlyShowsLoss = isolation.anomalies().get(0).kind().equals("lost");
-            if (onlyShowsLoss || guarantees.allowsExcuses()) compareFinalReads(performed, LossWindows.of(history), ruling);
+            if (onlyShowsLoss || guarantees.allowsExcuses()) {
+                compareFinalReads(performed, LossWindows.of(history), ruling);
+            }
             if (!ruling.hasAnomalies()) return isolation;
             if (!onlyShowsLoss) ruling.include(isolation);
             return ruling.result("");
@@ -93,7 +108,9 @@ public final class ListAppendCheck extends WorkloadCheck {
 
     private static boolean allHaveFinalReads(List<Performed> performed) {
         Set<String> read = new HashSet<>();
-        performed.stream().filter(Performed::isFinalRead).forEach(one -> read.addAll(one.action().keys()));
+        performed.stream()
+                .filter(Performed::isFinalRead)
+                .forEach(one -> read.addAll(one.action().keys()));
         return performed.stream().allMatch(one -> read.containsAll(one.action().keys()));
     }
 
@@ -103,15 +120,21 @@ public final class ListAppendCheck extends WorkloadCheck {
         List<Datum> micros = new ArrayList<>();
         for (ObjectAction.ListOp op : txn.ops()) {
             String element = op.append();
-            Datum value = element != null ? Datum.of(element) : !ofResponse || !lists.hasNext() ? Datum.NIL
-                    : new Datum.Items(lists.next().elements().stream().map(Datum::of).toList());
+            Datum value = element != null
+                    ? Datum.of(element)
+                    : !ofResponse || !lists.hasNext()
+                            ? Datum.NIL
+                            : new Datum.Items(lists.next().elements().stream()
+                                    .map(Datum::of)
+                                    .toList());
             micros.add(Datum.of(Datum.of(op.isRead() ? "r" : "append"), Datum.of(op.key()), value));
         }
         return new Datum.Items(micros);
     }
 
     private static Iterator<ObjectAction.Elements> lists(ObjectAction.ListTxn txn) {
-        return Objects.requireNonNullElse(txn.lists(), List.<ObjectAction.Elements>of()).iterator();
+        return Objects.requireNonNullElse(txn.lists(), List.<ObjectAction.Elements>of())
+                .iterator();
     }
 
     private static void compareFinalReads(List<Performed> performed, LossWindows windows, Ruling ruling) {
@@ -120,17 +143,23 @@ public final class ListAppendCheck extends WorkloadCheck {
             if (!read.isFinalRead() || !(read.action() instanceof ObjectAction.ListTxn all)) continue;
             Iterator<ObjectAction.Elements> lists = lists(all);
             Map<String, Set<String>> found = new HashMap<>();
-            all.ops().forEach(op -> found.put(op.key(), new HashSet<>(lists.next().elements())));
+            all.ops()
+                    .forEach(
+                            op -> found.put(op.key(), new HashSet<>(lists.next().elements())));
             for (Performed one : performed) {
                 Operation request = one.operation();
-                boolean before = request.ok() && request.completed() < read.operation().index() && windows.mayUndo(request).isEmpty();
+                boolean before = request.ok()
+                        && request.completed() < read.operation().index()
+                        && windows.mayUndo(request).isEmpty();
                 if (!before || !(one.action() instanceof ObjectAction.ListTxn txn)) continue;
-                txn.ops().stream().filter(op -> !op.isRead() && found.containsKey(op.key()))
+                txn.ops().stream()
+                        .filter(op -> !op.isRead() && found.containsKey(op.key()))
                         .filter(op -> !found.get(op.key()).contains(op.append()))
                         .forEach(op -> lost(op, request, read.operation(), ruling));
             }
             aborted.forEach((op, request) -> {
-                if (request.completed() < read.operation().index() && found.getOrDefault(op.key(), Set.of()).contains(op.append())) {
+                if (request.completed() < read.operation().index()
+                        && found.getOrDefault(op.key(), Set.of()).contains(op.append())) {
                     notRolledBack(op, request, read.operation(), ruling);
                 }
             });
@@ -142,7 +171,8 @@ public final class ListAppendCheck extends WorkloadCheck {
         Map<ObjectAction.ListOp, Operation> requests = new LinkedHashMap<>();
         for (Performed one : performed) {
             if (!(one.action() instanceof ObjectAction.ListTxn txn)) continue;
-            txn.ops().stream().filter(op -> !op.isRead())
+            txn.ops().stream()
+                    .filter(op -> !op.isRead())
                     .forEach(op -> requests.merge(op, one.operation(), (first, next) -> first.failed() ? next : first));
         }
         requests.values().removeIf(request -> !request.failed());
@@ -150,13 +180,23 @@ public final class ListAppendCheck extends WorkloadCheck {
     }
 
     private static void notRolledBack(ObjectAction.ListOp append, Operation txn, Operation read, Ruling ruling) {
-        ruling.anomaly("not-rolled-back", "#" + txn.index() + " failed to append " + append.append() + " to " + append.key()
-                + ", and the final read #" + read.index() + " shows it.", append.key(), txn, read);
+        ruling.anomaly(
+                "not-rolled-back",
+                "#" + txn.index() + " failed to append " + append.append() + " to " + append.key()
+                        + ", and the final read #" + read.index() + " shows it.",
+                append.key(),
+                txn,
+                read);
     }
 
     private static void lost(ObjectAction.ListOp append, Operation txn, Operation read, Ruling ruling) {
-        ruling.anomaly("lost", "#" + txn.index() + " appended " + append.append() + " to " + append.key()
-                + ", and the final read #" + read.index() + " does not show it.", append.key(), txn, read);
+        ruling.anomaly(
+                "lost",
+                "#" + txn.index() + " appended " + append.append() + " to " + append.key() + ", and the final read #"
+                        + read.index() + " does not show it.",
+                append.key(),
+                txn,
+                read);
     }
 
     private static ObjectAction listTxn(Action.Txn txn) {
@@ -164,12 +204,15 @@ public final class ListAppendCheck extends WorkloadCheck {
         List<ObjectAction.Elements> lists = new ArrayList<>();
         for (Action.Micro micro : txn.micros()) {
             if (micro instanceof Action.Micro.Write write) {
-                int known = StoredValues.list(WorkloadOperations.before(txn, write.key())).size();
-                StoredValues.list(write.value()).stream().skip(known)
+                int known = StoredValues.list(WorkloadOperations.before(txn, write.key()))
+                        .size();
+                StoredValues.list(write.value()).stream()
+                        .skip(known)
                         .forEach(element -> ops.add(new ObjectAction.ListOp(write.key(), element)));
             } else if (micro instanceof Action.Micro.Read read && read.seen() != null) {
                 ops.add(new ObjectAction.ListOp(read.key(), null));
-                lists.add(new ObjectAction.Elements(StoredValues.list(read.seen().value())));
+                lists.add(
+                        new ObjectAction.Elements(StoredValues.list(read.seen().value())));
             }
         }
         return new ObjectAction.ListTxn(ops, lists);

@@ -18,10 +18,17 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Elle's list-append transactions. */
-public record ListAppendWorkload(int share,
-        @Meaning("The transactions share a group of this many lists.") int keysPerGroup,
-        @Meaning(max = 64, value = "A transaction has at most this many reads and appends.") int maxTxnLength,
-        @Meaning("Each group is replaced after this many transactions.") int transactionsPerGroup)
+public record ListAppendWorkload(
+        int share,
+
+        @Meaning("The transactions share a group of this many lists.")
+        int keysPerGroup,
+
+        @Meaning(max = 64, value = "A transaction has at most this many reads and appends.")
+        int maxTxnLength,
+
+        @Meaning("Each group is replaced after this many transactions.")
+        int transactionsPerGroup)
         implements ObjectWorkload {
     public ListAppendWorkload {
         WorkloadBounds.positive("share", share);
@@ -52,8 +59,12 @@ public record ListAppendWorkload(int share,
     @Override
     public List<Action.Micro> firstRequest(ObjectAction operation) {
         List<ObjectAction.ListOp> ops = ((ObjectAction.ListTxn) operation).ops();
-        Stream<String> keys = operation.readOnly() ? ops.stream().map(ObjectAction.ListOp::key)
-                : ops.stream().filter(op -> !op.isRead()).map(ObjectAction.ListOp::key).distinct();
+        Stream<String> keys = operation.readOnly()
+                ? ops.stream().map(ObjectAction.ListOp::key)
+                : ops.stream()
+                        .filter(op -> !op.isRead())
+                        .map(ObjectAction.ListOp::key)
+                        .distinct();
         return keys.<Action.Micro>map(Action.Micro.Read::new).toList();
     }
 
@@ -68,8 +79,11 @@ public record ListAppendWorkload(int share,
                 micros.add(new Action.Micro.Read(op.key()));
             } else if (written.add(op.key())) {
                 List<String> elements = new ArrayList<>(StoredValues.list(values.apply(op.key())));
-                ops.stream().filter(other -> other.key().equals(op.key())).map(ObjectAction.ListOp::append)
-                        .filter(Objects::nonNull).forEach(elements::add);
+                ops.stream()
+                        .filter(other -> other.key().equals(op.key()))
+                        .map(ObjectAction.ListOp::append)
+                        .filter(Objects::nonNull)
+                        .forEach(elements::add);
                 micros.add(new Action.Micro.Write(op.key(), StoredValues.ofList(elements)));
             }
         }

@@ -45,11 +45,14 @@ public final class LongForkCheck extends WorkloadCheck {
             if (!(operation.action() instanceof Action.Txn txn)) continue;
             // A damaged response is for the check of responses to report.
             if (!txn.readOnly() && txn.micros().size() != 1) continue;
-            Datum micros = new Datum.Items(txn.micros().stream().map(LongForkCheck::micro).toList());
+            Datum micros = new Datum.Items(
+                    txn.micros().stream().map(LongForkCheck::micro).toList());
             txns.add(WorkloadOperations.recorded(operation, "txn", null, micros, micros));
             included.add(operation);
             if (operation.ok() && txn.writes()) writes++;
-            long missing = txn.micros().stream().filter(micro -> value(micro).equals(Datum.NIL)).count();
+            long missing = txn.micros().stream()
+                    .filter(micro -> value(micro).equals(Datum.NIL))
+                    .count();
             if (missing > 0 && missing < txn.micros().size()) partialReads++;
         }
         LongFork forks = new LongFork(WorkloadOperations.recording(txns, List.of()));
@@ -76,16 +79,23 @@ public final class LongForkCheck extends WorkloadCheck {
         Numbering names = new Numbering();
         TxnTable.Builder table = new TxnTable.Builder(names);
         for (Operation operation : txns) {
-            table.begin(operation.index(), names.ofProcess(operation.process()), operation.index(),
-                    operation.completed(), operation.ok(), operation.failed());
+            table.begin(
+                    operation.index(),
+                    names.ofProcess(operation.process()),
+                    operation.index(),
+                    operation.completed(),
+                    operation.ok(),
+                    operation.failed());
             for (Action.Micro micro : ((Action.Txn) operation.action()).micros()) {
-                int value = value(micro).equals(Datum.NIL) ? Txns.NIL : names.ofValue(value(micro).toString());
+                int value = value(micro).equals(Datum.NIL)
+                        ? Txns.NIL
+                        : names.ofValue(value(micro).toString());
                 if (micro instanceof Action.Micro.Read) table.read(names.ofKey(micro.key()), value);
                 else table.write(names.ofKey(micro.key()), value);
             }
         }
-        Decision decision = IsolationSearch.decide(table.build(), Guarantees.of(history).isolation(),
-                LossWindows.of(history), budget);
+        Decision decision = IsolationSearch.decide(
+                table.build(), Guarantees.of(history).isolation(), LossWindows.of(history), budget);
         if (decision instanceof Decision.Refuted refuted) {
             ruling.anomaly(refuted.anomaly());
         } else if (decision instanceof Decision.Proved proof) {
@@ -102,8 +112,11 @@ public final class LongForkCheck extends WorkloadCheck {
     }
 
     private static Datum value(Action.Micro micro) {
-        String value = micro instanceof Action.Micro.Write write ? write.value()
-                : micro instanceof Action.Micro.Read read && read.seen() != null ? read.seen().value() : null;
+        String value = micro instanceof Action.Micro.Write write
+                ? write.value()
+                : micro instanceof Action.Micro.Read read && read.seen() != null
+                        ? read.seen().value()
+                        : null;
         return value == null ? Datum.NIL : Datum.of(value);
     }
 }

@@ -13,9 +13,11 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Keys that are written once, and read in groups. */
-public record LongForkWorkload(int share,
-        @Meaning(min = 2, max = 64, value = "One read covers a group of this many keys.") int keysPerGroup)
-        implements ShapedWorkload {
+public record LongForkWorkload(
+        int share,
+
+        @Meaning(min = 2, max = 64, value = "One read covers a group of this many keys.")
+        int keysPerGroup) implements ShapedWorkload {
     public LongForkWorkload {
         WorkloadBounds.positive("share", share);
         WorkloadBounds.txnKeys("keysPerGroup", keysPerGroup, 2);
@@ -51,8 +53,8 @@ public record LongForkWorkload(int share,
     }
 
     @Override
-    public Optional<String> whyUnjudged(Guarantees guarantees, Collection<String> notJudged,
-            Predicate<String> supports) {
+    public Optional<String> whyUnjudged(
+            Guarantees guarantees, Collection<String> notJudged, Predicate<String> supports) {
         return RequiredGuarantee.SNAPSHOTS.unmetBy(guarantees);
     }
 

@@ -32,8 +32,8 @@ public interface ObjectWorkload extends ShapedWorkload, ReadThenWrite.Encoding {
     }
 
     @Override
-    default Optional<String> whyUnjudged(Guarantees guarantees, Collection<String> notJudged,
-            Predicate<String> supports) {
+    default Optional<String> whyUnjudged(
+            Guarantees guarantees, Collection<String> notJudged, Predicate<String> supports) {
         return supports.test(F.GUARDED_TXN) && !guarantees.isolation().forbids(Phenomenon.LOST_UPDATE)
                 ? Optional.of("its updates are built from reads and writes, which the store may lose")
                 : Optional.empty();

@@ -25,14 +25,22 @@ import org.jspecify.annotations.Nullable;
  *     it. Without these, only a race would show that a store ignores a guard.
  * @param nextTag makes the next value unique
  */
-public record ReadThenWrite(Encoding encoding, OperationGenerator objects, List<Sent> sent,
-        List<Action.Txn> ready, Action.@Nullable Txn held, long nextTag) implements OperationGenerator {
+public record ReadThenWrite(
+        Encoding encoding,
+        OperationGenerator objects,
+        List<Sent> sent,
+        List<Action.Txn> ready,
+        Action.@Nullable Txn held,
+        long nextTag)
+        implements OperationGenerator {
     private static final int HELD_ONE_IN = 10;
     /** How a workload keeps its objects in keys. */
     public interface Encoding {
         /** Returns the transaction with which an operation begins; by default it reads the operation's keys. */
         default List<Action.Micro> firstRequest(ObjectAction operation) {
-            return operation.keys().stream().<Action.Micro>map(Action.Micro.Read::new).toList();
+            return operation.keys().stream()
+                    .<Action.Micro>map(Action.Micro.Read::new)
+                    .toList();
         }
 
         /**
@@ -51,23 +59,24 @@ public record ReadThenWrite(Encoding encoding, OperationGenerator objects, List<
         ready = List.copyOf(ready);
     }
 
-    public ReadThenWrite(Encoding encoding, OperationGenerator objects, List<Sent> sent, List<Action.Txn> ready,
-            long nextTag) {
+    public ReadThenWrite(
+            Encoding encoding, OperationGenerator objects, List<Sent> sent, List<Action.Txn> ready, long nextTag) {
         this(encoding, objects, sent, ready, null, nextTag);
     }
 
     @Override
     public Step next(RandomGenerator random, long nowNanos) {
         if (!ready.isEmpty()) {
-            return new Step(ready.get(0),
+            return new Step(
+                    ready.get(0),
                     new ReadThenWrite(encoding, objects, sent, ready.subList(1, ready.size()), held, nextTag));
         }
         Step step = objects.next(random, nowNanos);
         ObjectAction purpose = (ObjectAction) step.request();
         Action request = new Action.Txn(encoding.firstRequest(purpose));
-        return new Step(request,
-                new ReadThenWrite(encoding, step.next(), plus(sent, new Sent(request, purpose)), ready, held,
-                        nextTag));
+        return new Step(
+                request,
+                new ReadThenWrite(encoding, step.next(), plus(sent, new Sent(request, purpose)), ready, held, nextTag));
     }
 
     @Override
@@ -75,7 +84,8 @@ public record ReadThenWrite(Encoding encoding, OperationGenerator objects, List<
         int index = sent.stream().map(Sent::request).toList().indexOf(completion.request());
         if (index < 0) {
             return held != null && outdates(completion.response(), held)
-                    ? new ReadThenWrite(encoding, objects, sent, plus(ready, held), null, nextTag) : this;
+                    ? new ReadThenWrite(encoding, objects, sent, plus(ready, held), null, nextTag)
+                    : this;
         }
         List<Sent> others = new ArrayList<>(sent);
         ObjectAction purpose = others.remove(index).purpose();
@@ -86,24 +96,32 @@ public record ReadThenWrite(Encoding encoding, OperationGenerator objects, List<
             // One that is still held is dropped, because its keys may have retired.
             return new ReadThenWrite(encoding, next, others, ready, write.get(), nextTag + 1);
         }
-        return new ReadThenWrite(encoding, next, others, write.map(txn -> plus(ready, txn)).orElse(ready), held,
-                nextTag + 1);
+        return new ReadThenWrite(
+                encoding, next, others, write.map(txn -> plus(ready, txn)).orElse(ready), held, nextTag + 1);
     }
 
     private static boolean outdates(@Nullable Action response, Action.Txn guarded) {
-        return response != null && response.effects().writes().stream()
-                .anyMatch(write -> guarded.guards().stream().anyMatch(guard -> guard.key().equals(write.key())));
+        return response != null
+                && response.effects().writes().stream()
+                        .anyMatch(write -> guarded.guards().stream()
+                                .anyMatch(guard -> guard.key().equals(write.key())));
     }
 
     private Optional<Action.Txn> secondRequest(ObjectAction purpose, @Nullable Action response) {
         Map<String, Action.Guard> guards = new TreeMap<>();
         for (Action.Micro micro : response instanceof Action.Txn txn ? txn.micros() : List.<Action.Micro>of()) {
             if (micro instanceof Action.Micro.Read read && read.seen() != null) {
-                guards.put(read.key(), new Action.Guard(read.key(), read.seen().value(), read.seen().mod()));
+                guards.put(
+                        read.key(),
+                        new Action.Guard(
+                                read.key(), read.seen().value(), read.seen().mod()));
             }
         }
-        if (response == null || purpose.readOnly()
-                || !encoding.firstRequest(purpose).stream().map(Action.Micro::key).allMatch(guards::containsKey)) {
+        if (response == null
+                || purpose.readOnly()
+                || !encoding.firstRequest(purpose).stream()
+                        .map(Action.Micro::key)
+                        .allMatch(guards::containsKey)) {
             return Optional.empty();
         }
         List<Action.Micro> changes;
@@ -112,9 +130,11 @@ public record ReadThenWrite(Encoding encoding, OperationGenerator objects, List<
         } catch (NumberFormatException garbage) {
             return Optional.empty(); // The checks report the value, which nobody wrote.
         }
-        List<Action.Micro> micros =
-                Stream.concat(guards.keySet().stream().map(Action.Micro.Read::new), changes.stream()).toList();
-        return changes.isEmpty() ? Optional.empty()
+        List<Action.Micro> micros = Stream.concat(
+                        guards.keySet().stream().map(Action.Micro.Read::new), changes.stream())
+                .toList();
+        return changes.isEmpty()
+                ? Optional.empty()
                 : Optional.of(new Action.Txn(micros, List.copyOf(guards.values()), purpose.says(), null));
     }
 

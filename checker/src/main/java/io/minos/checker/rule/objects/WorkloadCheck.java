@@ -65,24 +65,34 @@ public abstract class WorkloadCheck implements Check {
     /** Returns the number, and doubts a pass that rests on so few. */
     protected static long require(long successes, String what, Ruling ruling) {
         if (successes < SUCCESSES_MIN) {
-            ruling.tooLittleLoad("only " + Quantity.of(successes, what) + " succeeded, and a pass needs "
-                    + SUCCESSES_MIN);
+            ruling.tooLittleLoad(
+                    "only " + Quantity.of(successes, what) + " succeeded, and a pass needs " + SUCCESSES_MIN);
         }
         return successes;
     }
 
     /** Requires enough reads during the load, and a final read of a planned workload. Returns the number of all reads. */
     protected static long requireReads(WorkloadOperations operations, List<Performed> performed, Ruling ruling) {
-        List<Performed> reads = performed.stream().filter(one -> one.operation().ok() && one.action().reads()).toList();
+        List<Performed> reads = performed.stream()
+                .filter(one -> one.operation().ok() && one.action().reads())
+                .toList();
         require(reads.stream().filter(read -> !read.isFinalRead()).count(), "read", ruling);
-        if (operations.planned() && reads.stream().noneMatch(Performed::isFinalRead)) ruling.doubt("no final read was answered");
+        if (operations.planned() && reads.stream().noneMatch(Performed::isFinalRead)) {
+            ruling.doubt("no final read was answered");
+        }
         return reads.size();
     }
 
-    protected static long requireWrites(List<Performed> performed, Class<? extends ObjectAction> kind, String what,
-            Ruling ruling) {
-        return require(performed.stream().filter(one -> one.operation().ok() && kind.isInstance(one.action())
-                && one.action().writes()).count(), what, ruling);
+    protected static long requireWrites(
+            List<Performed> performed, Class<? extends ObjectAction> kind, String what, Ruling ruling) {
+        return require(
+                performed.stream()
+                        .filter(one -> one.operation().ok()
+                                && kind.isInstance(one.action())
+                                && one.action().writes())
+                        .count(),
+                what,
+                ruling);
     }
 
     /**

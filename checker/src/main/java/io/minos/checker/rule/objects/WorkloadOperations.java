@@ -50,6 +50,7 @@ public final class WorkloadOperations {
     private final Set<String> keys = new HashSet<>();
     /** Also has the keys of unanswered reads, whose values count if a range shows any. */
     private final Set<String> requestedKeys = new TreeSet<>();
+
     private final Predicate<Operation> settled;
 
     /** @param own tells the operations that a store performs itself for this workload */
@@ -57,10 +58,14 @@ public final class WorkloadOperations {
         List<String> prefixes = prefixes(history, kind);
         planned = !prefixes.isEmpty();
         List<Operation> requests = history.operations(Action.Txn.class, ObjectAction.class, Action.Range.class).stream()
-                .filter(operation -> operation.action() instanceof ObjectAction object ? own.test(object)
-                        : prefixes.stream().anyMatch(operation.action().firstKey()::startsWith)).toList();
-        operations = requests.stream().filter(operation -> !operation.action().serializable())
-                .filter(operation -> operation.ok() || !operation.action().readOnly()).toList();
+                .filter(operation -> operation.action() instanceof ObjectAction object
+                        ? own.test(object)
+                        : prefixes.stream().anyMatch(operation.action().firstKey()::startsWith))
+                .toList();
+        operations = requests.stream()
+                .filter(operation -> !operation.action().serializable())
+                .filter(operation -> operation.ok() || !operation.action().readOnly())
+                .toList();
         settled = planned ? read -> false : settledReads(history, operations);
         operations.forEach(operation -> addKeys(operation.action(), keys));
         requests.forEach(operation -> addKeys(operation.action(), requestedKeys));
@@ -74,8 +79,10 @@ public final class WorkloadOperations {
     /** A user's own client marks no final reads. Under weaker guarantees, those after the settling time count as such. */
     private static Predicate<Operation> settledReads(History history, List<Operation> operations) {
         Guarantees guarantees = Guarantees.of(history);
-        Operation last = operations.stream().filter(operation -> operation.ok() && !operation.action().readOnly())
-                .max(Comparator.comparingLong(Operation::completed)).orElse(null);
+        Operation last = operations.stream()
+                .filter(operation -> operation.ok() && !operation.action().readOnly())
+                .max(Comparator.comparingLong(Operation::completed))
+                .orElse(null);
         if (last == null || guarantees.isStrictlySerializable()) return read -> false;
         FinalValues finals = FinalValues.of(history);
         return read -> read.action().readOnly() && read.index() > last.completed() && finals.isSettled(last, read);
@@ -84,12 +91,16 @@ public final class WorkloadOperations {
     /** Returns whether the run's first line plans a kind of workload, or the history has one of its operations. */
     static boolean occurIn(History history, String kind, Predicate<Action> own) {
         return !prefixes(history, kind).isEmpty()
-                || history.operations(ObjectAction.class).stream().map(Operation::action).anyMatch(own);
+                || history.operations(ObjectAction.class).stream()
+                        .map(Operation::action)
+                        .anyMatch(own);
     }
 
     private static List<String> prefixes(History history, String kind) {
         return history.run().path(PlannedWorkloads.PREFIXES).properties().stream()
-                .filter(workload -> workload.getValue().asText().equals(kind)).map(Map.Entry::getKey).toList();
+                .filter(workload -> workload.getValue().asText().equals(kind))
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     /** Returns whether the run's first line plans the workload, which then ends with final reads. */
@@ -97,17 +108,35 @@ public final class WorkloadOperations {
         return planned;
     }
 
-    public static Recorded recorded(Operation operation, String f, @Nullable String object, Datum request,
-            Datum response) {
+    public static Recorded recorded(
+            Operation operation, String f, @Nullable String object, Datum request, Datum response) {
         return recorded(operation, f, object, request, response, operation.f().equals(F.FINAL_READ));
     }
 
-    private static Recorded recorded(Operation operation, String f, @Nullable String object, Datum request,
-            Datum response, boolean isFinalRead) {
-        return new Recorded(operation.index(), 0, operation.process(), f, object, request,
-                operation.ok() ? response : Datum.NIL, operation.outcome(), Datum.NIL, operation.index(),
-                operation.completed(), operation.invokedNanos(), operation.completedNanos(), operation.node(),
-                isFinalRead, null);
+    private static Recorded recorded(
+            Operation operation,
+            String f,
+            @Nullable String object,
+            Datum request,
+            Datum response,
+            boolean isFinalRead) {
+        return new Recorded(
+                operation.index(),
+                0,
+                operation.process(),
+                f,
+                object,
+                request,
+                operation.ok() ? response : Datum.NIL,
+                operation.outcome(),
+                Datum.NIL,
+                operation.index(),
+                operation.completed(),
+                operation.invokedNanos(),
+                operation.completedNanos(),
+                operation.node(),
+                isFinalRead,
+                null);
     }
 
     public static Recording recording(List<Recorded> operations, List<String> nodes) {
@@ -131,7 +160,8 @@ public final class WorkloadOperations {
         List<Performed> all = new ArrayList<>();
         for (Operation operation : operations) {
             Action action = operation.action();
-            List<ObjectAction> actions = action instanceof ObjectAction object ? List.of(object)
+            List<ObjectAction> actions = action instanceof ObjectAction object
+                    ? List.of(object)
                     : meaning.apply(action instanceof Action.Range range ? reads(range) : (Action.Txn) action);
             boolean isFinalRead = operation.f().equals(F.FINAL_READ) || settled.test(operation);
             actions.forEach(one -> all.add(new Performed(operation, one, isFinalRead)));
@@ -145,7 +175,8 @@ public final class WorkloadOperations {
         Objects.requireNonNull(range.kvs()).forEach(kv -> found.put(kv.key(), new Seen(kv)));
         return new Action.Txn(requestedKeys.stream()
                 .filter(key -> key.startsWith(range.prefix()) && (keys.contains(key) || found.containsKey(key)))
-                .<Action.Micro>map(key -> new Action.Micro.Read(key, found.getOrDefault(key, Seen.MISSING))).toList());
+                .<Action.Micro>map(key -> new Action.Micro.Read(key, found.getOrDefault(key, Seen.MISSING)))
+                .toList());
     }
 
     public static Map<String, Seen> values(Action.Txn txn) {
@@ -161,15 +192,18 @@ public final class WorkloadOperations {
         Map<String, Long> differences = new TreeMap<>();
         for (Action.Micro micro : txn.micros()) {
             if (!(micro instanceof Action.Micro.Write write)) continue;
-            differences.put(write.key(),
-                    StoredValues.number(write.value()) - StoredValues.number(before(txn, write.key())));
+            differences.put(
+                    write.key(), StoredValues.number(write.value()) - StoredValues.number(before(txn, write.key())));
         }
         return differences;
     }
 
     /** Returns the value that the transaction expects the key to have. */
     public static @Nullable String before(Action.Txn txn, String key) {
-        return txn.guards().stream().filter(guard -> guard.key().equals(key)).findFirst().map(Action.Guard::value)
+        return txn.guards().stream()
+                .filter(guard -> guard.key().equals(key))
+                .findFirst()
+                .map(Action.Guard::value)
                 .orElse(null);
     }
 }

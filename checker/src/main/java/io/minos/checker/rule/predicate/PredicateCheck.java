@@ -36,7 +36,9 @@ public final class PredicateCheck extends WorkloadCheck {
     public static final String PHANTOM = "PMP";
 
     public PredicateCheck() {
-        super(NAME, "Selects by a condition have the guaranteed isolation level, and no insert is lost.",
+        super(
+                NAME,
+                "Selects by a condition have the guaranteed isolation level, and no insert is lost.",
                 PredicateTxn.class);
     }
 
@@ -48,19 +50,23 @@ public final class PredicateCheck extends WorkloadCheck {
     }
 
     private static TxnsCheck isolation(List<Performed> performed, RowRegisters rows, History history) {
-        Predicate<Operation> isSettled =
-                SettledReads.finalAmong(performed.stream().map(Performed::operation).toList(), history);
-        Set<Long> finalReads = performed.stream().filter(one -> one.isFinalRead() || isSettled.test(one.operation()))
-                .map(one -> one.operation().index()).collect(Collectors.toSet());
-        return new TxnsCheck(NAME, rows.txns(), finalReads, Guarantees.of(history).isolation(), rows);
+        Predicate<Operation> isSettled = SettledReads.finalAmong(
+                performed.stream().map(Performed::operation).toList(), history);
+        Set<Long> finalReads = performed.stream()
+                .filter(one -> one.isFinalRead() || isSettled.test(one.operation()))
+                .map(one -> one.operation().index())
+                .collect(Collectors.toSet());
+        return new TxnsCheck(
+                NAME, rows.txns(), finalReads, Guarantees.of(history).isolation(), rows);
     }
 
     /** Returns a final read, which is a range over the workload's prefix, as a select without a condition. */
     private static List<ObjectAction> selectOfAll(Action.Txn range) {
-        List<Row> rows = range.effects().shown().stream().map(kv -> new Row(kv.key(), Long.parseLong(kv.value())))
+        List<Row> rows = range.effects().shown().stream()
+                .map(kv -> new Row(kv.key(), Long.parseLong(kv.value())))
                 .toList();
-        return List.of(new PredicateTxn("", List.of(new RowOp(null, new Between(Long.MIN_VALUE, Long.MAX_VALUE))),
-                List.of(new Rows(rows))));
+        return List.of(new PredicateTxn(
+                "", List.of(new RowOp(null, new Between(Long.MIN_VALUE, Long.MAX_VALUE))), List.of(new Rows(rows))));
     }
 
     @Override
@@ -81,7 +87,8 @@ public final class PredicateCheck extends WorkloadCheck {
             }
             if (!ruling.hasAnomalies()) {
                 return isolation;
-            } else if (!Set.of("lost", "not-rolled-back").contains(isolation.anomalies().get(0).kind())) {
+            } else if (!Set.of("lost", "not-rolled-back")
+                    .contains(isolation.anomalies().get(0).kind())) {
                 ruling.include(isolation);
             }
             return ruling.result("");
@@ -98,10 +105,15 @@ public final class PredicateCheck extends WorkloadCheck {
 
     private static boolean allHaveFinalReads(List<Performed> performed, RowRegisters rows) {
         Set<Row> covered = new HashSet<>();
-        performed.stream().filter(Performed::isFinalRead).map(one -> (PredicateTxn) one.action())
-                .forEach(read -> read.replay(row -> { }, (condition, found) ->
-                        rows.matching(read.group(), condition).forEach(insert -> covered.add(insert.row()))));
-        return performed.stream().filter(one -> one.operation().ok())
+        performed.stream()
+                .filter(Performed::isFinalRead)
+                .map(one -> (PredicateTxn) one.action())
+                .forEach(read -> read.replay(
+                        row -> {},
+                        (condition, found) ->
+                                rows.matching(read.group(), condition).forEach(insert -> covered.add(insert.row()))));
+        return performed.stream()
+                .filter(one -> one.operation().ok())
                 .allMatch(one -> covered.containsAll(((PredicateTxn) one.action()).inserts()));
     }
 
@@ -109,15 +121,20 @@ public final class PredicateCheck extends WorkloadCheck {
     private static void compare(Performed finalRead, RowRegisters rows, Ruling ruling) {
         Operation read = finalRead.operation();
         var txn = (PredicateTxn) finalRead.action();
-        txn.replay(row -> { }, (condition, result) -> {
+        txn.replay(row -> {}, (condition, result) -> {
             Set<Row> found = new HashSet<>(result);
             for (RowRegisters.Insert insert : rows.matching(txn.group(), condition)) {
                 Operation writer = insert.operation();
                 boolean shown = found.contains(insert.row());
                 if (writer.completed() < read.index() && (shown ? writer.failed() : writer.ok())) {
-                    ruling.anomaly(shown ? "not-rolled-back" : "lost", "#" + writer.index()
-                            + (shown ? " failed to insert " : " inserted ") + insert.row() + ", and the final read #"
-                            + read.index() + (shown ? " shows it." : " does not show it."), insert.row().key(), writer,
+                    ruling.anomaly(
+                            shown ? "not-rolled-back" : "lost",
+                            "#" + writer.index()
+                                    + (shown ? " failed to insert " : " inserted ") + insert.row()
+                                    + ", and the final read #"
+                                    + read.index() + (shown ? " shows it." : " does not show it."),
+                            insert.row().key(),
+                            writer,
                             read);
                 }
             }

@@ -10,8 +10,12 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /** Transactions that insert rows and select them by a condition, which show phantoms and Adya's G2. */
-public record PredicateWorkload(int share,
-        @Meaning(max = 8, value = "A transaction has at most this many statements.") int maxTxnLength,
+public record PredicateWorkload(
+        int share,
+
+        @Meaning(max = 8, value = "A transaction has at most this many statements.")
+        int maxTxnLength,
+
         @Meaning(min = 2, max = 100, value = "Each group of rows is replaced after this many transactions.")
         int transactionsPerGroup)
         implements WorkloadDefinition {

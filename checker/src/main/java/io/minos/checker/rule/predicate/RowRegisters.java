@@ -39,6 +39,7 @@ final class RowRegisters implements Names, TxnReduction {
     private final Map<Long, Performed> transactions = new LinkedHashMap<>();
     /** The inserts by key. One that failed is here only if its row has no other. */
     private final NavigableMap<String, Insert> inserts = new TreeMap<>();
+
     private final Set<String> insertedTwice = new TreeSet<>();
 
     RowRegisters(List<Performed> performed) {
@@ -63,23 +64,31 @@ final class RowRegisters implements Names, TxnReduction {
     /** Returns the inserts of the rows that a select returns if they exist. */
     List<Insert> matching(String group, Between condition) {
         return inserts.subMap(group, group + Character.MAX_VALUE).values().stream()
-                .filter(one -> condition.matches(one.row()) && !insertedTwice.contains(one.row().key())).toList();
+                .filter(one -> condition.matches(one.row())
+                        && !insertedTwice.contains(one.row().key()))
+                .toList();
     }
 
     Txns txns() {
         var builder = new TxnsBuilder();
         for (Performed one : transactions.values()) {
             Operation operation = one.operation();
-            builder.begin(operation.index(), numbers.ofProcess(operation.process()), operation.index(),
+            builder.begin(
+                    operation.index(),
+                    numbers.ofProcess(operation.process()),
+                    operation.index(),
                     operation.completed(),
-                    operation.ok() ? Txns.Outcome.OK : operation.failed() ? Txns.Outcome.FAIL : Txns.Outcome.INFO, 0);
+                    operation.ok() ? Txns.Outcome.OK : operation.failed() ? Txns.Outcome.FAIL : Txns.Outcome.INFO,
+                    0);
             var txn = (PredicateTxn) one.action();
             txn.replay(row -> builder.write(numbers.ofKey(row.key()), valueOf(row)), (condition, rows) -> {
                 Set<String> found = rows.stream().map(Row::key).collect(Collectors.toSet());
                 // A select visits its rows in any order, and this order demands the least of a monotonic view.
                 matching(txn.group(), condition).stream()
-                        .filter(insert -> !insert.operation().failed() && !found.contains(insert.row().key()))
-                        .forEach(missed -> builder.read(numbers.ofKey(missed.row().key()), Txns.NIL, 0));
+                        .filter(insert -> !insert.operation().failed()
+                                && !found.contains(insert.row().key()))
+                        .forEach(missed ->
+                                builder.read(numbers.ofKey(missed.row().key()), Txns.NIL, 0));
                 rows.forEach(row -> builder.read(numbers.ofKey(row.key()), valueOf(row), 0));
             });
         }
@@ -110,22 +119,35 @@ final class RowRegisters implements Names, TxnReduction {
     @Override
     public Anomaly anomaly(Anomaly reduced) {
         if (reduced.kind().equals(INTERNAL)) {
-            return Optional.ofNullable(reduced.key()).map(inserts::get).flatMap(insert -> reduced.operations().stream()
-                    .flatMap(id -> inconsistency(transactions.get(id), insert).stream()).findFirst()).orElse(reduced);
+            return Optional.ofNullable(reduced.key())
+                    .map(inserts::get)
+                    .flatMap(insert -> reduced.operations().stream()
+                            .flatMap(id -> inconsistency(transactions.get(id), insert).stream())
+                            .findFirst())
+                    .orElse(reduced);
         }
-        return kind(reduced.kind()).equals(reduced.kind()) ? reduced
-                : new Anomaly(kind(reduced.kind()), reduced.summary(), reduced.key(), reduced.operations(),
-                        reduced.steps()).around(reduced.cycle()).with(reduced.impossible());
+        return kind(reduced.kind()).equals(reduced.kind())
+                ? reduced
+                : new Anomaly(
+                                kind(reduced.kind()),
+                                reduced.summary(),
+                                reduced.key(),
+                                reduced.operations(),
+                                reduced.steps())
+                        .around(reduced.cycle())
+                        .with(reduced.impossible());
     }
 
     /** Returns the phantom if two selects of the transaction disagree on a row that another transaction inserted. */
     private static Optional<Anomaly> inconsistency(Performed reader, Insert insert) {
         Map<Boolean, String> selects = new LinkedHashMap<>();
-        ((PredicateTxn) reader.action()).replay(row -> { }, (condition, rows) -> {
+        ((PredicateTxn) reader.action()).replay(row -> {}, (condition, rows) -> {
             if (condition.matches(insert.row())) {
                 boolean found = rows.contains(insert.row());
-                selects.putIfAbsent(found, "selected " + condition + (found ? " and found " : " and missed ")
-                        + (selects.isEmpty() ? insert.row() : "that row"));
+                selects.putIfAbsent(
+                        found,
+                        "selected " + condition + (found ? " and found " : " and missed ")
+                                + (selects.isEmpty() ? insert.row() : "that row"));
             }
         });
         long id = reader.operation().index();
@@ -133,10 +155,14 @@ final class RowRegisters implements Names, TxnReduction {
             return Optional.empty();
         }
         List<Operation> both = Stream.of(reader.operation(), insert.operation())
-                .sorted(Comparator.comparingLong(Operation::index)).toList();
-        return Optional.of(new Anomaly(PredicateCheck.PHANTOM,
-                "One transaction " + String.join(", and then ", selects.values()) + ".", insert.row().key(),
-                both.stream().map(Operation::index).toList(), both.stream().map(one -> one.describe() + ".").toList())
+                .sorted(Comparator.comparingLong(Operation::index))
+                .toList();
+        return Optional.of(new Anomaly(
+                        PredicateCheck.PHANTOM,
+                        "One transaction " + String.join(", and then ", selects.values()) + ".",
+                        insert.row().key(),
+                        both.stream().map(Operation::index).toList(),
+                        both.stream().map(one -> one.describe() + ".").toList())
                 .with(new Impossible(id, null, null)));
     }
 
@@ -157,7 +183,8 @@ final class RowRegisters implements Names, TxnReduction {
 
     @Override
     public String read(int key, int value) {
-        return value == Txns.NIL ? "missed " + inserts.get(key(key)).row() + " in a select"
+        return value == Txns.NIL
+                ? "missed " + inserts.get(key(key)).row() + " in a select"
                 : "selected " + key(key) + "=" + value(value);
     }
 

@@ -10,8 +10,12 @@ import io.minos.checker.workload.shape.draw.ShapedWorkload;
 import java.util.Optional;
 
 /** Appends distinct messages to logs and polls them, and reads every log from its start on every node after the load. */
-public record KafkaWorkload(int share,
-        @Meaning(max = 1_000, value = "This many logs are in use at a time.") int logs,
+public record KafkaWorkload(
+        int share,
+
+        @Meaning(max = 1_000, value = "This many logs are in use at a time.")
+        int logs,
+
         @Meaning(min = 2, max = 10_000, value = "Each log is replaced after this many operations.")
         int operationsPerLog)
         implements ModelWorkload, ShapedWorkload {
@@ -38,8 +42,8 @@ public record KafkaWorkload(int share,
     /** The limit ends the polls of a log that keeps returning one message. */
     @Override
     public Optional<OperationGenerator> finalGenerator() {
-        return Optional.of(Generators.until(polled -> !polled.result().has(0),
-                Generators.limit(operationsPerLog + 1, consumer())));
+        return Optional.of(Generators.until(
+                polled -> !polled.result().has(0), Generators.limit(operationsPerLog + 1, consumer())));
     }
 
     /** Polls from behind the last message that any poll of the log has returned. */

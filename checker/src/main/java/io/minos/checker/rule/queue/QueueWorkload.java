@@ -19,7 +19,8 @@ interface QueueWorkload extends ModelWorkload, ShapedWorkload {
     default OperationGenerator generator() {
         OperationGenerator enqueue = Generators.of(context -> new Enqueue(context.number()));
         OperationGenerator dequeue = Generators.of(context -> new Dequeue());
-        return Generators.independent(queues(),
+        return Generators.independent(
+                queues(),
                 Generators.limit(operationsPerQueue(), Generators.mix(enqueue, enqueue, enqueue, dequeue, dequeue)));
     }
 }

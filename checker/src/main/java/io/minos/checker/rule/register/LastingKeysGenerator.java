@@ -15,8 +15,9 @@ import java.util.random.RandomGenerator;
  * @param written the numbers of the keys that have an acknowledged write
  * @param values how many values it has made
  */
-public record LastingKeysGenerator(OperationGenerator registers, String prefix, int keys, int valueBytes, Set<Integer> written,
-        long values) implements OperationGenerator {
+public record LastingKeysGenerator(
+        OperationGenerator registers, String prefix, int keys, int valueBytes, Set<Integer> written, long values)
+        implements OperationGenerator {
 
     private static final int SHARE_PERCENT = 10;
     private static final List<Integer> WRITE_PERCENTS = List.of(0, 3, 30);
@@ -27,7 +28,8 @@ public record LastingKeysGenerator(OperationGenerator registers, String prefix, 
 
     /** @param prefix of the registers' keys, which these keys share */
     public static OperationGenerator around(OperationGenerator registers, String prefix, int keys, int valueBytes) {
-        return keys == 0 ? registers
+        return keys == 0
+                ? registers
                 : new LastingKeysGenerator(registers, prefix + "lasting-", keys, valueBytes, Set.of(), 0);
     }
 

@@ -17,8 +17,8 @@ import java.util.Set;
  * One read in four is serializable: the node's own state.
  */
 public record ReadersWorkload(
-        @Meaning("The reader at each node sends this many reads a second.") int rate)
-        implements ClientWorkload {
+        @Meaning("The reader at each node sends this many reads a second.")
+        int rate) implements ClientWorkload {
     public ReadersWorkload {
         WorkloadBounds.positive("rate", rate);
     }
@@ -34,7 +34,8 @@ public record ReadersWorkload(
 
     @Override
     public Optional<String> missingAmong(List<WorkloadDefinition> running) {
-        return running.stream().anyMatch(RegisterWorkload.class::isInstance) ? Optional.empty()
+        return running.stream().anyMatch(RegisterWorkload.class::isInstance)
+                ? Optional.empty()
                 : Optional.of("the workload register");
     }
 

@@ -20,19 +20,25 @@ import org.jspecify.annotations.Nullable;
  * @param fresh number of the next key and of the next value
  * @param valueBytes to which shorter values are padded
  */
-public record RegisterGenerator(String prefix, int operationsPerKey, List<Slot> slots, Fresh fresh, int valueBytes) implements OperationGenerator {
+public record RegisterGenerator(String prefix, int operationsPerKey, List<Slot> slots, Fresh fresh, int valueBytes)
+        implements OperationGenerator {
     private static final int READ_PERCENT = 40;
     private static final int WRITE_PERCENT = 30;
     private static final int CAS_PERCENT = 24;
     /** How often a compare-and-set expects the current value, and a former one. The others expect a missing key. */
     private static final int INFORMED_PERCENT = 65;
+
     private static final int STALE_PERCENT = 25;
 
     /**
      * @param known what was there when last heard of, and most likely still is; null: nothing
      * @param former the last value before that; null if there was none
      */
-    record Slot(String key, int used, @Nullable String known, @Nullable String former) {
+    record Slot(
+            String key,
+            int used,
+            @Nullable String known,
+            @Nullable String former) {
         Slot(String key) {
             this(key, 0, null, null);
         }
@@ -42,7 +48,8 @@ public record RegisterGenerator(String prefix, int operationsPerKey, List<Slot> 
         }
 
         /** Without stale expectations, only a race would show that a store does not compare. */
-        @Nullable String expectation(int percent) {
+        @Nullable
+        String expectation(int percent) {
             return percent < INFORMED_PERCENT ? known : percent < INFORMED_PERCENT + STALE_PERCENT ? former : null;
         }
     }
@@ -65,7 +72,8 @@ public record RegisterGenerator(String prefix, int operationsPerKey, List<Slot> 
     }
 
     public static RegisterGenerator of(String prefix, int keys, int operationsPerKey, int valueBytes) {
-        List<Slot> slots = IntStream.range(0, keys).mapToObj(i -> new Slot(prefix + i)).toList();
+        List<Slot> slots =
+                IntStream.range(0, keys).mapToObj(i -> new Slot(prefix + i)).toList();
         return new RegisterGenerator(prefix, operationsPerKey, slots, new Fresh(keys, 0), valueBytes);
     }
 
@@ -123,8 +131,13 @@ public record RegisterGenerator(String prefix, int operationsPerKey, List<Slot> 
         List<Slot> next = new ArrayList<>(slots);
         Slot slot = slots.get(index);
         boolean retires = slot.used() + 1 >= operationsPerKey;
-        next.set(index, retires ? new Slot(prefix + after.key())
-                : new Slot(slot.key(), slot.used() + 1, slot.known(), slot.former()));
-        return new Step(operation, new RegisterGenerator(prefix, operationsPerKey, next, retires ? after.afterKey() : after, valueBytes));
+        next.set(
+                index,
+                retires
+                        ? new Slot(prefix + after.key())
+                        : new Slot(slot.key(), slot.used() + 1, slot.known(), slot.former()));
+        return new Step(
+                operation,
+                new RegisterGenerator(prefix, operationsPerKey, next, retires ? after.afterKey() : after, valueBytes));
     }
 }

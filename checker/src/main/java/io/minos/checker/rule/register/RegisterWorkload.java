@@ -11,11 +11,19 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /** Reads, writes, compare-and-sets and deletes of single keys. */
-public record RegisterWorkload(int share,
+public record RegisterWorkload(
+        int share,
         @Meaning("This many keys are in use at a time.") int keys,
-        @Meaning("Each key is replaced after this many operations.") int operationsPerKey,
-        @Meaning(min = 0, max = 16_384, value = "Values are padded to this size. With 0, they are as short as"
-                + " possible.") int valueBytes,
+
+        @Meaning("Each key is replaced after this many operations.")
+        int operationsPerKey,
+
+        @Meaning(
+                min = 0,
+                max = 16_384,
+                value = "Values are padded to this size. With 0, they are as short as" + " possible.")
+        int valueBytes,
+
         @Meaning(min = 0, value = "This many further keys are never replaced, and so get requests throughout the run.")
         int lastingKeys)
         implements ShapedWorkload {
@@ -50,8 +58,8 @@ public record RegisterWorkload(int share,
 
     @Override
     public OperationGenerator generator(Predicate<String> supports) {
-        return LastingKeysGenerator.around(RegisterGenerator.of(prefix(), keys, operationsPerKey, valueBytes), prefix(),
-                lastingKeys, valueBytes);
+        return LastingKeysGenerator.around(
+                RegisterGenerator.of(prefix(), keys, operationsPerKey, valueBytes), prefix(), lastingKeys, valueBytes);
     }
 
     @Override
@@ -66,13 +74,21 @@ public record RegisterWorkload(int share,
 
     @Override
     public Draw huntDraw() {
-        return new Draw(1, 0.75, dice -> new RegisterWorkload(dice.between(2, 5), (int) dice.scaled(1, 30),
-                (int) dice.scaled(40, 120), dice.chance(0.5) ? 0 : (int) dice.scaled(16, 16_000), 3));
+        return new Draw(
+                1,
+                0.75,
+                dice -> new RegisterWorkload(
+                        dice.between(2, 5),
+                        (int) dice.scaled(1, 30),
+                        (int) dice.scaled(40, 120),
+                        dice.chance(0.5) ? 0 : (int) dice.scaled(16, 16_000),
+                        3));
     }
 
     @Override
     public Draw simulationDraw() {
-        return new Draw(0.75,
+        return new Draw(
+                0.75,
                 dice -> new RegisterWorkload(dice.between(1, 4), dice.between(1, 8), (int) dice.scaled(20, 120), 0, 0));
     }
 

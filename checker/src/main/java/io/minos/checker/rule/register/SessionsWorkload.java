@@ -11,8 +11,11 @@ import java.util.List;
  * it at revisions that it has observed and around the last compaction.
  */
 public record SessionsWorkload(
-        @Meaning("This many clients run in addition to those of `concurrency`.") int clients,
-        @Meaning("Each of these clients sends this many operations a second.") int rate)
+        @Meaning("This many clients run in addition to those of `concurrency`.")
+        int clients,
+
+        @Meaning("Each of these clients sends this many operations a second.")
+        int rate)
         implements ClientWorkload {
     public SessionsWorkload {
         WorkloadBounds.positive("clients", clients);

@@ -41,9 +41,16 @@ public final class FailedWrites {
         List<Anomaly> named = invalid.anomalies().stream().map(this::named).toList();
         String first = invalid.anomalies().get(0).summary();
         String more = invalid.reason().startsWith(first) ? invalid.reason().substring(first.length()) : "";
-        return new CheckResult(invalid.check(), invalid.promise(), invalid.verdict(),
-                named.get(0).summary() + more, named,
-                invalid.anomalyCount(), invalid.violations(), invalid.facts(), invalid.millis());
+        return new CheckResult(
+                invalid.check(),
+                invalid.promise(),
+                invalid.verdict(),
+                named.get(0).summary() + more,
+                named,
+                invalid.anomalyCount(),
+                invalid.violations(),
+                invalid.facts(),
+                invalid.millis());
     }
 
     private Anomaly named(Anomaly anomaly) {
@@ -53,11 +60,15 @@ public final class FailedWrites {
             Recorded read = byIndex.get(index);
             if (read == null) continue;
             List<Recorded> writes = earlierWrites(read);
-            if (anomaly.operations().size() == 1 && readsUnwrittenValue(read, writes)) return garbageRead(anomaly, read);
-            List<Recorded> failedWrites = writes.stream().filter(Recorded::failed).toList();
+            if (anomaly.operations().size() == 1 && readsUnwrittenValue(read, writes)) {
+                return garbageRead(anomaly, read);
+            }
+            List<Recorded> failedWrites =
+                    writes.stream().filter(Recorded::failed).toList();
             if (failedWrites.isEmpty()) continue;
             boolean appends = failedWrites.stream().anyMatch(write -> write.f().equals("append"));
-            Set<String> failedValues = failedWrites.stream().flatMap(write -> Accesses.written(write).stream())
+            Set<String> failedValues = failedWrites.stream()
+                    .flatMap(write -> Accesses.written(write).stream())
                     .collect(Collectors.toSet());
             for (String value : Accesses.observed(read)) {
                 if (!appends && !failedValues.contains(value)) continue;
@@ -72,39 +83,46 @@ public final class FailedWrites {
 
     /** Of a register that had been written before the read began, so that its initial value is no explanation. */
     private static boolean readsUnwrittenValue(Recorded read, List<Recorded> writes) {
-        return read.f().equals("read") && read.ok() && read.answered() instanceof Datum.Scalar value
-                && writes.stream().anyMatch(write -> write.f().equals("write") && write.returned() < read.invoked()
-                        && write.ok())
+        return read.f().equals("read")
+                && read.ok()
+                && read.answered() instanceof Datum.Scalar value
+                && writes.stream()
+                        .anyMatch(write -> write.f().equals("write") && write.returned() < read.invoked() && write.ok())
                 && writes.stream().noneMatch(write -> wrote(write, value.toString()));
     }
 
     private static Anomaly garbageRead(Anomaly anomaly, Recorded read) {
         String summary = "#" + read.index() + " read " + read.answered() + ", which no operation had written.";
         return new Anomaly(anomaly.kind(), summary, anomaly.key(), anomaly.operations(), List.of())
-                .shaped(anomaly.shape()).with(new Impossible(read.index(), null, null));
+                .shaped(anomaly.shape())
+                .with(new Impossible(read.index(), null, null));
     }
 
     private List<Recorded> earlierWrites(Recorded read) {
         return recording.operations().stream()
-                .filter(write -> write.invoked() < read.returned() && Objects.equals(write.key(), read.key())
-                && Accesses.writes(write))
+                .filter(write -> write.invoked() < read.returned()
+                        && Objects.equals(write.key(), read.key())
+                        && Accesses.writes(write))
                 .toList();
     }
 
     private static Optional<Recorded> onlyFailedWriter(String value, List<Recorded> writes) {
-        List<Recorded> failed = writes.stream().filter(write -> write.failed() && wrote(write, value)).toList();
+        List<Recorded> failed = writes.stream()
+                .filter(write -> write.failed() && wrote(write, value))
+                .toList();
         if (failed.isEmpty()) return Optional.empty();
         Recorded last = failed.get(failed.size() - 1);
         boolean writtenByAnother = writes.stream()
-                .anyMatch(write -> !write.failed() && wrote(write, value)
-                && !Collections.disjoint(Accesses.written(write), Accesses.written(last)));
+                .anyMatch(write -> !write.failed()
+                        && wrote(write, value)
+                        && !Collections.disjoint(Accesses.written(write), Accesses.written(last)));
         return writtenByAnother ? Optional.empty() : Optional.of(last);
     }
 
     /** A text that is appended to holds what was written as a part. */
     private static boolean wrote(Recorded write, String observed) {
-        return Accesses.written(write).stream().anyMatch(write.f().equals("append") ? observed::contains
-                : observed::equals);
+        return Accesses.written(write).stream()
+                .anyMatch(write.f().equals("append") ? observed::contains : observed::equals);
     }
 
     private Anomaly abortedRead(Anomaly anomaly, Recorded read, String value, Recorded write) {
@@ -112,7 +130,8 @@ public final class FailedWrites {
         String summary = "#" + read.index() + " read " + value + ", but the write of it, #" + write.index()
                 + ", had failed" + error + ".";
         List<Long> operations = Stream.of(write.index(), read.index()).sorted().toList();
-        return new Anomaly(anomaly.kind(), summary, anomaly.key(), operations, List.of()).shaped(anomaly.shape())
+        return new Anomaly(anomaly.kind(), summary, anomaly.key(), operations, List.of())
+                .shaped(anomaly.shape())
                 .with(new Impossible(read.index(), null, null));
     }
 
@@ -120,14 +139,19 @@ public final class FailedWrites {
     private Anomaly withFailedAdditions(Anomaly anomaly) {
         if (anomaly.operations().size() > 1) return anomaly;
         Recorded read = byIndex.get(anomaly.operations().get(0));
-        List<Long> failed = earlierWrites(read).stream().filter(Recorded::failed).map(Recorded::index).toList();
+        List<Long> failed = earlierWrites(read).stream()
+                .filter(Recorded::failed)
+                .map(Recorded::index)
+                .toList();
         if (failed.isEmpty()) return anomaly;
         List<Long> shown = failed.subList(Math.max(0, failed.size() - 3), failed.size());
-        List<Long> operations = Stream.concat(shown.stream(), Stream.of(read.index())).sorted().toList();
+        List<Long> operations =
+                Stream.concat(shown.stream(), Stream.of(read.index())).sorted().toList();
         String write = byIndex.get(failed.get(0)).f().equals("transfer") ? "transfer" : "addition";
-        String summary = anomaly.summary() + " " + Quantity.of(failed.size(), write)
-                + " had failed before, the last #" + shown.get(shown.size() - 1) + ".";
-        return new Anomaly(anomaly.kind(), summary, anomaly.key(), operations, List.of()).with(anomaly.impossible())
+        String summary = anomaly.summary() + " " + Quantity.of(failed.size(), write) + " had failed before, the last #"
+                + shown.get(shown.size() - 1) + ".";
+        return new Anomaly(anomaly.kind(), summary, anomaly.key(), operations, List.of())
+                .with(anomaly.impossible())
                 .ofVariant(anomaly.variant());
     }
 }

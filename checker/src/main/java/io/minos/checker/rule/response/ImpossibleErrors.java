@@ -26,10 +26,28 @@ final class ImpossibleErrors {
     private static final String NO_LEASE = "lease-not-found";
     private static final Set<String> OF_REVISIONS = Set.of("compacted", "future-revision");
     private static final Set<String> OF_MEMBERS = Set.of("members", "unsafe-change", "not-promoted");
-    private static final Set<String> SPECIFIC = Set.of("compacted", "future-revision", NO_LEASE, "lease-exists", "lease-ttl",
-            "key-not-found", "value-provided", "lease-provided", "duplicate-key", "empty-key", "election-no-leader",
-            "election-not-leader", "session-expired", "members", "unsafe-change", "not-promoted", "user-exists", "role-exists",
-            "role-not-found", "role-not-granted", "permission-not-granted");
+    private static final Set<String> SPECIFIC = Set.of(
+            "compacted",
+            "future-revision",
+            NO_LEASE,
+            "lease-exists",
+            "lease-ttl",
+            "key-not-found",
+            "value-provided",
+            "lease-provided",
+            "duplicate-key",
+            "empty-key",
+            "election-no-leader",
+            "election-not-leader",
+            "session-expired",
+            "members",
+            "unsafe-change",
+            "not-promoted",
+            "user-exists",
+            "role-exists",
+            "role-not-found",
+            "role-not-granted",
+            "permission-not-granted");
 
     private ImpossibleErrors() {}
 
@@ -41,35 +59,50 @@ final class ImpossibleErrors {
             if (error == null || !SPECIFIC.contains(error) || isPossible(operation.action(), error)) {
                 continue;
             }
-            if (hasFixedErrors || F.ONLY_ETCD.contains(operation.f()) || OF_REVISIONS.contains(error) && Told.isOfKeys(operation.action())) {
-                String why = OF_REVISIONS.contains(error) ? "names no revision, and was refused with the error " + error
+            if (hasFixedErrors
+                    || F.ONLY_ETCD.contains(operation.f())
+                    || OF_REVISIONS.contains(error) && Told.isOfKeys(operation.action())) {
+                String why = OF_REVISIONS.contains(error)
+                        ? "names no revision, and was refused with the error " + error
                         : "was refused with the error " + error + ", which such a request cannot cause";
-                ruling.anomaly("wrong-outcome", "#" + operation.index() + " (" + operation.says() + ") " + why + ".", null, operation);
+                ruling.anomaly(
+                        "wrong-outcome",
+                        "#" + operation.index() + " (" + operation.says() + ") " + why + ".",
+                        null,
+                        operation);
             }
         }
     }
 
     private static boolean isPossible(Action request, String error) {
-        if (request instanceof ApiCall || request instanceof Action.Watch || request instanceof Action.Other
+        if (request instanceof ApiCall
+                || request instanceof Action.Watch
+                || request instanceof Action.Other
                 || request.effects().subject() == Effects.Subject.OBJECTS) {
             return true; // The first two have checks of their own, and the others are no calls of etcd.
         } else if (request instanceof AuthCall call) {
-            boolean namesRevision = call.request().has("revision") || call.request().has("start_revision");
+            boolean namesRevision =
+                    call.request().has("revision") || call.request().has("start_revision");
             return AuthErrors.OF_SERVICE.contains(error) || namesRevision && OF_REVISIONS.contains(error);
         }
-        return errorsOf(request).contains(error) || error.equals("empty-key") && Told.isOfKeys(request) && "".equals(request.firstKey());
+        return errorsOf(request).contains(error)
+                || error.equals("empty-key") && Told.isOfKeys(request) && "".equals(request.firstKey());
     }
 
     /** {@code LeaseTimeToLive} has none: it reports a missing lease with a TTL of -1 (v3rpc/lease.go). */
     private static Set<String> errorsOf(Action request) {
-        if (request instanceof Action.ReadAt || request instanceof Action.Compact || request instanceof MaintenanceAction.HashKv) {
+        if (request instanceof Action.ReadAt
+                || request instanceof Action.Compact
+                || request instanceof MaintenanceAction.HashKv) {
             return OF_REVISIONS;
         } else if (request instanceof Action.Txn) {
             return Set.of("duplicate-key");
         } else if (request instanceof LeaseAction.Grant) {
             return Set.of("lease-exists", "lease-ttl");
-        } else if (request instanceof LeaseAction.Put || request instanceof LeaseAction.Revoke
-                || request instanceof LeaseAction.KeepAlive || request instanceof LockAction.Try) {
+        } else if (request instanceof LeaseAction.Put
+                || request instanceof LeaseAction.Revoke
+                || request instanceof LeaseAction.KeepAlive
+                || request instanceof LockAction.Try) {
             return Set.of(NO_LEASE);
         } else if (request instanceof ElectionAction.Acquire) {
             // It waits with a watch, and a campaign whose key exists proclaims (concurrency/key.go and election.go).
@@ -79,8 +112,10 @@ final class ImpossibleErrors {
         } else if (request instanceof ElectionAction.Leader) {
             return Set.of("election-no-leader");
         }
-        boolean changesMembers = request instanceof Administration.MemberAdd || request instanceof Administration.MemberRemove
-                || request instanceof Administration.MemberPromote || request instanceof MaintenanceAction.MemberUpdate;
+        boolean changesMembers = request instanceof Administration.MemberAdd
+                || request instanceof Administration.MemberRemove
+                || request instanceof Administration.MemberPromote
+                || request instanceof MaintenanceAction.MemberUpdate;
         return changesMembers ? OF_MEMBERS : Set.of();
     }
 }

@@ -34,28 +34,42 @@ final class ListedElements {
         this.history = history;
         this.ruling = ruling;
         unstarted = ListedAttributes.unstarted(history);
-        changes = history.operations(Administration.MemberAdd.class, Administration.MemberRemove.class, Administration.MemberPromote.class)
-                .stream().filter(operation -> !operation.failed()).toList();
+        changes = history
+                .operations(
+                        Administration.MemberAdd.class,
+                        Administration.MemberRemove.class,
+                        Administration.MemberPromote.class)
+                .stream()
+                .filter(operation -> !operation.failed())
+                .toList();
     }
 
     void check() {
         if (!history.isWhole() || ForeignWrites.isShared(history.run())) return;
         Operation previous = null;
-        for (Operation list : history.operations(Administration.MemberList.class, MaintenanceAction.MemberUpdate.class)) {
+        for (Operation list :
+                history.operations(Administration.MemberList.class, MaintenanceAction.MemberUpdate.class)) {
             if (!list.ok()) continue;
             if (previous != null) members(previous, list);
             previous = list;
         }
-        history.operations(Administration.Leases.class).stream().filter(Operation::ok).forEach(this::leases);
+        history.operations(Administration.Leases.class).stream()
+                .filter(Operation::ok)
+                .forEach(this::leases);
     }
 
     private void members(Operation one, Operation other) {
         Map<String, Boolean> first = learners(one);
         Map<String, Boolean> second = learners(other);
         long until = Math.max(one.completed(), other.completed());
-        List<Action> requested = changes.stream().filter(change -> change.index() < until).map(Operation::action).toList();
+        List<Action> requested = changes.stream()
+                .filter(change -> change.index() < until)
+                .map(Operation::action)
+                .toList();
         // Each addition without a response explains one id that no request names.
-        long anonymous = requested.stream().filter(action -> action instanceof Administration.MemberAdd add && add.id() == null).count();
+        long anonymous = requested.stream()
+                .filter(action -> action instanceof Administration.MemberAdd add && add.id() == null)
+                .count();
         Set<String> ids = new TreeSet<>(first.keySet());
         ids.addAll(second.keySet());
         for (String id : ids) {
@@ -65,20 +79,37 @@ final class ListedElements {
             boolean promoted = requested.contains(new Administration.MemberPromote(id));
             boolean addedAsLearner = requested.contains(new Administration.MemberAdd(true, id));
             boolean addedAsVoter = requested.contains(new Administration.MemberAdd(false, id));
-            if (voter && (learner || addedAsLearner) && !promoted && !unstarted.contains(id) || learner && addedAsVoter) {
-                ruling.anomaly("wrong-role", "Member " + id + " is listed in a role that no request gave it.", null, one, other);
+            if (voter && (learner || addedAsLearner) && !promoted && !unstarted.contains(id)
+                    || learner && addedAsVoter) {
+                ruling.anomaly(
+                        "wrong-role",
+                        "Member " + id + " is listed in a role that no request gave it.",
+                        null,
+                        one,
+                        other);
             }
-            if (!inBoth && !addedAsLearner && !addedAsVoter && !requested.contains(new Administration.MemberRemove(id)) && anonymous-- <= 0) {
-                Stream<Operation> between = changes.stream().filter(change -> change.index() > one.index() && change.index() < until);
-                ruling.anomaly("wrong-member", "Member " + id + " is in one of two lists, and no request added or removed it.", null,
-                        Stream.of(Stream.of(one), between, Stream.of(other)).flatMap(part -> part).toArray(Operation[]::new));
+            if (!inBoth
+                    && !addedAsLearner
+                    && !addedAsVoter
+                    && !requested.contains(new Administration.MemberRemove(id))
+                    && anonymous-- <= 0) {
+                Stream<Operation> between =
+                        changes.stream().filter(change -> change.index() > one.index() && change.index() < until);
+                ruling.anomaly(
+                        "wrong-member",
+                        "Member " + id + " is in one of two lists, and no request added or removed it.",
+                        null,
+                        Stream.of(Stream.of(one), between, Stream.of(other))
+                                .flatMap(part -> part)
+                                .toArray(Operation[]::new));
             }
         }
     }
 
     private static Map<String, Boolean> learners(Operation list) {
         Map<String, Boolean> learners = new HashMap<>();
-        List<Action.Member> members = list.action() instanceof MaintenanceAction.MemberUpdate update ? update.members()
+        List<Action.Member> members = list.action() instanceof MaintenanceAction.MemberUpdate update
+                ? update.members()
                 : ((Administration.MemberList) list.action()).members();
         if (members != null) members.forEach(member -> learners.put(member.id(), member.learner()));
         return learners;
@@ -98,12 +129,16 @@ final class ListedElements {
         for (Operation grant : history.operations(ApiCall.class)) {
             if (!grant.f().equals(ApiCall.LEASE_GRANT) || grant.failed() || grant.index() > list.completed()) continue;
             ApiCall call = (ApiCall) grant.action();
-            long id = Objects.requireNonNullElse(call.response(), call.request()).path("ID").asLong();
+            long id = Objects.requireNonNullElse(call.response(), call.request())
+                    .path("ID")
+                    .asLong();
             if (id == 0) anonymous++;
             else granted.add(Long.toHexString(id));
         }
         for (String id : ids) {
-            if (!granted.contains(id) && anonymous-- <= 0) ruling.anomaly("never-granted", "Lease " + id + " is listed, and was never granted.", null, list);
+            if (!granted.contains(id) && anonymous-- <= 0) {
+                ruling.anomaly("never-granted", "Lease " + id + " is listed, and was never granted.", null, list);
+            }
         }
     }
 }

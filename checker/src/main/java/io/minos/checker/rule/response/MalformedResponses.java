@@ -41,15 +41,17 @@ public record MalformedResponses(List<Anomaly> anomalies, Check checkOfTheRest) 
         try {
             return without(recording, model, MalformedResponses::mismatch);
         } catch (HarnessFailure someOperationIsUnreadable) {
-            return without(recording, model,
+            return without(
+                    recording,
+                    model,
                     operation -> mismatch(operation).or(() -> unreadable(operation, recording, model)));
         }
     }
 
     /** The operations of Minos's own Maelstrom runs have no lines. */
     private static boolean isImported(Recording recording) {
-        return recording.format() != Format.MINOS && recording.operations().stream().limit(1)
-                .anyMatch(first -> first.line() > 0 || first.index() < 0);
+        return recording.format() != Format.MINOS
+                && recording.operations().stream().limit(1).anyMatch(first -> first.line() > 0 || first.index() < 0);
     }
 
     /** A client may record a status, a new sum or a position in place of its request, or nothing at all. */
@@ -93,17 +95,20 @@ public record MalformedResponses(List<Anomaly> anomalies, Check checkOfTheRest) 
         List<Recorded> rest = new ArrayList<>();
         for (Recorded operation : recording.operations()) {
             Optional<String> why = defect.apply(operation);
-            why.ifPresent(reason -> anomalies.add(new Anomaly("malformed-response",
-                    "The response to #" + operation.index() + " is malformed: " + reason + ".", operation.key(),
-                    List.of(operation.index()), List.of())));
+            why.ifPresent(reason -> anomalies.add(new Anomaly(
+                    "malformed-response",
+                    "The response to #" + operation.index() + " is malformed: " + reason + ".",
+                    operation.key(),
+                    List.of(operation.index()),
+                    List.of())));
             rest.add(why.isPresent() ? operation.indeterminate() : operation);
         }
         return new MalformedResponses(anomalies, model.apply(recording.with(rest)));
     }
 
     /** The response is at fault if the model can read the operation without it. */
-    private static Optional<String> unreadable(Recorded operation, Recording recording,
-            Function<Recording, Check> model) {
+    private static Optional<String> unreadable(
+            Recorded operation, Recording recording, Function<Recording, Check> model) {
         Optional<HarnessFailure> failure = failure(operation, recording, model);
         if (failure.isEmpty()) return Optional.empty();
         Throwable cause = failure.get().getCause();
@@ -143,13 +148,15 @@ public record MalformedResponses(List<Anomaly> anomalies, Check checkOfTheRest) 
         if (request instanceof Datum.Items asked && response instanceof Datum.Items answered) {
             return asked.items().size() != answered.items().size()
                     || IntStream.range(0, asked.items().size())
-                    .anyMatch(i -> differ(asked.items().get(i), answered.items().get(i)));
+                            .anyMatch(i -> differ(
+                                    asked.items().get(i), answered.items().get(i)));
         }
         return isNumber(request) && isNumber(response) && !request.equals(response);
     }
 
     private static boolean isNumber(Datum value) {
-        return value instanceof Datum.Scalar scalar && NUMBER.matcher(scalar.text()).matches();
+        return value instanceof Datum.Scalar scalar
+                && NUMBER.matcher(scalar.text()).matches();
     }
 
     private static Optional<String> mismatch(List<List<Datum>> request, Datum response) {
@@ -160,10 +167,12 @@ public record MalformedResponses(List<Anomaly> anomalies, Check checkOfTheRest) 
             return Optional.of("it has " + Quantity.of(parts.items().size(), "micro-operation")
                     + " where the request has " + request.size());
         }
-        return IntStream.range(0, request.size()).filter(i -> !repeats(request.get(i), parts.items().get(i))).boxed()
+        return IntStream.range(0, request.size())
+                .filter(i -> !repeats(request.get(i), parts.items().get(i)))
+                .boxed()
                 .findFirst()
-                .map(i -> "it has " + parts.items().get(i) + " where the request has "
-                + new Datum.Items(request.get(i)));
+                .map(i ->
+                        "it has " + parts.items().get(i) + " where the request has " + new Datum.Items(request.get(i)));
     }
 
     /** A read fills in its value, a poll its messages and a send its offset; all else stays. */
@@ -174,7 +183,9 @@ public record MalformedResponses(List<Anomaly> anomalies, Check checkOfTheRest) 
         if (request.get(0).equals(Datum.of("poll")) || request.size() != 3) return true;
         if (response.size() != 3 || !response.get(1).equals(request.get(1))) return false;
         if (!Accesses.isMicroWrite(request) || response.get(2).equals(request.get(2))) return true;
-        return request.get(0).equals(Datum.of("send")) && response.get(2) instanceof Datum.Items placed
-                && placed.items().size() == 2 && placed.items().get(1).equals(request.get(2));
+        return request.get(0).equals(Datum.of("send"))
+                && response.get(2) instanceof Datum.Items placed
+                && placed.items().size() == 2
+                && placed.items().get(1).equals(request.get(2));
     }
 }

@@ -30,7 +30,8 @@ public final class MissingEvidence {
      */
     public static List<String> in(Recording recording, boolean isSet) {
         // The writes of an initial value have negative indices.
-        List<Recorded> operations = recording.operations().stream().filter(operation -> operation.index() >= 0)
+        List<Recorded> operations = recording.operations().stream()
+                .filter(operation -> operation.index() >= 0)
                 .toList();
         if (operations.isEmpty()) return List.of();
         if (operations.stream().noneMatch(Recorded::ok)) {
@@ -38,10 +39,13 @@ public final class MissingEvidence {
         }
         List<String> missing = new ArrayList<>();
         List<Recorded> writes = operations.stream().filter(Accesses::writes).toList();
-        boolean readsOfInitialValue = writes.isEmpty() && operations.size() < recording.operations().size();
+        boolean readsOfInitialValue =
+                writes.isEmpty() && operations.size() < recording.operations().size();
         if (!readsOfInitialValue && writes.stream().noneMatch(Recorded::ok) && !anyTookEffect(writes, recording)) {
-            missing.add(writes.isEmpty() ? "the history has no write"
-                    : "no write succeeded, of " + writes.size() + commonestError(writes));
+            missing.add(
+                    writes.isEmpty()
+                            ? "the history has no write"
+                            : "no write succeeded, of " + writes.size() + commonestError(writes));
         }
         List<Recorded> reads = operations.stream().filter(Accesses::reads).toList();
         if (!reads.isEmpty() && reads.stream().allMatch(MissingEvidence::endedInError)) {
@@ -52,7 +56,10 @@ public final class MissingEvidence {
             missing.add("no response shows a written value, of " + writes.size() + " writes");
         }
         if (isSet && operations.stream().allMatch(operation -> operation.f().matches("add|read"))) {
-            recording.objects().forEach(object -> missing.addAll(FinalReadSelection.of(object, false).missing()));
+            recording
+                    .objects()
+                    .forEach(object ->
+                            missing.addAll(FinalReadSelection.of(object, false).missing()));
         }
         return missing;
     }
@@ -69,9 +76,19 @@ public final class MissingEvidence {
 
     /** Returns UNKNOWN for this reason in place of a pass, and any other result as it is. */
     public static CheckResult doubted(CheckResult result, String reason) {
-        return result.verdict() != Verdict.VALID ? result : new CheckResult(result.check(), result.promise(),
-                Verdict.UNKNOWN, reason, List.of(), 0, result.resting(CheckResult.Basis.NO_ANOMALY_FOUND).facts(),
-                result.millis()).withPassed();
+        return result.verdict() != Verdict.VALID
+                ? result
+                : new CheckResult(
+                                result.check(),
+                                result.promise(),
+                                Verdict.UNKNOWN,
+                                reason,
+                                List.of(),
+                                0,
+                                result.resting(CheckResult.Basis.NO_ANOMALY_FOUND)
+                                        .facts(),
+                                result.millis())
+                        .withPassed();
     }
 
     private static List<String> unserved(List<Recorded> writes, Recording recording) {
@@ -89,9 +106,12 @@ public final class MissingEvidence {
     private static boolean neverObserved(List<Recorded> writes, List<Recorded> operations) {
         List<Recorded> acknowledged = writes.stream().filter(Recorded::ok).toList();
         return acknowledged.size() >= UNSERVED_MIN
-                && acknowledged.stream().allMatch(write -> write.f().matches("write|put|append|enqueue|txn")
-                        && (write.answered() instanceof Datum.Scalar || write.answer().equals(write.argument())))
-                && operations.stream().allMatch(operation -> Accesses.observed(operation).isEmpty());
+                && acknowledged.stream()
+                        .allMatch(write -> write.f().matches("write|put|append|enqueue|txn")
+                                && (write.answered() instanceof Datum.Scalar
+                                        || write.answer().equals(write.argument())))
+                && operations.stream()
+                        .allMatch(operation -> Accesses.observed(operation).isEmpty());
     }
 
     private static boolean endedInError(Recorded operation) {
@@ -103,17 +123,23 @@ public final class MissingEvidence {
         Set<String> values = new HashSet<>();
         writes.stream().filter(write -> !write.failed()).forEach(write -> values.addAll(Accesses.written(write)));
         // What the store held anyway shows nothing: its initial value, an acknowledged write, a counter's 0.
-        recording.operations().stream().filter(Recorded::ok)
+        recording.operations().stream()
+                .filter(Recorded::ok)
                 .forEach(acknowledged -> Accesses.written(acknowledged).forEach(values::remove));
         if (writes.stream().anyMatch(write -> write.f().equals("add"))) values.remove("0");
-        return recording.operations().stream().flatMap(operation -> Accesses.observed(operation).stream())
+        return recording.operations().stream()
+                .flatMap(operation -> Accesses.observed(operation).stream())
                 .anyMatch(values::contains);
     }
 
     private static String commonestError(List<Recorded> operations) {
-        Map<String, Long> counts = operations.stream().map(Recorded::error).filter(error -> !error.equals(Datum.NIL))
+        Map<String, Long> counts = operations.stream()
+                .map(Recorded::error)
+                .filter(error -> !error.equals(Datum.NIL))
                 .collect(Collectors.groupingBy(Datum::toString, TreeMap::new, Collectors.counting()));
-        return counts.entrySet().stream().max(Map.Entry.comparingByValue())
-                .map(error -> " (most often " + error.getKey() + ")").orElse("");
+        return counts.entrySet().stream()
+                .max(Map.Entry.comparingByValue())
+                .map(error -> " (most often " + error.getKey() + ")")
+                .orElse("");
     }
 }

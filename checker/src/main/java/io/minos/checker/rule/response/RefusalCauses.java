@@ -32,10 +32,16 @@ import java.util.stream.Stream;
  * it persists.
  */
 final class RefusalCauses {
-    private static final AnomalyKind CORRUPTION = new AnomalyKind("reported-corruption", "Reported corruption",
-            "the store reports corrupt data", "Data is corrupt only after a fault that damages files.");
-    private static final AnomalyKind PERSISTENT = new AnomalyKind("persistent-refusal", "Refusal without a cause",
-            "a healthy node keeps refusing one kind of request", "A node is unavailable only around a fault.");
+    private static final AnomalyKind CORRUPTION = new AnomalyKind(
+            "reported-corruption",
+            "Reported corruption",
+            "the store reports corrupt data",
+            "Data is corrupt only after a fault that damages files.");
+    private static final AnomalyKind PERSISTENT = new AnomalyKind(
+            "persistent-refusal",
+            "Refusal without a cause",
+            "a healthy node keeps refusing one kind of request",
+            "A node is unavailable only around a fault.");
 
     private static final Pattern CORRUPT = Pattern.compile("(?i)\\bcorrupt(ed|ion)?\\b|\\b(checksum|crc) mismatch"
             + "|invalid page in block|disk image is malformed|\\bXX00[12]\\b");
@@ -47,9 +53,11 @@ final class RefusalCauses {
 
     /** How adapters and stores in Java say "not now". They may also say it of a condition that does not hold. */
     private static final Set<String> UNAVAILABLE = Set.of("temporarily-unavailable", "refused");
+
     private static final int REFUSALS_MIN = 5;
     /** After one unnoticed reconnection, etcd refuses changes of members for 5 s (server.go, HealthInterval). */
     private static final Duration PERSISTENCE_MIN = Duration.ofSeconds(6);
+
     private static final Duration RECOVERY_MIN = Duration.ofSeconds(10);
 
     private final History history;
@@ -77,8 +85,11 @@ final class RefusalCauses {
                 if (OF_MESSAGE.matcher(String.valueOf(operation.errorInWords())).find()) ruling.suspect(summary);
                 else ruling.anomaly(CORRUPTION, summary + ".", null, operation);
             } else if (ofApi.contradictsRequest(operation)) {
-                ruling.anomaly("wrong-outcome", "#" + operation.index() + " (" + operation.says()
-                        + ") was refused with the error " + operation.error() + ", which does not apply to it.", null,
+                ruling.anomaly(
+                        "wrong-outcome",
+                        "#" + operation.index() + " (" + operation.says() + ") was refused with the error "
+                                + operation.error() + ", which does not apply to it.",
+                        null,
                         operation);
             }
         }
@@ -93,9 +104,10 @@ final class RefusalCauses {
 
     /** Damage can spread to other nodes, and can stay unnoticed for any time. */
     private boolean mayBeDamaged(Operation operation) {
-        return faultsBefore(operation).anyMatch(fault -> isExcluded(fault)
-                || fault.mayHave(FaultTrait.DAMAGES_FILES, FaultTrait.FAILS_DISK, FaultTrait.RUNS_COMMAND)
-                || (!guarantees.durable() && fault.mayHave(FaultTrait.LOSES_UNSYNCED_DATA)));
+        return faultsBefore(operation)
+                .anyMatch(fault -> isExcluded(fault)
+                        || fault.mayHave(FaultTrait.DAMAGES_FILES, FaultTrait.FAILS_DISK, FaultTrait.RUNS_COMMAND)
+                        || (!guarantees.durable() && fault.mayHave(FaultTrait.LOSES_UNSYNCED_DATA)));
     }
 
     /** Follows each kind of request at each node. Any other outcome, and any disturbance, ends a series. */
@@ -114,17 +126,24 @@ final class RefusalCauses {
             List<Operation> refusals = series.computeIfAbsent(kind, absent -> new ArrayList<>());
             refusals.removeIf(earlier -> earlier.invokedNanos() < calm.sinceNanos(operation.completedNanos()));
             // A node that acknowledges no writes is a replica, or has an outage, which other checks judge.
-            if (refusals.isEmpty() || operation.action() instanceof Administration || refusals.get(refusals.size() - 1)
-                    .index() < lastWrites.getOrDefault(String.valueOf(operation.node()), -1L)) {
+            if (refusals.isEmpty()
+                    || operation.action() instanceof Administration
+                    || refusals.get(refusals.size() - 1).index()
+                            < lastWrites.getOrDefault(String.valueOf(operation.node()), -1L)) {
                 refusals.add(operation);
             }
             Operation last = refusals.get(refusals.size() - 1);
             long nanos = last.invokedNanos() - refusals.get(0).completedNanos();
             if (refusals.size() >= REFUSALS_MIN && nanos >= PERSISTENCE_MIN.toNanos()) {
                 if (!hasLastingCause(last)) {
-                    ruling.anomaly(PERSISTENT, "Every " + kind + " was refused for " + nanos / 1_000_000_000 + " s ("
-                            + last.errorInWords() + "), with no fault, restart or election then or in the "
-                            + recovery.toSeconds() + " s before.", null, refusals.get(0), last);
+                    ruling.anomaly(
+                            PERSISTENT,
+                            "Every " + kind + " was refused for " + nanos / 1_000_000_000 + " s ("
+                                    + last.errorInWords() + "), with no fault, restart or election then or in the "
+                                    + recovery.toSeconds() + " s before.",
+                            null,
+                            refusals.get(0),
+                            last);
                 }
                 refusals.clear();
             }
@@ -135,8 +154,11 @@ final class RefusalCauses {
         String error = String.valueOf(operation.error());
         Action request = operation.action();
         if (ofApi.saysNotNow(operation)) return true;
-        return UNAVAILABLE.contains(error) && (request instanceof Action.Read || request instanceof Action.Write
-                || request instanceof Action.Range || request instanceof LeaseAction.Grant);
+        return UNAVAILABLE.contains(error)
+                && (request instanceof Action.Read
+                        || request instanceof Action.Write
+                        || request instanceof Action.Range
+                        || request instanceof LeaseAction.Grant);
     }
 
     private boolean hasLastingCause(Operation refused) {
@@ -146,9 +168,12 @@ final class RefusalCauses {
     }
 
     private boolean staysDown(NodeExit exit) {
-        return exit.isUnexpected() && events.header().nodes().contains(exit.node())
-                && history.operations().stream().noneMatch(later -> later.ok() && later.index() > exit.index()
-                        && exit.node().equals(later.answeredBy()));
+        return exit.isUnexpected()
+                && events.header().nodes().contains(exit.node())
+                && history.operations().stream()
+                        .noneMatch(later -> later.ok()
+                                && later.index() > exit.index()
+                                && exit.node().equals(later.answeredBy()));
     }
 
     private Stream<RecordedFault> faultsBefore(Operation operation) {

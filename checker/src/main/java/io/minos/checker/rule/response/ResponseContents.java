@@ -40,6 +40,7 @@ final class ResponseContents {
     private final boolean recordsEveryField;
     /** Whether the store reports create revisions, mod revisions and versions. */
     private final boolean hasVersions;
+
     private final OmittedFields omitted;
     private final boolean hasRevisions;
     /** If not, {@link UnversionedWatches} judges the events. */
@@ -67,7 +68,8 @@ final class ResponseContents {
         ConsistencyModel level = Guarantees.of(history).isolation();
         // A fault may undo a write between two reads, unless both read one snapshot.
         readsRepeat = Guarantees.of(history).durable()
-                ? level.contains(ConsistencyModel.READ_ATOMIC) || level.contains(ConsistencyModel.CONSISTENT_VIEW)
+                ? level.contains(ConsistencyModel.READ_ATOMIC)
+                        || level.contains(ConsistencyModel.CONSISTENT_VIEW)
                         || level.contains(ConsistencyModel.REPEATABLE_READ)
                 : level.contains(ConsistencyModel.PREFIX) || level.contains(ConsistencyModel.REPEATABLE_READ);
         readsDirty = !level.contains(ConsistencyModel.READ_COMMITTED);
@@ -96,8 +98,13 @@ final class ResponseContents {
             object(operation, object);
         } else if (action instanceof Action.Range range && range.kvs() != null) {
             range(operation, range, range.kvs());
-        } else if (action instanceof Action.Compact compact && operation.revision() > 0 && compact.revision() > operation.revision()) {
-            malformed(operation, "future-read", "acknowledges the compaction of a revision that the store has not reached");
+        } else if (action instanceof Action.Compact compact
+                && operation.revision() > 0
+                && compact.revision() > operation.revision()) {
+            malformed(
+                    operation,
+                    "future-read",
+                    "acknowledges the compaction of a revision that the store has not reached");
         } else if (action instanceof LockAction lock) {
             lock(operation, lock);
         } else if (action instanceof Action.Administration.MemberList list && list.members() != null) {
@@ -112,23 +119,36 @@ final class ResponseContents {
     private void deleted(Operation operation, @Nullable Long deleted, @Nullable Seen prev) {
         if (deleted == null) return;
         if (deleted < 0 || deleted > 1) {
-            malformed(operation, "wrong-count", "reports " + deleted + " deleted keys for a request that names one key");
+            malformed(
+                    operation, "wrong-count", "reports " + deleted + " deleted keys for a request that names one key");
         } else if (prev != null && prev.missing() != (deleted == 0)) {
-            malformed(operation, "wrong-count", "reports " + Quantity.of(deleted, "deleted key") + ", and the previous value " + prev);
+            malformed(
+                    operation,
+                    "wrong-count",
+                    "reports " + Quantity.of(deleted, "deleted key") + ", and the previous value " + prev);
         }
     }
 
     private void cas(Operation operation, Action.Cas cas) {
-        if (allowsExcuses && cas.expect() != null && !Boolean.FALSE.equals(cas.succeeded())
+        if (allowsExcuses
+                && cas.expect() != null
+                && !Boolean.FALSE.equals(cas.succeeded())
                 && !mayBeWritten(new Kv(cas.key(), cas.expect(), 0, 0, 0, 0), operation.completed())) {
-            malformed(operation, "unwritten", "reports a successful comparison with " + cas.expect()
-                    + ", which no request can have written");
+            malformed(
+                    operation,
+                    "unwritten",
+                    "reports a successful comparison with " + cas.expect() + ", which no request can have written");
         }
         Seen seen = cas.seen();
         if (seen == null) return;
         boolean equal = Objects.equals(seen.value(), cas.expect());
         if (Boolean.FALSE.equals(cas.succeeded())) {
-            if (equal) malformed(operation, "wrong-comparison", "reports a failed comparison although the key had the expected value");
+            if (equal) {
+                malformed(
+                        operation,
+                        "wrong-comparison",
+                        "reports a failed comparison although the key had the expected value");
+            }
             seen(operation, cas.key(), seen);
         } else if (!equal && !seen.missing() && !cas.value().equals(seen.value())) {
             malformed(operation, "wrong-comparison", "reports a successful comparison although the key was " + seen);
@@ -148,8 +168,12 @@ final class ResponseContents {
                 Seen before = readsRepeat ? own.putIfAbsent(read.key(), seen) : own.get(read.key());
                 if (before == null || (readsDirty && isOfAnother(operation, read.key(), seen))) {
                     txnRead(operation, seen.kv());
-                } else if (!Objects.equals(before.value(), seen.value()) || seen.mod() != 0 && before.mod() != 0 && seen.mod() != before.mod()) {
-                    malformed(operation, "internal", "reads " + read.key() + " as " + seen + " after its own earlier part left it " + before);
+                } else if (!Objects.equals(before.value(), seen.value())
+                        || seen.mod() != 0 && before.mod() != 0 && seen.mod() != before.mod()) {
+                    malformed(
+                            operation,
+                            "internal",
+                            "reads " + read.key() + " as " + seen + " after its own earlier part left it " + before);
                 }
             }
         }
@@ -169,13 +193,17 @@ final class ResponseContents {
             before.putIfAbsent(read.key(), read.seen());
         }
         if (txn.guards().stream().anyMatch(guard -> before.get(guard.key()) == null)) return;
-        Optional<Action.Guard> broken = txn.guards().stream().filter(guard -> !guard.holds(before.get(guard.key()))).findFirst();
+        Optional<Action.Guard> broken = txn.guards().stream()
+                .filter(guard -> !guard.holds(before.get(guard.key())))
+                .findFirst();
         if (txn.succeeded() == null) {
             malformed(operation, "incomplete", "does not say whether its guards held");
         } else if (txn.succeeded() == broken.isPresent()) {
-            malformed(operation, "wrong-comparison", broken
-                    .map(guard -> "reports that " + guard + " although it was " + before.get(guard.key()))
-                    .orElse("reports a conflict although no key had changed"));
+            malformed(
+                    operation,
+                    "wrong-comparison",
+                    broken.map(guard -> "reports that " + guard + " although it was " + before.get(guard.key()))
+                            .orElse("reports a conflict although no key had changed"));
         }
     }
 
@@ -183,21 +211,31 @@ final class ResponseContents {
         if (action instanceof ObjectAction.ListTxn txn && txn.lists() != null) {
             long reads = txn.ops().stream().filter(ObjectAction.ListOp::isRead).count();
             if (reads != txn.lists().size()) {
-                malformed(operation, "wrong-count", "has " + Quantity.of(txn.lists().size(), "list") + " for " + Quantity.of(reads, "read"));
+                malformed(
+                        operation,
+                        "wrong-count",
+                        "has " + Quantity.of(txn.lists().size(), "list") + " for " + Quantity.of(reads, "read"));
             } else if (allowsExcuses) {
                 appended(operation, txn, txn.lists().iterator());
             }
         } else if (action instanceof ObjectAction.PredicateTxn txn && txn.results() != null) {
             int selects = txn.ops().size() - txn.inserts().size();
             if (selects != txn.results().size()) {
-                malformed(operation, "wrong-count",
-                        "has " + Quantity.of(txn.results().size(), "result") + " for " + Quantity.of(selects, "select"));
+                malformed(
+                        operation,
+                        "wrong-count",
+                        "has " + Quantity.of(txn.results().size(), "result") + " for "
+                                + Quantity.of(selects, "select"));
             }
-            txn.replay(row -> { }, (condition, rows) -> selected(operation, txn.group(), condition, rows));
+            txn.replay(row -> {}, (condition, rows) -> selected(operation, txn.group(), condition, rows));
         } else if (action instanceof ObjectAction.Balances read && read.balances() != null) {
-            List<String> accounts = read.balances().stream().map(ObjectAction.Balance::account).toList();
-            accounts.stream().filter(account -> !read.keys().contains(account)).findFirst()
-                    .ifPresent(account -> malformed(operation, "other-key", "shows " + account + ", which it did not ask for"));
+            List<String> accounts =
+                    read.balances().stream().map(ObjectAction.Balance::account).toList();
+            accounts.stream()
+                    .filter(account -> !read.keys().contains(account))
+                    .findFirst()
+                    .ifPresent(account ->
+                            malformed(operation, "other-key", "shows " + account + ", which it did not ask for"));
             distinct(operation, accounts);
         }
     }
@@ -207,8 +245,9 @@ final class ResponseContents {
         for (ObjectAction.Row row : rows) {
             if (!row.key().startsWith(group) || !condition.matches(row)) {
                 malformed(txn, "other-key", "shows " + row + " for a select of " + condition + " in " + group);
-            } else if (allowsExcuses && WrittenValues.of(history).requests(row.key(), Long.toString(row.number()))
-                    .stream().noneMatch(insert -> readsDirty || !insert.failed())) {
+            } else if (allowsExcuses
+                    && WrittenValues.of(history).requests(row.key(), Long.toString(row.number())).stream()
+                            .noneMatch(insert -> readsDirty || !insert.failed())) {
                 malformed(txn, "unwritten", "shows " + row + ", which no request can have inserted");
             } else if (allowsExcuses) {
                 sentBefore(txn, row.key(), Long.toString(row.number()));
@@ -222,11 +261,16 @@ final class ResponseContents {
             if (op.isRead()) {
                 List<String> elements = lists.next().elements();
                 elements.forEach(element -> sentBefore(operation, op.key(), element));
-                elements.stream().filter(element -> values.requests(op.key(), element).stream()
-                        .noneMatch(append -> readsDirty || !append.failed())).findFirst().ifPresent(element ->
-                        malformed(operation, "unwritten", "shows " + element + " in " + op.key() + ", which "
-                                + (values.wasAppended(op.key(), element) ? "only a failed" : "no")
-                                + " request had appended"));
+                elements.stream()
+                        .filter(element -> values.requests(op.key(), element).stream()
+                                .noneMatch(append -> readsDirty || !append.failed()))
+                        .findFirst()
+                        .ifPresent(element -> malformed(
+                                operation,
+                                "unwritten",
+                                "shows " + element + " in " + op.key() + ", which "
+                                        + (values.wasAppended(op.key(), element) ? "only a failed" : "no")
+                                        + " request had appended"));
             }
         }
     }
@@ -234,8 +278,13 @@ final class ResponseContents {
     private void sentBefore(Operation read, String key, String value) {
         List<Operation> writes = WrittenValues.of(history).requests(key, value);
         if (!writes.isEmpty() && writes.get(0).index() > read.completed()) {
-            ruling.anomaly("future-read", "The response to #" + read.index() + " shows " + value + " in " + key
-                    + " before #" + writes.get(0).index() + " sent it.", key, read, writes.get(0));
+            ruling.anomaly(
+                    "future-read",
+                    "The response to #" + read.index() + " shows " + value + " in " + key + " before #"
+                            + writes.get(0).index() + " sent it.",
+                    key,
+                    read,
+                    writes.get(0));
         }
     }
 
@@ -251,12 +300,17 @@ final class ResponseContents {
 
     private void range(Operation operation, Action.Range range, List<Kv> kvs) {
         if (range.count() != kvs.size() && (range.count() != 0 || recordsEveryField || hasVersions)) {
-            malformed(operation, "wrong-count", "has a count of " + range.count() + " and " + Quantity.of(kvs.size(), "key"));
+            malformed(
+                    operation,
+                    "wrong-count",
+                    "has a count of " + range.count() + " and " + Quantity.of(kvs.size(), "key"));
         }
         boolean sorted = true;
         for (int i = 0; i < kvs.size(); i++) {
             Kv kv = kvs.get(i);
-            if (!kv.key().startsWith(range.prefix())) malformed(operation, "other-key", "shows " + kv.key() + ", which is outside the range");
+            if (!kv.key().startsWith(range.prefix())) {
+                malformed(operation, "other-key", "shows " + kv.key() + ", which is outside the range");
+            }
             fields(operation, operation.completed(), kv);
             sorted &= i == 0 || precedes(kvs.get(i - 1).key(), kv.key());
         }
@@ -267,7 +321,8 @@ final class ResponseContents {
 
     /** Keys are ordered by their UTF-8 bytes, which is the order of code points and not always that of Java's strings. */
     private static boolean precedes(String one, String other) {
-        return one.compareTo(other) < 0 || Arrays.compare(one.codePoints().toArray(), other.codePoints().toArray()) < 0;
+        return one.compareTo(other) < 0
+                || Arrays.compare(one.codePoints().toArray(), other.codePoints().toArray()) < 0;
     }
 
     private boolean distinct(Operation operation, List<?> elements) {
@@ -289,18 +344,24 @@ final class ResponseContents {
         } else if (action instanceof LockAction.GuardedWrite write) {
             seen(operation, write.key(), write.prev());
             boolean refused = Boolean.FALSE.equals(write.succeeded());
-            if (refused && !write.fenced()) malformed(operation, "wrong-comparison", "reports a failed comparison for a write without one");
+            if (refused && !write.fenced()) {
+                malformed(operation, "wrong-comparison", "reports a failed comparison for a write without one");
+            }
         } else if (action instanceof LockAction.Try attempt && attempt.owner() != null) {
             Kv owner = attempt.owner().kv();
             // Without revisions, the owner is the contender itself or is not named.
-            if (operation.revision() == 0 && (owner == null ? !attempt.entered() : owner.create() == 0 && attempt.owns())) return;
+            if (operation.revision() == 0
+                    && (owner == null ? !attempt.entered() : owner.create() == 0 && attempt.owns())) return;
             if (owner == null || !owner.key().startsWith(attempt.lock()) || owner.create() > attempt.create()) {
                 malformed(operation, "wrong-owner", "names " + attempt.owner() + " as the oldest key of the lock");
             } else {
                 fields(operation, operation.completed(), owner);
             }
             if (attempt.entered() && operation.revision() > 0 && attempt.create() != operation.revision()) {
-                malformed(operation, "wrong-create", "reports create revision " + attempt.create() + " for the key that it created");
+                malformed(
+                        operation,
+                        "wrong-create",
+                        "reports create revision " + attempt.create() + " for the key that it created");
             }
         }
     }
@@ -312,10 +373,16 @@ final class ResponseContents {
         for (WatchStream.Response response : stream.responses()) {
             boolean hasEvents = !response.events().isEmpty();
             boolean isProgress = !hasEvents && !response.created() && !response.canceled();
-            if (response.created() && created) malformed(watch, response.index(), "watch-flags", "creates a watch that exists");
+            if (response.created() && created) {
+                malformed(watch, response.index(), "watch-flags", "creates a watch that exists");
+            }
             created |= response.created();
-            if (hasEvents && !created) malformed(watch, response.index(), "watch-flags", "has events before the watch was created");
-            if (hasEvents && canceled) malformed(watch, response.index(), "watch-flags", "has events after the watch was canceled");
+            if (hasEvents && !created) {
+                malformed(watch, response.index(), "watch-flags", "has events before the watch was created");
+            }
+            if (hasEvents && canceled) {
+                malformed(watch, response.index(), "watch-flags", "has events after the watch was canceled");
+            }
             canceled |= response.canceled();
             if (response.progress() ? !isProgress : isProgress && recordsEveryField) {
                 malformed(watch, response.index(), "watch-flags", "has flags that contradict each other or its events");
@@ -326,7 +393,9 @@ final class ResponseContents {
             if (streamsHaveRevisions) {
                 response.events().forEach(event -> event(watch, response, event));
             } else if (allowsExcuses) {
-                response.events().stream().filter(event -> !event.delete()).forEach(event -> written(watch, response.index(), event.kv()));
+                response.events().stream()
+                        .filter(event -> !event.delete())
+                        .forEach(event -> written(watch, response.index(), event.kv()));
             }
         }
     }
@@ -334,17 +403,28 @@ final class ResponseContents {
     private void event(Operation watch, WatchStream.Response response, WatchStream.WatchEvent event) {
         Kv kv = omitted.removedFrom(event).kv();
         long line = response.index();
-        if (event.revision() <= 0 || event.revision() > response.revision() && (response.revision() != 0 || recordsEveryField)) {
-            malformed(watch, line, "newer-than-header", "has revision " + response.revision() + " in its header, and the event " + event);
+        if (event.revision() <= 0
+                || event.revision() > response.revision() && (response.revision() != 0 || recordsEveryField)) {
+            malformed(
+                    watch,
+                    line,
+                    "newer-than-header",
+                    "has revision " + response.revision() + " in its header, and the event " + event);
         }
         if (!event.delete()) {
             fields(watch, line, kv);
         } else if (!kv.value().isEmpty() || kv.create() != 0 || kv.version() != 0 || kv.lease() != 0) {
-            malformed(watch, line, "incomplete", "has a deletion of " + kv.key() + " that still holds " + KeyState.describe(kv));
+            malformed(
+                    watch,
+                    line,
+                    "incomplete",
+                    "has a deletion of " + kv.key() + " that still holds " + KeyState.describe(kv));
         }
         Kv prev = event.prev();
         if (prev == null) return;
-        if (!prev.key().equals(kv.key())) malformed(watch, line, "other-key", "has the previous value of " + prev.key() + " in " + event);
+        if (!prev.key().equals(kv.key())) {
+            malformed(watch, line, "other-key", "has the previous value of " + prev.key() + " in " + event);
+        }
         fields(watch, line, prev);
     }
 
@@ -359,8 +439,12 @@ final class ResponseContents {
     private void fields(Operation operation, long line, Kv kv) {
         long least = Math.min(kv.mod(), Math.min(kv.create(), kv.version()));
         if (least < 0 || least == 0 && hasVersions && (recordsEveryField || kv.create() != 0 || kv.version() != 0)) {
-            malformed(operation, line, "incomplete", "shows " + kv.key() + " with create revision " + kv.create()
-                    + ", mod revision " + kv.mod() + " and version " + kv.version());
+            malformed(
+                    operation,
+                    line,
+                    "incomplete",
+                    "shows " + kv.key() + " with create revision " + kv.create() + ", mod revision " + kv.mod()
+                            + " and version " + kv.version());
         }
         written(operation, line, kv);
     }
@@ -377,10 +461,16 @@ final class ResponseContents {
             return;
         }
         Optional<Operation> failed = WrittenValues.of(history).failedWrite(kv);
-        List<Operation> involved = Stream.concat(failed.stream(), Stream.of(operation)).toList();
-        String why = failed.map(write -> "which only #" + write.index() + " wrote, and that failed").orElse("which no request had written");
-        ruling.anomaly("unwritten", "The response to #" + operation.index() + " shows " + kv + ", " + why + ".", kv.key(),
-                involved.stream().map(Operation::index).toList(), involved.stream().map(one -> one.describe() + ".").toList(),
+        List<Operation> involved =
+                Stream.concat(failed.stream(), Stream.of(operation)).toList();
+        String why = failed.map(write -> "which only #" + write.index() + " wrote, and that failed")
+                .orElse("which no request had written");
+        ruling.anomaly(
+                "unwritten",
+                "The response to #" + operation.index() + " shows " + kv + ", " + why + ".",
+                kv.key(),
+                involved.stream().map(Operation::index).toList(),
+                involved.stream().map(one -> one.describe() + ".").toList(),
                 new Impossible(operation.index(), null, null));
     }
 
@@ -388,13 +478,17 @@ final class ResponseContents {
         if (kv.lease() == 0 || kv.mod() == 0 || !hasRevisions) return;
         List<Operation> writers = WrittenValues.of(history).requests(kv.key(), kv.value());
         if (!writers.isEmpty() && writers.stream().noneMatch(writer -> Changes.lease(writer) == kv.lease())) {
-            malformed(operation, line, "unwritten", "shows " + kv.key() + " with lease " + kv.lease()
-                    + ", to which no request had attached it");
+            malformed(
+                    operation,
+                    line,
+                    "unwritten",
+                    "shows " + kv.key() + " with lease " + kv.lease() + ", to which no request had attached it");
         }
     }
 
     private boolean mayBeWritten(Kv kv, long line) {
-        return WrittenValues.of(history).mayBeWrittenBy(kv, line) || ForeignWrites.of(history).mayOwn(kv.key());
+        return WrittenValues.of(history).mayBeWrittenBy(kv, line)
+                || ForeignWrites.of(history).mayOwn(kv.key());
     }
 
     private void malformed(Operation operation, String kind, String what) {
@@ -405,7 +499,12 @@ final class ResponseContents {
         boolean ofWatch = line != operation.completed();
         String subject = (ofWatch ? "Response #" + line + " of watch #" : "The response to #") + operation.index();
         String key = operation.action() instanceof Action.OfKey one ? one.key() : null;
-        ruling.anomaly(kind, subject + " " + what + ".", key, List.of(operation.index()), List.of(operation.describe() + "."),
+        ruling.anomaly(
+                kind,
+                subject + " " + what + ".",
+                key,
+                List.of(operation.index()),
+                List.of(operation.describe() + "."),
                 new Impossible(operation.index(), ofWatch ? line : null, null));
     }
 }

@@ -41,13 +41,14 @@ final class ResponseHeaders {
         }
 
         boolean mayBeRelayed() {
-            return (operation.action() instanceof LeaseAction.KeepAlive || operation.action() instanceof LeaseAction.TimeToLive)
+            return (operation.action() instanceof LeaseAction.KeepAlive
+                            || operation.action() instanceof LeaseAction.TimeToLive)
                     && facts.memberId() != null;
         }
 
         String describe() {
-            return (ofWatch() ? "Response #" + line + " of " : "") + operation.describe()
-                    + "; term " + facts.raftTerm() + (facts.memberId() == null ? "" : ", member " + facts.memberId()) + ".";
+            return (ofWatch() ? "Response #" + line + " of " : "") + operation.describe() + "; term " + facts.raftTerm()
+                    + (facts.memberId() == null ? "" : ", member " + facts.memberId()) + ".";
         }
     }
 
@@ -75,7 +76,9 @@ final class ResponseHeaders {
                 continue;
             }
             Operation operation = open.get(event.process());
-            if (operation == null || operation.node() == null || event.type() != Event.Type.OK && !event.f().equals(F.WATCH_RESPONSE)) continue;
+            if (operation == null
+                    || operation.node() == null
+                    || event.type() != Event.Type.OK && !event.f().equals(F.WATCH_RESPONSE)) continue;
             Event.Facts facts = event.facts();
             if (event.f().equals(F.WATCH_RESPONSE)) ofWatch(operation, event, values.message(event));
             if (facts == null || facts.equals(new Event.Facts(0, 0, null, true))) {
@@ -87,9 +90,11 @@ final class ResponseHeaders {
         Map<String, List<Header>> byNode = byNode(headers);
         byNode.forEach(this::check);
         if (recordsEveryField && !ForeignWrites.isShared(history.run())) distinctIds(headers);
-        boolean namesMembers = byNode.values().stream().anyMatch(ofNode -> ofNode.get(0).facts().memberId() != null);
+        boolean namesMembers = byNode.values().stream()
+                .anyMatch(ofNode -> ofNode.get(0).facts().memberId() != null);
         if (withoutHeader != null && namesMembers && recordsEveryField) {
-            ruling.doubt("the response to #" + withoutHeader.index() + " has no header, so its revisions were not checked");
+            ruling.doubt(
+                    "the response to #" + withoutHeader.index() + " has no header, so its revisions were not checked");
         }
     }
 
@@ -103,10 +108,14 @@ final class ResponseHeaders {
             unknownMembers |= operation.indefinite();
         }
         for (Header header : headers) {
-            if (!header.mayBeRelayed()) nodes.put(header.facts().memberId(), header.operation().node());
+            if (!header.mayBeRelayed()) {
+                nodes.put(header.facts().memberId(), header.operation().node());
+            }
         }
         // With fewer clients than nodes, a leader's id may show in relayed headers alone.
-        unknownMembers |= history.notes(F.LEADER).stream().map(Event::value).filter(Objects::nonNull)
+        unknownMembers |= history.notes(F.LEADER).stream()
+                .map(Event::value)
+                .filter(Objects::nonNull)
                 .anyMatch(leader -> !nodes.containsValue(leader.path("node").asText()));
         for (JsonNode node : history.run().path("nodes")) unknownMembers |= !nodes.containsValue(node.asText());
         Map<String, List<Header>> byNode = new TreeMap<>();
@@ -123,27 +132,44 @@ final class ResponseHeaders {
         Map<String, Header> first = new HashMap<>();
         for (Header header : headers) {
             String id = header.facts().memberId();
-            Header other = id == null || id.equals(NO_MEMBER) || header.mayBeRelayed() ? header : first.computeIfAbsent(id, absent -> header);
+            Header other = id == null || id.equals(NO_MEMBER) || header.mayBeRelayed()
+                    ? header
+                    : first.computeIfAbsent(id, absent -> header);
             if (Objects.equals(other.operation().node(), header.operation().node())) continue;
-            ruling.anomaly("member-id", other.operation().node() + " and " + header.operation().node() + " both answered as member " + id + ".", null,
-                    List.of(other.operation().index(), header.operation().index()), List.of(other.describe(), header.describe()));
+            ruling.anomaly(
+                    "member-id",
+                    other.operation().node() + " and " + header.operation().node() + " both answered as member " + id
+                            + ".",
+                    null,
+                    List.of(other.operation().index(), header.operation().index()),
+                    List.of(other.describe(), header.describe()));
             return;
         }
     }
 
     /** A watch's response repeats the watch's id and its header's revision. */
     private void ofWatch(Operation watch, Event event, WatchStream.Message message) {
-        boolean otherId = watch.action() instanceof Action.Watch request && !message.watch().isEmpty() && !message.watch().equals(request.watch());
+        boolean otherId = watch.action() instanceof Action.Watch request
+                && !message.watch().isEmpty()
+                && !message.watch().equals(request.watch());
         if (otherId || event.facts() != null && event.facts().revision() != message.revision()) {
             String what = otherId ? "belongs to the watch " + message.watch() : "reports two different revisions";
-            ruling.anomaly("other-request", "Response #" + event.index() + " of watch #" + watch.index() + " " + what + ".", null,
-                    List.of(watch.index()), List.of(watch.describe() + "."), new Impossible(watch.index(), event.index(), null));
+            ruling.anomaly(
+                    "other-request",
+                    "Response #" + event.index() + " of watch #" + watch.index() + " " + what + ".",
+                    null,
+                    List.of(watch.index()),
+                    List.of(watch.describe() + "."),
+                    new Impossible(watch.index(), event.index(), null));
         }
     }
 
     /** Splits a node's headers at its restarts. A request that overlaps a restart belongs to neither life. */
     private void check(String node, List<Header> headers) {
-        long[] restarts = history.notes().stream().filter(note -> mayRestart(note, node)).mapToLong(Event::index).toArray();
+        long[] restarts = history.notes().stream()
+                .filter(note -> mayRestart(note, node))
+                .mapToLong(Event::index)
+                .toArray();
         List<Header> life = new ArrayList<>();
         int passed = 0;
         for (Header header : headers) {
@@ -152,9 +178,15 @@ final class ResponseHeaders {
                 life.clear();
             }
             if (passed == 0 || restarts[passed - 1] < header.operation().index()) life.add(header);
-            if (header.facts().memberId() != null && header.facts().revision() <= 0 && Told.isOfKeys(header.operation().action())) {
-                ruling.anomaly("incomplete", "The response to #" + header.operation().index() + " has revision " + header.facts().revision()
-                        + " in its header.", null, header.operation());
+            if (header.facts().memberId() != null
+                    && header.facts().revision() <= 0
+                    && Told.isOfKeys(header.operation().action())) {
+                ruling.anomaly(
+                        "incomplete",
+                        "The response to #" + header.operation().index() + " has revision "
+                                + header.facts().revision() + " in its header.",
+                        null,
+                        header.operation());
             }
         }
         checkLife(node, life);
@@ -162,7 +194,9 @@ final class ResponseHeaders {
 
     /** Minos does not see the processes of a cluster that others run, so there any fault may have restarted a node. */
     private boolean mayRestart(Event note, String node) {
-        if (note.f().equals(F.NODE_STATE)) return note.value() != null && note.value().path("node").asText().equals(node);
+        if (note.f().equals(F.NODE_STATE)) {
+            return note.value() != null && note.value().path("node").asText().equals(node);
+        }
         return note.process().equals(Event.NEMESIS) && ForeignWrites.isShared(history.run());
     }
 
@@ -173,17 +207,34 @@ final class ResponseHeaders {
         Header previous = null;
         for (Header header : headers) {
             Event.Facts facts = header.facts();
-            if (recordsEveryField && previous != null && !Objects.equals(facts.memberId(), previous.facts().memberId())) {
-                anomaly("member-id", node + " answered as member " + previous.facts().memberId() + " and then as member " + facts.memberId(), previous, header);
+            if (recordsEveryField
+                    && previous != null
+                    && !Objects.equals(facts.memberId(), previous.facts().memberId())) {
+                anomaly(
+                        "member-id",
+                        node + " answered as member " + previous.facts().memberId() + " and then as member "
+                                + facts.memberId(),
+                        previous,
+                        header);
             }
             if (facts.raftTerm() != 0 || recordsEveryField && facts.memberId() != null) {
-                rising(header, terms, Event.Facts::raftTerm).ifPresent(earlier -> anomaly("term-fell",
-                        "The term of " + node + " fell from " + earlier.facts().raftTerm() + " to " + facts.raftTerm(), earlier, header));
+                rising(header, terms, Event.Facts::raftTerm)
+                        .ifPresent(earlier -> anomaly(
+                                "term-fell",
+                                "The term of " + node + " fell from "
+                                        + earlier.facts().raftTerm() + " to " + facts.raftTerm(),
+                                earlier,
+                                header));
             }
             // The header of a watch event may be that of an old revision.
             if (recordsEveryField && facts.memberId() != null && facts.revision() != 0 && !header.ofWatch()) {
-                rising(header, revisions, Event.Facts::revision).ifPresent(earlier -> anomaly("revision-fell",
-                        "The revision of " + node + " fell from " + earlier.facts().revision() + " to " + facts.revision(), earlier, header));
+                rising(header, revisions, Event.Facts::revision)
+                        .ifPresent(earlier -> anomaly(
+                                "revision-fell",
+                                "The revision of " + node + " fell from "
+                                        + earlier.facts().revision() + " to " + facts.revision(),
+                                earlier,
+                                header));
             }
             previous = header;
         }
@@ -196,16 +247,24 @@ final class ResponseHeaders {
      */
     private static Optional<Header> rising(Header header, List<Header> records, ToLongFunction<Event.Facts> number) {
         long own = number.applyAsLong(header.facts());
-        if (records.isEmpty() || own > number.applyAsLong(records.get(records.size() - 1).facts())) {
+        if (records.isEmpty()
+                || own > number.applyAsLong(records.get(records.size() - 1).facts())) {
             records.add(header);
             return Optional.empty();
         }
         int before = Sorted.firstNotBelow(header.operation().index(), records, Header::line);
-        return before > 0 && number.applyAsLong(records.get(before - 1).facts()) > own ? Optional.of(records.get(before - 1)) : Optional.empty();
+        return before > 0 && number.applyAsLong(records.get(before - 1).facts()) > own
+                ? Optional.of(records.get(before - 1))
+                : Optional.empty();
     }
 
     private void anomaly(String kind, String what, Header earlier, Header later) {
-        ruling.anomaly(kind, what + ", without a restart.", null, List.of(earlier.operation().index(), later.operation().index()),
-                List.of(earlier.describe(), later.describe()), new Impossible(later.operation().index(), later.ofWatch() ? later.line() : null, null));
+        ruling.anomaly(
+                kind,
+                what + ", without a restart.",
+                null,
+                List.of(earlier.operation().index(), later.operation().index()),
+                List.of(earlier.describe(), later.describe()),
+                new Impossible(later.operation().index(), later.ofWatch() ? later.line() : null, null));
     }
 }

@@ -35,21 +35,33 @@ public final class Responses implements Check {
 
     @Override
     public CheckResult check(History history, Budget budget) {
-        Ruling ruling = new Ruling(NAME, "Every response answers its request, agrees with itself, shows only values that were written, "
-                + "and follows the member's earlier responses in id, term and revision.", history);
+        Ruling ruling = new Ruling(
+                NAME,
+                "Every response answers its request, agrees with itself, shows only values that were written, "
+                        + "and follows the member's earlier responses in id, term and revision.",
+                history);
         ResponseContents contents = new ResponseContents(history, ruling);
         long responses = 0;
         for (Operation operation : history.operations()) {
             if (MALFORMED.equals(operation.error())) {
-                ruling.anomaly(MALFORMED, "The response to #" + operation.index() + " does not fit its request"
-                        + (operation.errorText() == null ? "" : ": the store or its client " + operation.errorText())
-                        + ".", null, operation);
+                ruling.anomaly(
+                        MALFORMED,
+                        "The response to #" + operation.index() + " does not fit its request"
+                                + (operation.errorText() == null
+                                        ? ""
+                                        : ": the store or its client " + operation.errorText())
+                                + ".",
+                        null,
+                        operation);
             }
             if (!operation.ok() || operation.action() instanceof Action.Other) continue;
             contents.check(operation);
             responses++;
         }
-        long toRequests = responses - history.operations().stream().filter(one -> one.ok() && one.f().equals(F.WATCH)).count();
+        long toRequests = responses
+                - history.operations().stream()
+                        .filter(one -> one.ok() && one.f().equals(F.WATCH))
+                        .count();
         for (WatchStream stream : history.watches()) {
             contents.check(stream);
             responses += stream.responses().size();
@@ -67,7 +79,9 @@ public final class Responses implements Check {
         ruling.fact("responses", responses);
         if (responses == 0) ruling.doubt("no request was answered");
         return ruling.result(Quantity.of(toRequests, "response")
-                + (responses == toRequests ? "" : " and " + Quantity.of(responses - toRequests, "message") + " to watchers")
+                + (responses == toRequests
+                        ? ""
+                        : " and " + Quantity.of(responses - toRequests, "message") + " to watchers")
                 + ", each consistent with its request and with itself");
     }
 
@@ -79,10 +93,15 @@ public final class Responses implements Check {
             if (!operation.ok()) continue;
             Event invocation = events.get(Sorted.firstNotBelow(operation.index(), events, Event::index));
             Action request = values.action(invocation, null);
-            RequestFields.difference(request, operation.action()).ifPresent(field -> ruling.anomaly("other-request",
-                    "The response to #" + operation.index() + " differs from the request in \"" + field
-                            + "\": the request was " + request.says() + ", and the response is " + operation.says()
-                            + ".", null, operation));
+            RequestFields.difference(request, operation.action())
+                    .ifPresent(field -> ruling.anomaly(
+                            "other-request",
+                            "The response to #" + operation.index() + " differs from the request in \"" + field
+                                    + "\": the request was " + request.says() + ", and the response is "
+                                    + operation.says()
+                                    + ".",
+                            null,
+                            operation));
         }
     }
 }

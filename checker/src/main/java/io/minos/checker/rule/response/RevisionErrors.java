@@ -18,10 +18,24 @@ final class RevisionErrors {
         for (Operation compaction : compactions) {
             long revision = revision(compaction);
             if (compaction.ok()) {
-                compactions.stream().filter(earlier -> earlier.ok() && earlier.completed() < compaction.index() && revision(earlier) >= revision).findFirst()
-                        .ifPresent(earlier -> wrong(compaction, "succeeded although revision " + revision(earlier) + " was compacted before", ruling, earlier, compaction));
-            } else if (FUTURE.equals(compaction.error()) && revision <= Told.of(history).newestBefore(compaction.index())) {
-                wrong(compaction, "was refused as a future revision, which the store had already reported", ruling, compaction);
+                compactions.stream()
+                        .filter(earlier -> earlier.ok()
+                                && earlier.completed() < compaction.index()
+                                && revision(earlier) >= revision)
+                        .findFirst()
+                        .ifPresent(earlier -> wrong(
+                                compaction,
+                                "succeeded although revision " + revision(earlier) + " was compacted before",
+                                ruling,
+                                earlier,
+                                compaction));
+            } else if (FUTURE.equals(compaction.error())
+                    && revision <= Told.of(history).newestBefore(compaction.index())) {
+                wrong(
+                        compaction,
+                        "was refused as a future revision, which the store had already reported",
+                        ruling,
+                        compaction);
             }
         }
     }
@@ -31,6 +45,7 @@ final class RevisionErrors {
     }
 
     private static void wrong(Operation operation, String what, Ruling ruling, Operation... involved) {
-        ruling.anomaly("wrong-outcome", "#" + operation.index() + " (" + operation.says() + ") " + what + ".", null, involved);
+        ruling.anomaly(
+                "wrong-outcome", "#" + operation.index() + " (" + operation.says() + ") " + what + ".", null, involved);
     }
 }

@@ -36,7 +36,9 @@ final class UnwrittenSums {
         boolean readsDirty = !guarantees.isolation().contains(ConsistencyModel.READ_COMMITTED);
         var sums = new UnwrittenSums(history, ruling);
         List<Operation> operations = history.operations(ObjectAction.class);
-        operations.stream().filter(operation -> readsDirty || !operation.failed()).forEach(sums::addWrite);
+        operations.stream()
+                .filter(operation -> readsDirty || !operation.failed())
+                .forEach(sums::addWrite);
         operations.stream().filter(Operation::ok).forEach(sums::checkRead);
     }
 
@@ -57,14 +59,20 @@ final class UnwrittenSums {
         if (operation.action() instanceof ObjectAction.CounterRead read && read.value() != null) {
             check(operation, read.key(), read.value());
         } else if (operation.action() instanceof ObjectAction.Balances read && read.balances() != null) {
-            read.balances().stream().filter(one -> opened.contains(one.account()))
+            read.balances().stream()
+                    .filter(one -> opened.contains(one.account()))
                     .forEach(one -> check(operation, one.account(), one.balance()));
         }
     }
 
     private void check(Operation read, String key, long value) {
-        sums(key).whyImpossible(read, value).ifPresent(why -> ruling.anomaly("unwritten",
-                "The response to #" + read.index() + " shows " + value + " in " + key + ", " + why + ".", key, read));
+        sums(key)
+                .whyImpossible(read, value)
+                .ifPresent(why -> ruling.anomaly(
+                        "unwritten",
+                        "The response to #" + read.index() + " shows " + value + " in " + key + ", " + why + ".",
+                        key,
+                        read));
     }
 
     private RepeatedSums sums(String key) {

@@ -21,10 +21,12 @@ import org.jspecify.annotations.Nullable;
 public final class CompactionRequests {
     /** The compactions that did not certainly fail, in the order of their invocations. */
     private final List<Operation> requests;
+
     private final long[] greatestSoFar;
     private final Map<Long, Long> firstInvocations = new HashMap<>();
     /** By the index of the response. */
     private final NavigableMap<Long, Long> greatestAcknowledged = new TreeMap<>();
+
     private final boolean unrecorded;
     private final History history;
 
@@ -34,15 +36,21 @@ public final class CompactionRequests {
 
     private CompactionRequests(History history) {
         this.history = history;
-        unrecorded = ForeignWrites.isShared(history.run()) || history.run().path(Compactions.COMPACTS_ITSELF).asBoolean();
-        requests = history.operations(Action.Compact.class).stream().filter(operation -> !operation.failed()).toList();
+        unrecorded = ForeignWrites.isShared(history.run())
+                || history.run().path(Compactions.COMPACTS_ITSELF).asBoolean();
+        requests = history.operations(Action.Compact.class).stream()
+                .filter(operation -> !operation.failed())
+                .toList();
         greatestSoFar = new long[requests.size() + 1];
-        // Another program need not record compactions. If it records none, a canceled watch proves one, at an unknown time.
+        // Another program need not record compactions. If it records none, a canceled watch proves one, at an unknown
+        // time.
         if (requests.isEmpty() && !RunOrigin.of(history).recordsEveryField()) {
-            history.watches().stream().flatMap(stream -> stream.responses().stream()).forEach(response -> {
-                greatestSoFar[0] = Math.max(greatestSoFar[0], response.compactRevision());
-                firstInvocations.put(response.compactRevision(), -1L);
-            });
+            history.watches().stream()
+                    .flatMap(stream -> stream.responses().stream())
+                    .forEach(response -> {
+                        greatestSoFar[0] = Math.max(greatestSoFar[0], response.compactRevision());
+                        firstInvocations.put(response.compactRevision(), -1L);
+                    });
         }
         for (int i = 0; i < requests.size(); i++) {
             long revision = ((Action.Compact) requests.get(i).action()).revision();
@@ -67,12 +75,16 @@ public final class CompactionRequests {
      * the event. It cannot if that node still had as old a value for a later watch.
      */
     public boolean mayHaveDroppedPrevious(long revision, @Nullable String node, long index) {
-        return unrecorded && history.watches().stream()
-                .filter(later -> later.request().index() > index && Objects.equals(later.request().node(), node)
-                        && !MemberProgress.of(history).mayRestart(index, later.request()))
-                .noneMatch(later -> later.responses().stream().filter(response -> response.watchId() != null)
-                        .flatMap(response -> response.events().stream())
-                        .takeWhile(event -> event.revision() <= revision).anyMatch(event -> event.prev() != null));
+        return unrecorded
+                && history.watches().stream()
+                        .filter(later -> later.request().index() > index
+                                && Objects.equals(later.request().node(), node)
+                                && !MemberProgress.of(history).mayRestart(index, later.request()))
+                        .noneMatch(later -> later.responses().stream()
+                                .filter(response -> response.watchId() != null)
+                                .flatMap(response -> response.events().stream())
+                                .takeWhile(event -> event.revision() <= revision)
+                                .anyMatch(event -> event.prev() != null));
     }
 
     /** Returns whether a compaction that was requested before the event removes the state at this revision. */
@@ -91,10 +103,12 @@ public final class CompactionRequests {
      * if it is repeated, and a user's command or the heal of a full disk may compact.
      */
     public boolean isNeverAt(long revision, long index) {
-        return !mayBeAt(revision, index) && !ForeignWrites.of(history).mayHaveWritten(-1, index)
+        return !mayBeAt(revision, index)
+                && !ForeignWrites.of(history).mayHaveWritten(-1, index)
                 && EventIndex.of(history).faults(FaultTrait.RUNS_COMMAND).isEmpty()
-                && history.operations(Action.Compact.class).stream().noneMatch(request -> request.index() < index
-                        && ((Action.Compact) request.action()).revision() == revision);
+                && history.operations(Action.Compact.class).stream()
+                        .noneMatch(request ->
+                                request.index() < index && ((Action.Compact) request.action()).revision() == revision);
     }
 
     /** Returns whether the store may have been compacted at exactly this revision before the event. */

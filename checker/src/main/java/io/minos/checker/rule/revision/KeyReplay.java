@@ -45,6 +45,7 @@ final class KeyReplay {
     private List<Possibility> possible = List.of(new Possibility(KeyState.MISSING, 0, 0));
     /** The indeterminate changes that were invoked early enough for the current revision. */
     private final List<Changes.Change> puts = new ArrayList<>(0);
+
     private int deletions;
     private @Nullable KeyStep lastChange;
     private @Nullable KeyStep lastDecisive;
@@ -68,8 +69,14 @@ final class KeyReplay {
             if (step instanceof KeyStep.Change change) {
                 apply(change);
             } else if (step instanceof Observation observation && !observe(observation) && !budget.exhausted()) {
-                List<KeyStep> causes = Stream.of(lastChange, lastDecisive, lastObservation).filter(Objects::nonNull).distinct().toList();
-                return Optional.of(new Mismatch(observation, possible.stream().map(Possibility::state).distinct().toList(), causes));
+                List<KeyStep> causes = Stream.of(lastChange, lastDecisive, lastObservation)
+                        .filter(Objects::nonNull)
+                        .distinct()
+                        .toList();
+                return Optional.of(new Mismatch(
+                        observation,
+                        possible.stream().map(Possibility::state).distinct().toList(),
+                        causes));
             }
         }
         return Optional.empty();
@@ -78,7 +85,10 @@ final class KeyReplay {
     /** Adds what may have happened after a revision, up to that of the next step. */
     private void advance(long from, KeyStep next) {
         if (key.indeterminate().isEmpty() && !mayBeLeased()) return;
-        if (next instanceof Observation seen && seen.claim() instanceof KeyStep.Is is && is.kv().mod() > 0 && is.kv().mod() <= from) return;
+        if (next instanceof Observation seen
+                && seen.claim() instanceof KeyStep.Is is
+                && is.kv().mod() > 0
+                && is.kv().mod() <= from) return;
         long to = next.revision();
         long free = owners.freeBetween(from, to);
         if (free > 0) {
@@ -140,11 +150,13 @@ final class KeyReplay {
 
     private void successors(Possibility from, long revision, Consumer<Possibility> into) {
         KeyState state = from.state();
-        if (from.puts() < puts.size() && puts.stream().anyMatch(put -> mayApply(put.operation().action(), state))) {
+        if (from.puts() < puts.size()
+                && puts.stream().anyMatch(put -> mayApply(put.operation().action(), state))) {
             into.accept(new Possibility(state.put(null, 0, revision), from.puts() + 1, from.deletions()));
         }
         if (!state.exists()) return;
-        if (state.lease() != 0 || state.hasUnknownValue() && puts.stream().anyMatch(put -> Changes.leases(put.operation()))) {
+        if (state.lease() != 0
+                || state.hasUnknownValue() && puts.stream().anyMatch(put -> Changes.leases(put.operation()))) {
             into.accept(from.with(KeyState.MISSING));
         } else if (from.deletions() < deletions) {
             into.accept(new Possibility(KeyState.MISSING, from.puts(), from.deletions() + 1));
@@ -162,7 +174,10 @@ final class KeyReplay {
     private void apply(KeyStep.Change change) {
         List<Possibility> next = new ArrayList<>(possible.size());
         for (Possibility one : possible) {
-            next.add(one.with(change.value() == null ? KeyState.MISSING : one.state().put(change.value(), change.lease(), change.revision())));
+            next.add(one.with(
+                    change.value() == null
+                            ? KeyState.MISSING
+                            : one.state().put(change.value(), change.lease(), change.revision())));
         }
         possible = next.size() == 1 ? next : next.stream().distinct().toList();
         lastChange = change;
@@ -176,8 +191,10 @@ final class KeyReplay {
             KeyState state = one.state();
             if (!observation.claim().fits(state)) continue;
             if (state.hasUnknownValue() && observation.claim() instanceof KeyStep.Is is) {
-                puts.stream().filter(put -> is.holds(put.value(), Changes.lease(put.operation())))
-                        .map(put -> state.holding(is.kv().value(), Changes.lease(put.operation()))).distinct()
+                puts.stream()
+                        .filter(put -> is.holds(put.value(), Changes.lease(put.operation())))
+                        .map(put -> state.holding(is.kv().value(), Changes.lease(put.operation())))
+                        .distinct()
                         .forEach(known -> fitting.add(one.with(known)));
             } else {
                 fitting.add(one);

@@ -13,7 +13,8 @@ public sealed interface KeyStep {
      *
      * @param value null for a deletion
      */
-    record Change(long revision, Operation operation, @Nullable String value, long lease) implements KeyStep {}
+    record Change(
+            long revision, Operation operation, @Nullable String value, long lease) implements KeyStep {}
 
     /** A response mentions this revision, so it matters whether an indeterminate write happened exactly there. */
     record Mention(long revision) implements KeyStep {}
@@ -23,7 +24,8 @@ public sealed interface KeyStep {
      *
      * @param line the index of the watch response that says it; null if the operation's own response does
      */
-    record Observation(long revision, Operation operation, @Nullable Long line, Claim claim) implements KeyStep {}
+    record Observation(
+            long revision, Operation operation, @Nullable Long line, Claim claim) implements KeyStep {}
 
     /** A statement about a key's state. Its text completes "the response says that the key …". */
     sealed interface Claim {
@@ -35,8 +37,11 @@ public sealed interface KeyStep {
     record Is(Kv kv) implements Claim {
         @Override
         public boolean fits(KeyState state) {
-            return state.exists() && same(kv.mod(), state.mod()) && same(kv.create(), state.create())
-                    && same(kv.version(), state.version()) && (state.hasUnknownValue() || holds(state.value(), state.lease()));
+            return state.exists()
+                    && same(kv.mod(), state.mod())
+                    && same(kv.create(), state.create())
+                    && same(kv.version(), state.version())
+                    && (state.hasUnknownValue() || holds(state.value(), state.lease()));
         }
 
         boolean holds(@Nullable String value, long lease) {

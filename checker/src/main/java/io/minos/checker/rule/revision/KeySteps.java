@@ -49,7 +49,8 @@ public final class KeySteps {
 
     /** Returns the steps of each key, in the order of revisions, with changes before observations. */
     public static NavigableMap<String, OfKey> of(History history) {
-        return history.derived(ByKey.class, whole -> new ByKey(translate(whole))).keys();
+        return history.derived(ByKey.class, whole -> new ByKey(translate(whole)))
+                .keys();
     }
 
     private static NavigableMap<String, OfKey> translate(History history) {
@@ -57,15 +58,19 @@ public final class KeySteps {
         RangeObservations ranges = new RangeObservations();
         for (Operation operation : history.operations()) {
             if (operation.failed()) continue;
-            if (operation.ok() && operation.revision() > 0 && operation.action() instanceof Action.Range) ranges.add(operation);
-            else steps.add(operation);
+            if (operation.ok() && operation.revision() > 0 && operation.action() instanceof Action.Range) {
+                ranges.add(operation);
+            } else {
+                steps.add(operation);
+            }
         }
         Changes.watches(history).forEach(steps::add);
         steps.addLockQueues(history);
         ranges.forEachShown((range, kv) -> steps.shown(range, null, kv, range.revision()));
         NavigableMap<String, OfKey> sorted = new TreeMap<>(steps.keys);
         ranges.addAbsences(sorted);
-        Comparator<KeyStep> order = Comparator.comparingLong(KeyStep::revision).thenComparing(step -> !(step instanceof KeyStep.Change));
+        Comparator<KeyStep> order =
+                Comparator.comparingLong(KeyStep::revision).thenComparing(step -> !(step instanceof KeyStep.Change));
         sorted.values().forEach(key -> key.steps().sort(order));
         return sorted;
     }
@@ -85,7 +90,8 @@ public final class KeySteps {
         } else if (hasRevision || operation.ok() && operation.action() instanceof Action.ReadAt) {
             read(operation, operation.revision());
         } else {
-            Changes.of(operation).forEach(change -> key(change.key()).indeterminate().add(change));
+            Changes.of(operation)
+                    .forEach(change -> key(change.key()).indeterminate().add(change));
         }
     }
 
@@ -120,7 +126,9 @@ public final class KeySteps {
             seen(operation, write.key(), write.prev(), before);
         }
         for (Changes.Change change : Changes.of(operation)) {
-            key(change.key()).steps().add(new KeyStep.Change(revision, operation, change.value(), Changes.lease(operation)));
+            key(change.key())
+                    .steps()
+                    .add(new KeyStep.Change(revision, operation, change.value(), Changes.lease(operation)));
         }
     }
 
@@ -141,7 +149,8 @@ public final class KeySteps {
             deleted(operation, release.key(), release.deleted() == null, revision);
         } else if (action instanceof Action.Txn txn) {
             Set<String> read = reads(operation, txn, revision);
-            Changes.of(operation).forEach(change -> deleted(operation, change.key(), !read.contains(change.key()), revision));
+            Changes.of(operation)
+                    .forEach(change -> deleted(operation, change.key(), !read.contains(change.key()), revision));
         } else if (action instanceof LockAction.Try attempt) {
             createdAt(operation, attempt.key(), attempt.create(), true, revision);
             lockOwner(operation, attempt, revision);
@@ -150,7 +159,8 @@ public final class KeySteps {
         } else if (action instanceof LockAction.GuardedWrite write && Boolean.FALSE.equals(write.succeeded())) {
             fence(operation, write, false, revision);
         } else {
-            Changes.of(operation).forEach(change -> key(change.key()).indeterminate().add(change));
+            Changes.of(operation)
+                    .forEach(change -> key(change.key()).indeterminate().add(change));
         }
     }
 

@@ -40,13 +40,17 @@ public final class KeyVersions implements Check {
 
     @Override
     public boolean concerns(History history) {
-        return Told.revisesEveryWrite(history) && !Told.of(history).answers().stream().allMatch(one -> one.action() instanceof ApiCall);
+        return Told.revisesEveryWrite(history)
+                && !Told.of(history).answers().stream().allMatch(one -> one.action() instanceof ApiCall);
     }
 
     @Override
     public CheckResult check(History history, Budget budget) {
-        Ruling ruling = new Ruling(NAME, "Every response shows each key exactly as the writes up to its revision left it: "
-                + "value, lease, version, create revision and mod revision.", history);
+        Ruling ruling = new Ruling(
+                NAME,
+                "Every response shows each key exactly as the writes up to its revision left it: "
+                        + "value, lease, version, create revision and mod revision.",
+                history);
         RevisionOwners owners = RevisionOwners.of(history);
         ForeignWrites foreign = ForeignWrites.of(history);
         List<Anomaly> anomalies = new ArrayList<>();
@@ -58,9 +62,12 @@ public final class KeyVersions implements Check {
                 foreignKeys++;
                 continue;
             }
-            new KeyReplay(key.getValue(), owners, budget).run().ifPresent(mismatch -> anomalies.add(anomaly(key.getKey(), mismatch, history)));
+            new KeyReplay(key.getValue(), owners, budget)
+                    .run()
+                    .ifPresent(mismatch -> anomalies.add(anomaly(key.getKey(), mismatch, history)));
             if (budget.exhausted()) {
-                ruling.doubt("the time for this check ran out at key " + key.getKey() + ", after " + Quantity.of(keys, "key"));
+                ruling.doubt("the time for this check ran out at key " + key.getKey() + ", after "
+                        + Quantity.of(keys, "key"));
                 break;
             }
             keys++;
@@ -68,13 +75,15 @@ public final class KeyVersions implements Check {
                 if (step instanceof Observation) observations++;
             }
         }
-        anomalies.sort(Comparator.comparingLong(anomaly -> Objects.requireNonNull(anomaly.impossible()).operation()));
+        anomalies.sort(Comparator.comparingLong(
+                anomaly -> Objects.requireNonNull(anomaly.impossible()).operation()));
         anomalies.forEach(ruling::anomaly);
         RevisionCeiling.checkFromHighest(history, ruling);
         ruling.fact("keys", keys);
         ruling.fact("observations", observations);
         if (observations == 0 && anomalies.isEmpty()) ruling.doubt("no response with a revision shows a key");
-        return ruling.result(Quantity.of(observations, "observation") + " of " + Quantity.of(keys, "key") + ", each exact in every field"
+        return ruling.result(Quantity.of(observations, "observation") + " of " + Quantity.of(keys, "key")
+                + ", each exact in every field"
                 + (foreignKeys == 0 ? "" : "; " + Quantity.of(foreignKeys, "key") + " of other writers not checked"));
     }
 
@@ -94,10 +103,12 @@ public final class KeyVersions implements Check {
             }
         }
         if (seen.claim() instanceof KeyStep.Is is) {
-            owners.of(is.kv().mod()).filter(owner -> operations.add(owner.operation().index())).ifPresent(owner -> {
-                steps.add(owner.operation().describe() + ".");
-                proof(owner, operations, steps);
-            });
+            owners.of(is.kv().mod())
+                    .filter(owner -> operations.add(owner.operation().index()))
+                    .ifPresent(owner -> {
+                        steps.add(owner.operation().describe() + ".");
+                        proof(owner, operations, steps);
+                    });
             WrittenValues.of(history).failedWrite(is.kv()).ifPresent(failed -> {
                 operations.add(failed.index());
                 steps.add("That value was written by " + failed.describe() + ".");
@@ -105,21 +116,31 @@ public final class KeyVersions implements Check {
         }
         owners.of(seen.operation()).ifPresent(owner -> proof(owner, operations, steps));
         List<KeyState> states = mismatch.possible();
-        String possible = states.stream().limit(STATES_SHOWN_MAX).map(KeyState::toString).collect(Collectors.joining(", or "))
-                + (states.size() > STATES_SHOWN_MAX ? ", or one of " + (states.size() - STATES_SHOWN_MAX) + " other states" : "");
+        String possible =
+                states.stream().limit(STATES_SHOWN_MAX).map(KeyState::toString).collect(Collectors.joining(", or "))
+                        + (states.size() > STATES_SHOWN_MAX
+                                ? ", or one of " + (states.size() - STATES_SHOWN_MAX) + " other states"
+                                : "");
         steps.add(says(seen, key) + ".");
-        return new Anomaly(kind(seen.claim(), states.get(0)), says(seen, key) + ", but it was " + possible + ".", key, List.copyOf(operations), steps)
+        return new Anomaly(
+                        kind(seen.claim(), states.get(0)),
+                        says(seen, key) + ", but it was " + possible + ".",
+                        key,
+                        List.copyOf(operations),
+                        steps)
                 .with(new Impossible(seen.operation().index(), seen.line(), key + " = " + possible));
     }
 
     private static void proof(RevisionOwners.Owner owner, Set<Long> operations, List<String> steps) {
         if (owner.proof() == owner.operation().index()) return;
         operations.add(owner.proof());
-        steps.add("#" + owner.proof() + " shows that #" + owner.operation().index() + " took effect at revision " + owner.revision() + ".");
+        steps.add("#" + owner.proof() + " shows that #" + owner.operation().index() + " took effect at revision "
+                + owner.revision() + ".");
     }
 
     private static String says(Observation seen, String key) {
-        String who = "#" + seen.operation().index() + " (" + seen.operation().f() + (seen.line() == null ? "" : ", response #" + seen.line()) + ")";
+        String who = "#" + seen.operation().index() + " (" + seen.operation().f()
+                + (seen.line() == null ? "" : ", response #" + seen.line()) + ")";
         return "According to " + who + ", " + key + " " + seen.claim() + " at revision " + seen.revision();
     }
 

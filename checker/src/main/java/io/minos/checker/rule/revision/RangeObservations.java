@@ -41,7 +41,9 @@ final class RangeObservations {
         List<Kv> sorted = new ArrayList<>(kvs);
         sorted.sort(BY_KEY);
         List<Response> responses = byPrefix.computeIfAbsent(range.prefix(), absent -> new ArrayList<>());
-        responses.add(Sorted.firstNotBelow(operation.revision() + 1, responses, Response::revision), new Response(operation, sorted));
+        responses.add(
+                Sorted.firstNotBelow(operation.revision() + 1, responses, Response::revision),
+                new Response(operation, sorted));
     }
 
     /** Gives each key that a range shows, unless both the range before it and the one after it show the same. */
@@ -71,10 +73,15 @@ final class RangeObservations {
     void addAbsences(NavigableMap<String, KeySteps.OfKey> keys) {
         Map<String, long[]> mentioned = new HashMap<>();
         byPrefix.forEach((prefix, responses) -> {
-            for (Map.Entry<String, KeySteps.OfKey> key : keys.tailMap(prefix, true).entrySet()) {
+            for (Map.Entry<String, KeySteps.OfKey> key :
+                    keys.tailMap(prefix, true).entrySet()) {
                 if (!key.getKey().startsWith(prefix)) break;
                 List<KeyStep> steps = key.getValue().steps();
-                addAbsences(key.getKey(), mentioned.computeIfAbsent(key.getKey(), absent -> revisions(steps)), responses, steps);
+                addAbsences(
+                        key.getKey(),
+                        mentioned.computeIfAbsent(key.getKey(), absent -> revisions(steps)),
+                        responses,
+                        steps);
             }
         });
     }
@@ -95,7 +102,8 @@ final class RangeObservations {
             while (next < responses.size()) {
                 Response response = responses.get(next++);
                 if (Collections.binarySearch(response.kvs(), probe, BY_KEY) < 0) {
-                    into.add(new KeyStep.Observation(response.revision(), response.operation(), null, KeySteps.MISSING));
+                    into.add(
+                            new KeyStep.Observation(response.revision(), response.operation(), null, KeySteps.MISSING));
                 }
                 if (response.revision() > revision) break;
             }

@@ -40,6 +40,7 @@ final class RevisionCeiling {
     private final long base;
     /** The requests that may make a revision, or grant a lease whose end may. */
     private final List<Operation> causes;
+
     private final long padded;
 
     private RevisionCeiling(History history, Ruling ruling, long base) {
@@ -47,10 +48,15 @@ final class RevisionCeiling {
         this.ruling = ruling;
         this.base = base;
         // A write that changed nothing may change something when it is repeated.
-        causes = history.operations().stream().filter(operation -> !operation.action().readOnly()
-                && (Told.isOfKeys(operation.action()) || operation.action() instanceof LeaseAction.Grant
-                        || operation.action() instanceof ApiCall)).toList();
-        padded = Padding.of(history).stream().mapToLong(one -> one.acknowledged() + one.indeterminate()).sum();
+        causes = history.operations().stream()
+                .filter(operation -> !operation.action().readOnly()
+                        && (Told.isOfKeys(operation.action())
+                                || operation.action() instanceof LeaseAction.Grant
+                                || operation.action() instanceof ApiCall))
+                .toList();
+        padded = Padding.of(history).stream()
+                .mapToLong(one -> one.acknowledged() + one.indeterminate())
+                .sum();
     }
 
     /** Checks a store that makes its revisions without gaps. */
@@ -60,23 +66,32 @@ final class RevisionCeiling {
         }
         // The first response may be stale, and a fault may come before the first write.
         List<Operation> answers = Told.of(history).byCompletion();
-        Stream<Operation> first =
-                Stream.concat(answers.stream().limit(1), answers.stream().filter(Changes::madeRevision).limit(1));
+        Stream<Operation> first = Stream.concat(
+                answers.stream().limit(1),
+                answers.stream().filter(Changes::madeRevision).limit(1));
         check(history, ruling, first.mapToLong(Operation::revision).max().orElse(0));
     }
 
     /** Checks the keys of any other store against the highest revision in the header of a response. */
     static void checkFromHighest(History history, Ruling ruling) {
         if (applies(history) && mayHaveGaps(history) && Guarantees.of(history).allowsExcuses()) {
-            check(history, ruling, LongStream.concat(history.operations().stream().mapToLong(Operation::revision),
-                    history.watches().stream().flatMap(stream -> stream.responses().stream())
-                            .mapToLong(WatchStream.Response::revision)).max().orElse(0));
+            check(
+                    history,
+                    ruling,
+                    LongStream.concat(
+                                    history.operations().stream().mapToLong(Operation::revision),
+                                    history.watches().stream()
+                                            .flatMap(stream -> stream.responses().stream())
+                                            .mapToLong(WatchStream.Response::revision))
+                            .max()
+                            .orElse(0));
         }
     }
 
     /** A user's command may restore a backup with a higher revision. */
     private static boolean applies(History history) {
-        return !Guarantees.of(history).weaknesses().isEmpty() && Told.revisesEveryWrite(history)
+        return !Guarantees.of(history).weaknesses().isEmpty()
+                && Told.revisesEveryWrite(history)
                 && EventIndex.of(history).faults(FaultTrait.RUNS_COMMAND).isEmpty();
     }
 
@@ -90,38 +105,55 @@ final class RevisionCeiling {
         var ceiling = new RevisionCeiling(history, ruling, base);
         for (Operation operation : history.operations()) {
             if (operation.ok()) {
-                ceiling.check(operation, operation.completed(), operation.completedNanos(),
+                ceiling.check(
+                        operation,
+                        operation.completed(),
+                        operation.completedNanos(),
                         LongStream.concat(LongStream.of(operation.revision()), numbers(operation.action())));
             }
         }
         for (WatchStream stream : history.watches()) {
-            stream.responses().forEach(response -> ceiling.check(stream.request(), response.index(),
-                    response.timeNanos(), numbers(response.events().stream()
-                            .flatMap(event -> Stream.of(event.kv(), event.prev())))));
+            stream.responses()
+                    .forEach(response -> ceiling.check(
+                            stream.request(),
+                            response.index(),
+                            response.timeNanos(),
+                            numbers(response.events().stream().flatMap(event -> Stream.of(event.kv(), event.prev())))));
         }
     }
 
     private void check(Operation operation, long index, long nanos, LongStream numbers) {
         long writes = 1 + padded + Sorted.firstNotBelow(index, causes, Operation::index);
-        numbers.filter(number -> number < 0 || (number > base + writes * Repetitions.EACH
-                        && number > base + writes * Repetitions.between(history, 0, nanos)
-                        && !ForeignWrites.of(history).mayHaveWritten(-1, index)))
-                .findFirst().ifPresent(number -> ruling.anomaly("unwritten", "A response to #" + operation.index()
-                        + " has the revision or version " + number + ", which no loss or repetition of the writes"
-                        + " gives.", null, operation));
+        numbers.filter(number -> number < 0
+                        || (number > base + writes * Repetitions.EACH
+                                && number > base + writes * Repetitions.between(history, 0, nanos)
+                                && !ForeignWrites.of(history).mayHaveWritten(-1, index)))
+                .findFirst()
+                .ifPresent(number -> ruling.anomaly(
+                        "unwritten",
+                        "A response to #" + operation.index()
+                                + " has the revision or version " + number
+                                + ", which no loss or repetition of the writes"
+                                + " gives.",
+                        null,
+                        operation));
     }
 
     private static LongStream numbers(Action action) {
         if (action instanceof ApiCall call && call.response() != null) {
-            return FIELDS_OF_CALLS.stream().flatMap(field -> call.response().findValues(field).stream())
+            return FIELDS_OF_CALLS.stream()
+                    .flatMap(field -> call.response().findValues(field).stream())
                     .mapToLong(JsonNode::asLong);
         } else if (action instanceof ElectionAction.Observe observe && observe.responses() != null) {
-            return LongStream.concat(observe.responses().stream().mapToLong(ElectionAction.Observed::revision),
-                    numbers(observe.responses().stream().map(response -> response.seen().kv())));
+            return LongStream.concat(
+                    observe.responses().stream().mapToLong(ElectionAction.Observed::revision),
+                    numbers(observe.responses().stream()
+                            .map(response -> response.seen().kv())));
         } else if (action instanceof ElectionAction.Leader leader) {
             return numbers(Stream.ofNullable(leader.seen()).map(Seen::kv));
         }
-        long own = action instanceof ElectionAction.Campaign campaign ? campaign.rev()
+        long own = action instanceof ElectionAction.Campaign campaign
+                ? campaign.rev()
                 : action instanceof LockAction.Try attempt ? attempt.create() : 0;
         return LongStream.concat(LongStream.of(own), numbers(action.effects().shown().stream()));
     }

@@ -32,14 +32,22 @@ final class RevisionGaps {
 
     static void check(History history, Budget budget, Ruling ruling) {
         ForeignWrites foreign = ForeignWrites.of(history);
-        if (!history.isWhole() || foreign.areAlwaysPossible() || history.run().path(RevisionMonotonic.SPARSE).asBoolean()) return;
+        if (!history.isWhole()
+                || foreign.areAlwaysPossible()
+                || history.run().path(RevisionMonotonic.SPARSE).asBoolean()) return;
         RevisionOwners owners = RevisionOwners.of(history);
         long[] causes = Stream.concat(
-                Changes.operations(history).stream().filter(operation -> owners.of(operation).isEmpty() && mayHaveMadeOne(operation, owners)),
-                history.operations(LeaseAction.Grant.class).stream().filter(operation -> !operation.failed()))
+                        Changes.operations(history).stream()
+                                .filter(operation ->
+                                        owners.of(operation).isEmpty() && mayHaveMadeOne(operation, owners)),
+                        history.operations(LeaseAction.Grant.class).stream().filter(operation -> !operation.failed()))
                 // A lock or a campaign that gives up deletes its key again.
-                .flatMap(cause -> cause.indefinite() && cause.action() instanceof ElectionAction.Acquire ? Stream.of(cause, cause) : Stream.of(cause))
-                .mapToLong(Operation::index).sorted().toArray();
+                .flatMap(cause -> cause.indefinite() && cause.action() instanceof ElectionAction.Acquire
+                        ? Stream.of(cause, cause)
+                        : Stream.of(cause))
+                .mapToLong(Operation::index)
+                .sorted()
+                .toArray();
         List<Operation> responses = new ArrayList<>(Told.of(history).answers());
         responses.sort(Comparator.comparingLong(Operation::revision));
         var padded = new PaddedWrites(Padding.of(history));
@@ -65,16 +73,31 @@ final class RevisionGaps {
             }
             long possible = available + padded.indeterminateBefore(deadline);
             if (unexplained > possible) {
-                ruling.anomaly(new Anomaly("gap", "The revision rose from " + before.revision() + " to " + response.revision() + " without a write that explains it: by then "
-                        + Quantity.of(unexplained, "revision") + " belonged to no known write, and only " + Quantity.of(possible, "indeterminate write")
-                        + " or ends of leases could have made them.", null, Stream.of(before.index(), response.index()).sorted().toList(),
-                        List.of(before.describe() + ".", response.describe() + ".")).with(new Impossible(response.index(), null, null)));
+                ruling.anomaly(new Anomaly(
+                                "gap",
+                                "The revision rose from " + before.revision() + " to " + response.revision()
+                                        + " without a write that explains it: by then "
+                                        + Quantity.of(unexplained, "revision")
+                                        + " belonged to no known write, and only "
+                                        + Quantity.of(possible, "indeterminate write")
+                                        + " or ends of leases could have made them.",
+                                null,
+                                Stream.of(before.index(), response.index())
+                                        .sorted()
+                                        .toList(),
+                                List.of(before.describe() + ".", response.describe() + "."))
+                        .with(new Impossible(response.index(), null, null)));
                 return;
             }
         }
         if (unexplained > 0) {
-            RunSearch.of(history, budget).deadEnd().filter(one -> one.mismatch().field() == Mismatch.Field.GAP).ifPresent(one -> ruling.anomaly(
-                    one.anomaly("gap", "The indeterminate writes cannot have made the revisions that no known write has.").shaped(Shapes.UNEXPLAINED_REVISIONS)));
+            RunSearch.of(history, budget)
+                    .deadEnd()
+                    .filter(one -> one.mismatch().field() == Mismatch.Field.GAP)
+                    .ifPresent(one -> ruling.anomaly(one.anomaly(
+                                    "gap",
+                                    "The indeterminate writes cannot have made the revisions that no known write has.")
+                            .shaped(Shapes.UNEXPLAINED_REVISIONS)));
         }
         ruling.fact("revisionsOfUnknownChanges", unexplained);
         if (ofOthers > 0) ruling.fact("revisionsWhileAFaultFilledTheStore", ofOthers);
@@ -104,13 +127,18 @@ final class RevisionGaps {
         }
 
         long indeterminateBefore(long deadline) {
-            return paddings.stream().filter(padding -> padding.from() < deadline).mapToLong(Padding::indeterminate)
+            return paddings.stream()
+                    .filter(padding -> padding.from() < deadline)
+                    .mapToLong(Padding::indeterminate)
                     .sum();
         }
     }
 
     /** An answered transaction that only deletes can have made no revision but the one in its header. A lock's header is that of its last read. */
     private static boolean mayHaveMadeOne(Operation operation, RevisionOwners owners) {
-        return !operation.ok() || operation.action() instanceof ElectionAction.Lock || operation.revision() == 0 || owners.isFree(operation.revision());
+        return !operation.ok()
+                || operation.action() instanceof ElectionAction.Lock
+                || operation.revision() == 0
+                || owners.isFree(operation.revision());
     }
 }

@@ -28,7 +28,7 @@ public record SetGenerator(String prefix, int elementsPerSet, long added) implem
         if (random.nextInt(100) < MEMBERS_PERCENT) {
             return new Step(F.MEMBERS, new Action.Range(set), this);
         }
-        return new Step(F.ADD, new Action.Write(set + added, "e" + added),
-                new SetGenerator(prefix, elementsPerSet, added + 1));
+        return new Step(
+                F.ADD, new Action.Write(set + added, "e" + added), new SetGenerator(prefix, elementsPerSet, added + 1));
     }
 }

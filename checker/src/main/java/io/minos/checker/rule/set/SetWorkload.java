@@ -11,9 +11,11 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /** Additions to sets, and reads of their elements. */
-public record SetWorkload(int share,
-        @Meaning("Each set is replaced after this many additions.") int elementsPerSet)
-        implements ShapedWorkload {
+public record SetWorkload(
+        int share,
+
+        @Meaning("Each set is replaced after this many additions.")
+        int elementsPerSet) implements ShapedWorkload {
     public SetWorkload {
         WorkloadBounds.positive("share", share);
         WorkloadBounds.positive("elementsPerSet", elementsPerSet);

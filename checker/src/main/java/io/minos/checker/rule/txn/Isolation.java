@@ -32,7 +32,8 @@ public final class Isolation implements Check {
 
     @Override
     public boolean concerns(History history) {
-        return !Guarantees.of(history).isStrictlySerializable() && !history.operations(Action.Txn.class).isEmpty();
+        return !Guarantees.of(history).isStrictlySerializable()
+                && !history.operations(Action.Txn.class).isEmpty();
     }
 
     @Override
@@ -51,11 +52,13 @@ public final class Isolation implements Check {
     }
 
     static CheckResult check(String name, History history, Budget budget) {
-        return of(name, history, budget).map(check -> check.check(history, budget)).orElseGet(() -> {
-            Ruling ruling = new Ruling(name, "Transactions have the guaranteed isolation level.", history);
-            ruling.unfinished("the time for this check ran out before the transactions were read");
-            return ruling.result("");
-        });
+        return of(name, history, budget)
+                .map(check -> check.check(history, budget))
+                .orElseGet(() -> {
+                    Ruling ruling = new Ruling(name, "Transactions have the guaranteed isolation level.", history);
+                    ruling.unfinished("the time for this check ran out before the transactions were read");
+                    return ruling.result("");
+                });
     }
 
     /** Returns the check of a run's transactions over registers, at the level that the store guarantees. */
@@ -67,25 +70,38 @@ public final class Isolation implements Check {
         Workloads.Workload all = Workloads.of(history).txns();
         Guarantees guarantees = Guarantees.of(history);
         // A read outside a transaction has the store's level of reads, and a range need not be atomic.
-        Map<Boolean, List<Operation>> outside = all.operations().stream().collect(Collectors.partitioningBy(
-                operation -> operation.action() instanceof Action.Read || operation.action() instanceof Action.Range));
+        Map<Boolean, List<Operation>> outside = all.operations().stream()
+                .collect(Collectors.partitioningBy(operation ->
+                        operation.action() instanceof Action.Read || operation.action() instanceof Action.Range));
         Predicate<Operation> isFinal = SettledReads.finalAmong(all.operations(), history);
-        Set<Long> finalIds = all.operations().stream().filter(isFinal).map(Operation::index).collect(Collectors.toSet());
-        List<Operation> plainReads = outside.get(true).stream().filter(read -> read.action().serializable()
-                ? !guarantees.hasLinearizableReads() && isFinal.test(read)
-                : guarantees.isStrictlySerializable() || isFinal.test(read)).toList();
+        Set<Long> finalIds =
+                all.operations().stream().filter(isFinal).map(Operation::index).collect(Collectors.toSet());
+        List<Operation> plainReads = outside.get(true).stream()
+                .filter(read -> read.action().serializable()
+                        ? !guarantees.hasLinearizableReads() && isFinal.test(read)
+                        : guarantees.isStrictlySerializable() || isFinal.test(read))
+                .toList();
         var columns = new TxnColumns(all.keys());
-        return columns.txns(outside.get(false), budget).map(txns -> new TxnsCheck(name, txns, () -> {
-            TxnTable.Builder table = TxnTable.Builder.of(txns, finalIds::contains,
-                    (builder, id) -> history.operation(id).ifPresent(one -> columns.addComparisons(one.action(), builder)));
-            for (Operation read : plainReads) {
-                if (finalIds.contains(read.index()) && FinalStates.of(history).reads().contains(read.index())) {
-                    columns.addFinalState(read, table);
-                } else {
-                    columns.addKeyByKey(read, finalIds.contains(read.index()), table);
-                }
-            }
-            return table.build();
-        }, List.of(guarantees.isolation())));
+        return columns.txns(outside.get(false), budget)
+                .map(txns -> new TxnsCheck(
+                        name,
+                        txns,
+                        () -> {
+                            TxnTable.Builder table = TxnTable.Builder.of(
+                                    txns,
+                                    finalIds::contains,
+                                    (builder, id) -> history.operation(id)
+                                            .ifPresent(one -> columns.addComparisons(one.action(), builder)));
+                            for (Operation read : plainReads) {
+                                if (finalIds.contains(read.index())
+                                        && FinalStates.of(history).reads().contains(read.index())) {
+                                    columns.addFinalState(read, table);
+                                } else {
+                                    columns.addKeyByKey(read, finalIds.contains(read.index()), table);
+                                }
+                            }
+                            return table.build();
+                        },
+                        List.of(guarantees.isolation())));
     }
 }

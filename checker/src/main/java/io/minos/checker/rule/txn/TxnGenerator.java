@@ -20,7 +20,9 @@ import java.util.stream.LongStream;
  * @param nextGroup number of the next group
  * @param nextValue number of the next value
  */
-public record TxnGenerator(String prefix, int keysPerGroup, int transactionsPerGroup, List<Group> groups, long nextGroup, long nextValue) implements OperationGenerator {
+public record TxnGenerator(
+        String prefix, int keysPerGroup, int transactionsPerGroup, List<Group> groups, long nextGroup, long nextValue)
+        implements OperationGenerator {
     private static final int OPS_MAX = 4;
     private static final int READ_PERCENT = 50;
     private static final int DELETE_PERCENT = 5;
@@ -30,12 +32,15 @@ public record TxnGenerator(String prefix, int keysPerGroup, int transactionsPerG
     public TxnGenerator {
         groups = List.copyOf(groups);
         if (keysPerGroup < 1 || transactionsPerGroup < 1) {
-            throw new IllegalArgumentException("keysPerGroup and transactionsPerGroup must be positive: " + keysPerGroup + ", " + transactionsPerGroup);
+            throw new IllegalArgumentException("keysPerGroup and transactionsPerGroup must be positive: " + keysPerGroup
+                    + ", " + transactionsPerGroup);
         }
     }
 
     public static TxnGenerator of(String prefix, int groups, int keysPerGroup, int transactionsPerGroup) {
-        List<Group> inUse = LongStream.range(0, groups).mapToObj(number -> new Group(number, 0)).toList();
+        List<Group> inUse = LongStream.range(0, groups)
+                .mapToObj(number -> new Group(number, 0))
+                .toList();
         return new TxnGenerator(prefix, keysPerGroup, transactionsPerGroup, inUse, groups, 0);
     }
 
@@ -67,6 +72,7 @@ public record TxnGenerator(String prefix, int keysPerGroup, int transactionsPerG
         Group group = groups.get(index);
         boolean retires = group.used() + 1 >= transactionsPerGroup;
         next.set(index, retires ? new Group(nextGroup, 0) : new Group(group.number(), group.used() + 1));
-        return new TxnGenerator(prefix, keysPerGroup, transactionsPerGroup, next, retires ? nextGroup + 1 : nextGroup, value);
+        return new TxnGenerator(
+                prefix, keysPerGroup, transactionsPerGroup, next, retires ? nextGroup + 1 : nextGroup, value);
     }
 }

@@ -11,10 +11,16 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /** Transactions of reads, writes and deletes. */
-public record TxnWorkload(int share,
-        @Meaning("This many groups of keys are in use at a time. A transaction keeps to one group.") int groups,
+public record TxnWorkload(
+        int share,
+
+        @Meaning("This many groups of keys are in use at a time. A transaction keeps to one group.")
+        int groups,
+
         @Meaning("Each group has this many keys.") int keysPerGroup,
-        @Meaning("Each group is replaced after this many transactions.") int transactionsPerGroup)
+
+        @Meaning("Each group is replaced after this many transactions.")
+        int transactionsPerGroup)
         implements ShapedWorkload {
     public TxnWorkload {
         WorkloadBounds.positive("share", share);

@@ -70,7 +70,10 @@ final class NodeHealth {
 
     /** Returns when the last fault up to this time was injected, or 0. */
     long lastInjectionNanos(long nanos) {
-        return events.faults().stream().mapToLong(RecordedFault::injectedNanos).filter(at -> at <= nanos).max()
+        return events.faults().stream()
+                .mapToLong(RecordedFault::injectedNanos)
+                .filter(at -> at <= nanos)
+                .max()
                 .orElse(0);
     }
 
@@ -86,7 +89,8 @@ final class NodeHealth {
             boolean heals = events.endsFault(note);
             boolean elects = note.f().equals(F.LEADER);
             boolean restarts = note.f().equals(F.NODE_STATE)
-                    && active.values().stream().noneMatch(fault -> fault.targets().contains(field(note, "node")));
+                    && active.values().stream()
+                            .noneMatch(fault -> fault.targets().contains(field(note, "node")));
             if (!injects && !heals && !elects && !restarts) {
                 continue;
             }
@@ -110,24 +114,31 @@ final class NodeHealth {
     }
 
     /** Under faults of other nodes, only a successful write shows that the rest has a leader and a quorum. */
-    private List<Period> between(long from, long to, boolean recovers, String node, String leader,
-            Collection<RecordedFault> faults) {
+    private List<Period> between(
+            long from, long to, boolean recovers, String node, String leader, Collection<RecordedFault> faults) {
         if (faults.isEmpty()) {
             return List.of(new Period(from, to, State.HEALTHY, recovers));
         }
-        if (faults.stream().anyMatch(fault -> mayHit(fault, node)) || successes(from, to).findAny().isEmpty()) {
+        if (faults.stream().anyMatch(fault -> mayHit(fault, node))
+                || successes(from, to).findAny().isEmpty()) {
             return List.of(new Period(from, to, State.FAULTY, true));
         }
         Optional<Long> working = faults.stream().allMatch(fault -> sparesLinkTo(leader, fault))
-                ? successes(from, to).filter(Operation::didChange).map(Operation::completedNanos).min(Long::compare)
+                ? successes(from, to)
+                        .filter(Operation::didChange)
+                        .map(Operation::completedNanos)
+                        .min(Long::compare)
                 : Optional.empty();
-        return working.map(at -> List.of(new Period(from, at, State.ISOLATED, recovers),
-                        new Period(at, to, State.HEALTHY, false)))
+        return working.map(at -> List.of(
+                        new Period(from, at, State.ISOLATED, recovers), new Period(at, to, State.HEALTHY, false)))
                 .orElse(List.of(new Period(from, to, State.ISOLATED, true)));
     }
 
     private boolean mayHit(RecordedFault fault, String node) {
-        return !servesOwnState || node.isEmpty() || fault.targets().isEmpty() || fault.targets().contains(node)
+        return !servesOwnState
+                || node.isEmpty()
+                || fault.targets().isEmpty()
+                || fault.targets().contains(node)
                 || fault.mayHave(FaultTrait.RUNS_COMMAND, FaultTrait.CHANGES_MEMBERS, FaultTrait.ADDS_NODE);
     }
 

@@ -25,7 +25,8 @@ final class ReplacedValues {
         timeline = Timeline.of(whole);
         if (history > 0) {
             for (Changes.Change change : Changes.of(whole)) {
-                writes.computeIfAbsent(change.key(), absent -> new ArrayList<>()).add(change.operation());
+                writes.computeIfAbsent(change.key(), absent -> new ArrayList<>())
+                        .add(change.operation());
             }
         }
     }
@@ -45,8 +46,12 @@ final class ReplacedValues {
             return arePossible();
         }
         Operation own = event.attempts().size() == 1 ? event.attempts().get(0) : null;
-        return writes.getOrDefault(event.key(), List.of()).stream().takeWhile(write -> write.index() < index)
-                .filter(write -> !write.equals(own) && (write.revision() == 0 || write.revision() > event.revision()))
-                .limit(history).count() == history;
+        return writes.getOrDefault(event.key(), List.of()).stream()
+                        .takeWhile(write -> write.index() < index)
+                        .filter(write ->
+                                !write.equals(own) && (write.revision() == 0 || write.revision() > event.revision()))
+                        .limit(history)
+                        .count()
+                == history;
     }
 }

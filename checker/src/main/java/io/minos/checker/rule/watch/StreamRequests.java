@@ -28,9 +28,14 @@ import java.util.stream.Collectors;
  * delivered all that was queued before that revision's write was invoked. A backlog or a slow reader stops this clock.
  */
 final class StreamRequests {
-    private static final AnomalyKind UNANSWERED = new AnomalyKind("unanswered", "Unanswered watch request",
-            "a request to create or cancel a watch gets no response", "Every request on a watch stream is answered.");
-    private static final AnomalyKind NO_PROGRESS = new AnomalyKind("unanswered-progress", "Unanswered progress request",
+    private static final AnomalyKind UNANSWERED = new AnomalyKind(
+            "unanswered",
+            "Unanswered watch request",
+            "a request to create or cancel a watch gets no response",
+            "Every request on a watch stream is answered.");
+    private static final AnomalyKind NO_PROGRESS = new AnomalyKind(
+            "unanswered-progress",
+            "Unanswered progress request",
             "a stream whose watches are up to date ignores progress requests",
             "A progress request is answered unless a watch of its stream is behind.");
     /** etcd drops a request while a watch is behind, as after each snapshot (watchable_store.go, progressIfSync). */
@@ -52,11 +57,14 @@ final class StreamRequests {
 
     void check() {
         if (!history.isWhole() || RunOrigin.of(history) == RunOrigin.TEST) return;
-        Changes.operations(history).stream().filter(write -> Changes.madeRevision(write) && write.revision() > 0)
+        Changes.operations(history).stream()
+                .filter(write -> Changes.madeRevision(write) && write.revision() > 0)
                 .forEach(write -> writtenNanos.putIfAbsent(write.revision(), write.invokedNanos()));
-        Map<String, List<Event>> requests = history.notes(F.WATCH_PROGRESS_REQUEST).stream().collect(
-                Collectors.groupingBy(note -> note.value() == null ? "" : note.value().path("stream").asText()));
-        history.watches().stream().filter(watch -> !watch.watch().stream().isEmpty())
+        Map<String, List<Event>> requests = history.notes(F.WATCH_PROGRESS_REQUEST).stream()
+                .collect(Collectors.groupingBy(note ->
+                        note.value() == null ? "" : note.value().path("stream").asText()));
+        history.watches().stream()
+                .filter(watch -> !watch.watch().stream().isEmpty())
                 .collect(Collectors.groupingBy(watch -> watch.watch().stream(), TreeMap::new, Collectors.toList()))
                 .forEach((name, watches) -> new Shared(watches).check(requests.getOrDefault(name, List.of())));
     }
@@ -74,16 +82,25 @@ final class StreamRequests {
         Shared(List<WatchStream> watches) {
             this.watches = watches;
             first = watches.get(0);
-            lastResponseNanos = watches.stream().flatMap(watch -> watch.responses().stream())
-                    .mapToLong(Response::timeNanos).max().orElse(0);
-            watches.forEach(watch -> watch.responses().stream().filter(one -> one.created() || one.canceled())
-                    .forEach(one -> answeredNanos.merge(one.created() ? watch.request().invokedNanos()
-                            : cancelSentNanos(watch), one.timeNanos(), Math::max)));
+            lastResponseNanos = watches.stream()
+                    .flatMap(watch -> watch.responses().stream())
+                    .mapToLong(Response::timeNanos)
+                    .max()
+                    .orElse(0);
+            watches.forEach(watch -> watch.responses().stream()
+                    .filter(one -> one.created() || one.canceled())
+                    .forEach(one -> answeredNanos.merge(
+                            one.created() ? watch.request().invokedNanos() : cancelSentNanos(watch),
+                            one.timeNanos(),
+                            Math::max)));
             // Creations and cancellations have a queue of their own, in which they overtake events and progress.
-            watches.stream().flatMap(watch -> watch.responses().stream())
+            watches.stream()
+                    .flatMap(watch -> watch.responses().stream())
                     .filter(response -> !response.created() && !response.canceled())
-                    .sorted(Comparator.comparingLong(Response::index)).forEach(response -> revisions
-                            .put(response.index(), Math.max(response.revision(), revisions.lastEntry().getValue())));
+                    .sorted(Comparator.comparingLong(Response::index))
+                    .forEach(response -> revisions.put(
+                            response.index(),
+                            Math.max(response.revision(), revisions.lastEntry().getValue())));
         }
 
         void check(List<Event> progressRequests) {
@@ -93,25 +110,31 @@ final class StreamRequests {
                     if (isOverdue(request.invokedNanos()) || (watch.equals(first) && isSilent())) {
                         unanswered("create", request);
                     }
-                } else if (request.ok() && watch.responses().stream().noneMatch(Response::canceled)
+                } else if (request.ok()
+                        && watch.responses().stream().noneMatch(Response::canceled)
                         && isOverdue(cancelSentNanos(watch))) {
                     unanswered("cancel", request);
                 }
             }
             // Watches that poll a database, as kine's do, are behind after every write.
-            if (NodeHealth.of(history).servesOwnState() && !WatchLimits.of(history).cancelsWithoutReason()) {
+            if (NodeHealth.of(history).servesOwnState()
+                    && !WatchLimits.of(history).cancelsWithoutReason()) {
                 progress(progressRequests);
             }
         }
 
         private void unanswered(String verb, Operation watch) {
-            ruling.anomaly(UNANSWERED, watch.node() + " did not answer the request to " + verb + " watch #"
-                    + watch.index() + " within " + boundNanos / 1_000_000 + " ms, in which no fault hit it.", null,
+            ruling.anomaly(
+                    UNANSWERED,
+                    watch.node() + " did not answer the request to " + verb + " watch #" + watch.index() + " within "
+                            + boundNanos / 1_000_000 + " ms, in which no fault hit it.",
+                    null,
                     watch);
         }
 
         private static long cancelSentNanos(WatchStream watch) {
-            return Math.max(watch.request().completedNanos(), watch.responses().get(0).timeNanos());
+            return Math.max(
+                    watch.request().completedNanos(), watch.responses().get(0).timeNanos());
         }
 
         /** Events can overtake these responses too, so the wait begins with the last response to an earlier request. */
@@ -123,18 +146,26 @@ final class StreamRequests {
         /** A stream without any response has no clock, so the watches that its node has created later serve as one. */
         private boolean isSilent() {
             Operation request = first.request();
-            return request.ok() && isUndisturbed(request.invokedNanos(), request.completedNanos())
-                    && history.watches().stream().anyMatch(other -> !other.responses().isEmpty()
-                            && Objects.equals(other.request().node(), request.node())
-                            && other.request().invokedNanos() - request.invokedNanos() >= boundNanos
-                            && other.responses().get(0).timeNanos() + CATCH_UP_NANOS < request.completedNanos());
+            return request.ok()
+                    && isUndisturbed(request.invokedNanos(), request.completedNanos())
+                    && history.watches().stream()
+                            .anyMatch(other -> !other.responses().isEmpty()
+                                    && Objects.equals(other.request().node(), request.node())
+                                    && other.request().invokedNanos() - request.invokedNanos() >= boundNanos
+                                    && other.responses().get(0).timeNanos() + CATCH_UP_NANOS
+                                            < request.completedNanos());
         }
 
         private void progress(List<Event> requests) {
-            long end = first.responses().stream().filter(Response::canceled).mapToLong(Response::index).findFirst()
+            long end = first.responses().stream()
+                    .filter(Response::canceled)
+                    .mapToLong(Response::index)
+                    .findFirst()
                     .orElse(first.request().completed());
-            TreeSet<Long> answers = first.responses().stream().filter(one -> one.progress() && one.isOfNoWatch())
-                    .map(Response::index).collect(Collectors.toCollection(TreeSet::new));
+            TreeSet<Long> answers = first.responses().stream()
+                    .filter(one -> one.progress() && one.isOfNoWatch())
+                    .map(Response::index)
+                    .collect(Collectors.toCollection(TreeSet::new));
             Map<Long, List<Event>> ignoredUntil = new TreeMap<>();
             for (Event request : requests) {
                 long next = Objects.requireNonNullElse(answers.higher(request.index()), end);
@@ -142,14 +173,23 @@ final class StreamRequests {
                         && keepsUp(request)
                         && watches.stream().noneMatch(watch -> mayBeBehind(watch, request))
                         && isUndisturbed(request.timeNanos(), request.timeNanos() + CATCH_UP_NANOS)) {
-                    ignoredUntil.computeIfAbsent(next, absent -> new ArrayList<>()).add(request);
+                    ignoredUntil
+                            .computeIfAbsent(next, absent -> new ArrayList<>())
+                            .add(request);
                 }
             }
-            ignoredUntil.values().stream().filter(ignored -> ignored.size() >= IGNORED_MIN
-                            && ignored.get(ignored.size() - 1).timeNanos() - ignored.get(0).timeNanos() >= boundNanos)
-                    .forEach(ignored -> ruling.anomaly(NO_PROGRESS, first.request().node() + " answered none of "
-                            + ignored.size() + " progress requests from #" + ignored.get(0).index() + " on, although "
-                            + "all watches of stream " + first.watch().stream() + " were up to date.", null,
+            ignoredUntil.values().stream()
+                    .filter(ignored -> ignored.size() >= IGNORED_MIN
+                            && ignored.get(ignored.size() - 1).timeNanos()
+                                            - ignored.get(0).timeNanos()
+                                    >= boundNanos)
+                    .forEach(ignored -> ruling.anomaly(
+                            NO_PROGRESS,
+                            first.request().node() + " answered none of "
+                                    + ignored.size() + " progress requests from #"
+                                    + ignored.get(0).index() + " on, although "
+                                    + "all watches of stream " + first.watch().stream() + " were up to date.",
+                            null,
                             first.request()));
         }
 
@@ -164,18 +204,21 @@ final class StreamRequests {
             List<Response> responses = watch.responses();
             if (responses.isEmpty() || watch.watch().readPauseMillis() > 0) return true;
             Response creation = responses.get(0);
-            if (creation.canceled() || (watch.request().completed() < request.index()
-                    && creation.index() < watch.request().completed())) {
+            if (creation.canceled()
+                    || (watch.request().completed() < request.index()
+                            && creation.index() < watch.request().completed())) {
                 return false;
             }
             long start = watch.watch().startRevision();
-            return start > revisions.floorEntry(request.index()).getValue() || start < 0
+            return start > revisions.floorEntry(request.index()).getValue()
+                    || start < 0
                     || (start > 0 && clockNanos(request.index()) - creation.timeNanos() < CATCH_UP_NANOS)
                     || responses.stream().anyMatch(response -> response.compactRevision() != 0);
         }
 
         private long clockNanos(long index) {
-            Map.Entry<Long, Long> written = writtenNanos.floorEntry(revisions.lowerEntry(index).getValue());
+            Map.Entry<Long, Long> written =
+                    writtenNanos.floorEntry(revisions.lowerEntry(index).getValue());
             // Members that have diverged give one revision to different writes, so the clock could run ahead.
             return written == null ? 0 : Math.min(written.getValue(), lastResponseNanos);
         }

@@ -22,16 +22,22 @@ final class TransactionOrder {
         WatchEvent rarer = first.delete() ? second : first;
         List<Operation> makers = timeline.attempts(rarer.kv().key(), value(rarer)).stream()
                 .filter(one -> one.revision() == 0 || one.revision() == first.revision())
-                .filter(one -> !places(one, first).isEmpty() && !places(one, second).isEmpty()).toList();
-        boolean reversed = makers.stream().allMatch(
-                one -> places(one, second).stream().allMatch(place -> place < places(one, first).get(0)));
+                .filter(one ->
+                        !places(one, first).isEmpty() && !places(one, second).isEmpty())
+                .toList();
+        boolean reversed = makers.stream()
+                .allMatch(one -> places(one, second).stream()
+                        .allMatch(place -> place < places(one, first).get(0)));
         return reversed ? makers.stream().findFirst() : Optional.empty();
     }
 
     private static List<Integer> places(Operation operation, WatchEvent event) {
         List<Effects.Write> writes = operation.effects().writes();
-        return IntStream.range(0, writes.size()).filter(i -> writes.get(i).key().equals(event.kv().key())
-                && Objects.equals(writes.get(i).value(), value(event))).boxed().toList();
+        return IntStream.range(0, writes.size())
+                .filter(i -> writes.get(i).key().equals(event.kv().key())
+                        && Objects.equals(writes.get(i).value(), value(event)))
+                .boxed()
+                .toList();
     }
 
     private static @Nullable String value(WatchEvent event) {

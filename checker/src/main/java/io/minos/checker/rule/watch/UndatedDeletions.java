@@ -29,12 +29,17 @@ final class UndatedDeletions {
             long existed = 0;
             for (KeyStep step : ofKey.steps()) {
                 if (step instanceof KeyStep.Change change) {
-                    if (change.value() == null) add(new Deletion(key, existed, step.revision(), change.operation()), timeline, deletions);
+                    if (change.value() == null) {
+                        add(new Deletion(key, existed, step.revision(), change.operation()), timeline, deletions);
+                    }
                     existed = change.value() == null ? 0 : step.revision();
                 } else if (step instanceof KeyStep.Observation seen && seen.claim() instanceof KeyStep.Is is) {
-                    if (seen.line() == null) add(new Deletion(key, existed, is.kv().create() - 1, seen.operation()), timeline, deletions);
+                    if (seen.line() == null) {
+                        add(new Deletion(key, existed, is.kv().create() - 1, seen.operation()), timeline, deletions);
+                    }
                     existed = step.revision();
-                } else if (step instanceof KeyStep.Observation seen && seen.claim().equals(KeySteps.MISSING)) {
+                } else if (step instanceof KeyStep.Observation seen
+                        && seen.claim().equals(KeySteps.MISSING)) {
                     add(new Deletion(key, existed, step.revision(), seen.operation()), timeline, deletions);
                     existed = 0;
                 }

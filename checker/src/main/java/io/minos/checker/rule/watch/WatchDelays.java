@@ -61,7 +61,8 @@ final class WatchDelays {
     long overdueNanos(long changedNanos, long revision, @Nullable Response delivery) {
         long due = Math.max(changedNanos, stream.request().invokedNanos());
         long awaitedUntil = delivery == null || stream.wasCanceledByClientBefore(delivery)
-                ? stream.request().completedNanos() : delivery.timeNanos();
+                ? stream.request().completedNanos()
+                : delivery.timeNanos();
         if (awaitedUntil - due < allowedNanos) {
             return 0;
         }
@@ -88,7 +89,9 @@ final class WatchDelays {
         Operation request = stream.request();
         long canceled = stream.responses().stream()
                 .filter(response -> response.canceled() && !stream.wasCanceledByClientBefore(response))
-                .mapToLong(Response::timeNanos).min().orElse(Long.MAX_VALUE);
+                .mapToLong(Response::timeNanos)
+                .min()
+                .orElse(Long.MAX_VALUE);
         long end = Math.min(canceled, request.completedNanos());
         boolean closed = request.ok() && canceled == Long.MAX_VALUE;
         if (closed && healedNanos <= end) {
@@ -98,9 +101,12 @@ final class WatchDelays {
             return 0;
         }
         // A fault of the node may break the connection without the client's knowledge.
-        long alive = Math.min(end, stream.responses().get(stream.responses().size() - 1).timeNanos());
-        long intact = periods.stream().filter(period -> period.state() == State.FAULTY && period.toNanos() > alive)
-                .mapToLong(period -> Math.max(alive, period.fromNanos())).reduce(end, Math::min);
+        long alive = Math.min(
+                end, stream.responses().get(stream.responses().size() - 1).timeNanos());
+        long intact = periods.stream()
+                .filter(period -> period.state() == State.FAULTY && period.toNanos() > alive)
+                .mapToLong(period -> Math.max(alive, period.fromNanos()))
+                .reduce(end, Math::min);
         return Math.max(lastRoundTripNanos(closed ? intact : alive), health.lastInjectionNanos(intact));
     }
 
@@ -118,20 +124,26 @@ final class WatchDelays {
         private final List<Long> askedNanos = history.notes(F.WATCH_PROGRESS_REQUEST).stream()
                 .filter(note -> note.value() != null
                         && note.value().path("stream").asText().equals(stream.watch().stream()))
-                .map(Event::timeNanos).toList();
+                .map(Event::timeNanos)
+                .toList();
+
         private final List<Response> progress = history.watches().stream()
-                .filter(other -> other.watch().stream().equals(stream.watch().stream())).limit(1)
-                .flatMap(first -> first.responses().stream()).filter(one -> one.progress() && one.isOfNoWatch())
+                .filter(other -> other.watch().stream().equals(stream.watch().stream()))
+                .limit(1)
+                .flatMap(first -> first.responses().stream())
+                .filter(one -> one.progress() && one.isOfNoWatch())
                 .toList();
 
         /** By the revision in their headers, when the stream last delivered events to its other watches. */
         private final NavigableMap<Long, Long> othersNanos = new TreeMap<>();
 
         Measurement() {
-            history.watches().stream().filter(other -> other.request().index() != stream.request().index()
+            history.watches().stream()
+                    .filter(other -> other.request().index() != stream.request().index()
                             && !stream.watch().stream().isEmpty()
                             && other.watch().stream().equals(stream.watch().stream()))
-                    .flatMap(other -> other.responses().stream()).filter(one -> !one.events().isEmpty())
+                    .flatMap(other -> other.responses().stream())
+                    .filter(one -> !one.events().isEmpty())
                     .forEach(one -> othersNanos.merge(one.revision(), one.timeNanos(), Math::max));
             long latest = 0;
             for (Map.Entry<Long, Long> other : othersNanos.entrySet()) {
@@ -140,10 +152,15 @@ final class WatchDelays {
             }
             Operation request = stream.request();
             history.operations().stream()
-                    .filter(one -> one.index() > request.index() && one.ok() && one.ofLoad() && health.servesOwnState()
-                            && one.answeredBy() != null && one.answeredBy().equals(request.node()))
+                    .filter(one -> one.index() > request.index()
+                            && one.ok()
+                            && one.ofLoad()
+                            && health.servesOwnState()
+                            && one.answeredBy() != null
+                            && one.answeredBy().equals(request.node()))
                     .forEach(answered::add);
-            answered.stream().filter(one -> one.effects().isOfKeys())
+            answered.stream()
+                    .filter(one -> one.effects().isOfKeys())
                     .forEach(one -> reachedNanos.merge(one.revision(), one.completedNanos(), Math::min));
             long earliest = Long.MAX_VALUE;
             for (Map.Entry<Long, Long> reached : reachedNanos.descendingMap().entrySet()) {
@@ -166,14 +183,17 @@ final class WatchDelays {
         private List<Long> busyResponses() {
             NavigableSet<Long> others = new TreeSet<>();
             if (readsSlowly() && !stream.watch().stream().isEmpty()) {
-                history.watches().stream().filter(other -> other.watch().stream().equals(stream.watch().stream()))
-                        .flatMap(other -> other.responses().stream()).filter(response -> !response.events().isEmpty())
+                history.watches().stream()
+                        .filter(other -> other.watch().stream().equals(stream.watch().stream()))
+                        .flatMap(other -> other.responses().stream())
+                        .filter(response -> !response.events().isEmpty())
                         .forEach(response -> others.add(response.index()));
             }
             List<Long> busy = new ArrayList<>();
             long last = stream.request().index();
             for (Response response : stream.responses()) {
-                if (!response.events().isEmpty() || !others.subSet(last, false, response.index(), false).isEmpty()) {
+                if (!response.events().isEmpty()
+                        || !others.subSet(last, false, response.index(), false).isEmpty()) {
                     busy.add(response.timeNanos());
                 }
                 last = response.index();
@@ -188,13 +208,19 @@ final class WatchDelays {
         /** Returns until when the reader may have been busy with what was queued for others before the change. */
         private long backlogNanos(long nanos, long revision) {
             // The events of the past are queued when the watch is created, and are held back until it is announced.
-            Optional<Response> creation = stream.responses().stream().findFirst()
+            Optional<Response> creation = stream.responses().stream()
+                    .findFirst()
                     .filter(one -> one.created() && !stream.watch().stream().isEmpty());
-            Map.Entry<Long, Long> older =
-                    othersNanos.floorEntry(Math.max(revision - 1, creation.map(Response::revision).orElse(0L)));
-            long behind = Math.max(older == null ? 0 : older.getValue(), creation.map(Response::timeNanos).orElse(0L));
-            return progress.stream().limit(Sorted.firstNotBelow(nanos, askedNanos, Long::longValue))
-                    .filter(one -> one.revision() < revision).mapToLong(Response::timeNanos).reduce(behind, Math::max);
+            Map.Entry<Long, Long> older = othersNanos.floorEntry(
+                    Math.max(revision - 1, creation.map(Response::revision).orElse(0L)));
+            long behind = Math.max(
+                    older == null ? 0 : older.getValue(),
+                    creation.map(Response::timeNanos).orElse(0L));
+            return progress.stream()
+                    .limit(Sorted.firstNotBelow(nanos, askedNanos, Long::longValue))
+                    .filter(one -> one.revision() < revision)
+                    .mapToLong(Response::timeNanos)
+                    .reduce(behind, Math::max);
         }
 
         long overdueNanos(long knownNanos, long revision, @Nullable Response delivery) {
@@ -206,10 +232,12 @@ final class WatchDelays {
                 return overdueBetween(dueNanos, until, held);
             }
             // A reader that pauses may fall behind by any amount, so only the time between two deliveries counts.
-            long from = stream.responses().isEmpty() ? dueNanos
+            long from = stream.responses().isEmpty()
+                    ? dueNanos
                     : Math.max(dueNanos, stream.responses().get(0).timeNanos());
             long longest = 0;
-            for (long at : busyNanos.subMap(from, false, Math.max(from, until), false).keySet()) {
+            for (long at :
+                    busyNanos.subMap(from, false, Math.max(from, until), false).keySet()) {
                 longest = Math.max(longest, overdueBetween(from, lastRoundTripNanos(at), held));
                 from = at;
             }
@@ -223,8 +251,11 @@ final class WatchDelays {
                 return reached == null ? Long.MAX_VALUE : reached.getValue();
             }
             int later = Sorted.firstNotBelow(dueNanos + APPLY_LAG_NANOS, answered, Operation::invokedNanos);
-            return answered.subList(later, answered.size()).stream().filter(Operation::didChange)
-                    .mapToLong(Operation::completedNanos).findFirst().orElse(Long.MAX_VALUE);
+            return answered.subList(later, answered.size()).stream()
+                    .filter(Operation::didChange)
+                    .mapToLong(Operation::completedNanos)
+                    .findFirst()
+                    .orElse(Long.MAX_VALUE);
         }
 
         private long overdueBetween(long fromNanos, long toNanos, long heldNanos) {

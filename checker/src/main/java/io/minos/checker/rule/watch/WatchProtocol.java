@@ -40,6 +40,7 @@ final class WatchProtocol {
     private final Ruling ruling;
     /** A part of a history may lack watches and responses. */
     private final boolean whole;
+
     private final boolean mayCancelWithoutReason;
     private final Map<String, List<Created>> byStreamAndId = new HashMap<>();
 
@@ -81,8 +82,9 @@ final class WatchProtocol {
         Action.Watch request = watch.watch();
         String reason = response.cancelReason();
         if (!response.isOfNoWatch()) {
-            ruling.anomaly(found("watch-id", watch, response,
-                    "refuses the watch, and gives it the id " + response.watchId()).ofVariant("in-refusal"));
+            ruling.anomaly(
+                    found("watch-id", watch, response, "refuses the watch, and gives it the id " + response.watchId())
+                            .ofVariant("in-refusal"));
         }
         boolean wrong = reason.isEmpty()
                 || Stream.of(EMPTY_RANGE, COMPACTED, DUPLICATE_ID).noneMatch(reason::contains) && !mayGiveUp(response)
@@ -90,15 +92,22 @@ final class WatchProtocol {
                 || reason.contains(COMPACTED) && request.startRevision() == 0
                 || reason.contains(DUPLICATE_ID) && whole && !mayBeDuplicate(watch);
         if (wrong) {
-            anomaly("wrong-refusal", watch, response, "refuses the watch "
-                    + (reason.isEmpty() ? "without a reason" : "for a reason that does not apply: " + reason));
+            anomaly(
+                    "wrong-refusal",
+                    watch,
+                    response,
+                    "refuses the watch "
+                            + (reason.isEmpty() ? "without a reason" : "for a reason that does not apply: " + reason));
         }
     }
 
     /** A reason is free text, but something must be behind it: users, a slow reader or a recent disturbance. */
     private boolean mayGiveUp(Response response) {
-        return mayCancelWithoutReason || !whole || RunOrigin.of(history) != RunOrigin.RUN
-                || ForeignWrites.isShared(history.run()) || !history.operations(AuthCall.class).isEmpty()
+        return mayCancelWithoutReason
+                || !whole
+                || RunOrigin.of(history) != RunOrigin.RUN
+                || ForeignWrites.isShared(history.run())
+                || !history.operations(AuthCall.class).isEmpty()
                 || history.watches().stream().anyMatch(stream -> stream.watch().readPauseMillis() > 0)
                 || Calm.of(history).sinceNanos(response.timeNanos())
                         > response.timeNanos() - Guarantees.of(history).settle().toNanos();
@@ -108,8 +117,9 @@ final class WatchProtocol {
     private boolean mayBeDuplicate(WatchStream watch) {
         Predicate<Response> freesId = response ->
                 response.index() < watch.request().index() && response.canceled() && response.compactRevision() == 0;
-        return watch.watch().id() != 0 && holders(watch.watch(), watch.watch().id()).stream()
-                .anyMatch(holder -> holder.watch().responses().stream().noneMatch(freesId));
+        return watch.watch().id() != 0
+                && holders(watch.watch(), watch.watch().id()).stream()
+                        .anyMatch(holder -> holder.watch().responses().stream().noneMatch(freesId));
     }
 
     private void creation(WatchStream watch, Response response) {
@@ -119,30 +129,45 @@ final class WatchProtocol {
             anomaly("wrong-success", watch, response, "creates a watch on an empty range");
         }
         if (request.id() == 0 ? id < 0 : id != request.id()) {
-            anomaly("watch-id", watch, response, "gives the watch the id " + id
-                    + (request.id() == 0 ? "" : ", not the one that the client chose"));
+            anomaly(
+                    "watch-id",
+                    watch,
+                    response,
+                    "gives the watch the id " + id + (request.id() == 0 ? "" : ", not the one that the client chose"));
         }
         List<Created> holders = holders(request, id);
         for (Created holder : holders) {
             if (holder.createdAt() < response.index() && response.index() < holder.canceledAt()) {
-                anomaly("watch-id", watch, response, "gives the watch the id " + id + ", which watch #"
-                        + holder.watch().request().index() + " of the same stream has", holder.watch().request());
+                anomaly(
+                        "watch-id",
+                        watch,
+                        response,
+                        "gives the watch the id " + id + ", which watch #"
+                                + holder.watch().request().index() + " of the same stream has",
+                        holder.watch().request());
             }
         }
-        holders.add(new Created(watch, id, response.index(), watch.responses().stream().filter(Response::canceled)
-                .mapToLong(Response::index).findFirst().orElse(Operation.NEVER)));
+        holders.add(new Created(
+                watch,
+                id,
+                response.index(),
+                watch.responses().stream()
+                        .filter(Response::canceled)
+                        .mapToLong(Response::index)
+                        .findFirst()
+                        .orElse(Operation.NEVER)));
     }
 
     private List<Created> holders(Action.Watch request, long id) {
-        return request.stream().isEmpty() ? new ArrayList<>()
+        return request.stream().isEmpty()
+                ? new ArrayList<>()
                 : byStreamAndId.computeIfAbsent(id + " " + request.stream(), absent -> new ArrayList<>());
     }
 
     private void later(WatchStream watch, Response response, @Nullable Long id, @Nullable Response cancellation) {
         if (response.progress() && response.isOfNoWatch()) {
             if (!watch.watch().askProgress()) {
-                anomaly("unrequested", watch, response,
-                        "reports the progress of the whole stream without a request");
+                anomaly("unrequested", watch, response, "reports the progress of the whole stream without a request");
             }
             return;
         }
@@ -153,13 +178,20 @@ final class WatchProtocol {
         }
         boolean acknowledges = response.canceled() && watch.wasCanceledByClientBefore(response);
         boolean freesId = acknowledges && response.compactRevision() == 0;
-        boolean hasCause = acknowledges || response.compactRevision() != 0
+        boolean hasCause = acknowledges
+                || response.compactRevision() != 0
                 || !response.cancelReason().isEmpty() && mayGiveUp(response);
         if (cancellation != null && !(freesId && cancellation.compactRevision() != 0)) {
-            anomaly("after-cancel", watch, response, "follows response #" + cancellation.index()
-                    + ", which canceled the watch");
+            anomaly(
+                    "after-cancel",
+                    watch,
+                    response,
+                    "follows response #" + cancellation.index() + ", which canceled the watch");
         } else if (response.progress() && watch.watch().noProgressNotify()) {
-            anomaly("unrequested", watch, response,
+            anomaly(
+                    "unrequested",
+                    watch,
+                    response,
                     "is a progress notification, and the watch did not set progress_notify");
         } else if (response.canceled() && !hasCause && !mayCancelWithoutReason) {
             anomaly("unrequested", watch, response, "cancels the watch without a request, a compaction or a cause");
@@ -172,7 +204,9 @@ final class WatchProtocol {
             anomaly("fragment", watch, response, "is a fragment, and the watch did not allow fragments");
         } else if (response.fragment() && response.events().isEmpty() && whole) {
             anomaly("fragment", watch, response, "is a fragment without events");
-        } else if (whole && previous != null && previous.fragment()
+        } else if (whole
+                && previous != null
+                && previous.fragment()
                 && (response.events().isEmpty() || response.revision() != previous.revision())) {
             anomaly("fragment", watch, response, "does not continue the fragment #" + previous.index());
         }
@@ -183,10 +217,16 @@ final class WatchProtocol {
     }
 
     private static Anomaly found(String kind, WatchStream watch, Response response, String what, Operation... others) {
-        List<Operation> involved = Stream.concat(Stream.of(others), Stream.of(watch.request())).toList();
-        String summary = "Response #" + response.index() + " of watch #" + watch.request().index() + " " + what + ".";
-        return new Anomaly(kind, summary, null, involved.stream().map(Operation::index).toList(),
-                involved.stream().map(one -> one.describe() + ".").toList())
+        List<Operation> involved =
+                Stream.concat(Stream.of(others), Stream.of(watch.request())).toList();
+        String summary = "Response #" + response.index() + " of watch #"
+                + watch.request().index() + " " + what + ".";
+        return new Anomaly(
+                        kind,
+                        summary,
+                        null,
+                        involved.stream().map(Operation::index).toList(),
+                        involved.stream().map(one -> one.describe() + ".").toList())
                 .with(new Impossible(watch.request().index(), response.index(), null));
     }
 }

@@ -37,8 +37,8 @@ import java.util.stream.Stream;
  * @param isFinal whether a read came after the last write, and either is marked as final or the store had to settle
  * @param isDue whether a final read had to show every acknowledged write
  */
-public record AccessHistory(History history, List<RegisterAccess> all, Predicate<RegisterAccess> isFinal,
-        Predicate<RegisterAccess> isDue) {
+public record AccessHistory(
+        History history, List<RegisterAccess> all, Predicate<RegisterAccess> isFinal, Predicate<RegisterAccess> isDue) {
     /** What a contradiction depends on. */
     public enum Cause {
         /** There is no contradiction, or none was found. */
@@ -93,20 +93,35 @@ public record AccessHistory(History history, List<RegisterAccess> all, Predicate
             }
         }
         Set<Long> settled = new HashSet<>();
-        operations.stream().filter(SettledReads.finalAmong(operations, history))
-                .filter(read -> history.isWhole() || isMarked(read)).forEach(read -> settled.add(read.index()));
+        operations.stream()
+                .filter(SettledReads.finalAmong(operations, history))
+                .filter(read -> history.isWhole() || isMarked(read))
+                .forEach(read -> settled.add(read.index()));
         Set<String> leased = new HashSet<>();
         Leases.of(history).keys().forEach(leased::add);
-        return new Index(byKey.values().stream().map(all -> {
-            long written = all.stream().filter(RegisterAccess::isAcknowledgedWrite)
-                    .mapToLong(write -> write.operation().completed()).max().orElse(-1);
-            // A lease may take its keys away.
-            Predicate<RegisterAccess> isFinal = read -> read.observes() && read.operation().index() > written
-                    && (isMarked(read.operation()) || settled.contains(read.operation().index()))
-                    && !leased.contains(read.key());
-            return new AccessHistory(history, all, isFinal,
-                    read -> linearizable || settled.contains(read.operation().index()));
-        }).toList(), unwritten);
+        return new Index(
+                byKey.values().stream()
+                        .map(all -> {
+                            long written = all.stream()
+                                    .filter(RegisterAccess::isAcknowledgedWrite)
+                                    .mapToLong(write -> write.operation().completed())
+                                    .max()
+                                    .orElse(-1);
+                            // A lease may take its keys away.
+                            Predicate<RegisterAccess> isFinal = read -> read.observes()
+                                    && read.operation().index() > written
+                                    && (isMarked(read.operation())
+                                            || settled.contains(read.operation().index()))
+                                    && !leased.contains(read.key());
+                            return new AccessHistory(
+                                    history,
+                                    all,
+                                    isFinal,
+                                    read -> linearizable
+                                            || settled.contains(read.operation().index()));
+                        })
+                        .toList(),
+                unwritten);
     }
 
     static boolean isMarked(Operation read) {
@@ -115,19 +130,32 @@ public record AccessHistory(History history, List<RegisterAccess> all, Predicate
 
     private static boolean isWritten(RegisterAccess access, History history) {
         String value = access.expected();
-        return !access.observes() || value == null || WrittenValues.of(history)
-                .mayBeWrittenBy(new Kv(access.key(), value, 0, 0, 0, 0), access.operation().completed());
+        return !access.observes()
+                || value == null
+                || WrittenValues.of(history)
+                        .mayBeWrittenBy(
+                                new Kv(access.key(), value, 0, 0, 0, 0),
+                                access.operation().completed());
     }
 
     /** Returns the accesses to all these keys together. A final read of them follows the writes to them all. */
     static AccessHistory joined(List<AccessHistory> keys, History history) {
         Map<String, AccessHistory> byKey = new LinkedHashMap<>();
         keys.forEach(key -> byKey.put(key.key(), key));
-        List<RegisterAccess> all = keys.stream().flatMap(key -> key.all().stream()).toList();
-        long written = all.stream().filter(RegisterAccess::isAcknowledgedWrite)
-                .mapToLong(write -> write.operation().completed()).max().orElse(-1);
-        return new AccessHistory(history, all, read -> read.operation().index() > written
-                && Objects.requireNonNull(byKey.get(read.key())).isFinal().test(read),
+        List<RegisterAccess> all =
+                keys.stream().flatMap(key -> key.all().stream()).toList();
+        long written = all.stream()
+                .filter(RegisterAccess::isAcknowledgedWrite)
+                .mapToLong(write -> write.operation().completed())
+                .max()
+                .orElse(-1);
+        return new AccessHistory(
+                history,
+                all,
+                read -> read.operation().index() > written
+                        && Objects.requireNonNull(byKey.get(read.key()))
+                                .isFinal()
+                                .test(read),
                 read -> Objects.requireNonNull(byKey.get(read.key())).isDue().test(read));
     }
 
@@ -157,20 +185,26 @@ public record AccessHistory(History history, List<RegisterAccess> all, Predicate
             return new Explanation(decision, Cause.NONE);
         }
         List<RegisterAccess> finals = finalReads();
-        Decision without = finals.isEmpty() ? decision : withFinalReads(read -> false).decide(level, budget);
+        Decision without =
+                finals.isEmpty() ? decision : withFinalReads(read -> false).decide(level, budget);
         if (without instanceof Decision.Refuted) {
             return new Explanation(without, Cause.RESPONSES);
         }
-        Decision due = finals.stream().allMatch(isDue) ? decision : withFinalReads(isDue).decide(level, budget);
-        return due instanceof Decision.Refuted ? new Explanation(due, Cause.FINAL_STATE)
+        Decision due = finals.stream().allMatch(isDue)
+                ? decision
+                : withFinalReads(isDue).decide(level, budget);
+        return due instanceof Decision.Refuted
+                ? new Explanation(due, Cause.FINAL_STATE)
                 : new Explanation(decision, Cause.EARLY_FINAL_STATE);
     }
 
     /** Returns the accesses that take part in the anomaly, in order of invocation. */
     List<RegisterAccess> in(Anomaly anomaly) {
         Set<Long> involved = Set.copyOf(anomaly.operations());
-        return all.stream().filter(access -> involved.contains(access.operation().index()))
-                .sorted(Comparator.comparingLong(access -> access.operation().index())).toList();
+        return all.stream()
+                .filter(access -> involved.contains(access.operation().index()))
+                .sorted(Comparator.comparingLong(access -> access.operation().index()))
+                .toList();
     }
 
     /** Reports that no order of one key's writes ends with the value which its final reads agree on. */
@@ -182,21 +216,32 @@ public record AccessHistory(History history, List<RegisterAccess> all, Predicate
                 write -> write.isAcknowledgedWrite() && !Objects.equals(write.written(), read.expected());
         Optional<Operation> lost = last(involved.stream().filter(isLost)).map(RegisterAccess::operation);
         if (explanation.cause() == Cause.EARLY_FINAL_STATE) {
-            ruling.doubt("the final reads miss " + lost.map(write -> "#" + write.index()).orElse("a write to " + key())
+            ruling.doubt("the final reads miss "
+                    + lost.map(write -> "#" + write.index()).orElse("a write to " + key())
                     + ", but came while the store was still allowed to catch up");
             return;
         }
-        boolean isBack = lost.isPresent() && all.stream().anyMatch(write -> write.writes()
-                && Objects.equals(write.written(), read.expected()) && write.operation().index() < lost.get().index());
+        boolean isBack = lost.isPresent()
+                && all.stream()
+                        .anyMatch(write -> write.writes()
+                                && Objects.equals(write.written(), read.expected())
+                                && write.operation().index() < lost.get().index());
         String state = key() + " is " + (isBack && read.expected() != null ? "back at " : "")
                 + RegisterAccess.inWords(read.expected());
         String summary = lost.map(write -> write.says() + " was acknowledged, and in the end no node has it; " + state)
                 .orElse("in the end " + state + ", which no order of the writes leaves");
         List<Operation> shown = List.of(operations(Stream.concat(involved.stream(), Stream.of(read))));
-        ruling.anomaly("lost", "A lost write: " + summary + ".", key(), shown.stream().map(Operation::index).toList(),
+        ruling.anomaly(
+                "lost",
+                "A lost write: " + summary + ".",
+                key(),
+                shown.stream().map(Operation::index).toList(),
                 shown.stream().map(one -> one.describe() + ".").toList(),
-                new Impossible(read.operation().index(), null,
-                        lost.map(write -> "the result of " + write.says() + ", or of a later write").orElse(null)));
+                new Impossible(
+                        read.operation().index(),
+                        null,
+                        lost.map(write -> "the result of " + write.says() + ", or of a later write")
+                                .orElse(null)));
     }
 
     private static Optional<RegisterAccess> last(Stream<RegisterAccess> accesses) {

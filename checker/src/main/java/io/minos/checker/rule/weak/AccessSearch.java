@@ -51,14 +51,22 @@ public final class AccessSearch {
      * @param accesses those of one transaction in its order
      * @param isFinal whether a read follows every acknowledged write and every loss
      */
-    public static Decision decide(List<RegisterAccess> accesses, ConsistencyModel level,
-            Predicate<RegisterAccess> isFinal, History history, Budget budget) {
+    public static Decision decide(
+            List<RegisterAccess> accesses,
+            ConsistencyModel level,
+            Predicate<RegisterAccess> isFinal,
+            History history,
+            Budget budget) {
         LossWindows windows = LossWindows.of(history);
-        var search = new AccessSearch(elements(accesses, isFinal, windows), isFinal,
-                level.contains(ConsistencyModel.SERIALIZABLE));
+        var search = new AccessSearch(
+                elements(accesses, isFinal, windows), isFinal, level.contains(ConsistencyModel.SERIALIZABLE));
         Map<Long, List<RegisterAccess>> byOperation = new LinkedHashMap<>();
-        search.withoutImplied(accesses.stream().sorted(Comparator.comparingLong(AccessSearch::index)).toList())
-                .forEach(access -> byOperation.computeIfAbsent(index(access), absent -> new ArrayList<>()).add(access));
+        search.withoutImplied(accesses.stream()
+                        .sorted(Comparator.comparingLong(AccessSearch::index))
+                        .toList())
+                .forEach(access -> byOperation
+                        .computeIfAbsent(index(access), absent -> new ArrayList<>())
+                        .add(access));
         byOperation.values().forEach(search::operation);
         return IsolationSearch.decide(search.table.build(), level, windows, budget);
     }
@@ -68,8 +76,8 @@ public final class AccessSearch {
         var search = new AccessSearch(Set.of(), read -> false, true);
         for (int i = 0; i < operations.size(); i++) {
             Operation one = operations.get(i);
-            search.table.begin(ids.get(i), search.names.ofProcess(one.process()), one.index(), one.completed(),
-                    one.ok(), false);
+            search.table.begin(
+                    ids.get(i), search.names.ofProcess(one.process()), one.index(), one.completed(), one.ok(), false);
             search.table.outsideSession();
             search.add(RegisterAccess.all(one, new Keys(List.of())));
         }
@@ -80,15 +88,16 @@ public final class AccessSearch {
         return access.operation().index();
     }
 
-    private static Set<String> elements(List<RegisterAccess> accesses, Predicate<RegisterAccess> isFinal,
-            LossWindows windows) {
+    private static Set<String> elements(
+            List<RegisterAccess> accesses, Predicate<RegisterAccess> isFinal, LossWindows windows) {
         Map<String, Integer> writes = new HashMap<>();
         Set<String> lasting = new HashSet<>();
         for (RegisterAccess access : accesses) {
             if (access.writes() || access.mayDelete()) {
                 writes.merge(access.key(), 1, Integer::sum);
             }
-            if (access.writes() ? windows.mayUndo(access.operation()).isEmpty()
+            if (access.writes()
+                    ? windows.mayUndo(access.operation()).isEmpty()
                     : access.observes() && access.expected() != null && isFinal.test(access)) {
                 lasting.add(access.key());
             }
@@ -98,24 +107,34 @@ public final class AccessSearch {
     }
 
     private boolean readsElement(RegisterAccess access) {
-        return access.observes() && !access.writes() && !access.mayDelete() && elements.contains(access.key())
+        return access.observes()
+                && !access.writes()
+                && !access.mayDelete()
+                && elements.contains(access.key())
                 && !(access.operation().action() instanceof Action.Txn);
     }
 
     private List<RegisterAccess> withoutImplied(List<RegisterAccess> accesses) {
-        record Observation(String process, String key, @Nullable String value) {}
+        record Observation(
+                String process, String key, @Nullable String value) {}
         Map<Observation, RegisterAccess> strongest = new HashMap<>();
         List<RegisterAccess> needed = new ArrayList<>();
         for (RegisterAccess access : accesses) {
             // A certificate must name the state that a single read saw, so each of those gets a point.
-            if (!readsElement(access) || isFinal.test(access) || access.operation().action() instanceof Action.OfKey) {
+            if (!readsElement(access)
+                    || isFinal.test(access)
+                    || access.operation().action() instanceof Action.OfKey) {
                 needed.add(access);
             } else {
-                strongest.merge(new Observation(access.operation().process(), access.key(), access.expected()), access,
+                strongest.merge(
+                        new Observation(access.operation().process(), access.key(), access.expected()),
+                        access,
                         (earlier, later) -> later.expected() == null ? later : earlier);
             }
         }
-        needed.addAll(strongest.values().stream().sorted(Comparator.comparing(RegisterAccess::key)).toList());
+        needed.addAll(strongest.values().stream()
+                .sorted(Comparator.comparing(RegisterAccess::key))
+                .toList());
         needed.sort(Comparator.comparingLong(AccessSearch::index));
         return needed;
     }
@@ -133,8 +152,8 @@ public final class AccessSearch {
         }
         Map<List<Object>, List<RegisterAccess>> points = new LinkedHashMap<>();
         for (RegisterAccess read : accesses) {
-            List<Object> point = readsElement(read) ? List.of(read.expected() == null, isFinal.test(read))
-                    : List.of(read.key());
+            List<Object> point =
+                    readsElement(read) ? List.of(read.expected() == null, isFinal.test(read)) : List.of(read.key());
             points.computeIfAbsent(point, absent -> new ArrayList<>()).add(read);
         }
         boolean isFirst = true;
@@ -169,7 +188,11 @@ public final class AccessSearch {
     }
 
     private void begin(Operation operation, Txns.Outcome outcome) {
-        table.begin(operation.index(), names.ofProcess(operation.process()), operation.index(), operation.completed(),
+        table.begin(
+                operation.index(),
+                names.ofProcess(operation.process()),
+                operation.index(),
+                operation.completed(),
                 outcome);
     }
 

@@ -16,16 +16,25 @@ public final class FinalAgreement {
     /** @param isDue whether the store had to show the key's last write to a read */
     public static void judge(String key, List<FinalValues.Shown> shown, Predicate<Operation> isDue, Ruling ruling) {
         FinalValues.Shown one = shown.get(0);
-        shown.stream().filter(other -> !Objects.equals(one.value(), other.value())).findFirst().ifPresent(other -> {
-            String difference = source(one.read()) + " and " + source(other.read()) + " differ on " + key;
-            if (isDue.test(one.read()) && isDue.test(other.read())) {
-                ruling.anomaly("diverged", "After the store had had time to catch up, " + difference + ": "
-                        + RegisterAccess.inWords(one.value()) + " and " + RegisterAccess.inWords(other.value()) + ".",
-                        key, one.read(), other.read());
-            } else {
-                ruling.doubt(difference + ", but the final reads came while the store was still allowed to catch up");
-            }
-        });
+        shown.stream()
+                .filter(other -> !Objects.equals(one.value(), other.value()))
+                .findFirst()
+                .ifPresent(other -> {
+                    String difference = source(one.read()) + " and " + source(other.read()) + " differ on " + key;
+                    if (isDue.test(one.read()) && isDue.test(other.read())) {
+                        ruling.anomaly(
+                                "diverged",
+                                "After the store had had time to catch up, " + difference + ": "
+                                        + RegisterAccess.inWords(one.value()) + " and "
+                                        + RegisterAccess.inWords(other.value()) + ".",
+                                key,
+                                one.read(),
+                                other.read());
+                    } else {
+                        ruling.doubt(difference
+                                + ", but the final reads came while the store was still allowed to catch up");
+                    }
+                });
     }
 
     private static String source(Operation read) {

@@ -32,7 +32,9 @@ public final class FreshReads implements Check {
     @Override
     public boolean concerns(History history) {
         Guarantees guarantees = Guarantees.of(history);
-        return guarantees.stated() && guarantees.hasLinearizableReads() && !RegisterAccess.byKey(history).isEmpty();
+        return guarantees.stated()
+                && guarantees.hasLinearizableReads()
+                && !RegisterAccess.byKey(history).isEmpty();
     }
 
     @Override
@@ -49,7 +51,8 @@ public final class FreshReads implements Check {
 
     private static long judge(List<RegisterAccess> accesses, History history, Ruling ruling) {
         String key = accesses.get(0).key();
-        List<RegisterAccess> reads = accesses.stream().filter(RegisterAccess::observes).toList();
+        List<RegisterAccess> reads =
+                accesses.stream().filter(RegisterAccess::observes).toList();
         Map<@Nullable String, Operation> lastReader = new HashMap<>();
         reads.forEach(read -> lastReader.put(read.expected(), read.operation()));
         FinalValues.of(history).of(key).forEach(shown -> lastReader.put(shown.value(), shown.read()));
@@ -57,15 +60,25 @@ public final class FreshReads implements Check {
         MissedWrites missed = new MissedWrites(accesses);
         for (RegisterAccess access : reads) {
             Operation read = access.operation();
-            missed.by(read, access.expected()).filter(write -> lastReader.containsKey(write.written())
-                    && lastReader.get(write.written()).index() > read.completed()).findFirst().ifPresent(write -> {
+            missed.by(read, access.expected())
+                    .filter(write -> lastReader.containsKey(write.written())
+                            && lastReader.get(write.written()).index() > read.completed())
+                    .findFirst()
+                    .ifPresent(write -> {
                         Operation later = Objects.requireNonNull(lastReader.get(write.written()));
                         List<Operation> involved = List.of(write.operation(), read, later);
-                        ruling.anomaly("stale", "A stale read: #" + read.index() + " observed " + key + " as "
-                                + RegisterAccess.inWords(access.expected()) + " after the write of " + write.written()
-                                + " was acknowledged. That write was not lost, since #" + later.index()
-                                + " observed it.", key, involved.stream().map(Operation::index).toList(),
-                                involved.stream().map(operation -> operation.describe() + ".").toList(),
+                        ruling.anomaly(
+                                "stale",
+                                "A stale read: #" + read.index() + " observed " + key + " as "
+                                        + RegisterAccess.inWords(access.expected()) + " after the write of "
+                                        + write.written()
+                                        + " was acknowledged. That write was not lost, since #" + later.index()
+                                        + " observed it.",
+                                key,
+                                involved.stream().map(Operation::index).toList(),
+                                involved.stream()
+                                        .map(operation -> operation.describe() + ".")
+                                        .toList(),
                                 new Impossible(read.index(), null, write.written() + ", or a later value"));
                     });
         }

@@ -20,7 +20,8 @@ final class MissedWrites {
 
     /** @param accesses of one key, to which no value is written twice */
     MissedWrites(List<RegisterAccess> accesses) {
-        acknowledged = accesses.stream().filter(RegisterAccess::isAcknowledgedWrite).toList();
+        acknowledged =
+                accesses.stream().filter(RegisterAccess::isAcknowledgedWrite).toList();
         long deleted = -1;
         for (RegisterAccess access : accesses) {
             long completed = access.operation().completed();
@@ -36,9 +37,11 @@ final class MissedWrites {
     /** Returns the writes that began after the observed value was written and completed before the read began. */
     Stream<RegisterAccess> by(Operation read, @Nullable String observed) {
         Map.Entry<Long, Long> deletes = deletesCompleted.lowerEntry(read.completed());
-        long written = observed != null ? knownAt.getOrDefault(observed, Operation.NEVER)
+        long written = observed != null
+                ? knownAt.getOrDefault(observed, Operation.NEVER)
                 : deletes == null ? -1 : deletes.getValue();
-        int from = Sorted.firstNotBelow(written, acknowledged, write -> write.operation().index());
+        int from = Sorted.firstNotBelow(
+                written, acknowledged, write -> write.operation().index());
         return acknowledged.subList(from, acknowledged.size()).stream()
                 .takeWhile(write -> write.operation().index() < read.index())
                 .filter(write -> write.operation().completed() < read.index());

@@ -17,11 +17,18 @@ public record PrimaryCheck(Check check) implements Check {
     /** Returns the history without its reads at replicas. */
     public static History viewOf(History whole) {
         return whole.derived(View.class, history -> {
-            Set<Long> omitted = history.operations().stream().filter(Operation::isReplicaRead)
-                    .flatMap(read -> Stream.of(read.index(), read.completed())).collect(Collectors.toSet());
-            return new View(omitted.isEmpty() ? history : history.with(
-                    history.events().stream().filter(event -> !omitted.contains(event.index())).toList()));
-        }).history();
+                    Set<Long> omitted = history.operations().stream()
+                            .filter(Operation::isReplicaRead)
+                            .flatMap(read -> Stream.of(read.index(), read.completed()))
+                            .collect(Collectors.toSet());
+                    return new View(
+                            omitted.isEmpty()
+                                    ? history
+                                    : history.with(history.events().stream()
+                                            .filter(event -> !omitted.contains(event.index()))
+                                            .toList()));
+                })
+                .history();
     }
 
     @Override

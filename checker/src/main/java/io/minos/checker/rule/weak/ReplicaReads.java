@@ -46,13 +46,17 @@ public record ReplicaReads(Function<Guarantees, List<Check>> checks) implements 
     public CheckResult check(History history, Budget budget) {
         var ruling = new Ruling(NAME, "Reads at replicas have the levels that are guaranteed for them.", history);
         Guarantees stated = Guarantees.of(history);
-        Guarantees levels = stated.replicas().map(own -> stated.at(own.reads(), own.isolation())).orElse(stated)
+        Guarantees levels = stated.replicas()
+                .map(own -> stated.at(own.reads(), own.isolation()))
+                .orElse(stated)
                 .withReplicas(Optional.empty());
-        long reads = history.operations().stream().filter(Operation::isReplicaRead).count();
+        long reads =
+                history.operations().stream().filter(Operation::isReplicaRead).count();
         if (reads < READS_MIN) {
             ruling.tooLittleLoad("replicas served " + Quantity.of(reads, "read") + ", and a pass needs " + READS_MIN);
         }
-        History whole = history.with(history.events().stream().map(event -> stating(levels, event)).toList());
+        History whole = history.with(
+                history.events().stream().map(event -> stating(levels, event)).toList());
         List<Check> applying = checks.apply(levels).stream()
                 .filter(check -> reads > 0 && (levels.durable() || check.modelsLosses()) && check.concerns(whole))
                 .toList();
@@ -62,8 +66,9 @@ public record ReplicaReads(Function<Guarantees, List<Check>> checks) implements 
         for (int i = 0; i < applying.size(); i++) {
             include(applying.get(i).check(whole, budget.share(i + 1 == applying.size() ? 1 : 2)), ruling);
         }
-        return ruling.result(Quantity.of(reads, "read") + " at replicas, " + levels.reads() + " and "
-                + levels.isolation() + ", by " + applying.stream().map(Check::name).collect(Collectors.joining(", ")));
+        return ruling.result(
+                Quantity.of(reads, "read") + " at replicas, " + levels.reads() + " and " + levels.isolation() + ", by "
+                        + applying.stream().map(Check::name).collect(Collectors.joining(", ")));
     }
 
     private static void include(CheckResult result, Ruling ruling) {
@@ -83,7 +88,7 @@ public record ReplicaReads(Function<Guarantees, List<Check>> checks) implements 
         }
         ObjectNode copy = run.deepCopy();
         levels.writeTo(copy);
-        return new Event(event.index(), event.timeNanos(), event.process(), null, event.type(), F.RUN, copy, null,
-                null);
+        return new Event(
+                event.index(), event.timeNanos(), event.process(), null, event.type(), F.RUN, copy, null, null);
     }
 }

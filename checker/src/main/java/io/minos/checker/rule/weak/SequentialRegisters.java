@@ -41,14 +41,21 @@ public final class SequentialRegisters implements Check {
         Map<Long, A> actions = new HashMap<>();
         spans.values().forEach(object -> object.forEach(span -> actions.put(span.id(), span.action())));
         operations = actions.size();
-        long quiet = recording.operations().stream().filter(one -> one.ok() && !Accesses.reads(one))
-                .mapToLong(Recorded::returned).max().orElse(-1);
+        long quiet = recording.operations().stream()
+                .filter(one -> one.ok() && !Accesses.reads(one))
+                .mapToLong(Recorded::returned)
+                .max()
+                .orElse(-1);
         for (Recorded one : recording.operations()) {
             A action = actions.get(one.index());
             if (one.index() < 0) {
                 initial = one.asked().text();
             } else if (action != null) {
-                builder.begin(one.index(), numbers.ofProcess(one.process()), one.invoked(), one.returned(),
+                builder.begin(
+                        one.index(),
+                        numbers.ofProcess(one.process()),
+                        one.invoked(),
+                        one.returned(),
                         one.returned() == Recorded.NEVER ? Txns.Outcome.INFO : Txns.Outcome.OK);
                 add(numbers.ofKey(Objects.requireNonNullElse(one.key(), name())), (Register.Action) action);
                 if (one.finalPhase() && one.ok() && one.invoked() > quiet) builder.finalRead();

@@ -58,7 +58,8 @@ public final class WeakReads implements Check {
     public boolean concerns(History history) {
         Workloads workloads = Workloads.of(history);
         return Guarantees.of(history).reads() == level
-                && !(workloads.registers().keys().isEmpty() && workloads.sets().keys().isEmpty());
+                && !(workloads.registers().keys().isEmpty()
+                        && workloads.sets().keys().isEmpty());
     }
 
     @Override
@@ -68,11 +69,13 @@ public final class WeakReads implements Check {
 
     private String guarantee() {
         return switch (level) {
-            case SEQUENTIAL -> "One order of all operations on registers and sets keeps each process's own order and"
-                    + " explains every response.";
+            case SEQUENTIAL ->
+                "One order of all operations on registers and sets keeps each process's own order and"
+                        + " explains every response.";
             case READ_YOUR_WRITES -> "A process never reads anything older than its own acknowledged writes.";
-            default -> "Every read shows a value that was written, and all nodes show the same once the store"
-                    + " has settled.";
+            default ->
+                "Every read shows a value that was written, and all nodes show the same once the store"
+                        + " has settled.";
         };
     }
 
@@ -84,8 +87,11 @@ public final class WeakReads implements Check {
             if (AccessHistory.isMarked(read.operation())) {
                 ruling.noAnomalyFound(); // The check of responses reports it.
             } else {
-                ruling.anomaly("unwritten", "#" + read.operation().index() + " observed " + read.key() + "="
-                        + read.expected() + ", which no request can have written by then.", read.key(),
+                ruling.anomaly(
+                        "unwritten",
+                        "#" + read.operation().index() + " observed " + read.key() + "=" + read.expected()
+                                + ", which no request can have written by then.",
+                        read.key(),
                         read.operation());
             }
         }
@@ -150,10 +156,12 @@ public final class WeakReads implements Check {
      */
     private void compareTombstones(AccessHistory key, Ruling ruling) {
         Set<@Nullable String> indeterminate = new HashSet<>();
-        key.all().stream().filter(write -> write.writes() && !write.operation().ok())
+        key.all().stream()
+                .filter(write -> write.writes() && !write.operation().ok())
                 .forEach(write -> indeterminate.add(write.written()));
-        List<RegisterAccess> reads =
-                key.finalReads().stream().filter(read -> !indeterminate.contains(read.expected())).toList();
+        List<RegisterAccess> reads = key.finalReads().stream()
+                .filter(read -> !indeterminate.contains(read.expected()))
+                .toList();
         if (differ(shown(reads.stream()))) {
             diverged(key, shown(reads.stream()), reads.stream().allMatch(key.isDue()), ruling);
         }
@@ -161,7 +169,8 @@ public final class WeakReads implements Check {
 
     /** Names a contradiction on one key by the weakest guarantee that it violates. */
     private void describe(AccessHistory key, Explanation explanation, Ruling ruling, Budget budget) {
-        Explanation own = level != Reads.SEQUENTIAL ? explanation
+        Explanation own = level != Reads.SEQUENTIAL
+                ? explanation
                 : key.withFinalReads(read -> false).explain(levelOfKey(Reads.READ_YOUR_WRITES), budget);
         boolean isOwn = own.cause() == Cause.RESPONSES;
         List<RegisterAccess> involved = key.in((isOwn ? own : explanation).anomaly());
@@ -170,16 +179,27 @@ public final class WeakReads implements Check {
         if (level == Reads.EVENTUAL) {
             ruling.anomaly(explanation.anomaly().about(key.key()));
         } else if (isElement(key)) {
-            ruling.anomaly(isOwn ? "own-write" : "non-monotonic-read", process + (isOwn ? " added " : " saw ")
-                    + key.key() + ", and its later read misses it.", key.key(), operations);
+            ruling.anomaly(
+                    isOwn ? "own-write" : "non-monotonic-read",
+                    process + (isOwn ? " added " : " saw ") + key.key() + ", and its later read misses it.",
+                    key.key(),
+                    operations);
         } else if (!isOwn) {
             notSequential(key, explanation, ruling);
         } else if (involved.stream().anyMatch(read -> read.observes() && read.expected() == null && !read.writes())) {
-            ruling.anomaly("own-write", "A process wrote " + key.key() + " and then found it missing, and no delete can"
-                    + " have come after the write.", key.key(), operations);
+            ruling.anomaly(
+                    "own-write",
+                    "A process wrote " + key.key() + " and then found it missing, and no delete can"
+                            + " have come after the write.",
+                    key.key(),
+                    operations);
         } else {
-            ruling.anomaly("own-write", "A process read a value of " + key.key() + " that is older than its own"
-                    + " write, in whatever order the writes took effect.", key.key(), operations);
+            ruling.anomaly(
+                    "own-write",
+                    "A process read a value of " + key.key() + " that is older than its own"
+                            + " write, in whatever order the writes took effect.",
+                    key.key(),
+                    operations);
         }
     }
 
@@ -189,12 +209,17 @@ public final class WeakReads implements Check {
 
     private static void notSequential(AccessHistory accesses, Explanation explanation, Ruling ruling) {
         Anomaly found = explanation.anomaly();
-        List<String> keys = accesses.in(found).stream().map(RegisterAccess::key).distinct().toList();
+        List<String> keys =
+                accesses.in(found).stream().map(RegisterAccess::key).distinct().toList();
         List<Operation> operations = List.of(AccessHistory.operations(accesses.in(found).stream()));
-        ruling.anomaly("not-sequential", "No order of " + Quantity.of(operations.size(), "operation")
-                + " keeps each process's own order and explains the responses"
-                + (explanation.cause() == Cause.RESPONSES ? "." : " and the final reads."),
-                keys.size() == 1 ? keys.get(0) : found.key(), found.operations(), found.steps());
+        ruling.anomaly(
+                "not-sequential",
+                "No order of " + Quantity.of(operations.size(), "operation")
+                        + " keeps each process's own order and explains the responses"
+                        + (explanation.cause() == Cause.RESPONSES ? "." : " and the final reads."),
+                keys.size() == 1 ? keys.get(0) : found.key(),
+                found.operations(),
+                found.steps());
     }
 
     /** Reports a final state that no order reaches, unless {@code durable-writes} or {@code convergence} does. */
@@ -220,11 +245,13 @@ public final class WeakReads implements Check {
     }
 
     private static List<FinalValues.Shown> shown(Stream<RegisterAccess> reads) {
-        return reads.map(read -> new FinalValues.Shown(read.operation(), read.expected())).toList();
+        return reads.map(read -> new FinalValues.Shown(read.operation(), read.expected()))
+                .toList();
     }
 
     private static boolean differ(List<FinalValues.Shown> shown) {
-        return shown.stream().anyMatch(one -> !Objects.equals(one.value(), shown.get(0).value()));
+        return shown.stream()
+                .anyMatch(one -> !Objects.equals(one.value(), shown.get(0).value()));
     }
 
     /** Eventual consistency says little about other reads, so a pass needs final reads that can disagree. */
@@ -235,9 +262,10 @@ public final class WeakReads implements Check {
             if (key.all().stream().anyMatch(RegisterAccess::isAcknowledgedWrite)) {
                 ruling.doubt("no final read covers " + key.key());
             }
-        } else if (finals.hasSettledReads() && shown.stream().map(one -> one.read().process()).distinct().count() < 2) {
-            ruling.doubt("no two clients read " + key.key() + " after the store had to have caught up, or a write to it is"
-                    + " indeterminate");
+        } else if (finals.hasSettledReads()
+                && shown.stream().map(one -> one.read().process()).distinct().count() < 2) {
+            ruling.doubt("no two clients read " + key.key()
+                    + " after the store had to have caught up, or a write to it is" + " indeterminate");
         }
     }
 
@@ -250,7 +278,8 @@ public final class WeakReads implements Check {
             Set<String> writers = new HashSet<>();
             for (RegisterAccess access : key.all()) {
                 Operation operation = access.operation();
-                if (access.observes() && !operation.action().serializable()
+                if (access.observes()
+                        && !operation.action().serializable()
                         && (isElement(key) || !AccessHistory.isMarked(operation))) {
                     reads.add(operation.index());
                     readsOwnWrite |= writers.contains(operation.process());

@@ -26,15 +26,22 @@ import java.util.stream.Stream;
 
 /** Tells why no order explains some transactions: what each of them did, and what follows from it for the order. */
 final class ContradictionText {
-    static final AnomalyKind FRACTURED_READ = new AnomalyKind("fractured-read", "Fractured read",
+    static final AnomalyKind FRACTURED_READ = new AnomalyKind(
+            "fractured-read",
+            "Fractured read",
             "a transaction sees some writes of another transaction, and misses others",
             "A transaction that sees one write of another transaction must see all its writes.");
-    static final AnomalyKind CAUSALITY_VIOLATION = new AnomalyKind("causality-violation", "Causality violation",
+    static final AnomalyKind CAUSALITY_VIOLATION = new AnomalyKind(
+            "causality-violation",
+            "Causality violation",
             "a transaction sees an effect, and misses its cause",
             "A transaction must see everything that the transactions which it sees had seen.");
     /** The kind of a contradiction that is too large to be classified. */
-    static final AnomalyKind NO_ORDER = new AnomalyKind("no-order", "Isolation violation",
-            "no order of the transactions explains their reads", "Transactions must have the guaranteed isolation level.");
+    static final AnomalyKind NO_ORDER = new AnomalyKind(
+            "no-order",
+            "Isolation violation",
+            "no order of the transactions explains their reads",
+            "Transactions must have the guaranteed isolation level.");
 
     private static final int FACTS_IN_SUMMARY_MAX = 6;
     private static final int STEPS_MAX = 40;
@@ -66,16 +73,22 @@ final class ContradictionText {
         int read = impossible.read;
         int about = impossible.about;
         boolean isFinal = table.isFinalRead(table.owner(read));
-        String text = words.did(read) + switch (impossible.flaw) {
-            case GARBAGE -> table.kind(read) == Micro.READ_OTHER_THAN ? ", but no operation wrote another value"
-                    : ", but no operation wrote " + words.value(about);
-            case ABORTED -> ", but " + words.did(about) + " and failed";
-            case INTERMEDIATE -> ", but after " + words.did(about) + " it wrote that key again";
-            case FUTURE -> " before " + words.did(about);
-            case INTERNAL -> " after it had itself " + words.perfect(about);
-            case DUPLICATE -> ", which has " + words.value(table.value(about)) + " twice";
-            case TORN -> ", but " + words.did(about) + " together with other elements, which the list lacks or has elsewhere";
-        } + ".";
+        String text = words.did(read)
+                + switch (impossible.flaw) {
+                    case GARBAGE ->
+                        table.kind(read) == Micro.READ_OTHER_THAN
+                                ? ", but no operation wrote another value"
+                                : ", but no operation wrote " + words.value(about);
+                    case ABORTED -> ", but " + words.did(about) + " and failed";
+                    case INTERMEDIATE -> ", but after " + words.did(about) + " it wrote that key again";
+                    case FUTURE -> " before " + words.did(about);
+                    case INTERNAL -> " after it had itself " + words.perfect(about);
+                    case DUPLICATE -> ", which has " + words.value(table.value(about)) + " twice";
+                    case TORN ->
+                        ", but " + words.did(about)
+                                + " together with other elements, which the list lacks or has elsewhere";
+                }
+                + ".";
         String kind = switch (impossible.flaw) {
             case GARBAGE -> "garbage-read";
             case ABORTED -> isFinal ? "not-rolled-back" : "G1a";
@@ -96,10 +109,13 @@ final class ContradictionText {
         for (int constraint : core) {
             txns.addAll(constraints.path(constraint));
             witnesses(constraint, events).forEach(read -> txns.add(events.sources.owner(read)));
-            IntStream.of(constraints.micro(constraint), constraints.write(constraint)).filter(micro -> micro >= 0)
+            IntStream.of(constraints.micro(constraint), constraints.write(constraint))
+                    .filter(micro -> micro >= 0)
                     .forEach(micro -> txns.add(events.sources.owner(micro)));
-            int observed = constraints.micro(constraint) >= 0 && events.sources.isExternal(constraints.micro(constraint))
-                    ? events.sources.lastObserved(constraints.micro(constraint)) : -1;
+            int observed =
+                    constraints.micro(constraint) >= 0 && events.sources.isExternal(constraints.micro(constraint))
+                            ? events.sources.lastObserved(constraints.micro(constraint))
+                            : -1;
             if (observed >= 0) txns.add(events.sources.owner(observed));
             for (int i = 0; i < constraints.alternatives(constraint); i++) {
                 txns.add(events.txnOf(constraints.before(constraint, i)));
@@ -113,40 +129,63 @@ final class ContradictionText {
     /** The comparison of an indeterminate transaction binds only because these reads show that it has committed. */
     private static IntStream witnesses(int constraint, OrderEvents events) {
         int micro = events.constraints.micro(constraint);
-        return micro < 0 || events.table.kind(micro).writes() ? IntStream.empty() : IntStream
-                .iterate(micro, read -> read >= 0, read -> events.sources.witness(events.sources.owner(read))).skip(1);
+        return micro < 0 || events.table.kind(micro).writes()
+                ? IntStream.empty()
+                : IntStream.iterate(
+                                micro, read -> read >= 0, read -> events.sources.witness(events.sources.owner(read)))
+                        .skip(1);
     }
 
     Anomaly anomaly(String kind, ConsistencyModel level) {
         SortedSet<Integer> txns = txnsOf(core, events);
         txns.removeIf(txn -> part.firstMicro(txn) == part.endMicro(txn));
         txns.stream().sorted(Comparator.comparingLong(part::invoked)).forEach(this::name);
-        Arrays.stream(core).boxed().sorted(Comparator.comparingInt(this::lastTxn)).forEach(this::tell);
-        Set<Integer> micros = txns.stream().flatMap(txn -> micros(txn).map(origin).boxed()).collect(Collectors.toSet());
-        List<String> lines = new ArrayList<>(words.cast(micros::contains).stream().limit(STEPS_MAX).toList());
+        Arrays.stream(core)
+                .boxed()
+                .sorted(Comparator.comparingInt(this::lastTxn))
+                .forEach(this::tell);
+        Set<Integer> micros =
+                txns.stream().flatMap(txn -> micros(txn).map(origin).boxed()).collect(Collectors.toSet());
+        List<String> lines = new ArrayList<>(
+                words.cast(micros::contains).stream().limit(STEPS_MAX).toList());
         steps.stream().limit(STEPS_MAX).forEach(lines::add);
         if (!windows.isEmpty()) lines.add(aboutLosses(txns));
         lines.add("No order satisfies all of this.");
         String summary = facts.size() > FACTS_IN_SUMMARY_MAX
                 ? missedWrite() + "No order of these " + words.ids().size() + " transactions satisfies " + level + "."
-                : capital(String.join("; ", facts)) + (windows.isEmpty() ? ": a contradiction." : ": a contradiction, even if the faults lost writes.");
-        List<Integer> keys = txns.stream().flatMap(txn -> micros(txn).boxed()).map(part::key).distinct().toList();
+                : capital(String.join("; ", facts))
+                        + (windows.isEmpty()
+                                ? ": a contradiction."
+                                : ": a contradiction, even if the faults lost writes.");
+        List<Integer> keys = txns.stream()
+                .flatMap(txn -> micros(txn).boxed())
+                .map(part::key)
+                .distinct()
+                .toList();
         String key = keys.size() == 1 ? words.key(origin.applyAsInt(part.firstMicro(txns.first()))) : null;
-        Anomaly anomaly = Stream.of(FRACTURED_READ, CAUSALITY_VIOLATION, NO_ORDER).filter(own -> own.id().equals(kind)).findFirst()
+        Anomaly anomaly = Stream.of(FRACTURED_READ, CAUSALITY_VIOLATION, NO_ORDER)
+                .filter(own -> own.id().equals(kind))
+                .findFirst()
                 .map(own -> new Anomaly(own, summary, key, words.ids(), lines))
                 .orElseGet(() -> new Anomaly(kind, summary, key, words.ids(), lines));
-        return lastMiss().map(one -> part.id(events.sources.owner(constraints.micro(one))))
-                .map(reader -> anomaly.with(new Impossible(reader, null, null))).orElse(anomaly);
+        return lastMiss()
+                .map(one -> part.id(events.sources.owner(constraints.micro(one))))
+                .map(reader -> anomaly.with(new Impossible(reader, null, null)))
+                .orElse(anomaly);
     }
 
     /** Returns the constraint of the last read that missed a write. */
     private Optional<Integer> lastMiss() {
-        return Arrays.stream(core).filter(one -> constraints.rule(one) == Rule.MISSED || constraints.rule(one) == Rule.MUST_SEE)
-                .boxed().max(Comparator.comparingLong(one -> part.completed(events.sources.owner(constraints.micro(one)))));
+        return Arrays.stream(core)
+                .filter(one -> constraints.rule(one) == Rule.MISSED || constraints.rule(one) == Rule.MUST_SEE)
+                .boxed()
+                .max(Comparator.comparingLong(one -> part.completed(events.sources.owner(constraints.micro(one)))));
     }
 
     private String missedWrite() {
-        return lastMiss().map(one -> did(constraints.micro(one)) + ", although " + did(constraints.write(one)) + ". ").orElse("");
+        return lastMiss()
+                .map(one -> did(constraints.micro(one)) + ", although " + did(constraints.write(one)) + ". ")
+                .orElse("");
     }
 
     private int lastTxn(int constraint) {
@@ -159,7 +198,9 @@ final class ContradictionText {
     }
 
     private String name(int txn) {
-        return part.firstMicro(txn) == part.endMicro(txn) ? "#" + part.id(txn) : words.nameOf(origin.applyAsInt(part.firstMicro(txn)));
+        return part.firstMicro(txn) == part.endMicro(txn)
+                ? "#" + part.id(txn)
+                : words.nameOf(origin.applyAsInt(part.firstMicro(txn)));
     }
 
     private String did(int micro) {
@@ -175,11 +216,16 @@ final class ContradictionText {
         int write = constraints.write(constraint);
         witnesses(constraint, events).forEach(read -> fact(observed(read, events.sources.source(read))));
         switch (constraints.rule(constraint)) {
-            case STRUCTURE, WINDOW -> { /* The closing sentence about losses covers what a reader needs. */ }
-            case SESSION -> tellSession(constraints.before(constraint, 0), events.txnOf(constraints.after(constraint, 0)));
+            case STRUCTURE, WINDOW -> {
+                /* The closing sentence about losses covers what a reader needs. */
+            }
+            case SESSION ->
+                tellSession(constraints.before(constraint, 0), events.txnOf(constraints.after(constraint, 0)));
             case TIME -> tellTime(constraints.before(constraint, 0), constraints.after(constraint, 0));
             case FINAL -> {
-                if (constraints.before(constraint, 0) == events.beforeFinalReads) tellFinal(events.txnOf(constraints.after(constraint, 0)));
+                if (constraints.before(constraint, 0) == events.beforeFinalReads) {
+                    tellFinal(events.txnOf(constraints.after(constraint, 0)));
+                }
             }
             case OBSERVED -> conclude(constraint, write < 0 ? did(micro) : observed(micro, write));
             case LIST_ORDER -> conclude(constraint, did(micro));
@@ -197,13 +243,18 @@ final class ContradictionText {
                 fact(whySees(later, events.sources.owner(write)));
                 conclude(constraint, did(micro) + ", although it must see that " + did(write));
             }
-            case CONFLICT -> conclude(constraint, part.kind(micro).writes() ? bothWrite(events.sources.owner(write), micro)
-                    : did(micro) + " and wrote it, and " + did(write));
+            case CONFLICT ->
+                conclude(
+                        constraint,
+                        part.kind(micro).writes()
+                                ? bothWrite(events.sources.owner(write), micro)
+                                : did(micro) + " and wrote it, and " + did(write));
         }
     }
 
     private String observed(int read, int write) {
-        return part.kind(read) == Micro.READ_LIST ? did(read) + ", with an element of " + name(events.sources.owner(write))
+        return part.kind(read) == Micro.READ_LIST
+                ? did(read) + ", with an element of " + name(events.sources.owner(write))
                 : did(read) + ", which " + name(events.sources.owner(write)) + " wrote";
     }
 
@@ -224,27 +275,39 @@ final class ContradictionText {
     /** A path through time leaves a transaction, follows the instants, and enters another transaction or a loss. */
     private void tellTime(int instant, int event) {
         if (events.kind(instant) != Kind.INSTANT || events.kind(event) == Kind.INSTANT) return;
-        Arrays.stream(core).filter(one -> constraints.rule(one) == Rule.TIME && events.txnOf(constraints.before(one, 0)) >= 0
+        Arrays.stream(core)
+                .filter(one -> constraints.rule(one) == Rule.TIME
+                        && events.txnOf(constraints.before(one, 0)) >= 0
                         && constraints.after(one, 0) <= instant)
-                .boxed().max(Comparator.comparingInt(one -> constraints.after(one, 0)))
+                .boxed()
+                .max(Comparator.comparingInt(one -> constraints.after(one, 0)))
                 .map(one -> name(events.txnOf(constraints.before(one, 0))))
-                .ifPresent(earlier -> fact(earlier + " completed before " + (events.kind(event) == Kind.LOSS
-                        ? "any fault that could undo " + name(events.txnOf(event)) : name(events.txnOf(event)) + " began")));
+                .ifPresent(earlier -> fact(earlier + " completed before "
+                        + (events.kind(event) == Kind.LOSS
+                                ? "any fault that could undo " + name(events.txnOf(event))
+                                : name(events.txnOf(event)) + " began")));
     }
 
     private String whySees(int later, int earlier) {
         ReadSources sources = events.sources;
         for (int read : micros(later).filter(sources::isExternal).toArray()) {
-            for (int write : micros(earlier).filter(one -> sources.isInstall(one) && part.key(one) == part.key(read)).toArray()) {
-                boolean shows = part.kind(read) == Micro.READ_LIST ? part.elements(part.value(read)).contains(part.value(write))
+            for (int write : micros(earlier)
+                    .filter(one -> sources.isInstall(one) && part.key(one) == part.key(read))
+                    .toArray()) {
+                boolean shows = part.kind(read) == Micro.READ_LIST
+                        ? part.elements(part.value(read)).contains(part.value(write))
                         : sources.explains(write, read);
                 if (shows) return observed(read, write);
             }
         }
         boolean inSession = events.predecessor(later) >= 0 && part.process(later) == part.process(earlier);
-        return micros(later).filter(write -> !inSession && sources.isInstall(write)
-                        && micros(earlier).anyMatch(other -> sources.isInstall(other) && part.key(other) == part.key(write)))
-                .mapToObj(write -> bothWrite(earlier, write) + ", so the later one must see the earlier").findFirst()
+        return micros(later)
+                .filter(write -> !inSession
+                        && sources.isInstall(write)
+                        && micros(earlier)
+                                .anyMatch(other -> sources.isInstall(other) && part.key(other) == part.key(write)))
+                .mapToObj(write -> bothWrite(earlier, write) + ", so the later one must see the earlier")
+                .findFirst()
                 .orElse("one process ran " + name(earlier) + " before " + name(later));
     }
 
@@ -254,11 +317,20 @@ final class ContradictionText {
 
     private void conclude(int constraint, String fact) {
         List<String> alternatives = IntStream.range(0, constraints.alternatives(constraint))
-                .mapToObj(i -> precedence(constraints.before(constraint, i), constraints.after(constraint, i))).distinct().toList();
+                .mapToObj(i -> precedence(constraints.before(constraint, i), constraints.after(constraint, i)))
+                .distinct()
+                .toList();
         facts.add(fact);
         steps.remove(capital(fact) + ".");
-        steps.add(capital(fact) + (alternatives.isEmpty() ? "" : ", so " + alternatives.stream().limit(ALTERNATIVES_SHOWN_MAX)
-                .collect(Collectors.joining(", or ")) + (alternatives.size() > ALTERNATIVES_SHOWN_MAX ? ", or the like" : "")) + ".");
+        steps.add(capital(fact)
+                + (alternatives.isEmpty()
+                        ? ""
+                        : ", so "
+                                + alternatives.stream()
+                                        .limit(ALTERNATIVES_SHOWN_MAX)
+                                        .collect(Collectors.joining(", or "))
+                                + (alternatives.size() > ALTERNATIVES_SHOWN_MAX ? ", or the like" : ""))
+                + ".");
     }
 
     private String precedence(int before, int after) {
@@ -277,10 +349,15 @@ final class ContradictionText {
     }
 
     private String aboutLosses(SortedSet<Integer> txns) {
-        List<String> safe = txns.stream().filter(txn -> events.loss(txn) < 0 && micros(txn).anyMatch(events.sources::isInstall))
-                .map(this::name).toList();
+        List<String> safe = txns.stream()
+                .filter(txn -> events.loss(txn) < 0 && micros(txn).anyMatch(events.sources::isInstall))
+                .map(this::name)
+                .toList();
         return "A fault can undo only whole transactions, for good, from its injection until the store has to have caught up after its heal."
-                + (safe.isEmpty() ? "" : " No fault can undo " + String.join(" or ", safe) + ", because the last one had settled before.");
+                + (safe.isEmpty()
+                        ? ""
+                        : " No fault can undo " + String.join(" or ", safe)
+                                + ", because the last one had settled before.");
     }
 
     private static String capital(String text) {

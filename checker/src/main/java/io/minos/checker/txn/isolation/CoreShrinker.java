@@ -55,7 +55,8 @@ final class CoreShrinker {
         OrderEvents events = whole.events;
         var shrinker = new CoreShrinker(events.table, events.sources, events.rules, windows);
         Part part = shrinker.refuted(shrinker.microsOfCore(whole), events.rules, true);
-        return part != null ? shrinker.explain(part, level)
+        return part != null
+                ? shrinker.explain(part, level)
                 : new ContradictionText(events.table, whole, micro -> micro, windows)
                         .anomaly(ContradictionText.NO_ORDER.id(), level);
     }
@@ -64,8 +65,11 @@ final class CoreShrinker {
         Part part = refuted;
         part = shrink(part, groups(part, sources::owner));
         // A transaction's writes of a key go together, because an earlier one must not become the last.
-        part = shrink(part, groups(part, micro -> table.kind(micro).writes()
-                ? List.of(sources.owner(micro), table.key(micro)) : micro));
+        part = shrink(
+                part,
+                groups(
+                        part,
+                        micro -> table.kind(micro).writes() ? List.of(sources.owner(micro), table.key(micro)) : micro));
         budget = Budget.ofSteps(STEPS_MAX, WORDS_MAX);
         String kind = kind(part);
         return new ContradictionText(table, part.search(), part.origins()::get, windows)
@@ -74,12 +78,17 @@ final class CoreShrinker {
 
     private List<Integer> microsOfCore(IsolationSearch whole) {
         SortedSet<Integer> txns = ContradictionText.txnsOf(whole.core(), whole.events);
-        return txns.stream().flatMap(txn -> IntStream.range(table.firstMicro(txn), table.endMicro(txn)).boxed()).toList();
+        return txns.stream()
+                .flatMap(txn -> IntStream.range(table.firstMicro(txn), table.endMicro(txn))
+                        .boxed())
+                .toList();
     }
 
     private static List<List<Integer>> groups(Part part, IntFunction<Object> groupOf) {
         Map<Object, List<Integer>> groups = new LinkedHashMap<>();
-        part.origins().forEach(micro -> groups.computeIfAbsent(groupOf.apply(micro), absent -> new ArrayList<>()).add(micro));
+        part.origins()
+                .forEach(micro -> groups.computeIfAbsent(groupOf.apply(micro), absent -> new ArrayList<>())
+                        .add(micro));
         return List.copyOf(groups.values());
     }
 
@@ -105,10 +114,12 @@ final class CoreShrinker {
     }
 
     /** Returns these micro-operations as a part if they have no order, and null if they have one or may have. */
-    @Nullable Part refuted(Collection<Integer> micros, IsolationRules at, boolean withFinalReads, StepMeter meter) {
+    @Nullable
+    Part refuted(Collection<Integer> micros, IsolationRules at, boolean withFinalReads, StepMeter meter) {
         List<Integer> origins = new ArrayList<>();
         try {
-            var search = new IsolationSearch(restrict(new TreeSet<>(micros), withFinalReads, origins), at, windows, meter);
+            var search =
+                    new IsolationSearch(restrict(new TreeSet<>(micros), withFinalReads, origins), at, windows, meter);
             return search.isRefuted() ? new Part(search, origins) : null;
         } catch (StepMeter.Exhausted | ReadSources.ImpossibleRead | ReadSources.Undecidable e) {
             return null;
@@ -117,7 +128,8 @@ final class CoreShrinker {
 
     private TxnTable restrict(SortedSet<Integer> micros, boolean withFinalReads, List<Integer> origins) {
         Set<List<Integer>> appended = new HashSet<>();
-        micros.stream().filter(micro -> table.kind(micro) == Micro.APPEND)
+        micros.stream()
+                .filter(micro -> table.kind(micro) == Micro.APPEND)
                 .forEach(append -> appended.add(List.of(table.key(append), table.value(append))));
         var numbers = new Numbering();
         var part = new TxnTable.Builder(numbers);
@@ -129,11 +141,17 @@ final class CoreShrinker {
             if (!kind.writes() && !isExplainedWithin(micros, micro)) continue;
             if (sources.owner(micro) != txn) {
                 txn = sources.owner(micro);
-                part.begin(table.id(txn), numbers.ofProcess(Integer.toString(table.process(txn))), table.invoked(txn),
-                        table.completed(txn), table.ok(txn), table.failed(txn));
+                part.begin(
+                        table.id(txn),
+                        numbers.ofProcess(Integer.toString(table.process(txn))),
+                        table.invoked(txn),
+                        table.completed(txn),
+                        table.ok(txn),
+                        table.failed(txn));
                 if (table.isOutsideSession(txn)) {
                     part.outsideSession();
-                } else if (Objects.equals(groupsOfProcesses.put(table.process(txn), table.predecessor(txn)), table.predecessor(txn))) {
+                } else if (Objects.equals(
+                        groupsOfProcesses.put(table.process(txn), table.predecessor(txn)), table.predecessor(txn))) {
                     part.beside();
                 }
                 if (table.isFinalRead(txn) && withFinalReads) part.finalRead();
@@ -152,8 +170,9 @@ final class CoreShrinker {
 
     private boolean isExplainedWithin(Set<Integer> micros, int read) {
         if (sources.isReplacing(read)) return micros.contains(sources.source(read));
-        return sources.isExternal(read) && (table.kind(read) == Micro.READ_LIST
-                || Arrays.stream(sources.candidates(read).toArray()).allMatch(micros::contains));
+        return sources.isExternal(read)
+                && (table.kind(read) == Micro.READ_LIST
+                        || Arrays.stream(sources.candidates(read).toArray()).allMatch(micros::contains));
     }
 
     /** Returns the name of the anomaly, which is that of the weakest level that the part violates. */
@@ -163,18 +182,22 @@ final class CoreShrinker {
                 && refuted(part.origins(), level, false) == null
                 // What snapshot isolation explains is no loss, even if only the final read orders the writes.
                 && (level.reads() != Reads.SERIAL
-                        || refuted(part.origins(),
-                                new IsolationRules(Reads.SNAPSHOT, true, level.order()), true) != null)) {
+                        || refuted(part.origins(), new IsolationRules(Reads.SNAPSHOT, true, level.order()), true)
+                                != null)) {
             return "lost";
         }
-        Order order = Arrays.stream(Order.values()).filter(one -> one == level.order()
-                || refuted(part.origins(), level.with(one), true) != null).findFirst().orElseThrow();
+        Order order = Arrays.stream(Order.values())
+                .filter(one -> one == level.order() || refuted(part.origins(), level.with(one), true) != null)
+                .findFirst()
+                .orElseThrow();
         String suffix = order == Order.NONE ? "" : order == Order.SESSION ? "-process" : "-realtime";
         Violates violates = (reads, conflict) -> level.reads().atLeast(reads)
                 && (!conflict || level.writersConflict() || level.reads() == Reads.SERIAL)
                 && refuted(part.origins(), new IsolationRules(reads, conflict, order), true) != null;
         boolean oneKey = part.origins().stream().map(table::key).distinct().count() == 1;
-        if (violates.at(Reads.DIRTY, false)) return oneKey && order == Order.NONE ? "incompatible-order" : "G0" + suffix;
+        if (violates.at(Reads.DIRTY, false)) {
+            return oneKey && order == Order.NONE ? "incompatible-order" : "G0" + suffix;
+        }
         if (violates.at(Reads.COMMITTED, false)) return "G1c" + suffix;
         if (order == Order.NONE) {
             if (violates.at(Reads.MONOTONIC, false) || violates.at(Reads.ATOMIC, false)) {
@@ -183,14 +206,18 @@ final class CoreShrinker {
             if (violates.at(Reads.COMMITTED, true)) return "lost-update";
         }
         if (order != Order.REAL_TIME && level.hasVisibility() && !level.writersConflict()) {
-            return violates.at(Reads.MONOTONIC, false) || violates.at(Reads.ATOMIC, false) ? "G-single" + suffix
+            return violates.at(Reads.MONOTONIC, false) || violates.at(Reads.ATOMIC, false)
+                    ? "G-single" + suffix
                     : ContradictionText.CAUSALITY_VIOLATION.id();
         }
-        if (level.hasVisibility() || staleReads(part) <= 1 || (order != Order.REAL_TIME && violates.at(Reads.CAUSAL, true))) {
+        if (level.hasVisibility()
+                || staleReads(part) <= 1
+                || (order != Order.REAL_TIME && violates.at(Reads.CAUSAL, true))) {
             return "G-single" + suffix;
         }
         if (order == Order.NONE && violates.at(Reads.SNAPSHOT, false)) return "long-fork";
-        return (level.reads() == Reads.SNAPSHOT || violates.at(Reads.SNAPSHOT, true) ? "G-nonadjacent" : "G2-item") + suffix;
+        return (level.reads() == Reads.SNAPSHOT || violates.at(Reads.SNAPSHOT, true) ? "G-nonadjacent" : "G2-item")
+                + suffix;
     }
 
     private interface Violates {
@@ -199,7 +226,10 @@ final class CoreShrinker {
 
     private static long staleReads(Part part) {
         OrderConstraints constraints = part.search().events.constraints;
-        return Arrays.stream(part.search().core()).filter(constraint -> constraints.rule(constraint) == Rule.MISSED)
-                .map(constraints::micro).distinct().count();
+        return Arrays.stream(part.search().core())
+                .filter(constraint -> constraints.rule(constraint) == Rule.MISSED)
+                .map(constraints::micro)
+                .distinct()
+                .count();
     }
 }

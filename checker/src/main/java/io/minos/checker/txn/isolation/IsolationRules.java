@@ -34,7 +34,11 @@ record IsolationRules(Reads reads, boolean writersConflict, Order order) {
     }
 
     /** What the order of commits respects. From {@link Reads#ATOMIC} on, the reads respect it too. */
-    enum Order { NONE, SESSION, REAL_TIME }
+    enum Order {
+        NONE,
+        SESSION,
+        REAL_TIME
+    }
 
     static IsolationRules of(ConsistencyModel level) {
         return switch (level) {

@@ -32,8 +32,8 @@ public final class IsolationSearch {
         this.meter = meter;
         events = new OrderEvents(table, rules, windows, meter);
         // The solver is no field, so that the verifier can have its memory.
-        var solver = new OrderSolver(events.constraints, events.priorities(),
-                event -> events.kind(event) == OrderEvents.Kind.LOSS, meter);
+        var solver = new OrderSolver(
+                events.constraints, events.priorities(), event -> events.kind(event) == OrderEvents.Kind.LOSS, meter);
         int[] candidate = solver.solve();
         while (candidate != null && !new OrderReplay(events, candidate, meter).run()) candidate = solver.solve();
         order = candidate;
@@ -79,8 +79,8 @@ public final class IsolationSearch {
      *
      * @param found gets the order, if there is one
      */
-    public static Optional<Boolean> isStrictlySerializable(TxnTable table, LossWindows windows, Budget budget,
-            Consumer<FoundOrder> found) {
+    public static Optional<Boolean> isStrictlySerializable(
+            TxnTable table, LossWindows windows, Budget budget, Consumer<FoundOrder> found) {
         IsolationRules rules = IsolationRules.of(ConsistencyModel.STRICT_SERIALIZABLE);
         try {
             var meter = new StepMeter(budget);
@@ -112,21 +112,31 @@ public final class IsolationSearch {
     }
 
     /** It is static, so that the verifier can have the memory of the search. */
-    private static Decision proof(TxnTable table, IsolationRules rules, LossWindows windows, OrderCertificate order,
-            StepMeter meter) {
+    private static Decision proof(
+            TxnTable table, IsolationRules rules, LossWindows windows, OrderCertificate order, StepMeter meter) {
         OrderVerifier.verify(table, rules, windows, order, meter);
-        return new Decision.Proved(windows.isEmpty() ? List.of() : IntStream.range(0, table.size())
-                .filter(txn -> order.losses[txn] != OrderCertificate.NEVER).mapToObj(table::id).distinct().toList(),
+        return new Decision.Proved(
+                windows.isEmpty()
+                        ? List.of()
+                        : IntStream.range(0, table.size())
+                                .filter(txn -> order.losses[txn] != OrderCertificate.NEVER)
+                                .mapToObj(table::id)
+                                .distinct()
+                                .toList(),
                 new FoundOrder(table, order));
     }
 
     /** The solver may leave a loss behind that a later move has made needless. */
     private int[] withFewerLosses(int[] found) {
         int[] best = found;
-        int[] losses = Arrays.stream(found).takeWhile(event -> event != events.end)
-                .filter(event -> events.kind(event) == OrderEvents.Kind.LOSS).limit(PRUNING_STEPS / found.length / 8).toArray();
+        int[] losses = Arrays.stream(found)
+                .takeWhile(event -> event != events.end)
+                .filter(event -> events.kind(event) == OrderEvents.Kind.LOSS)
+                .limit(PRUNING_STEPS / found.length / 8)
+                .toArray();
         for (int loss : losses) {
-            int[] without = IntStream.concat(Arrays.stream(best).filter(event -> event != loss), IntStream.of(loss)).toArray();
+            int[] without = IntStream.concat(Arrays.stream(best).filter(event -> event != loss), IntStream.of(loss))
+                    .toArray();
             if (new OrderReplay(events, without, meter).run()) best = without;
         }
         return best;

@@ -28,6 +28,7 @@ record LikelyOrder(TxnTable table, boolean sessions, int width) implements Model
     private static final long INTS_MAX = 1 << 25;
     /** By how many events a reader may lag. A short lag leaves the engine fewer readers to try in each step. */
     private static final long[] LAGS = {128, Integer.MAX_VALUE};
+
     private static final Footprint READER = new Footprint(List.of(), List.of(), List.of());
     private static final Footprint WRITER = new Footprint(List.of(new Footprint.Fact("", "")), List.of(), List.of());
 
@@ -58,7 +59,9 @@ record LikelyOrder(TxnTable table, boolean sessions, int width) implements Model
         long firstFinalRead = Long.MAX_VALUE;
         for (int txn = 0; txn < table.size(); txn++) {
             int before = table.predecessor(txn);
-            if (table.sibling(txn) >= 0 || table.isOutsideSession(txn) || table.completed(txn) <= table.invoked(txn)
+            if (table.sibling(txn) >= 0
+                    || table.isOutsideSession(txn)
+                    || table.completed(txn) <= table.invoked(txn)
                     || (before >= 0 && table.completed(before) >= table.invoked(txn))) {
                 return false;
             }
@@ -66,7 +69,9 @@ record LikelyOrder(TxnTable table, boolean sessions, int width) implements Model
             if (table.ok(txn) && table.writes(txn)) lastWrite = Math.max(lastWrite, table.completed(txn));
             for (int micro = table.firstMicro(txn); micro < table.endMicro(txn); micro++) {
                 if (table.kind(micro) == Micro.APPEND || table.kind(micro) == Micro.READ_LIST) return false;
-                repeats |= table.kind(micro) == Micro.WRITE && table.value(micro) != Txns.NIL && !table.failed(txn)
+                repeats |= table.kind(micro) == Micro.WRITE
+                        && table.value(micro) != Txns.NIL
+                        && !table.failed(txn)
                         && written.put(table.key(micro), table.value(micro), 0) != PairMap.NONE;
             }
         }
@@ -76,8 +81,8 @@ record LikelyOrder(TxnTable table, boolean sessions, int width) implements Model
     private static OrderCertificate certificate(TxnTable table, List<Long> order) {
         int[] never = new int[table.size()];
         Arrays.fill(never, OrderCertificate.NEVER);
-        var serial = new OrderCertificate(2 * order.size() + 2, never.clone(), never.clone(), never,
-                IntColumns.none(table.micros()));
+        var serial = new OrderCertificate(
+                2 * order.size() + 2, never.clone(), never.clone(), never, IntColumns.none(table.micros()));
         for (int place = 0; place < order.size(); place++) {
             int txn = order.get(place).intValue();
             serial.snapshots[txn] = 2 * place;

@@ -45,15 +45,21 @@ final class Neighbourhoods {
     /** @param accesses how often the key that leads to the transaction is used */
     private record Link(int txn, int accesses, int number) {}
 
-    private static final List<Pass> PASSES = List.of(new Pass(16, true, false), new Pass(16, false, false),
-            new Pass(48, true, false), new Pass(16, true, true), new Pass(48, false, false),
+    private static final List<Pass> PASSES = List.of(
+            new Pass(16, true, false),
+            new Pass(16, false, false),
+            new Pass(48, true, false),
+            new Pass(16, true, true),
+            new Pass(48, false, false),
             new Pass(150, true, false));
     /** An easy history is decided in fewer steps than these, and never pays for the groups. */
     private static final long EASY_STEPS = 20_000;
+
     private static final long EASY_STEPS_PER_MICRO = 50;
     private static final long TURN_STEPS_MIN = 2_000_000;
     /** The search of a longer history needs the memory that the indexes of the groups would take. */
     private static final int MICROS_MAX = 2_000_000;
+
     private static final long GROUP_STEPS_PER_MICRO_MAX = 2_000;
     /** Building a group's table counts no steps itself. */
     private static final long SETUP_STEPS_PER_MICRO = 100;
@@ -67,6 +73,7 @@ final class Neighbourhoods {
     private final List<IntArrayList> accesses = new ArrayList<>();
     /** By write: its first reader. By read: the next reader of its write. */
     private final int[] readers;
+
     private final BitSet covered = new BitSet();
     private int pass;
     private int seed;
@@ -91,7 +98,8 @@ final class Neighbourhoods {
     /** Lets the groups take turns with the search that this meter counts, as soon as that proves to be hard. */
     static void interleave(StepMeter whole, TxnTable table, IsolationRules rules, LossWindows windows, Budget budget) {
         if (table.size() <= PASSES.get(0).size() || table.micros() > MICROS_MAX) return;
-        whole.setAlarm(EASY_STEPS + EASY_STEPS_PER_MICRO * table.micros(),
+        whole.setAlarm(
+                EASY_STEPS + EASY_STEPS_PER_MICRO * table.micros(),
                 () -> new Neighbourhoods(table, rules, windows, budget).takeTurn(whole));
     }
 
@@ -110,7 +118,9 @@ final class Neighbourhoods {
     /** Returns the steps that it took. */
     private long search(Set<Integer> group, Budget turn) {
         List<Integer> micros = group.stream()
-                .flatMap(txn -> IntStream.range(table.firstMicro(txn), table.endMicro(txn)).boxed()).toList();
+                .flatMap(txn -> IntStream.range(table.firstMicro(txn), table.endMicro(txn))
+                        .boxed())
+                .toList();
         var meter = new StepMeter(turn.share(1));
         meter.limit(GROUP_STEPS_PER_MICRO_MAX * micros.size());
         Part part = shrinker.refuted(micros, rules, true, meter);
@@ -141,9 +151,14 @@ final class Neighbourhoods {
         Set<Integer> group = new LinkedHashSet<>();
         int end = Math.min(table.size(), first + size);
         IntStream.range(first, end).forEach(group::add);
-        IntStream.range(table.firstMicro(first), table.endMicro(end - 1)).map(this::observed)
-                .filter(write -> write >= 0).map(table::owner).filter(txn -> txn < first || txn >= end).distinct()
-                .limit(size).forEach(group::add);
+        IntStream.range(table.firstMicro(first), table.endMicro(end - 1))
+                .map(this::observed)
+                .filter(write -> write >= 0)
+                .map(table::owner)
+                .filter(txn -> txn < first || txn >= end)
+                .distinct()
+                .limit(size)
+                .forEach(group::add);
         return group;
     }
 
@@ -161,7 +176,8 @@ final class Neighbourhoods {
             }
             for (int micro = table.firstMicro(txn); micro < table.endMicro(txn); micro++) {
                 for (int other : neighbours(micro, size)) {
-                    links.add(new Link(table.owner(other), accesses.get(table.key(micro)).size(), ++count));
+                    links.add(new Link(
+                            table.owner(other), accesses.get(table.key(micro)).size(), ++count));
                 }
             }
         }
@@ -173,7 +189,9 @@ final class Neighbourhoods {
         IntArrayList ofKey = accesses.get(table.key(micro));
         if (ofKey.size() <= size) return ofKey.toArray();
         return table.kind(micro).writes()
-                ? IntStream.iterate(readers[micro], read -> read >= 0, read -> readers[read]).limit(size).toArray()
+                ? IntStream.iterate(readers[micro], read -> read >= 0, read -> readers[read])
+                        .limit(size)
+                        .toArray()
                 : IntStream.of(observed(micro)).filter(write -> write >= 0).toArray();
     }
 

@@ -11,6 +11,7 @@ final class OrderCertificate {
     final int endTime;
     /** By transaction. */
     final int[] commits;
+
     final int[] snapshots;
     final int[] losses;
     /** By micro-operation; -1 unless it reads the state of a key. */

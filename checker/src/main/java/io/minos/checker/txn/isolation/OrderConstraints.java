@@ -77,7 +77,9 @@ final class OrderConstraints {
     }
 
     void reserve(int more) {
-        for (IntArrayList column : List.of(firsts, befores, afters, rules, micros, writes)) column.ensureCapacity(column.size() + more);
+        for (IntArrayList column : List.of(firsts, befores, afters, rules, micros, writes)) {
+            column.ensureCapacity(column.size() + more);
+        }
     }
 
     int size() {

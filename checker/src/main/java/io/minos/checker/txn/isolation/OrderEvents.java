@@ -26,7 +26,16 @@ import java.util.stream.LongStream;
  * levels are decided in polynomial time (Biswas and Enea, OOPSLA 2019).
  */
 final class OrderEvents {
-    enum Kind { COMMIT, SNAPSHOT, READ, LOSS, JOIN, INSTANT, FINAL, END }
+    enum Kind {
+        COMMIT,
+        SNAPSHOT,
+        READ,
+        LOSS,
+        JOIN,
+        INSTANT,
+        FINAL,
+        END
+    }
 
     private static final Kind[] KINDS = Kind.values();
     private static final long LATE = Long.MAX_VALUE - 4;
@@ -47,11 +56,13 @@ final class OrderEvents {
     private final int[] points;
     /** By predecessor in a session: the event that follows it and its siblings. */
     private final int[] joins;
+
     private final Map<Integer, Integer> finalStates = new HashMap<>();
     private final BitSet lossyKeys = new BitSet();
     private final BitSet guarded = new BitSet();
     /** The times of the events that stand for instants. The time 2i is that of index i, so instants are odd. */
     private final long[] instants;
+
     private final int firstInstant;
 
     OrderEvents(TxnTable table, IsolationRules rules, LossWindows windows, StepMeter meter) {
@@ -85,7 +96,8 @@ final class OrderEvents {
             for (int micro = table.firstMicro(txn); micro < table.endMicro(txn); micro++) {
                 if (sources.isExternal(micro)) addRead(txn, micro);
                 if (!sources.isReplacing(micro)) continue;
-                constraints.require(Rule.OBSERVED, micro, sources.source(micro), sources.owner(sources.source(micro)), txn);
+                constraints.require(
+                        Rule.OBSERVED, micro, sources.source(micro), sources.owner(sources.source(micro)), txn);
             }
         });
         if (sources.sequences() > 1) orderLists();
@@ -108,7 +120,9 @@ final class OrderEvents {
         if (table.sibling(predecessor) < 0) return predecessor;
         if (joins[predecessor] < 0) {
             joins[predecessor] = add(Kind.JOIN, -1);
-            for (int txn = predecessor; txn >= 0; txn = table.sibling(txn)) precedes(Rule.SESSION, txn, joins[predecessor]);
+            for (int txn = predecessor; txn >= 0; txn = table.sibling(txn)) {
+                precedes(Rule.SESSION, txn, joins[predecessor]);
+            }
         }
         return joins[predecessor];
     }
@@ -116,7 +130,8 @@ final class OrderEvents {
     private long[] instantsThatMatter() {
         LongStream times = windows.stream().mapToLong(window -> 2 * window.from() - 1);
         if (rules.order() == Order.REAL_TIME) {
-            times = LongStream.concat(LongStream.concat(times, windows.stream().mapToLong(window -> 2 * window.to() + 1)),
+            times = LongStream.concat(
+                    LongStream.concat(times, windows.stream().mapToLong(window -> 2 * window.to() + 1)),
                     txns().filter(table::ok).mapToLong(txn -> 2 * table.completed(txn) + 1));
         }
         return times.sorted().distinct().toArray();
@@ -138,7 +153,9 @@ final class OrderEvents {
     }
 
     List<Window> windowsThatMayUndo(int txn) {
-        return windows.stream().filter(window -> window.mayUndo(table.ok(txn), table.invoked(txn), table.completed(txn))).toList();
+        return windows.stream()
+                .filter(window -> window.mayUndo(table.ok(txn), table.invoked(txn), table.completed(txn)))
+                .toList();
     }
 
     private void addLoss(int txn) {
@@ -169,19 +186,26 @@ final class OrderEvents {
         int observed = sources.lastObserved(read);
         boolean dirty = sources.isDirty(read);
         boolean lossy = lossyKeys.get(table.key(read));
-        guarded.set(read, !dirty && (sources.ownWrite(read) >= 0 || (rules.hasStableCursors() && sources.isOverwritten(read))));
+        guarded.set(
+                read,
+                !dirty && (sources.ownWrite(read) >= 0 || (rules.hasStableCursors() && sources.isOverwritten(read))));
         if (table.isFinalState(txn) && !rules.hasSnapshots() && rules.order() != Order.NONE) {
             points[read] = finalStates.computeIfAbsent(txn, this::addFinalState);
         } else if (rules.hasSnapshots() || table.isFinalState(txn) || (guarded.get(read) && !lossy)) {
             points[read] = starts[txn];
-        } else if (dirty || lossy || observed == ReadSources.AMBIGUOUS || table.isFinalRead(txn) || !sources.hasCommitted(txn)) {
+        } else if (dirty
+                || lossy
+                || observed == ReadSources.AMBIGUOUS
+                || table.isFinalRead(txn)
+                || !sources.hasCommitted(txn)) {
             points[read] = add(Kind.READ, read);
             precedes(Rule.STRUCTURE, points[read], dirty ? end : txn);
             if (dirty) precedesCompletion(points[read], txn);
         }
         if (table.isFinalRead(txn)) precedes(Rule.FINAL, beforeFinalReads, points[read]);
         if (observed >= 0 && sources.hasCommitted(txn)) {
-            constraints.require(Rule.OBSERVED, read, observed, sources.owner(observed), points[read] < 0 ? txn : points[read]);
+            constraints.require(
+                    Rule.OBSERVED, read, observed, sources.owner(observed), points[read] < 0 ? txn : points[read]);
         }
     }
 
@@ -200,7 +224,11 @@ final class OrderEvents {
         for (int sequence = 1; sequence < sources.sequences(); sequence++) {
             int earlier = sources.lastInstall(sources.parent(sequence));
             if (earlier < 0) continue;
-            constraints.require(Rule.LIST_ORDER, sources.readOf(sequence), earlier, sources.owner(earlier),
+            constraints.require(
+                    Rule.LIST_ORDER,
+                    sources.readOf(sequence),
+                    earlier,
+                    sources.owner(earlier),
                     sources.owner(sources.lastInstall(sequence)));
         }
         int[] longest = IntColumns.none(table.keyCount());
@@ -213,16 +241,21 @@ final class OrderEvents {
         var prefixes = new BitSet();
         Arrays.stream(longest).filter(read -> read >= 0).forEach(read -> orderMissingAppends(read, prefixes));
         var diverged = new BitSet();
-        listReads().filter(read -> !prefixes.get(sources.source(read)) && !diverged.get(table.key(read))).forEach(read -> {
-            diverged.set(table.key(read));
-            orderMissingAppends(read, prefixes);
-        });
+        listReads()
+                .filter(read -> !prefixes.get(sources.source(read)) && !diverged.get(table.key(read)))
+                .forEach(read -> {
+                    diverged.set(table.key(read));
+                    orderMissingAppends(read, prefixes);
+                });
     }
 
     private IntStream listReads() {
-        return IntStream.range(0, table.micros()).filter(read -> sources.isExternal(read)
-                && table.kind(read) == Micro.READ_LIST && sources.source(read) != ReadSources.EMPTY
-                && !sources.isDirty(read) && !lossyKeys.get(table.key(read)));
+        return IntStream.range(0, table.micros())
+                .filter(read -> sources.isExternal(read)
+                        && table.kind(read) == Micro.READ_LIST
+                        && sources.source(read) != ReadSources.EMPTY
+                        && !sources.isDirty(read)
+                        && !lossyKeys.get(table.key(read)));
     }
 
     private void orderMissingAppends(int read, BitSet prefixes) {
@@ -232,7 +265,9 @@ final class OrderEvents {
             shown.add(sources.lastInstall(sequence));
         }
         int last = sources.owner(sources.lastObserved(read));
-        for (int install = sources.firstInstall(table.key(read)); install >= 0; install = sources.nextInstall(install)) {
+        for (int install = sources.firstInstall(table.key(read));
+                install >= 0;
+                install = sources.nextInstall(install)) {
             if (shown.contains(install) || !sources.mayCommit(sources.owner(install))) continue;
             constraints.require(Rule.LIST_LACKS, read, install, last, sources.owner(install));
         }

@@ -27,12 +27,14 @@ final class OrderReplay {
     private final int[] ranks;
     /** By key its last install so far, and by install the one before and after it, whether or not they are lost. */
     private final int[] lastInstalls;
+
     private final int[] earlierInstalls;
     private final int[] laterInstalls;
     private final int[] firstInstalls;
     private final int[] installCounts;
     /** By read with an event: the last install before that event, and the last that was not lost by then. */
     private final int[] installsAtPoint;
+
     private final int[] observedInstalls;
 
     OrderReplay(OrderEvents events, int[] order, StepMeter meter) {
@@ -67,7 +69,9 @@ final class OrderReplay {
                 default -> startOrCommit(txn, event);
             }
         }
-        if (events.constraints.size() == known && events.rules.hasVisibility()) new VisibilityGraph(events, this, meter).check();
+        if (events.constraints.size() == known && events.rules.hasVisibility()) {
+            new VisibilityGraph(events, this, meter).check();
+        }
         return events.constraints.size() == known;
     }
 
@@ -78,8 +82,11 @@ final class OrderReplay {
         if (event != txn) return;
         boolean firstCommitterWins = events.rules.reads() == Reads.SNAPSHOT && events.rules.writersConflict();
         for (int micro = table.firstMicro(txn); micro < table.endMicro(txn); micro++) {
-            if (firstCommitterWins && sources.isInstall(micro)) forbidWritesSince(events.start(txn), micro, true);
-            else if (!firstCommitterWins && events.isGuarded(micro)) forbidWritesSince(events.point(micro), micro, false);
+            if (firstCommitterWins && sources.isInstall(micro)) {
+                forbidWritesSince(events.start(txn), micro, true);
+            } else if (!firstCommitterWins && events.isGuarded(micro)) {
+                forbidWritesSince(events.point(micro), micro, false);
+            }
         }
         for (int micro = table.firstMicro(txn); micro < table.endMicro(txn); micro++) {
             if (!sources.isInstall(micro)) continue;
@@ -96,7 +103,8 @@ final class OrderReplay {
         int other = lastInstalls[table.key(micro)];
         for (int i = 0; i < MISSED_WRITES_MAX && other >= 0 && precedes(point, sources.owner(other)); i++) {
             int writer = sources.owner(other);
-            events.requireIfCommitted(Rule.CONFLICT, micro, other).or(writer, point)
+            events.requireIfCommitted(Rule.CONFLICT, micro, other)
+                    .or(writer, point)
                     .or(sources.owner(micro), isMutual ? events.start(writer) : writer);
             other = earlierInstalls[other];
         }
@@ -132,7 +140,8 @@ final class OrderReplay {
 
     /** Begins a constraint with the ways in which the install, or -1, is not part of the state that the read sees. */
     private OrderConstraints missed(int read, int install) {
-        OrderConstraints constraint = events.requireIfCommitted(install < 0 ? Rule.OBSERVED : Rule.MISSED, read, install);
+        OrderConstraints constraint =
+                events.requireIfCommitted(install < 0 ? Rule.OBSERVED : Rule.MISSED, read, install);
         if (install < 0) return constraint;
         int writer = sources.owner(install);
         if (!table.isFinalRead(sources.owner(read)) || !table.ok(writer)) constraint.or(events.point(read), writer);
@@ -172,16 +181,30 @@ final class OrderReplay {
     private void lose(int txn) {
         int loss = events.loss(txn);
         if (events.beforeFinalReads >= 0 && precedes(events.beforeFinalReads, loss)) {
-            events.constraints.require(Rule.FINAL, -1, -1).or(loss, events.beforeFinalReads).or(events.end, loss);
+            events.constraints
+                    .require(Rule.FINAL, -1, -1)
+                    .or(loss, events.beforeFinalReads)
+                    .or(events.end, loss);
         }
         if (events.rules.order() != Order.REAL_TIME) return;
         List<Window> windows = events.windowsThatMayUndo(txn);
         Comparator<Integer> byRank = Comparator.comparingInt(event -> ranks[event]);
-        int lastEnd = windows.stream().filter(window -> precedes(events.startOf(window), loss)).map(events::endOf)
-                .max(byRank).orElseThrow();
+        int lastEnd = windows.stream()
+                .filter(window -> precedes(events.startOf(window), loss))
+                .map(events::endOf)
+                .max(byRank)
+                .orElseThrow();
         if (precedes(loss, lastEnd)) return;
-        int nextStart = windows.stream().map(events::startOf).filter(start -> precedes(loss, start)).min(byRank).orElse(-1);
-        events.constraints.require(Rule.WINDOW, -1, -1).or(loss, lastEnd).or(nextStart, loss).or(events.end, loss);
+        int nextStart = windows.stream()
+                .map(events::startOf)
+                .filter(start -> precedes(loss, start))
+                .min(byRank)
+                .orElse(-1);
+        events.constraints
+                .require(Rule.WINDOW, -1, -1)
+                .or(loss, lastEnd)
+                .or(nextStart, loss)
+                .or(events.end, loss);
     }
 
     boolean precedes(int event, int other) {
@@ -199,7 +222,9 @@ final class OrderReplay {
 
     /** Returns the transactions that commit, in their order. */
     int[] commits() {
-        return Arrays.stream(order).filter(event -> event < table.size() && commits(event)).toArray();
+        return Arrays.stream(order)
+                .filter(event -> event < table.size() && commits(event))
+                .toArray();
     }
 
     /** Returns the install that a register's read observes in this order, or -1. */
@@ -221,12 +246,16 @@ final class OrderReplay {
         int[] points = IntColumns.none(table.micros());
         Arrays.setAll(commits, txn -> commits(txn) ? 2 * ranks[txn] + 1 : OrderCertificate.NEVER);
         Arrays.setAll(snapshots, txn -> commits(txn) ? 2 * ranks[events.start(txn)] : OrderCertificate.NEVER);
-        Arrays.setAll(losses, txn -> events.loss(txn) >= 0 && precedes(events.loss(txn), events.end)
-                ? 2 * ranks[events.loss(txn)] + 1 : OrderCertificate.NEVER);
+        Arrays.setAll(
+                losses,
+                txn -> events.loss(txn) >= 0 && precedes(events.loss(txn), events.end)
+                        ? 2 * ranks[events.loss(txn)] + 1
+                        : OrderCertificate.NEVER);
         for (int read = 0; read < points.length; read++) {
             if (!sources.isExternal(read) || !commits(sources.owner(read))) continue;
             int observed = sources.lastObserved(read);
-            points[read] = events.point(read) >= 0 ? 2 * ranks[events.point(read)]
+            points[read] = events.point(read) >= 0
+                    ? 2 * ranks[events.point(read)]
                     : observed < 0 ? 0 : commits[sources.owner(observed)] + 1;
         }
         return new OrderCertificate(2 * order.length + 2, commits, snapshots, losses, points);

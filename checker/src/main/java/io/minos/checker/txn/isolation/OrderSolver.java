@@ -27,18 +27,22 @@ final class OrderSolver {
 
     /** The literal 2v puts the lower node of variable v first, and 2v + 1 the higher. */
     private final PairMap variables = new PairMap(0);
+
     private final IntArrayList firstNodes = new IntArrayList();
     /** By variable: the literal that is true or -1, its decision level, and the clause that implied it. */
     private final IntArrayList assigned = new IntArrayList();
+
     private final IntArrayList levels = new IntArrayList();
     private final IntArrayList reasons = new IntArrayList();
     private final List<IntArrayList> watchers = new ArrayList<>();
     private final List<int[]> clauses = new ArrayList<>();
     /** By clause: the clauses that it follows from, and the complements of such constraints. */
     private final List<int[]> premises = new ArrayList<>();
+
     private final @Nullable IntArrayList[] clausesOfNode;
     /** The given clauses that the order may violate. */
     private final IntArrayList suspects = new IntArrayList();
+
     private final BitSet isSuspect = new BitSet();
     private final BitSet seen = new BitSet();
     private final IntArrayList trail = new IntArrayList();
@@ -109,7 +113,8 @@ final class OrderSolver {
                 graph.add(constraints.before(edge, 0), constraints.after(edge, 0), ~edge);
                 continue;
             }
-            IntArrayList path = graph.insert(constraints.before(edge, 0), constraints.after(edge, 0), ~edge, this::suspect);
+            IntArrayList path =
+                    graph.insert(constraints.before(edge, 0), constraints.after(edge, 0), ~edge, this::suspect);
             if (path != null) {
                 path.add(~edge);
                 contradiction = clauseAgainst(path);
@@ -135,7 +140,9 @@ final class OrderSolver {
         for (int literal : literals) {
             for (int node : new int[] {before(literal), after(literal)}) {
                 if (clausesOfNode[node] == null) clausesOfNode[node] = new IntArrayList();
-                if (clausesOfNode[node].isEmpty() || IntColumns.last(clausesOfNode[node]) != clause) clausesOfNode[node].add(clause);
+                if (clausesOfNode[node].isEmpty() || IntColumns.last(clausesOfNode[node]) != clause) {
+                    clausesOfNode[node].add(clause);
+                }
             }
         }
         isSuspect.set(clause);
@@ -187,7 +194,11 @@ final class OrderSolver {
     /** The tag of an edge is its literal, or the complement of its constraint. */
     private int clauseAgainst(IntArrayList cycle) {
         int[] tags = cycle.toArray();
-        return store(Arrays.stream(tags).filter(tag -> tag >= 0).map(literal -> literal ^ 1).toArray(),
+        return store(
+                Arrays.stream(tags)
+                        .filter(tag -> tag >= 0)
+                        .map(literal -> literal ^ 1)
+                        .toArray(),
                 Arrays.stream(tags).filter(tag -> tag < 0).toArray());
     }
 

@@ -30,7 +30,11 @@ final class OrderVerifier {
      */
     record KeyStates(IntArrayList writes, IntArrayList values, IntArrayList latest, IntArrayList befores) {
         KeyStates(int expected) {
-            this(new IntArrayList(expected), new IntArrayList(expected), new IntArrayList(expected), new IntArrayList(expected));
+            this(
+                    new IntArrayList(expected),
+                    new IntArrayList(expected),
+                    new IntArrayList(expected),
+                    new IntArrayList(expected));
         }
     }
 
@@ -45,6 +49,7 @@ final class OrderVerifier {
     private final int[] owners;
     /** By micro-operation: its transaction's last write of the key before it, and the last of all. */
     private final SparseInts earlierWrites;
+
     private final int[] lastWrites;
     private final PairMap acknowledgedAppends = new PairMap(0);
 
@@ -72,13 +77,15 @@ final class OrderVerifier {
             }
         }
         if (rules.reads() != Reads.DIRTY) return;
-        txns().filter(table::ok).flatMap(this::micros)
+        txns().filter(table::ok)
+                .flatMap(this::micros)
                 .filter(micro -> table.kind(micro) == Micro.APPEND)
                 .forEach(append -> acknowledgedAppends.put(table.key(append), table.value(append), append));
     }
 
     /** @throws IllegalStateException if the order does not explain the history, which is a bug of the search */
-    static void verify(TxnTable table, IsolationRules rules, LossWindows windows, OrderCertificate order, StepMeter meter) {
+    static void verify(
+            TxnTable table, IsolationRules rules, LossWindows windows, OrderCertificate order, StepMeter meter) {
         var verifier = new OrderVerifier(table, rules, order, meter);
         verifier.checkOrders();
         verifier.checkLosses(windows);
@@ -105,32 +112,61 @@ final class OrderVerifier {
     }
 
     private void checkOrders() {
-        int[] timed = rules.order() == Order.REAL_TIME ? txns().filter(table::ok).toArray() : new int[0];
-        long[] completions = IntStream.of(timed).mapToLong(table::completed).sorted().distinct().toArray();
+        int[] timed =
+                rules.order() == Order.REAL_TIME ? txns().filter(table::ok).toArray() : new int[0];
+        long[] completions = IntStream.of(timed)
+                .mapToLong(table::completed)
+                .sorted()
+                .distinct()
+                .toArray();
         int[] latestCommits = IntColumns.none(completions.length + 1);
         IntStream.of(timed).forEach(txn -> {
             int at = Arrays.binarySearch(completions, table.completed(txn)) + 1;
             latestCommits[at] = Math.max(latestCommits[at], order.commits[txn]);
         });
-        for (int i = 1; i < latestCommits.length; i++) latestCommits[i] = Math.max(latestCommits[i], latestCommits[i - 1]);
+        for (int i = 1; i < latestCommits.length; i++) {
+            latestCommits[i] = Math.max(latestCommits[i], latestCommits[i - 1]);
+        }
         int[] sessions = new int[table.size()];
-        int lastChange = txns().map(txn -> Math.max(order.losses[txn] == NEVER ? -1 : order.losses[txn],
-                table.ok(txn) && table.writes(txn) ? order.commits[txn] : -1)).max().orElse(-1);
+        int lastChange = txns().map(txn -> Math.max(
+                        order.losses[txn] == NEVER ? -1 : order.losses[txn],
+                        table.ok(txn) && table.writes(txn) ? order.commits[txn] : -1))
+                .max()
+                .orElse(-1);
         for (int txn = 0; txn < table.size(); txn++) {
             boolean commits = order.commits[txn] != NEVER;
             check(commits ? !table.failed(txn) : !table.ok(txn), table, txn, "has another outcome");
             if (!commits) continue;
             int found = Arrays.binarySearch(completions, table.invoked(txn));
-            check(rules.order() != Order.REAL_TIME || latestCommits[found < 0 ? ~found : found] < start(txn), table, txn,
+            check(
+                    rules.order() != Order.REAL_TIME || latestCommits[found < 0 ? ~found : found] < start(txn),
+                    table,
+                    txn,
                     "violates real time");
-            check(rules.order() == Order.NONE || table.predecessor(txn) < 0 || sessions[table.predecessor(txn)] < start(txn),
-                    table, txn, "violates its session");
+            check(
+                    rules.order() == Order.NONE
+                            || table.predecessor(txn) < 0
+                            || sessions[table.predecessor(txn)] < start(txn),
+                    table,
+                    txn,
+                    "violates its session");
             sessions[txn] = Math.max(order.commits[txn], table.sibling(txn) < 0 ? -1 : sessions[table.sibling(txn)]);
             check(rules.reads() != Reads.SERIAL || start(txn) + 1 == order.commits[txn], table, txn, "is not serial");
-            check(!table.isFinalRead(txn) || micros(txn).allMatch(read -> order.points[read] > lastChange), table, txn,
+            check(
+                    !table.isFinalRead(txn) || micros(txn).allMatch(read -> order.points[read] > lastChange),
+                    table,
+                    txn,
                     "is not final");
-            check(!table.isFinalState(txn) || micros(txn).map(read -> order.points[read]).distinct().count() <= 1,
-                    table, txn, "is not one state");
+            check(
+                    !table.isFinalState(txn)
+                            || micros(txn)
+                                            .map(read -> order.points[read])
+                                            .distinct()
+                                            .count()
+                                    <= 1,
+                    table,
+                    txn,
+                    "is not one state");
         }
     }
 
@@ -138,12 +174,18 @@ final class OrderVerifier {
         boolean[] allowed = new boolean[table.size()];
         for (LossWindows.Window window : windows.all()) {
             int after = txns().filter(txn -> table.completed(txn) < window.from())
-                    .flatMap(txn -> IntStream.concat(IntStream.of(order.commits[txn]), micros(txn).map(read -> order.points[read])))
-                    .max().orElse(-1);
+                    .flatMap(txn -> IntStream.concat(
+                            IntStream.of(order.commits[txn]), micros(txn).map(read -> order.points[read])))
+                    .max()
+                    .orElse(-1);
             int before = txns().filter(txn -> rules.order() == Order.REAL_TIME && table.invoked(txn) > window.to())
-                    .map(this::start).min().orElse(NEVER);
-            txns().forEach(txn -> allowed[txn] |= window.mayUndo(table.ok(txn), table.invoked(txn), table.completed(txn))
-                    && Math.max(after, order.commits[txn]) < order.losses[txn] && order.losses[txn] < before);
+                    .map(this::start)
+                    .min()
+                    .orElse(NEVER);
+            txns().forEach(txn ->
+                    allowed[txn] |= window.mayUndo(table.ok(txn), table.invoked(txn), table.completed(txn))
+                            && Math.max(after, order.commits[txn]) < order.losses[txn]
+                            && order.losses[txn] < before);
         }
         txns().forEach(txn -> check(order.losses[txn] == NEVER || allowed[txn], table, txn, "is lost without a fault"));
     }
@@ -168,7 +210,9 @@ final class OrderVerifier {
         var commits = new IntArrayList();
         for (int time = 0; time < order.endTime; time++) {
             meter.steps(4);
-            for (int read = firstReads[time]; read >= 0; read = nextReads[read]) observed[read] = states[table.key(read)];
+            for (int read = firstReads[time]; read >= 0; read = nextReads[read]) {
+                observed[read] = states[table.key(read)];
+            }
             int txn = changes[time];
             if (txn >= 0 && time == order.losses[txn]) {
                 micros(txn).filter(micro -> table.kind(micro).writes()).forEach(write -> undo(txn, table.key(write)));
@@ -192,7 +236,10 @@ final class OrderVerifier {
         for (int micro = table.firstMicro(txn); micro < table.endMicro(txn); micro++) {
             int key = table.key(micro);
             if (table.kind(micro).writes()) {
-                check(!rules.hasSnapshots() || !rules.writersConflict() || lastCommits[key] < start(txn), table, txn,
+                check(
+                        !rules.hasSnapshots() || !rules.writersConflict() || lastCommits[key] < start(txn),
+                        table,
+                        txn,
                         "overlaps another writer");
             } else if (order.points[micro] >= 0 && !isDirty(txn)) {
                 boolean guarded = earlierWrites.get(micro) >= 0 || (rules.hasStableCursors() && lastWrites[micro] >= 0);
@@ -223,7 +270,9 @@ final class OrderVerifier {
 
     private int withAppends(int state, int last) {
         int version = state < 0 ? TxnSink.EMPTY : all.values().get(state);
-        for (int element : appendsUpTo(last)) version = version < 0 ? -1 : table.child(table.key(last), version, element);
+        for (int element : appendsUpTo(last)) {
+            version = version < 0 ? -1 : table.child(table.key(last), version, element);
+        }
         return version;
     }
 
@@ -237,7 +286,9 @@ final class OrderVerifier {
     private void undo(int txn, int key) {
         var later = new IntArrayList();
         int state = states[key];
-        for (; state >= 0 && order.commits[writer(state)] >= order.commits[txn]; state = all.befores().get(state)) {
+        for (;
+                state >= 0 && order.commits[writer(state)] >= order.commits[txn];
+                state = all.befores().get(state)) {
             if (writer(state) != txn) later.add(all.writes().get(state));
         }
         meter.steps(later.size());
@@ -250,19 +301,36 @@ final class OrderVerifier {
         int state = observed[read];
         boolean ofList = table.kind(read) == Micro.READ_LIST;
         if (isDirty(txn)) {
-            check(!ofList || isDirtyPrefix(table.elements(table.value(read)), key, state), table, txn, "reads another list");
+            check(
+                    !ofList || isDirtyPrefix(table.elements(table.value(read)), key, state),
+                    table,
+                    txn,
+                    "reads another list");
             return;
         }
         int own = earlierWrites.get(read);
-        int value = ofList ? withAppends(state, own) : own >= 0 ? table.value(own)
-                : state < 0 ? Txns.NIL : all.values().get(state);
-        check((value == table.value(read)) != (table.kind(read) == Micro.READ_OTHER_THAN), table, txn, "reads another value");
+        int value = ofList
+                ? withAppends(state, own)
+                : own >= 0
+                        ? table.value(own)
+                        : state < 0 ? Txns.NIL : all.values().get(state);
+        check(
+                (value == table.value(read)) != (table.kind(read) == Micro.READ_OTHER_THAN),
+                table,
+                txn,
+                "reads another value");
         if (own >= 0 && !ofList) return;
         int point = order.points[read];
-        check(point >= 0 && point < order.commits[txn] && (!rules.hasSnapshots() || point == start(txn)), table, txn,
+        check(
+                point >= 0 && point < order.commits[txn] && (!rules.hasSnapshots() || point == start(txn)),
+                table,
+                txn,
                 "reads at the wrong time");
-        check(state < 0 || !table.isTimed() || table.invoked(all.latest().get(state)) <= table.completed(txn), table,
-                txn, "reads the future");
+        check(
+                state < 0 || !table.isTimed() || table.invoked(all.latest().get(state)) <= table.completed(txn),
+                table,
+                txn,
+                "reads the future");
     }
 
     /** Returns whether the acknowledged elements of the list begin the acknowledged elements of the state. */
@@ -273,7 +341,9 @@ final class OrderVerifier {
             appendsUpTo(all.writes().get(at)).descendingIterator().forEachRemaining(acknowledged::push);
         }
         List<Integer> expected = List.copyOf(acknowledged);
-        List<Integer> shown = elements.stream().filter(element -> acknowledgedAppends.get(key, element) >= 0).toList();
+        List<Integer> shown = elements.stream()
+                .filter(element -> acknowledgedAppends.get(key, element) >= 0)
+                .toList();
         return shown.size() <= expected.size() && shown.equals(expected.subList(0, shown.size()));
     }
 }

@@ -23,6 +23,7 @@ final class OrderedGraph {
     private final Direction backward;
     /** The order is a linked list between two sentinels, and the labels grow along it. */
     private final int[] next;
+
     private final int[] previous;
     private final long[] labels;
     private int search;
@@ -126,7 +127,8 @@ final class OrderedGraph {
     }
 
     /** Orders all nodes, as much like before as the edges allow. Returns the tags of a cycle, or null without one. */
-    @Nullable IntArrayList sort() {
+    @Nullable
+    IntArrayList sort() {
         int[] waiting = new int[nodes];
         for (int edge = 0; edge < edges(); edge++) waiting[forward.targets.get(edge)]++;
         var ready = new PriorityQueue<Integer>(
@@ -187,7 +189,8 @@ final class OrderedGraph {
      * @param onMove learns of each node that moves
      * @return the tags of the cycle's other edges, or null if the edge was added
      */
-    @Nullable IntArrayList insert(int from, int to, int tag, IntConsumer onMove) {
+    @Nullable
+    IntArrayList insert(int from, int to, int tag, IntConsumer onMove) {
         if (!precedes(from, to)) {
             search++;
             forward.start(to);
@@ -218,8 +221,11 @@ final class OrderedGraph {
 
     /** Moves the nodes directly after {@code after} or, if that is -1, directly before {@code before}. */
     private void move(IntArrayList nodesToMove, int after, int before, IntConsumer onMove) {
-        int[] moved = Arrays.stream(nodesToMove.toArray()).boxed().sorted(Comparator.comparingLong(node -> labels[node]))
-                .mapToInt(Integer::intValue).toArray();
+        int[] moved = Arrays.stream(nodesToMove.toArray())
+                .boxed()
+                .sorted(Comparator.comparingLong(node -> labels[node]))
+                .mapToInt(Integer::intValue)
+                .toArray();
         for (int node : moved) link(previous[node], next[node]);
         int left = after >= 0 ? after : previous[before];
         int right = next[left];

@@ -14,6 +14,7 @@ import java.util.BitSet;
 final class ReadSources {
     /** The source of a register's read that no write can explain but the initial state does. */
     static final int INITIAL = -1;
+
     static final int AMBIGUOUS = -2;
     static final int EMPTY = 0;
 
@@ -21,7 +22,15 @@ final class ReadSources {
     static final class ImpossibleRead extends RuntimeException {
         private static final long serialVersionUID = 1;
 
-        enum Flaw { GARBAGE, ABORTED, INTERMEDIATE, FUTURE, INTERNAL, DUPLICATE, TORN }
+        enum Flaw {
+            GARBAGE,
+            ABORTED,
+            INTERMEDIATE,
+            FUTURE,
+            INTERNAL,
+            DUPLICATE,
+            TORN
+        }
 
         final Flaw flaw;
         final int read;
@@ -54,6 +63,7 @@ final class ReadSources {
     private final SparseInts sameValues;
     /** By micro-operation: its transaction's first write of the key after it, and the last before it. */
     private final SparseInts nextWrites;
+
     private final SparseInts ownWrites;
     private final WritesByValue writesByValue;
     private final int[] firstInstalls;
@@ -72,6 +82,7 @@ final class ReadSources {
     private final PairMap sequences = new PairMap(0);
     /** By twice the version, plus 1 for a dirty read: its sequence, and its write that was invoked last. */
     private final int[] resolved;
+
     private final int[] latestWrites;
 
     /** @throws ImpossibleRead for the first read that is wrong by itself */
@@ -126,7 +137,9 @@ final class ReadSources {
             }
         }
         lists.and(registers);
-        if (!lists.isEmpty()) throw new Undecidable(table.names().key(lists.nextSetBit(0)) + " is both a list and a register");
+        if (!lists.isEmpty()) {
+            throw new Undecidable(table.names().key(lists.nextSetBit(0)) + " is both a list and a register");
+        }
     }
 
     private void resolve(int read) {
@@ -139,7 +152,9 @@ final class ReadSources {
         } else if (ownWrites.get(read) >= 0) {
             if (table.ok(reader) && !matches(read, table.value(ownWrites.get(read)))) {
                 int other = writesByValue.get(table.key(read), table.value(read));
-                throw other >= 0 && table.failed(owners[other]) && sameValues.get(other) < 0 ? unexplained(read) : internal(read);
+                throw other >= 0 && table.failed(owners[other]) && sameValues.get(other) < 0
+                        ? unexplained(read)
+                        : internal(read);
             }
         } else {
             external.set(read);
@@ -147,7 +162,8 @@ final class ReadSources {
             for (int i = 0; i < candidates.size(); i++) possible.set(owners[candidates.get(i)]);
             boolean initial = matches(read, Txns.NIL);
             if (candidates.isEmpty() && !initial && table.ok(reader)) throw unexplained(read);
-            sources[read] = candidates.size() + (initial ? 1 : 0) != 1 ? AMBIGUOUS : initial ? INITIAL : candidates.get(0);
+            sources[read] =
+                    candidates.size() + (initial ? 1 : 0) != 1 ? AMBIGUOUS : initial ? INITIAL : candidates.get(0);
         }
     }
 
@@ -159,14 +175,22 @@ final class ReadSources {
         int write = table.kind(read) == Micro.READ ? writesByValue.get(table.key(read), table.value(read)) : -1;
         if (write < 0) return new ImpossibleRead(ImpossibleRead.Flaw.GARBAGE, read, table.value(read));
         while (isFuture(write, read) && sameValues.get(write) >= 0) write = sameValues.get(write);
-        return new ImpossibleRead(isFuture(write, read) ? ImpossibleRead.Flaw.FUTURE
-                : table.failed(owners[write]) ? ImpossibleRead.Flaw.ABORTED : ImpossibleRead.Flaw.INTERMEDIATE, read, write);
+        return new ImpossibleRead(
+                isFuture(write, read)
+                        ? ImpossibleRead.Flaw.FUTURE
+                        : table.failed(owners[write]) ? ImpossibleRead.Flaw.ABORTED : ImpossibleRead.Flaw.INTERMEDIATE,
+                read,
+                write);
     }
 
     private void resolveDirtyRegister(int read) {
         judgeDirtyRegister(read);
         int write = table.value(read) == Txns.NIL ? -1 : writesByValue.get(table.key(read), table.value(read));
-        if (write >= 0 && sameValues.get(write) < 0 && table.ok(owners[write]) && ownWrites.get(read) < 0 && isOverwritten(read)) {
+        if (write >= 0
+                && sameValues.get(write) < 0
+                && table.ok(owners[write])
+                && ownWrites.get(read) < 0
+                && isOverwritten(read)) {
             sources[read] = write;
             replacing.set(read);
         }
@@ -176,7 +200,9 @@ final class ReadSources {
     private void judgeDirtyRegister(int read) {
         if (table.value(read) == (ownWrites.get(read) < 0 ? Txns.NIL : table.value(ownWrites.get(read)))) return;
         boolean ownOlder = table.value(read) == Txns.NIL;
-        for (int write = writesByValue.get(table.key(read), table.value(read)); write >= 0; write = sameValues.get(write)) {
+        for (int write = writesByValue.get(table.key(read), table.value(read));
+                write >= 0;
+                write = sameValues.get(write)) {
             if (!isFuture(write, read)) return;
             ownOlder |= owners[write] == owners[read] && write < read;
         }
@@ -206,7 +232,9 @@ final class ReadSources {
         if (latest >= 0 && isTooLate(latest, read)) throw new ImpossibleRead(ImpossibleRead.Flaw.FUTURE, read, latest);
         for (int later = nextWrites.get(read); later >= 0 && version != TxnSink.EMPTY; later = nextWrites.get(later)) {
             meter.steps(sequenceLengths.get(resolved[slot]));
-            if (table.elements(version).contains(table.value(later))) throw new ImpossibleRead(ImpossibleRead.Flaw.FUTURE, read, later);
+            if (table.elements(version).contains(table.value(later))) {
+                throw new ImpossibleRead(ImpossibleRead.Flaw.FUTURE, read, later);
+            }
         }
         return resolved[slot];
     }
@@ -221,7 +249,9 @@ final class ReadSources {
             int append = appendOf(read, element);
             if (met.put(append, 0, 0) >= 0) throw new ImpossibleRead(ImpossibleRead.Flaw.DUPLICATE, read, append);
             int latest = latestWrites[slot];
-            if (latest < 0 || table.invoked(owners[append]) > table.invoked(owners[latest])) latestWrites[slot] = append;
+            if (latest < 0 || table.invoked(owners[append]) > table.invoked(owners[latest])) {
+                latestWrites[slot] = append;
+            }
             if (isDirty(read) && !table.ok(owners[append])) continue;
             if (table.failed(owners[append])) throw new ImpossibleRead(ImpossibleRead.Flaw.ABORTED, read, append);
             int expected = last < 0 ? -1 : nextWrites.get(last);
@@ -310,7 +340,9 @@ final class ReadSources {
 
     /** Returns whether the read of a register fits the install, or {@link #INITIAL}. */
     boolean explains(int install, int read) {
-        return install == INITIAL ? matches(read, Txns.NIL) : matches(read, table.value(install)) && !isFuture(install, read);
+        return install == INITIAL
+                ? matches(read, Txns.NIL)
+                : matches(read, table.value(install)) && !isFuture(install, read);
     }
 
     private boolean matches(int read, int value) {

@@ -23,7 +23,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TxnTable {
     enum Micro {
-        READ, READ_OTHER_THAN, READ_LIST, WRITE, APPEND;
+        READ,
+        READ_OTHER_THAN,
+        READ_LIST,
+        WRITE,
+        APPEND;
 
         boolean writes() {
             return this == WRITE || this == APPEND;
@@ -86,15 +90,20 @@ public final class TxnTable {
         }
 
         /** @param conditions adds the comparisons of the indeterminate transaction with an id, as reads */
-        public static Builder of(Txns txns, LongPredicate isMarkedFinal, @Nullable ObjLongConsumer<Builder> conditions) {
+        public static Builder of(
+                Txns txns, LongPredicate isMarkedFinal, @Nullable ObjLongConsumer<Builder> conditions) {
             var builder = new Builder(txns.names());
             builder.conditions = conditions;
             txns.copyTo(builder);
             TxnTable table = builder.table;
-            long lastWrite = IntStream.range(0, table.size()).filter(txn -> table.ok(txn) && table.writes(txn))
-                    .mapToLong(table::completed).max().orElse(Long.MIN_VALUE);
+            long lastWrite = IntStream.range(0, table.size())
+                    .filter(txn -> table.ok(txn) && table.writes(txn))
+                    .mapToLong(table::completed)
+                    .max()
+                    .orElse(Long.MIN_VALUE);
             for (int txn = 0; txn < table.size(); txn++) {
-                table.finalReads.set(txn, table.invoked(txn) > lastWrite && table.ok(txn) && isMarkedFinal.test(table.id(txn)));
+                table.finalReads.set(
+                        txn, table.invoked(txn) > lastWrite && table.ok(txn) && isMarkedFinal.test(table.id(txn)));
             }
             return builder;
         }
@@ -136,7 +145,8 @@ public final class TxnTable {
             table.ids = new long[txns + 1];
             table.invoked = new long[txns + 1];
             table.completed = new long[txns + 1];
-            for (IntArrayList column : List.of(table.processes, table.firstMicros, table.predecessors, table.siblings)) {
+            for (IntArrayList column :
+                    List.of(table.processes, table.firstMicros, table.predecessors, table.siblings)) {
                 column.ensureCapacity(column.size() + txns);
             }
         }
@@ -263,7 +273,9 @@ public final class TxnTable {
 
     /** Returns whether an acknowledged transaction begins with a read, which therefore shows what others did. */
     public boolean beginsWithRead() {
-        return ok.stream().anyMatch(txn -> firstMicro(txn) < endMicro(txn) && !kind(firstMicro(txn)).writes());
+        return ok.stream()
+                .anyMatch(txn -> firstMicro(txn) < endMicro(txn)
+                        && !kind(firstMicro(txn)).writes());
     }
 
     int keyCount() {
@@ -318,7 +330,9 @@ public final class TxnTable {
     }
 
     boolean writes(int txn) {
-        for (int micro = firstMicro(txn); micro < endMicro(txn); micro++) if (kind(micro).writes()) return true;
+        for (int micro = firstMicro(txn); micro < endMicro(txn); micro++) {
+            if (kind(micro).writes()) return true;
+        }
         return false;
     }
 

@@ -19,6 +19,7 @@ final class TxnWords {
     private final TxnTable table;
     /** The transactions of each operation that has a name. A range may be one transaction for each key. */
     private final Map<Long, SortedSet<Integer>> named = new LinkedHashMap<>();
+
     private final Map<Long, String> names = new LinkedHashMap<>();
 
     TxnWords(TxnTable table) {
@@ -52,8 +53,10 @@ final class TxnWords {
     private String deed(int micro) {
         int value = table.value(micro);
         return switch (table.kind(micro)) {
-            case READ -> table.ok(table.owner(micro)) ? table.names().read(table.key(micro), value)
-                    : "expected " + key(micro) + " as " + value(value);
+            case READ ->
+                table.ok(table.owner(micro))
+                        ? table.names().read(table.key(micro), value)
+                        : "expected " + key(micro) + " as " + value(value);
             case READ_OTHER_THAN -> "found that " + key(micro) + " was not " + value(value);
             case READ_LIST -> "read " + key(micro) + " as " + list(table.elements(value));
             case WRITE -> table.names().write(table.key(micro), value);
@@ -63,7 +66,10 @@ final class TxnWords {
 
     private String list(List<Integer> elements) {
         int hidden = Math.max(0, elements.size() - ELEMENTS_SHOWN_MAX);
-        return elements.stream().skip(hidden).map(this::value).collect(Collectors.joining(" ", hidden > 0 ? "[… " : "[", "]"));
+        return elements.stream()
+                .skip(hidden)
+                .map(this::value)
+                .collect(Collectors.joining(" ", hidden > 0 ? "[… " : "[", "]"));
     }
 
     List<Long> ids() {
@@ -74,11 +80,19 @@ final class TxnWords {
     List<String> cast(IntPredicate matters) {
         List<String> lines = new ArrayList<>();
         named.forEach((id, txns) -> {
-            int[] micros = txns.stream().flatMapToInt(txn -> IntStream.range(table.firstMicro(txn), table.endMicro(txn))).toArray();
-            List<String> deeds = IntStream.of(micros).filter(matters).limit(MICROS_SHOWN_MAX).mapToObj(this::deed).toList();
+            int[] micros = txns.stream()
+                    .flatMapToInt(txn -> IntStream.range(table.firstMicro(txn), table.endMicro(txn)))
+                    .toArray();
+            List<String> deeds = IntStream.of(micros)
+                    .filter(matters)
+                    .limit(MICROS_SHOWN_MAX)
+                    .mapToObj(this::deed)
+                    .toList();
             int txn = txns.first();
-            lines.add(names.get(id) + " is #" + id + " of process " + table.names().process(table.process(txn)) + ": "
-                    + table.names().transaction(id)
+            lines.add(names.get(id) + " is #" + id + " of process "
+                    + table.names().process(table.process(txn)) + ": "
+                    + table.names()
+                            .transaction(id)
                             .orElse(String.join(", ", deeds) + (deeds.size() < micros.length ? ", and more" : ""))
                     + (table.ok(txn) ? "." : table.failed(txn) ? ", and failed." : ", indeterminate."));
         });

@@ -16,6 +16,7 @@ import java.util.List;
 final class VisibilityGraph {
     /** The tag of a node is its transaction, one of these, or {@code AMBIGUOUS_READ - read}. */
     private static final int PLAIN = -1;
+
     private static final int EARLIER_WRITERS = -2;
     private static final int AMBIGUOUS_READ = -3;
 
@@ -27,6 +28,7 @@ final class VisibilityGraph {
     private final boolean transitive;
     /** A node's edges lead to lower nodes. */
     private final IntArrayList firstEdges = new IntArrayList();
+
     private final IntArrayList edges = new IntArrayList();
     private final IntArrayList tags = new IntArrayList();
     private final int[] txnNodes;
@@ -105,7 +107,9 @@ final class VisibilityGraph {
         if (!monotonic && firstStale < staleReads.size()) sight = transitive ? txnNodes[txn] : nodeOfSeen(PLAIN);
         while (staleReadNodes.size() < staleReads.size()) staleReadNodes.add(sight);
         sessionNodes[txn] = transitive || session < 0 ? txnNodes[txn] : node(PLAIN, txnNodes[txn], session);
-        for (int micro = table.firstMicro(txn); events.rules.writersConflict() && micro < table.endMicro(txn); micro++) {
+        for (int micro = table.firstMicro(txn);
+                events.rules.writersConflict() && micro < table.endMicro(txn);
+                micro++) {
             if (!sources.isInstall(micro)) continue;
             writerNodes[table.key(micro)] = node(EARLIER_WRITERS, txnNodes[txn], writerNodes[table.key(micro)]);
         }
@@ -131,10 +135,13 @@ final class VisibilityGraph {
 
     private int sequenceNode(int sequence) {
         var missing = new IntArrayList();
-        for (int at = sequence; at != ReadSources.EMPTY && sequenceNodes[at] < 0; at = sources.parent(at)) missing.add(at);
+        for (int at = sequence; at != ReadSources.EMPTY && sequenceNodes[at] < 0; at = sources.parent(at)) {
+            missing.add(at);
+        }
         while (!missing.isEmpty()) {
             int at = missing.removeLast();
-            sequenceNodes[at] = node(PLAIN, txnNodes[sources.owner(sources.lastInstall(at))], sequenceNodes[sources.parent(at)]);
+            sequenceNodes[at] =
+                    node(PLAIN, txnNodes[sources.owner(sources.lastInstall(at))], sequenceNodes[sources.parent(at)]);
         }
         return sequenceNodes[sequence];
     }
@@ -167,7 +174,9 @@ final class VisibilityGraph {
                     int i = Long.numberOfTrailingZeros(hits);
                     if (sources.owner(staleReads.get(first + i)) == txn) continue;
                     readsOfKey[table.key(micro)] &= ~(1L << i);
-                    if (node >= lowest[i]) requireSeeing(staleReads.get(first + i), staleReadNodes.get(first + i), micro);
+                    if (node >= lowest[i]) {
+                        requireSeeing(staleReads.get(first + i), staleReadNodes.get(first + i), micro);
+                    }
                 }
             }
         }
@@ -182,7 +191,8 @@ final class VisibilityGraph {
         int writer = sources.owner(install);
         OrderConstraints constraint = events.requireIfCommitted(Rule.MUST_SEE, read, install);
         int observed = sources.lastObserved(read);
-        constraint.or(writer, events.point(read) >= 0 ? events.point(read) : observed < 0 ? -1 : sources.owner(observed));
+        constraint.or(
+                writer, events.point(read) >= 0 ? events.point(read) : observed < 0 ? -1 : sources.owner(observed));
         List<Integer> through = new ArrayList<>();
         int later = sources.owner(read);
         boolean byWrites = false;

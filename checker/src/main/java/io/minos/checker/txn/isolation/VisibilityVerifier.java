@@ -21,16 +21,18 @@ final class VisibilityVerifier {
     private final KeyStates states;
     /** By state of a list: the set that its reader must see. */
     private final int[] listNodes;
+
     private final IntArrayList lefts = new IntArrayList();
     private final IntArrayList rights = new IntArrayList();
     /** By place in the order of commits: the set of that transaction alone, and the end of its nodes. */
     private final IntArrayList singletons = new IntArrayList();
+
     private final IntArrayList nodeEnds = new IntArrayList();
     /** By read: what it must see. */
     private final int[] sights;
 
-    VisibilityVerifier(TxnTable table, IsolationRules rules, OrderCertificate order, KeyStates states,
-            StepMeter meter) {
+    VisibilityVerifier(
+            TxnTable table, IsolationRules rules, OrderCertificate order, KeyStates states, StepMeter meter) {
         this.states = states;
         listNodes = IntColumns.none(states.writes().size());
         this.table = table;
@@ -57,7 +59,9 @@ final class VisibilityVerifier {
                     writePlaces[micro] = place;
                     lastWrites[table.key(micro)] = micro;
                 }
-                for (; sights[micro] >= 0 && write >= 0 && times[writePlaces[write]] > order.points[micro]; write = earlierWrites[write]) {
+                for (;
+                        sights[micro] >= 0 && write >= 0 && times[writePlaces[write]] > order.points[micro];
+                        write = earlierWrites[write]) {
                     horizons[writePlaces[write] / Long.SIZE] = place;
                 }
             }
@@ -84,20 +88,28 @@ final class VisibilityVerifier {
         int[] writers = IntColumns.none(table.keyCount());
         for (int txn : commits) {
             int session = -1;
-            int before = rules.reads().atLeast(Reads.ATOMIC) && rules.order() != Order.NONE ? table.predecessor(txn) : -1;
+            int before =
+                    rules.reads().atLeast(Reads.ATOMIC) && rules.order() != Order.NONE ? table.predecessor(txn) : -1;
             for (; before >= 0; before = table.sibling(before)) session = union(session, sessions[before]);
             int sight = session;
             for (int micro = table.firstMicro(txn); micro < table.endMicro(txn); micro++) {
                 int state = observed[micro];
                 if (order.points[micro] >= 0) sights[micro] = sight;
-                if (rules.writersConflict() && table.kind(micro).writes()) sight = union(sight, writers[table.key(micro)]);
+                if (rules.writersConflict() && table.kind(micro).writes()) {
+                    sight = union(sight, writers[table.key(micro)]);
+                }
                 if (state < 0) continue;
-                sight = union(sight, table.kind(micro) == Micro.READ_LIST ? all(state, brought)
-                        : brought[table.owner(states.writes().get(state))]);
+                sight = union(
+                        sight,
+                        table.kind(micro) == Micro.READ_LIST
+                                ? all(state, brought)
+                                : brought[table.owner(states.writes().get(state))]);
             }
             rights.add(-1);
             singletons.add(IntColumns.append(lefts, -1));
-            brought[txn] = rules.reads() == Reads.CAUSAL ? union(sight, IntColumns.last(singletons)) : IntColumns.last(singletons);
+            brought[txn] = rules.reads() == Reads.CAUSAL
+                    ? union(sight, IntColumns.last(singletons))
+                    : IntColumns.last(singletons);
             sessions[txn] = rules.reads() == Reads.CAUSAL ? brought[txn] : union(session, brought[txn]);
             for (int micro = table.firstMicro(txn); micro < table.endMicro(txn); micro++) {
                 if (order.points[micro] >= 0 && rules.reads() != Reads.MONOTONIC) sights[micro] = sight;
@@ -112,7 +124,9 @@ final class VisibilityVerifier {
     /** Returns the set that a reader of a list must see. */
     private int all(int list, int[] brought) {
         Deque<Integer> open = new ArrayDeque<>();
-        for (int state = list; state >= 0 && listNodes[state] < 0; state = states.befores().get(state)) {
+        for (int state = list;
+                state >= 0 && listNodes[state] < 0;
+                state = states.befores().get(state)) {
             open.push(state);
         }
         for (int state : open) {
@@ -144,8 +158,13 @@ final class VisibilityVerifier {
             }
             for (int read = table.firstMicro(commits[place]); read < table.endMicro(commits[place]); read++) {
                 long mustSee = sights[read] < low ? 0 : members[sights[read]] & writersOfKey[table.key(read)];
-                OrderVerifier.check(mustSee == 0 || times[first + Long.SIZE - 1 - Long.numberOfLeadingZeros(mustSee)]
-                        < order.points[read], table, commits[place], "misses a write that it must see");
+                OrderVerifier.check(
+                        mustSee == 0
+                                || times[first + Long.SIZE - 1 - Long.numberOfLeadingZeros(mustSee)]
+                                        < order.points[read],
+                        table,
+                        commits[place],
+                        "misses a write that it must see");
             }
         }
     }

@@ -5,6 +5,7 @@ final class WritesByValue {
     private final TxnTable table;
     /** The bits above {@link #numbers} repeat the hash, so that a collision rarely costs a look at the table. */
     private final int[] slots;
+
     private final int numbers;
 
     WritesByValue(TxnTable table) {

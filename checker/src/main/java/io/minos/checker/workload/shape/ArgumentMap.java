@@ -29,14 +29,23 @@ public record ArgumentMap(UnaryOperator<String> keys, BinaryOperator<String> wri
         } else if (action instanceof Action.Write write) {
             return new Action.Write(key(write.key()), written.apply(write.key(), write.value()), state(write.prev()));
         } else if (action instanceof Action.Cas cas) {
-            return new Action.Cas(key(cas.key()), expected(cas.key(), cas.expect()),
-                    written.apply(cas.key(), cas.value()), cas.succeeded(), state(cas.seen()));
+            return new Action.Cas(
+                    key(cas.key()),
+                    expected(cas.key(), cas.expect()),
+                    written.apply(cas.key(), cas.value()),
+                    cas.succeeded(),
+                    state(cas.seen()));
         } else if (action instanceof Action.Delete delete) {
             return new Action.Delete(key(delete.key()), delete.deleted(), state(delete.prev()));
         } else if (action instanceof Action.Txn txn) {
-            return new Action.Txn(each(txn.micros(), this::micro), each(txn.guards(), guard ->
-                    new Action.Guard(key(guard.key()), expected(guard.key(), guard.value()), guard.mod())),
-                    txn.purpose(), txn.succeeded());
+            return new Action.Txn(
+                    each(txn.micros(), this::micro),
+                    each(
+                            txn.guards(),
+                            guard -> new Action.Guard(
+                                    key(guard.key()), expected(guard.key(), guard.value()), guard.mod())),
+                    txn.purpose(),
+                    txn.succeeded());
         } else if (action instanceof Action.Range range && range.kvs() != null) {
             return new Action.Range(range.prefix(), range.serializable(), each(range.kvs(), this::kv), range.count());
         } else if (action instanceof Action.ReadAt read) {
@@ -49,8 +58,8 @@ public record ArgumentMap(UnaryOperator<String> keys, BinaryOperator<String> wri
 
     private Action ofObjects(Action action) {
         if (action instanceof ObjectAction.ListTxn txn) {
-            return new ObjectAction.ListTxn(each(txn.ops(), op -> new ObjectAction.ListOp(key(op.key()), op.append())),
-                    txn.lists());
+            return new ObjectAction.ListTxn(
+                    each(txn.ops(), op -> new ObjectAction.ListOp(key(op.key()), op.append())), txn.lists());
         } else if (action instanceof ObjectAction.CounterAdd add) {
             return new ObjectAction.CounterAdd(key(add.key()), add.delta());
         } else if (action instanceof ObjectAction.CounterRead read) {
@@ -60,8 +69,13 @@ public record ArgumentMap(UnaryOperator<String> keys, BinaryOperator<String> wri
         } else if (action instanceof ObjectAction.Transfer move) {
             return new ObjectAction.Transfer(key(move.from()), key(move.to()), move.amount(), move.succeeded());
         } else if (action instanceof ObjectAction.Balances read) {
-            return new ObjectAction.Balances(each(read.keys(), keys), read.balances() == null ? null
-                    : each(read.balances(), one -> new ObjectAction.Balance(key(one.account()), one.balance())));
+            return new ObjectAction.Balances(
+                    each(read.keys(), keys),
+                    read.balances() == null
+                            ? null
+                            : each(
+                                    read.balances(),
+                                    one -> new ObjectAction.Balance(key(one.account()), one.balance())));
         } else if (action instanceof CustomAction custom && MessageValues.arePartOf(custom)) {
             return MessageValues.map(custom, written, seen);
         }
@@ -70,18 +84,30 @@ public record ArgumentMap(UnaryOperator<String> keys, BinaryOperator<String> wri
 
     /** The empty value of a deletion is no value. */
     public WatchStream.Message apply(WatchStream.Message response) {
-        return new WatchStream.Message(response.watch(), response.revision(), response.created(), response.canceled(),
-                response.compactRevision(), response.cancelReason(), response.progress(),
-                each(response.events(), event -> new WatchStream.WatchEvent(event.delete(),
-                        event.delete() ? event.kv() : kv(event.kv()), event.prev() == null ? null : kv(event.prev()))),
-                response.watchId(), response.fragment());
+        return new WatchStream.Message(
+                response.watch(),
+                response.revision(),
+                response.created(),
+                response.canceled(),
+                response.compactRevision(),
+                response.cancelReason(),
+                response.progress(),
+                each(
+                        response.events(),
+                        event -> new WatchStream.WatchEvent(
+                                event.delete(),
+                                event.delete() ? event.kv() : kv(event.kv()),
+                                event.prev() == null ? null : kv(event.prev()))),
+                response.watchId(),
+                response.fragment());
     }
 
     private Action.Micro micro(Action.Micro micro) {
         if (micro instanceof Action.Micro.Write write) {
             return new Action.Micro.Write(key(write.key()), written.apply(write.key(), write.value()));
         }
-        return micro instanceof Action.Micro.Read read ? new Action.Micro.Read(key(read.key()), state(read.seen()))
+        return micro instanceof Action.Micro.Read read
+                ? new Action.Micro.Read(key(read.key()), state(read.seen()))
                 : new Action.Micro.Delete(key(micro.key()));
     }
 

@@ -36,7 +36,9 @@ public final class MessageValues {
         } else if (result != null && action.name().equals("poll")) {
             result = result.deepCopy();
             for (JsonNode entry : result) {
-                if (entry instanceof ArrayNode pair && pair.size() == 2) pair.set(1, map(action.key(), pair.get(1), seen));
+                if (entry instanceof ArrayNode pair && pair.size() == 2) {
+                    pair.set(1, map(action.key(), pair.get(1), seen));
+                }
             }
         }
         return new CustomAction(action.workload(), action.name(), action.key(), action.readOnly(), request, result);
@@ -44,10 +46,14 @@ public final class MessageValues {
 
     private static JsonNode map(String key, JsonNode message, BinaryOperator<String> change) {
         if (!message.isTextual() && !message.isNumber()) return message;
-        String text = message.canConvertToExactIntegral() ? message.bigIntegerValue().toString() : message.asText();
+        String text =
+                message.canConvertToExactIntegral() ? message.bigIntegerValue().toString() : message.asText();
         String before = PLAIN.matcher(text).matches() ? "m" + text : text;
         String after = change.apply(key, before);
-        return after.equals(before) ? message : NUMBER.matcher(after).matches()
-                ? JsonNodeFactory.instance.numberNode(new BigInteger(after)) : JsonNodeFactory.instance.textNode(after);
+        return after.equals(before)
+                ? message
+                : NUMBER.matcher(after).matches()
+                        ? JsonNodeFactory.instance.numberNode(new BigInteger(after))
+                        : JsonNodeFactory.instance.textNode(after);
     }
 }

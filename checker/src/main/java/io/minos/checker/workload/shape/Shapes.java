@@ -20,10 +20,12 @@ import java.util.stream.Stream;
 public record Shapes(Set<Shape> kinds, int valueBytes, int keyBytes) {
     /** The field of the run event with the shapes that the workloads draw. */
     public static final String DRAWN = "shapes";
+
     public static final int BYTES_MIN = 32;
     public static final Shapes NONE = new Shapes(Set.of(), 0, 0);
     /** A history has each key in full, and a response may hold several values. */
     public static final Shapes ALL = new Shapes(EnumSet.allOf(Shape.class), 1 << 20, 1 << 10);
+
     private static final Pattern SIZE = Pattern.compile("(\\d{1,7})(B|KiB|MiB)-(values|keys)");
     private static final List<String> UNITS = List.of("B", "KiB", "MiB");
 
@@ -44,7 +46,9 @@ public record Shapes(Set<Shape> kinds, int valueBytes, int keyBytes) {
     private static Shapes ofWord(String word) {
         Matcher size = SIZE.matcher(word);
         if (!size.matches()) {
-            Shape kind = Stream.of(Shape.values()).filter(one -> one.toString().equals(word)).findFirst()
+            Shape kind = Stream.of(Shape.values())
+                    .filter(one -> one.toString().equals(word))
+                    .findFirst()
                     .orElseThrow(() -> new IllegalArgumentException("cannot have \"" + word + "\"; allowed are "
                             + String.join(", ", ALL.words()) + ", and other sizes"));
             return new Shapes(Set.of(kind), 0, 0);
@@ -53,8 +57,8 @@ public record Shapes(Set<Shape> kinds, int valueBytes, int keyBytes) {
         boolean ofValues = size.group(3).equals("values");
         int max = ofValues ? ALL.valueBytes : ALL.keyBytes;
         if (bytes < BYTES_MIN || bytes > max) {
-            throw new IllegalArgumentException("cannot have \"" + word + "\"; give a size from " + size(BYTES_MIN)
-                    + " to " + size(max));
+            throw new IllegalArgumentException(
+                    "cannot have \"" + word + "\"; give a size from " + size(BYTES_MIN) + " to " + size(max));
         }
         return new Shapes(Set.of(), ofValues ? (int) bytes : 0, ofValues ? 0 : (int) bytes);
     }
@@ -69,13 +73,17 @@ public record Shapes(Set<Shape> kinds, int valueBytes, int keyBytes) {
     }
 
     public Shapes or(Shapes other) {
-        return new Shapes(Stream.concat(kinds.stream(), other.kinds.stream()).collect(Collectors.toSet()),
-                Math.max(valueBytes, other.valueBytes), Math.max(keyBytes, other.keyBytes));
+        return new Shapes(
+                Stream.concat(kinds.stream(), other.kinds.stream()).collect(Collectors.toSet()),
+                Math.max(valueBytes, other.valueBytes),
+                Math.max(keyBytes, other.keyBytes));
     }
 
     public Shapes and(Shapes other) {
-        return new Shapes(kinds.stream().filter(other::has).collect(Collectors.toSet()),
-                Math.min(valueBytes, other.valueBytes), Math.min(keyBytes, other.keyBytes));
+        return new Shapes(
+                kinds.stream().filter(other::has).collect(Collectors.toSet()),
+                Math.min(valueBytes, other.valueBytes),
+                Math.min(keyBytes, other.keyBytes));
     }
 
     public Shapes without(Shape kind) {
@@ -92,8 +100,10 @@ public record Shapes(Set<Shape> kinds, int valueBytes, int keyBytes) {
 
     /** Names what these shapes lack of the possible ones, for a person. */
     public List<String> missingOf(Shapes possible) {
-        List<String> names =
-                new ArrayList<>(possible.kinds.stream().filter(one -> !has(one)).map(Shape::toString).toList());
+        List<String> names = new ArrayList<>(possible.kinds.stream()
+                .filter(one -> !has(one))
+                .map(Shape::toString)
+                .toList());
         if (valueBytes < possible.valueBytes) {
             names.add(valueBytes == 0 ? "large values" : "values above " + size(valueBytes));
         }

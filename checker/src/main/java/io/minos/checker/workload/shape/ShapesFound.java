@@ -37,15 +37,19 @@ public final class ShapesFound {
     public Set<Form> in(Action request) {
         Set<Form> found = new HashSet<>();
         Set<String> keys = new HashSet<>();
-        new ArgumentMap(key -> {
-            ofKey(key, found);
-            return key;
-        }, (key, value) -> {
-            ValueEncoding.formOf(value).ifPresent(form -> ofValue(form, found));
-            if (!keys.add(key)) found.add(whole(Shape.REPEATED_KEYS));
-            if (!written.add(new Kv(key, value))) found.add(whole(Shape.REPEATED_VALUES));
-            return value;
-        }, (key, value) -> value).apply(request);
+        new ArgumentMap(
+                        key -> {
+                            ofKey(key, found);
+                            return key;
+                        },
+                        (key, value) -> {
+                            ValueEncoding.formOf(value).ifPresent(form -> ofValue(form, found));
+                            if (!keys.add(key)) found.add(whole(Shape.REPEATED_KEYS));
+                            if (!written.add(new Kv(key, value))) found.add(whole(Shape.REPEATED_VALUES));
+                            return value;
+                        },
+                        (key, value) -> value)
+                .apply(request);
         ofObjects(request, found);
         ofScripts(request, found);
         return found;
@@ -72,7 +76,9 @@ public final class ShapesFound {
     private void ofObjects(Action request, Set<Form> found) {
         boolean isWide = false;
         if (request instanceof ObjectAction.CounterAdd add) {
-            if (add.delta() <= 0) found.add(form(Shape.DECREMENTS, add.delta() == 0 ? "a delta of 0" : "a negative delta"));
+            if (add.delta() <= 0) {
+                found.add(form(Shape.DECREMENTS, add.delta() == 0 ? "a delta of 0" : "a negative delta"));
+            }
             isWide = add.delta() != (int) add.delta();
         } else if (request instanceof ObjectAction.Transfer move) {
             if (move.from().equals(move.to())) found.add(form(Shape.REPEATED_KEYS, "a transfer to the same account"));
@@ -80,7 +86,8 @@ public final class ShapesFound {
         } else if (request instanceof ObjectAction.OpenAccounts bank) {
             isWide = bank.balance() > Integer.MAX_VALUE;
         } else if (request instanceof ObjectAction.ListTxn txn) {
-            isWide = txn.ops().stream().anyMatch(op -> op.append() != null && op.append().length() > 9);
+            isWide = txn.ops().stream()
+                    .anyMatch(op -> op.append() != null && op.append().length() > 9);
         } else if (request instanceof LeaseAction.Put put) {
             Long former = leases.put(put.key(), put.lease());
             if (former != null && former != put.lease()) found.add(whole(Shape.LEASE_MOVES));
@@ -91,7 +98,8 @@ public final class ShapesFound {
     private void ofScripts(Action request, Set<Form> found) {
         if (request instanceof LeaseAction.Grant grant && grant.ttl() > Short.MAX_VALUE) {
             found.add(form(Shape.LONG_LEASES, "a TTL beyond " + (grant.ttl() > Integer.MAX_VALUE ? 32 : 16) + " bits"));
-        } else if (request instanceof LeaseAction.KeepAlive renewal && Long.valueOf(0).equals(renewal.ttl())) {
+        } else if (request instanceof LeaseAction.KeepAlive renewal
+                && Long.valueOf(0).equals(renewal.ttl())) {
             found.add(whole(Shape.ENDED_LEASES)); // Every other use of an ended lease is meant to fail.
         } else if (request instanceof LockAction.Release release) {
             released.add(release.key());

@@ -32,12 +32,15 @@ public final class ValueEncoding {
             "astral", "\ufeff世\u2028𝄞",
             "control", "\0\1\32\33\177\0",
             "bytes", RawBytes.text(HexFormat.of().parseHex("fffe80c080eda080e282")));
+
     private static final String FORMS = String.join("|", new TreeSet<>(TEXTS.keySet())) + "|\\d{2,7}B";
     private static final Pattern SHAPED = Pattern.compile("[a-z]\\d+~(?:(-?\\d+)|\"(.*)\"|(" + FORMS + "))");
     private static final Pattern EMBEDDED = Pattern.compile("([a-z]\\d+~(?:" + FORMS + "))~");
     private static final String DAMAGED = "[damaged ";
     /** The letter for each value of a byte. */
-    private static final byte[] LETTERS = "abcdefghijklmnopqrstuvwxyz".repeat(10).getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] LETTERS =
+            "abcdefghijklmnopqrstuvwxyz".repeat(10).getBytes(StandardCharsets.US_ASCII);
+
     private static final int SHOWN_MAX = 24;
     private static final Pattern PLAIN = Pattern.compile("[a-z]\\d{1,9}\\.*");
 
@@ -47,7 +50,9 @@ public final class ValueEncoding {
     /** Returns the form of a history's value, if it has one. */
     public static Optional<String> formOf(String value) {
         int tilde = value.indexOf('~');
-        return tilde > 0 && SHAPED.matcher(value).matches() ? Optional.of(value.substring(tilde + 1)) : Optional.empty();
+        return tilde > 0 && SHAPED.matcher(value).matches()
+                ? Optional.of(value.substring(tilde + 1))
+                : Optional.empty();
     }
 
     public static boolean isLiteral(String form) {
@@ -82,7 +87,8 @@ public final class ValueEncoding {
         if (literal != null) return literal;
         if (received.startsWith(DAMAGED)) return received;
         if (received.indexOf('~') < 0) {
-            return ofKey.isEmpty() || PLAIN.matcher(received).matches() ? received
+            return ofKey.isEmpty() || PLAIN.matcher(received).matches()
+                    ? received
                     : DAMAGED + "value: sent, among others, " + String.join(", ", new TreeSet<>(ofKey.values()))
                             + "; received " + excerpt(received, 0) + "]";
         }
@@ -97,7 +103,8 @@ public final class ValueEncoding {
 
     private static String excerpt(String text, int from) {
         int to = Math.min(text.length(), from + SHOWN_MAX);
-        String shown = text.substring(from, to).chars()
+        String shown = text.substring(from, to)
+                .chars()
                 .mapToObj(c -> c >= ' ' && c <= '~' ? Character.toString(c) : String.format(Locale.ROOT, "\\u%04x", c))
                 .collect(Collectors.joining());
         return Quantity.of(RawBytes.of(text).length, "byte") + " \"" + (from > 0 ? "..." : "") + shown

@@ -88,11 +88,18 @@ class RestartPolicyExcuseTest {
             String[] words = event.split(" ", -1);
             switch (words[0]) {
                 case "start" -> note(F.NODE_STATE).put("node", "b1").put("state", "started");
-                case "exit" -> new RestartFacts("always", server.isEmpty() ? List.of() : List.of(server))
-                        .writeTo(ExitFacts.of(false, Integer.parseInt(words[1]))
-                                .writeTo(note(F.NODE_STATE).put("node", "b1").put(NodeExit.LOGGED, logged)));
+                case "exit" ->
+                    new RestartFacts("always", server.isEmpty() ? List.of() : List.of(server))
+                            .writeTo(ExitFacts.of(false, Integer.parseInt(words[1]))
+                                    .writeTo(
+                                            note(F.NODE_STATE).put("node", "b1").put(NodeExit.LOGGED, logged)));
                 case "healed" -> note(F.FAULT_HEALED).put("id", "f1");
-                default -> note(F.FAULT_INJECT).put("id", "f1").put("kind", words[0]).putArray("target").add(words[1]);
+                default ->
+                    note(F.FAULT_INJECT)
+                            .put("id", "f1")
+                            .put("kind", words[0])
+                            .putArray("target")
+                            .add(words[1]);
             }
         }
         return new NodeLogs(Map.of("b1", logged::lines)).check(History.of(events), Budget.unlimited());

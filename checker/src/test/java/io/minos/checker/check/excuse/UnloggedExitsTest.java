@@ -97,7 +97,8 @@ class UnloggedExitsTest {
             true;  command n1, unexpected 1;   KeyError: 7
             false; unexpected 1;               bind: address already in use
             """)
-    void an_undecided_exit_is_to_be_confirmed_unless_the_machine_caused_it(boolean listed, String happened, String error) {
+    void an_undecided_exit_is_to_be_confirmed_unless_the_machine_caused_it(
+            boolean listed, String happened, String error) {
         run.putArray("nodes").add("n1").add("n2");
         lastError = error;
         CheckResult result = check(happened);
@@ -154,8 +155,8 @@ class UnloggedExitsTest {
             INVALID; member-remove n1, unexpected 135; cannot recover
             INVALID; member-replace n1, wanted 134;    cannot recover
             """)
-    void a_disk_fault_or_a_change_of_members_excuses_only_the_exits_that_it_explains(Verdict expected, String happened,
-            String error) {
+    void a_disk_fault_or_a_change_of_members_excuses_only_the_exits_that_it_explains(
+            Verdict expected, String happened, String error) {
         lastError = error;
 
         assertThat(check(happened, error).verdict()).isEqualTo(expected);
@@ -171,7 +172,8 @@ class UnloggedExitsTest {
         run.put("started", "2026-01-01T10:00:00Z");
         lastError = error;
 
-        CheckResult result = check("disk-full n1, unexpected 1",
+        CheckResult result = check(
+                "disk-full n1, unexpected 1",
                 "2026-01-01T10:00:10Z starting\n2026-01-01T10:00:29Z appending\n" + lines.replace('|', '\n'));
 
         assertThat(result.verdict()).isEqualTo(expected);
@@ -214,8 +216,14 @@ class UnloggedExitsTest {
     @ParameterizedTest
     @CsvSource({"cannot recover, VALID", "another message, UNKNOWN"})
     void a_declared_message_excuses_an_exit_that_names_no_error_of_the_system(String declared, Verdict expected) {
-        run.putObject("profile").putObject("logs").putArray("excused").addObject().put("message", declared)
-                .put("why", "it must stop").putArray("under").add("fails-disk");
+        run.putObject("profile")
+                .putObject("logs")
+                .putArray("excused")
+                .addObject()
+                .put("message", declared)
+                .put("why", "it must stop")
+                .putArray("under")
+                .add("fails-disk");
 
         CheckResult result = check("disk-error n1, unexpected 1");
 
@@ -232,8 +240,14 @@ class UnloggedExitsTest {
             UNKNOWN; unexpected 139; panic: too many open files
             """)
     void a_command_excuses_a_failure_only_by_a_declared_message(Verdict expected, String exit, String error) {
-        run.putObject("profile").putObject("logs").putArray("excused").addObject().put("message", "too many open files")
-                .put("why", "it must stop").putArray("under").add("runs-command");
+        run.putObject("profile")
+                .putObject("logs")
+                .putArray("excused")
+                .addObject()
+                .put("message", "too many open files")
+                .put("why", "it must stop")
+                .putArray("under")
+                .add("runs-command");
         lastError = error;
 
         CheckResult result = check("command n1, " + exit, error);
@@ -244,7 +258,8 @@ class UnloggedExitsTest {
 
     @Test
     void an_abort_may_end_a_crash_that_is_excused() {
-        assertThat(check("disk-full n1, unexpected 134", "panic: no space left on device").verdict())
+        assertThat(check("disk-full n1, unexpected 134", "panic: no space left on device")
+                        .verdict())
                 .isEqualTo(Verdict.VALID);
     }
 
@@ -262,20 +277,28 @@ class UnloggedExitsTest {
 
     @Test
     void an_excused_exit_is_listed() {
-        assertThat(check("disk-full n1, unexpected 135").facts()).containsEntry(NodeLogs.EXCUSED,
-                List.of("n1 at 30.0 s under f3 (disk-full of n1), because that fault may end it (SIGBUS)"));
+        assertThat(check("disk-full n1, unexpected 135").facts())
+                .containsEntry(
+                        NodeLogs.EXCUSED,
+                        List.of("n1 at 30.0 s under f3 (disk-full of n1), because that fault may end it (SIGBUS)"));
     }
 
     @Test
     void an_exit_after_an_excused_crash_in_the_log_is_listed_once() {
-        assertThat((List<?>) check("disk-full n1, unexpected 2", "panic: no space left on device").facts().get(NodeLogs.EXCUSED))
-                .singleElement().asString().contains("full disk");
+        assertThat((List<?>) check("disk-full n1, unexpected 2", "panic: no space left on device")
+                        .facts()
+                        .get(NodeLogs.EXCUSED))
+                .singleElement()
+                .asString()
+                .contains("full disk");
     }
 
     @ParameterizedTest
     @CsvSource({"input/output error, VALID", "read-only file system, VALID", "no space left on device, INVALID"})
     void a_read_only_disk_excuses_the_errors_that_kernels_give_for_it(String error, Verdict expected) {
-        assertThat(check("read-only-disk n1, unexpected 2", "panic: write wal: " + error).verdict()).isEqualTo(expected);
+        assertThat(check("read-only-disk n1, unexpected 2", "panic: write wal: " + error)
+                        .verdict())
+                .isEqualTo(expected);
     }
 
     @ParameterizedTest(name = "{0}: {1} declares {2}, {3}")
@@ -286,12 +309,14 @@ class UnloggedExitsTest {
             INVALID; reference; ;      java.net.ConnectException: refused
             INVALID; etcd;      ;      2026/01/01 10:00:01 http: panic serving 127.0.0.1:4000: nil map
             """)
-    void a_stack_trace_in_a_warning_is_a_note_unless_the_store_declares_otherwise(Verdict expected, String store,
-            String routine, String logged) {
+    void a_stack_trace_in_a_warning_is_a_note_unless_the_store_declares_otherwise(
+            Verdict expected, String store, String routine, String logged) {
         run.put("target", store).put(NodeLogs.ROUTINE_TRACES, routine);
         String warning = "2026-01-01 10:00:00,000 WARN cannot reach n2";
-        CheckResult result = check("wanted 143", warning + "\n" + logged + "\n\tat org.example.Peer.run(Peer.java:12)"
-                + "\n\tat java.base/java.lang.Thread.run(Thread.java:840)");
+        CheckResult result = check(
+                "wanted 143",
+                warning + "\n" + logged + "\n\tat org.example.Peer.run(Peer.java:12)"
+                        + "\n\tat java.base/java.lang.Thread.run(Thread.java:840)");
 
         assertThat(result.verdict()).isEqualTo(expected);
         if (expected == Verdict.VALID) {
@@ -314,15 +339,19 @@ class UnloggedExitsTest {
     @CsvSource({"'n1: a network namespace, 198.18.0.1', VALID", "'n1: ssh a, 10.0.0.1', UNKNOWN"})
     void a_network_namespace_has_the_clock_of_this_machine(String hosts, Verdict expected) {
         run.put("hosts", hosts).put("started", "2026-01-01T10:00:00Z");
-        assertThat(check("disk-full n1", "{\"level\":\"fatal\",\"ts\":\"2026-01-01T10:00:25Z\",\"error\":\"no space left on device\"}")
-                .verdict()).isEqualTo(expected);
+        assertThat(check(
+                                "disk-full n1",
+                                "{\"level\":\"fatal\",\"ts\":\"2026-01-01T10:00:25Z\",\"error\":\"no space left on device\"}")
+                        .verdict())
+                .isEqualTo(expected);
     }
 
     @Test
     void damage_outside_the_guarantees_excuses_any_exit() {
         Guarantees.UNSTATED.without("bit-flip").writeTo(run);
 
-        assertThat(check("bit-flip n1, wanted 137, started, unexpected 139").verdict()).isEqualTo(Verdict.VALID);
+        assertThat(check("bit-flip n1, wanted 137, started, unexpected 139").verdict())
+                .isEqualTo(Verdict.VALID);
     }
 
     @ParameterizedTest(name = "{0}: {1}, {2}")
@@ -336,7 +365,9 @@ class UnloggedExitsTest {
     void routine_stack_traces_hide_neither_an_exit_nor_a_crash(Verdict expected, String happened, String logged) {
         run.put(NodeLogs.ROUTINE_TRACES, "true");
 
-        assertThat(check(happened, logged + "\n\tat org.example.Peer.run(Peer.java:12)").verdict()).isEqualTo(expected);
+        assertThat(check(happened, logged + "\n\tat org.example.Peer.run(Peer.java:12)")
+                        .verdict())
+                .isEqualTo(expected);
     }
 
     @ParameterizedTest(name = "{0}: {1}, {2}")
@@ -346,8 +377,8 @@ class UnloggedExitsTest {
             UNKNOWN; unexpected 255;             Connection closed;                          true
             UNKNOWN; unexpected 1;               OSError: [Errno 98] Address already in use; false
             """)
-    void an_uncaught_exception_is_a_crash_unless_the_machine_caused_it(Verdict expected, String happened, String error,
-            String remote) {
+    void an_uncaught_exception_is_a_crash_unless_the_machine_caused_it(
+            Verdict expected, String happened, String error, String remote) {
         lastError = error;
         run.put(RunHeader.REMOTE, remote);
 
@@ -356,8 +387,8 @@ class UnloggedExitsTest {
 
     @Test
     void the_reason_quotes_the_last_error() {
-        assertThat(check("kill n1, wanted 137, started, unexpected 3").reason()).isEqualTo(
-                "n1 exited with status 3 at 50.0 s, after it logged: cannot recover");
+        assertThat(check("kill n1, wanted 137, started, unexpected 3").reason())
+                .isEqualTo("n1 exited with status 3 at 50.0 s, after it logged: cannot recover");
     }
 
     @Test
@@ -378,8 +409,9 @@ class UnloggedExitsTest {
     void the_repetitions_of_an_undecided_exit_are_a_count() {
         CheckResult result = check("partition n2, unexpected 1, started, unexpected 1, started, unexpected 1");
 
-        assertThat(result.facts().get(CheckResult.TO_CONFIRM)).isEqualTo(List.of(
-                "n1 exited with status 1 at 30.0 s, after it logged: cannot recover (3 times in all)"));
+        assertThat(result.facts().get(CheckResult.TO_CONFIRM))
+                .isEqualTo(
+                        List.of("n1 exited with status 1 at 30.0 s, after it logged: cannot recover (3 times in all)"));
     }
 
     @Test
@@ -391,7 +423,9 @@ class UnloggedExitsTest {
         run.set(StoreProfile.FIELD, new YAMLMapper().readTree(entry));
 
         assertThat(entry).contains("message: 'giving up, segment', under: [fails-disk]");
-        assertThat(new NodeLogs(Map.of("n1", lastError::lines)).check(History.of(events), Budget.unlimited()).verdict())
+        assertThat(new NodeLogs(Map.of("n1", lastError::lines))
+                        .check(History.of(events), Budget.unlimited())
+                        .verdict())
                 .isEqualTo(Verdict.VALID);
     }
 
@@ -404,18 +438,32 @@ class UnloggedExitsTest {
             String[] words = event.split(" ", -1);
             switch (words[0]) {
                 case "started" -> note(F.NODE_STATE).put("node", "n1").put("state", "started");
-                case "wanted", "unexpected" -> note(F.NODE_STATE).put("node", "n1").put("state", "exited")
-                        .put("detail", words[0] + ", exit status " + words[1]).put(CrashLoop.LOGGED, lastError);
+                case "wanted", "unexpected" ->
+                    note(F.NODE_STATE)
+                            .put("node", "n1")
+                            .put("state", "exited")
+                            .put("detail", words[0] + ", exit status " + words[1])
+                            .put(CrashLoop.LOGGED, lastError);
                 case "memory-limit" -> {
                     ObjectNode fault = note(F.FAULT_INJECT).put("id", "limit").put("kind", words[0]);
                     fault.putArray("target").add(words[1]);
                     fault.putArray("traits").add("conditional").add("stalls").add("ends-process");
                     note(F.FAULT_ACTIVE).put("id", "limit");
                 }
-                case "oom-kill", "memory-reclaim" -> note(F.FAULT_ACTIVE).put("id", "limit").putArray("evidence")
-                        .addObject().put("what", "memory").put("kind", words[0]).put("node", words[1]);
-                default -> note(F.FAULT_INJECT).put("id", "f" + events.size()).put("kind", words[0])
-                        .putArray("target").add(words[1]);
+                case "oom-kill", "memory-reclaim" ->
+                    note(F.FAULT_ACTIVE)
+                            .put("id", "limit")
+                            .putArray("evidence")
+                            .addObject()
+                            .put("what", "memory")
+                            .put("kind", words[0])
+                            .put("node", words[1]);
+                default ->
+                    note(F.FAULT_INJECT)
+                            .put("id", "f" + events.size())
+                            .put("kind", words[0])
+                            .putArray("target")
+                            .add(words[1]);
             }
         }
         return new NodeLogs(Map.of("n1", log::lines)).check(History.of(events), Budget.unlimited());

@@ -14,7 +14,9 @@ final class AsciiLiteralTest {
             String text = drawn("ab", 7);
             String line = drawn("aabbcá", 40); // The last letter has the low bits of the first.
 
-            assertThat(new AsciiLiteral(text).isIn(line)).as("%s in %s", text, line).isEqualTo(line.contains(text));
+            assertThat(new AsciiLiteral(text).isIn(line))
+                    .as("%s in %s", text, line)
+                    .isEqualTo(line.contains(text));
         }
     }
 

@@ -50,7 +50,8 @@ class StoreProfileTest {
     void redis_and_valkey_begin_a_crash_report_with_their_own_name(String store, String part, boolean begins) {
         LogFormat logs = StoreProfile.bundled("redis").orElseThrow().logs();
 
-        assertThat(logs.is(LineKind.CRASH_REPORT, "=== " + store + " BUG REPORT " + part)).isEqualTo(begins);
+        assertThat(logs.is(LineKind.CRASH_REPORT, "=== " + store + " BUG REPORT " + part))
+                .isEqualTo(begins);
     }
 
     @Test
@@ -86,8 +87,16 @@ class StoreProfileTest {
                   compacted-twice: {logged: started, following: compacted}
                   alone: {logged: compacted, nodes: one}
                 """;
-        Anomaly crash = judged(profile, "| fault f1 partition n1", "2026-01-01 00:00:00 started",
-                "2026-01-01 00:00:00 compacted", GIVES_UP).checks().get(0).anomalies().get(0);
+        Anomaly crash = judged(
+                        profile,
+                        "| fault f1 partition n1",
+                        "2026-01-01 00:00:00 started",
+                        "2026-01-01 00:00:00 compacted",
+                        GIVES_UP)
+                .checks()
+                .get(0)
+                .anomalies()
+                .get(0);
         assertThat(crash.looksLike() != null).isEqualTo(named);
     }
 
@@ -107,9 +116,11 @@ class StoreProfileTest {
                   timestamp: {pattern: '^<(?<time>.+?)>', format: 'dd.MM.yyyy HH-mm-ss.SSS'}
                   elected: ['I lead epoch (?<term>\\w+)']
                 """, "");
-        assertThat(LogClock.of(history, "n1").nanos("<01.01.2026 00-00-02.500> up")).hasValue(2_500_000_000L);
+        assertThat(LogClock.of(history, "n1").nanos("<01.01.2026 00-00-02.500> up"))
+                .hasValue(2_500_000_000L);
         Supplier<Stream<String>> leads = () -> Stream.of("I lead epoch none", "I lead epoch 3");
-        assertThat(judged(history, new RaftLog(Map.of("n1", leads, "n2", leads))).reason())
+        assertThat(judged(history, new RaftLog(Map.of("n1", leads, "n2", leads)))
+                        .reason())
                 .contains("In term 3 n1 and n2");
     }
 
@@ -129,16 +140,47 @@ class StoreProfileTest {
 
     @Test
     void looking_for_plain_text_first_changes_no_search() {
-        String[] parts = {"a", "b", "ab", "|", "(", ")", "(?:", "(?!", "(?i)", "?", "*", "+", "{0,2}", "[ab]", "[^a]",
-            "[a|(]", "[", "]", ".", "\\.", "\\|", "\\b", "\\x61", "\\Qa|\\E", "^", "$", "\\p{Lower}", "A"};
+        String[] parts = {
+            "a",
+            "b",
+            "ab",
+            "|",
+            "(",
+            ")",
+            "(?:",
+            "(?!",
+            "(?i)",
+            "?",
+            "*",
+            "+",
+            "{0,2}",
+            "[ab]",
+            "[^a]",
+            "[a|(]",
+            "[",
+            "]",
+            ".",
+            "\\.",
+            "\\|",
+            "\\b",
+            "\\x61",
+            "\\Qa|\\E",
+            "^",
+            "$",
+            "\\p{Lower}",
+            "A"
+        };
         Random random = new Random(1);
         for (int i = 0; i < 30_000; i++) {
-            String regex = random.ints(1 + random.nextInt(6), 0, parts.length).mapToObj(part -> parts[part])
+            String regex = random.ints(1 + random.nextInt(6), 0, parts.length)
+                    .mapToObj(part -> parts[part])
                     .collect(Collectors.joining());
-            String line = random.ints(random.nextInt(6), 0, 7).mapToObj(at -> "aabb.|]".substring(at, at + 1))
+            String line = random.ints(random.nextInt(6), 0, 7)
+                    .mapToObj(at -> "aabb.|]".substring(at, at + 1))
                     .collect(Collectors.joining());
             try {
-                assertThat(new LogPattern(regex).isIn(line)).as("%s in %s", regex, line)
+                assertThat(new LogPattern(regex).isIn(line))
+                        .as("%s in %s", regex, line)
                         .isEqualTo(Pattern.compile(regex).matcher(line).find());
             } catch (PatternSyntaxException notAnExpression) {
                 continue;
@@ -169,7 +211,8 @@ class StoreProfileTest {
             knownBugs: [{corrupts: true}]            # line 2: knownBugs[0] needs after
             """)
     void a_mistake_is_one_line_with_the_file_the_place_and_the_remedy(String second, String message) {
-        assertThatThrownBy(() -> read("store: mine\n" + second)).isInstanceOf(ProfileException.class)
+        assertThatThrownBy(() -> read("store: mine\n" + second))
+                .isInstanceOf(ProfileException.class)
                 .hasMessageStartingWith(directory.resolve("my profile.yaml") + " " + message)
                 .hasMessageNotContaining("\n");
     }
@@ -178,7 +221,8 @@ class StoreProfileTest {
     void a_profile_may_be_saved_in_utf_16_and_a_tab_is_refused_with_its_line() throws IOException {
         Path file = Files.writeString(directory.resolve("wide.yaml"), "wal: für", StandardCharsets.UTF_16);
 
-        assertThat(StoreProfile.read(file.toUri().toURL()).copy().path("wal").asText()).isEqualTo("für");
+        assertThat(StoreProfile.read(file.toUri().toURL()).copy().path("wal").asText())
+                .isEqualTo("für");
         assertThatThrownBy(() -> read("logs:\n\tnoSpace: [a]"))
                 .hasMessageContaining(" line 2, column 1: is not YAML: the line has a tab");
     }
@@ -187,7 +231,8 @@ class StoreProfileTest {
     void a_profile_has_limits_of_size() {
         assertThatThrownBy(() -> read("#".repeat(300_000))).hasMessageContaining("is larger than 256 KiB");
         assertThatThrownBy(() -> read("wal: " + "a".repeat(1_001))).hasMessageContaining("wal is longer than 1,000");
-        assertThatThrownBy(() -> read("wal: " + "[".repeat(60) + "]".repeat(60))).hasMessageContaining("is nested");
+        assertThatThrownBy(() -> read("wal: " + "[".repeat(60) + "]".repeat(60)))
+                .hasMessageContaining("is nested");
         assertThatThrownBy(() -> read("wal: &a " + "a".repeat(1_000) + "\naccepts: [" + "*a, ".repeat(300) + "]"))
                 .hasMessageContaining("is larger than 256 KiB with its aliases");
     }
@@ -200,8 +245,12 @@ class StoreProfileTest {
                 """);
 
         for (StoreProfile each : List.of(profile, StoreProfile.ofCopy(profile.copy()))) {
-            assertThat(each.time()).isEqualTo(new StoreTimes(Duration.ofSeconds(90), Optional.of(Duration.ofMillis(500)),
-                    "", Optional.of(Duration.ofSeconds(90))));
+            assertThat(each.time())
+                    .isEqualTo(new StoreTimes(
+                            Duration.ofSeconds(90),
+                            Optional.of(Duration.ofMillis(500)),
+                            "",
+                            Optional.of(Duration.ofSeconds(90))));
             assertThat(each.logs().routineTraces()).isFalse();
             assertThat(List.of("full", "MISCONF")).allMatch(line -> each.logs().is(LineKind.NO_SPACE, line));
         }
@@ -212,18 +261,23 @@ class StoreProfileTest {
         ObjectNode copy = StoreProfile.bundled("etcd").orElseThrow().copy().put("gauges", "later");
         ((ObjectNode) copy.path("knownBugs").get(0)).put("severity", "later");
         assertThat(StoreProfile.ofCopy(copy).knownBugs("etcd")).isNotEmpty();
-        assertThatThrownBy(() -> StoreProfile.ofCopy(copy.put("logs", "none"))).isInstanceOf(HarnessFailure.class)
+        assertThatThrownBy(() -> StoreProfile.ofCopy(copy.put("logs", "none")))
+                .isInstanceOf(HarnessFailure.class)
                 .hasMessageStartingWith("The profile in the history's first line: logs must be a mapping");
     }
 
     private StoreProfile read(String yaml) throws IOException {
-        return StoreProfile.read(Files.writeString(directory.resolve("my profile.yaml"), yaml).toUri().toURL());
+        return StoreProfile.read(Files.writeString(directory.resolve("my profile.yaml"), yaml)
+                .toUri()
+                .toURL());
     }
 
     private History history(String profile, String words) throws IOException {
-        List<Event> events = Notation.history(FACTS + " " + words + " | 0 w x 1").events();
+        List<Event> events =
+                Notation.history(FACTS + " " + words + " | 0 w x 1").events();
         ObjectNode copy = read(profile).copy();
-        events.stream().filter(event -> event.f().equals(F.RUN))
+        events.stream()
+                .filter(event -> event.f().equals(F.RUN))
                 .forEach(run -> ((ObjectNode) Objects.requireNonNull(run.value())).set(StoreProfile.FIELD, copy));
         return History.of(events);
     }

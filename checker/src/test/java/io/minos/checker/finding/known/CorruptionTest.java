@@ -43,7 +43,8 @@ class CorruptionTest {
     private static final Map<String, String> LINES = Map.of(
             "defrag", "\"msg\":\"starting defragment\"",
             "done", "\"msg\":\"finished defragment\"",
-            "ahead", "\"msg\":\"compaction encountered error\",\"error\":\"mvcc: required revision is a future revision\"",
+            "ahead",
+                    "\"msg\":\"compaction encountered error\",\"error\":\"mvcc: required revision is a future revision\"",
             "resumed", "\"msg\":\"resume scheduled compaction\",\"scheduled-compact-revision\":7",
             "diff", "\"msg\":\"Getting a diff from the leader 0x500000091\"",
             "elected", "\"msg\":\"LEADING - LEADER ELECTION TOOK - 256 MS\"",
@@ -71,35 +72,40 @@ class CorruptionTest {
             3.5.5;  -;     snapshot@7000
             """)
     void a_member_that_differs_is_explained_by_what_happened_to_it_before(String version, String issues, String log) {
-        assertThat(issues(new Run(version, N2_CRASHES + DIVERGED, 137, log).judged())).isEqualTo(issues);
+        assertThat(issues(new Run(version, N2_CRASHES + DIVERGED, 137, log).judged()))
+                .isEqualTo(issues);
     }
 
     @Test
     void one_damaged_member_is_not_counted_as_a_narrow_and_a_broad_bug() {
-        String history = "nodes n1 n2 n3 | +1000 | node n1 exited | +1000 | " + STALE_READ + " | +3000 | node n2 exited | +5000 | ";
+        String history = "nodes n1 n2 n3 | +1000 | node n1 exited | +1000 | " + STALE_READ
+                + " | +3000 | node n2 exited | +5000 | ";
 
         assertThat(issues(new Run("3.5.2", history + DIVERGED, 137, "defrag@4990").judged()))
-                .contains("14685").doesNotContain("13766");
+                .contains("14685")
+                .doesNotContain("13766");
     }
 
     @Test
     void an_orderly_shutdown_or_the_crash_of_another_member_explains_nothing() {
-        assertThat(issues(new Run("3.5.0", N2_CRASHES + DIVERGED, 143, "defrag@4990").judged())).isEqualTo("-");
+        assertThat(issues(new Run("3.5.0", N2_CRASHES + DIVERGED, 143, "defrag@4990").judged()))
+                .isEqualTo("-");
         String other = "nodes n1 n2 n3 | +5000 | node n3 exited | +5000 | " + DIVERGED;
         assertThat(issues(new Run("3.5.0", other, 137, "defrag@4990").judged())).isEqualTo("-");
     }
 
     @Test
     void a_stale_read_is_a_consequence_only_if_the_member_is_seen_to_be_damaged() {
-        assertThat(issues(new Run("3.5.5", N2_CRASHES + STALE_READ, 137, "defrag@4990").judged())).isEqualTo("20418");
+        assertThat(issues(new Run("3.5.5", N2_CRASHES + STALE_READ, 137, "defrag@4990").judged()))
+                .isEqualTo("20418");
         assertThat(issues(new Run("3.5.5", N2_CRASHES + STALE_READ + " | " + DIVERGED, 137, "defrag@4990").judged()))
                 .isEqualTo("14685");
     }
 
     @Test
     void an_earlier_operation_is_a_consequence_if_the_member_went_back_behind_its_revision() {
-        String line = "nodes n1 n2 n3 | " + STALE_READ + " | +5000 | node n2 exited | +5000 | 2:n2 sr z - @1 | "
-                + DIVERGED;
+        String line =
+                "nodes n1 n2 n3 | " + STALE_READ + " | +5000 | node n2 exited | +5000 | 2:n2 sr z - @1 | " + DIVERGED;
 
         assertThat(issues(new Run("3.5.5", line, 137, "defrag@4990").judged())).isEqualTo("14685");
     }
@@ -112,25 +118,38 @@ class CorruptionTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"3.5.5, Range, snapshot@2000, 14571", "3.5.5, Range, defrag@2000, -", "3.5.6, Range, snapshot@2000, -",
-        "3.5.5, Watch, snapshot@2000, 12385", "3.5.0, Watch, defrag@2000, 12385"})
-    void a_wrong_denial_is_told_by_its_request_and_by_a_snapshot_before_it(String version, String rpc, String log, String issues) {
+    @CsvSource({
+        "3.5.5, Range, snapshot@2000, 14571",
+        "3.5.5, Range, defrag@2000, -",
+        "3.5.6, Range, snapshot@2000, -",
+        "3.5.5, Watch, snapshot@2000, 12385",
+        "3.5.0, Watch, defrag@2000, 12385"
+    })
+    void a_wrong_denial_is_told_by_its_request_and_by_a_snapshot_before_it(
+            String version, String rpc, String log, String issues) {
         Anomaly denied = new Anomaly("wrongly-denied", "#9 was denied by n2.", null, List.of(2L), List.of());
 
         assertThat(issues(judgedByAuth(version, log, rpc, denied))).isEqualTo(issues);
     }
 
     @ParameterizedTest
-    @CsvSource({"3.5.35, alarm@2000, 22386", "3.4.45, alarm@2000, 22386", "3.5.35, alarm@4000, -", "3.5.35, defrag@2000, -",
-        "3.5.36, alarm@2000, -"})
+    @CsvSource({
+        "3.5.35, alarm@2000, 22386",
+        "3.4.45, alarm@2000, 22386",
+        "3.5.35, alarm@4000, -",
+        "3.5.35, defrag@2000, -",
+        "3.5.36, alarm@2000, -"
+    })
     void a_request_that_is_allowed_after_the_alarm_explains_wrong_users_too(String version, String log, String issues) {
         Anomaly allowed = new Anomaly("unauthorized", "#9 was allowed by n2.", null, List.of(9L), List.of());
-        Anomaly wrongUser = new Anomaly("wrong-response", "#9 lists a role that ann does not have.", null, List.of(9L), List.of());
+        Anomaly wrongUser =
+                new Anomaly("wrong-response", "#9 lists a role that ann does not have.", null, List.of(9L), List.of());
 
         List<CheckResult> both = judgedByAuth(version, log, "Range", allowed, wrongUser);
 
         assertThat(issues(both)).isEqualTo(issues);
-        assertThat(both.get(0).anomalies().get(1).looksLike()).isEqualTo(both.get(0).anomalies().get(0).looksLike());
+        assertThat(both.get(0).anomalies().get(1).looksLike())
+                .isEqualTo(both.get(0).anomalies().get(0).looksLike());
         assertThat(issues(judgedByAuth(version, log, "Range", wrongUser))).isEqualTo("-");
     }
 
@@ -143,12 +162,22 @@ class CorruptionTest {
         events.add(new Event(1, 1_000_000_000, "0", "n1", Event.Type.INVOKE, AuthCall.CHANGE, change, null, null));
         ObjectNode probe = change.deepCopy().put("rpc", rpc);
         events.add(new Event(2, 3_000_000_000L, "1", "n2", Event.Type.INVOKE, AuthCall.PROBE, probe, null, null));
-        events.add(new Event(3, 3_100_000_000L, "1", "n2", Event.Type.FAIL, AuthCall.PROBE, probe, "permission-denied", null));
-        List<Call> calls = List.of(new Call(9, 10L, "1", "n2", "request", Call.Outcome.FAIL, 3_000_000_000L, 3_100_000_000L, 0));
-        CheckResult auth = new CheckResult("auth", "", Verdict.INVALID, "", Stream.of(anomalies).map(one -> one.with(calls)).toList(),
-                anomalies.length, Map.of(), 0);
+        events.add(new Event(
+                3, 3_100_000_000L, "1", "n2", Event.Type.FAIL, AuthCall.PROBE, probe, "permission-denied", null));
+        List<Call> calls =
+                List.of(new Call(9, 10L, "1", "n2", "request", Call.Outcome.FAIL, 3_000_000_000L, 3_100_000_000L, 0));
+        CheckResult auth = new CheckResult(
+                "auth",
+                "",
+                Verdict.INVALID,
+                "",
+                Stream.of(anomalies).map(one -> one.with(calls)).toList(),
+                anomalies.length,
+                Map.of(),
+                0);
 
-        return KnownBugs.of("etcd", version).namedIn(List.of(auth), new Circumstances(() -> History.of(events), run.logs()));
+        return KnownBugs.of("etcd", version)
+                .namedIn(List.of(auth), new Circumstances(() -> History.of(events), run.logs()));
     }
 
     @ParameterizedTest
@@ -172,8 +201,10 @@ class CorruptionTest {
             3.8.4; -;    first@2000 elected@3000
             3.8.4; -;    diff@2000 elected@60000
             """)
-    void a_loss_of_zookeeper_and_its_consequences_need_an_election_after_a_diff_sync(String version, String issues, String log) {
-        List<CheckResult> results = new Run("zookeeper", version, N2_CRASHES + STALE_READ + " | " + DIVERGED, 137, log).judged();
+    void a_loss_of_zookeeper_and_its_consequences_need_an_election_after_a_diff_sync(
+            String version, String issues, String log) {
+        List<CheckResult> results =
+                new Run("zookeeper", version, N2_CRASHES + STALE_READ + " | " + DIVERGED, 137, log).judged();
 
         assertThat(issues(results)).isEqualTo(issues);
         assertThat(issues(results.subList(0, 1))).as("the stale read").isEqualTo(issues);
@@ -182,8 +213,13 @@ class CorruptionTest {
     @ParameterizedTest
     @CsvSource({"diff@2000 elected@3000, 4785", "elected@2000 diff@3000, -"})
     void the_lost_transaction_may_be_the_end_of_a_session(String log, String issues) {
-        Run run = new Run("zookeeper", "3.8.0", "nodes n1 n2 n3 | 0 grant 7 60 | 0 put 7 l/a 1 @5 | 0 revoke 7 @6 | +5000"
-                + " | 0:n2 range l/ l/a=1~5^7 @9", 0, log);
+        Run run = new Run(
+                "zookeeper",
+                "3.8.0",
+                "nodes n1 n2 n3 | 0 grant 7 60 | 0 put 7 l/a 1 @5 | 0 revoke 7 @6 | +5000"
+                        + " | 0:n2 range l/ l/a=1~5^7 @9",
+                0,
+                log);
 
         assertThat(issues(run.judged(List.of(new LeaseCheck())))).isEqualTo(issues);
     }
@@ -195,15 +231,21 @@ class CorruptionTest {
         KnownBugs fixed = KnownBugs.of("etcd", "3.5.36");
 
         assertThat(issues(run.judged())).isEqualTo("-");
-        assertThat(issues(fixed.suspecting("etcd issue 14685").namedIn(run.judged(), circumstances))).isEqualTo("14685");
-        assertThat(issues(fixed.suspecting("etcd issue 17780").namedIn(run.judged(), circumstances))).isEqualTo("-");
+        assertThat(issues(fixed.suspecting("etcd issue 14685").namedIn(run.judged(), circumstances)))
+                .isEqualTo("14685");
+        assertThat(issues(fixed.suspecting("etcd issue 17780").namedIn(run.judged(), circumstances)))
+                .isEqualTo("-");
     }
 
     @Test
     void of_two_bugs_with_one_symptom_a_release_shows_the_first_and_is_no_control_for_either() {
-        assertThat(KnownBugs.of("etcd", "3.5.5").distinguishable()).extracting(KnownBug::name)
-                .contains("etcd issue 18089", "etcd issue 14685", "etcd issue 17780").doesNotContain("etcd issue 19179");
-        assertThat(KnownBugs.of("etcd", "3.5.16").distinguishable()).extracting(KnownBug::name).contains("etcd issue 19179");
+        assertThat(KnownBugs.of("etcd", "3.5.5").distinguishable())
+                .extracting(KnownBug::name)
+                .contains("etcd issue 18089", "etcd issue 14685", "etcd issue 17780")
+                .doesNotContain("etcd issue 19179");
+        assertThat(KnownBugs.of("etcd", "3.5.16").distinguishable())
+                .extracting(KnownBug::name)
+                .contains("etcd issue 19179");
         assertThat(KnownBugs.of("etcd", "3.5.16").isFreeOf("etcd issue 18089")).isFalse();
         assertThat(KnownBugs.of("etcd", "3.5.18").isFreeOf("etcd issue 18089")).isTrue();
     }
@@ -227,9 +269,13 @@ class CorruptionTest {
         }
 
         Map<String, Supplier<Stream<String>>> logs() {
-            return Map.of("n2", () -> Arrays.stream(log.split(" ")).filter(word -> !word.isEmpty())
-                    .map(word -> word.split("@")).map(parts -> "{\"level\":\"info\",\"ts\":\""
-                            + STARTED.plusMillis(Long.parseLong(parts[1])) + "\"," + LINES.get(parts[0]) + "}"));
+            return Map.of(
+                    "n2",
+                    () -> Arrays.stream(log.split(" "))
+                            .filter(word -> !word.isEmpty())
+                            .map(word -> word.split("@"))
+                            .map(parts -> "{\"level\":\"info\",\"ts\":\"" + STARTED.plusMillis(Long.parseLong(parts[1]))
+                                    + "\"," + LINES.get(parts[0]) + "}"));
         }
 
         List<CheckResult> judged() {
@@ -237,14 +283,23 @@ class CorruptionTest {
         }
 
         List<CheckResult> judged(List<Check> checks) {
-            return new Judge(Runnable::run, Duration.ofMinutes(1)).judge(history(), checks, logs(), List.of()).checks();
+            return new Judge(Runnable::run, Duration.ofMinutes(1))
+                    .judge(history(), checks, logs(), List.of())
+                    .checks();
         }
     }
 
     private static String issues(List<CheckResult> results) {
-        assertThat(results).as("the history violates a check").anyMatch(result -> !result.anomalies().isEmpty());
-        String issues = results.stream().flatMap(result -> result.anomalies().stream()).map(anomaly -> anomaly.looksLike())
-                .filter(Objects::nonNull).map(bug -> bug.name().replaceAll("\\D", "")).distinct().collect(Collectors.joining(" "));
+        assertThat(results)
+                .as("the history violates a check")
+                .anyMatch(result -> !result.anomalies().isEmpty());
+        String issues = results.stream()
+                .flatMap(result -> result.anomalies().stream())
+                .map(anomaly -> anomaly.looksLike())
+                .filter(Objects::nonNull)
+                .map(bug -> bug.name().replaceAll("\\D", ""))
+                .distinct()
+                .collect(Collectors.joining(" "));
         return issues.isEmpty() ? "-" : issues;
     }
 }

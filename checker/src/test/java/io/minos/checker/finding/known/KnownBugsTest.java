@@ -42,7 +42,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** What real checks find in one-line histories, and what it looks like in this or that version. */
 class KnownBugsTest {
     private static final String STARTED = "facts started=2026-01-01T00:00:00Z | ";
-    private static final String PROGRESS_BELOW_START = "w1 watch x from 9 | w1 progress @4 | 0 w x 1 @9 | w1 > x=1~9 | w1.";
+    private static final String PROGRESS_BELOW_START =
+            "w1 watch x from 9 | w1 progress @4 | 0 w x 1 @9 | w1 > x=1~9 | w1.";
 
     /** The issues named for each anomaly; - for none. */
     @ParameterizedTest(name = "{1} on {0}: {2}")
@@ -80,15 +81,22 @@ class KnownBugsTest {
     void a_watch_that_goes_back_in_time_needs_a_snapshot_on_its_member(String version, String node, String issues) {
         var log = Map.of(node, "2026-01-01 00:00:00.000000 I | etcdserver: applying snapshot at index 0...");
         for (String events : List.of("w1 > x=2~3 | w1 > x=1~2", "w1 > x=1~2 x=2~3 | w1 > x=1~2")) {
-            assertThat(named("etcd", List.of(version), new WatchCheck(), "w1 watch x from 1 | 0 w x 1 @2 | 0 w x 2 @3 | " + events + " | w1.", log))
+            assertThat(named(
+                            "etcd",
+                            List.of(version),
+                            new WatchCheck(),
+                            "w1 watch x from 1 | 0 w x 1 @2 | 0 w x 2 @3 | " + events + " | w1.",
+                            log))
                     .isEqualTo(issues);
         }
     }
 
     @Test
     void a_store_that_was_upgraded_has_the_bugs_of_each_version() {
-        assertThat(named("etcd", List.of("3.5.22", "3.6.1"), new WatchCheck(), PROGRESS_BELOW_START, Map.of())).isEqualTo("20221");
-        assertThat(named("etcd", List.of("3.5.22", "3.6.2"), new WatchCheck(), PROGRESS_BELOW_START, Map.of())).isEqualTo("-");
+        assertThat(named("etcd", List.of("3.5.22", "3.6.1"), new WatchCheck(), PROGRESS_BELOW_START, Map.of()))
+                .isEqualTo("20221");
+        assertThat(named("etcd", List.of("3.5.22", "3.6.2"), new WatchCheck(), PROGRESS_BELOW_START, Map.of()))
+                .isEqualTo("-");
     }
 
     @ParameterizedTest(name = "{1} on {0}: {2}")
@@ -104,8 +112,10 @@ class KnownBugsTest {
             3.7.4;  -;     fault f1 kill n2 | leader n1 3 | healed f1 true
             3.7.4;  -;     fault f1 pause n2 | leader n1 3 | healed f1 true | +60000
             """)
-    void an_early_loss_of_a_lease_is_known_only_after_a_stalled_leader_was_deposed(String version, String issues, String before) {
-        String line = "leader n2 2 | " + before + " | 0 grant 7 2 | 0 put 7 l/a @5 | +1000 | 0 alive 7 2 | +1000 | 0 range l/ @7";
+    void an_early_loss_of_a_lease_is_known_only_after_a_stalled_leader_was_deposed(
+            String version, String issues, String before) {
+        String line = "leader n2 2 | " + before
+                + " | 0 grant 7 2 | 0 put 7 l/a @5 | +1000 | 0 alive 7 2 | +1000 | 0 range l/ @7";
         assertThat(named("etcd", version, new LeaseCheck(), line)).isEqualTo(issues);
     }
 
@@ -128,30 +138,51 @@ class KnownBugsTest {
             3.5.27; -;       0 w x 1 @2 | 0 w x 2 @3 | 1 r x 1~2 @3
             3.5.27; -;       0 w x 1 @2 | 0 w x 2 @3 | 1 r x -
             """)
-    void a_read_of_an_old_state_looks_like_a_race_with_a_change_of_leader_and_a_wrong_value_does_not(String version, String issues, String line) {
-        assertThat(named("etcd", version, new LinearizableRegister(), "leader n1 2 | leader n2 3 | " + line)).isEqualTo(issues);
-        assertThat(named("etcd", version, new LinearizableRegister(), "leader n1 2 | " + line)).as("under one leader").isEqualTo("-");
+    void a_read_of_an_old_state_looks_like_a_race_with_a_change_of_leader_and_a_wrong_value_does_not(
+            String version, String issues, String line) {
+        assertThat(named("etcd", version, new LinearizableRegister(), "leader n1 2 | leader n2 3 | " + line))
+                .isEqualTo(issues);
+        assertThat(named("etcd", version, new LinearizableRegister(), "leader n1 2 | " + line))
+                .as("under one leader")
+                .isEqualTo("-");
     }
 
     @ParameterizedTest
-    @CsvSource({"3.5.4, context canceled, 14110 14110 14110 - -", "3.5.4, lease not found, - - - - -",
-        "3.5.5, context canceled, - - - - -"})
+    @CsvSource({
+        "3.5.4, context canceled, 14110 14110 14110 - -",
+        "3.5.4, lease not found, - - - - -",
+        "3.5.5, context canceled, - - - - -"
+    })
     void a_known_panic_names_its_own_lines_and_not_those_of_another_panic(String version, String error, String issues) {
-        List<String> log = List.of("{\"level\":\"panic\",\"msg\":\"unexpected error during txn\",\"error\":\"" + error + "\"}",
-                "panic: unexpected error during txn", "goroutine 55 [running]:", "panic: something else", "goroutine 7 [running]:");
+        List<String> log = List.of(
+                "{\"level\":\"panic\",\"msg\":\"unexpected error during txn\",\"error\":\"" + error + "\"}",
+                "panic: unexpected error during txn",
+                "goroutine 55 [running]:",
+                "panic: something else",
+                "goroutine 7 [running]:");
         History history = Notation.history("0 w x 1");
         CheckResult found = new NodeLogs(Map.of("n1", log::stream)).check(history, budget());
 
-        assertThat(KnownBugs.of("etcd", version).namedIn(List.of(found), new Circumstances(() -> history, Map.of())).get(0).anomalies())
-                .map(anomaly -> anomaly.looksLike() == null ? "-" : anomaly.looksLike().name().replaceAll("\\D", ""))
+        assertThat(KnownBugs.of("etcd", version)
+                        .namedIn(List.of(found), new Circumstances(() -> history, Map.of()))
+                        .get(0)
+                        .anomalies())
+                .map(anomaly -> anomaly.looksLike() == null
+                        ? "-"
+                        : anomaly.looksLike().name().replaceAll("\\D", ""))
                 .containsExactly(issues.split(" "));
     }
 
     @ParameterizedTest
-    @CsvSource({"3.4.23, failed to defragment, 0, true", "3.4.23, failed to defragment, 4, true",
-        "3.4.23, failed to defragment, 5, false", "3.4.23, finished defragmenting, 0, false",
-        "3.4.35, failed to defragment, 0, false"})
-    void a_nil_pointer_is_named_by_the_entries_just_before_it(String version, String entry, int between, boolean named) {
+    @CsvSource({
+        "3.4.23, failed to defragment, 0, true",
+        "3.4.23, failed to defragment, 4, true",
+        "3.4.23, failed to defragment, 5, false",
+        "3.4.23, finished defragmenting, 0, false",
+        "3.4.35, failed to defragment, 0, false"
+    })
+    void a_nil_pointer_is_named_by_the_entries_just_before_it(
+            String version, String entry, int between, boolean named) {
         List<String> log = new ArrayList<>(List.of("2026-01-01 10:00:01.000000 E | " + entry + " the storage backend"));
         log.addAll(Collections.nCopies(between, "2026-01-01 10:00:01.100000 I | etcdserver: saved snapshot"));
         log.add("panic: runtime error: invalid memory address or nil pointer dereference");
@@ -159,16 +190,20 @@ class KnownBugsTest {
 
         Anomaly panic = KnownBugs.of("etcd", version).namedIn(found).anomalies().get(0);
 
-        assertThat(panic.looksLike() == null ? "-" : panic.looksLike().name()).isEqualTo(named ? "etcd issue 18810" : "-");
+        assertThat(panic.looksLike() == null ? "-" : panic.looksLike().name())
+                .isEqualTo(named ? "etcd issue 18810" : "-");
         assertThat(panic.steps()).contains("Logged before it: " + log.get(between));
     }
 
     @Test
     void a_failed_assertion_of_the_snapshot_index_is_named() {
-        List<String> log = List.of("panic: consistent_index isn't equal to snapshot index. details: map[consistent_index:938]");
+        List<String> log =
+                List.of("panic: consistent_index isn't equal to snapshot index. details: map[consistent_index:938]");
         Check logs = new NodeLogs(Map.of("n1", log::stream));
         assertThat(named("etcd", "3.7.5", logs, "node n1 exited | 0 w x 1")).isEqualTo("20426");
-        assertThat(named("etcd", "3.7.5", logs, "0 w x 1")).as("without a crash").isEqualTo("-");
+        assertThat(named("etcd", "3.7.5", logs, "0 w x 1"))
+                .as("without a crash")
+                .isEqualTo("-");
     }
 
     @ParameterizedTest
@@ -180,14 +215,26 @@ class KnownBugsTest {
             3.5.6; -;     quota;    read-refused; 0! r x #no-space
             3.5.7; -;     quota;    read-refused; 0! txn r,x,- #no-space
             """)
-    void a_bug_that_shares_its_kind_of_anomaly_with_others_is_named_by_its_operations(String version, String issue, String check, String kind, String line) {
+    void a_bug_that_shares_its_kind_of_anomaly_with_others_is_named_by_its_operations(
+            String version, String issue, String check, String kind, String line) {
         History history = Notation.history(STARTED + "+1000 | " + line);
         var ruling = new Ruling(check, "", history);
-        ruling.anomaly(new Anomaly(kind, "", null, history.operations().stream().map(Operation::index).toList(), List.of())
+        ruling.anomaly(new Anomaly(
+                        kind,
+                        "",
+                        null,
+                        history.operations().stream().map(Operation::index).toList(),
+                        List.of())
                 .after(new Prelude(1_000_000_000, List.of())));
-        var run = new Circumstances(() -> history, Map.of("n1", "2026-01-01 00:00:00.000000 I | applying snapshot"::lines));
+        var run = new Circumstances(
+                () -> history, Map.of("n1", "2026-01-01 00:00:00.000000 I | applying snapshot"::lines));
 
-        KnownBug named = KnownBugs.of("etcd", version).namedIn(List.of(ruling.result("")), run).get(0).anomalies().get(0).looksLike();
+        KnownBug named = KnownBugs.of("etcd", version)
+                .namedIn(List.of(ruling.result("")), run)
+                .get(0)
+                .anomalies()
+                .get(0)
+                .looksLike();
 
         assertThat(named == null ? "-" : named.name().replaceAll("\\D", "")).isEqualTo(issue);
     }
@@ -209,19 +256,28 @@ class KnownBugsTest {
         List<JsonNode> trees = new ArrayList<>();
         for (Path file : profiles) trees.add(new YAMLMapper().readTree(file.toFile()));
 
-        assertThat(trees).filteredOn(tree -> tree.has("knownBugs")).hasSizeGreaterThanOrEqualTo(8).allSatisfy(tree -> {
-            assertThat(tree.path("knownBugs").findValues("words")).isEmpty();
-            assertThat(tree.path("circumstances").findValues("evidence")).isEmpty();
-        });
+        assertThat(trees)
+                .filteredOn(tree -> tree.has("knownBugs"))
+                .hasSizeGreaterThanOrEqualTo(8)
+                .allSatisfy(tree -> {
+                    assertThat(tree.path("knownBugs").findValues("words")).isEmpty();
+                    assertThat(tree.path("circumstances").findValues("evidence"))
+                            .isEmpty();
+                });
     }
 
     @Test
     void nothing_is_named_of_another_store_or_of_a_version_that_nobody_knows() {
         for (String version : List.of("", "unknown", "3", "3.3.27", "4.0.0")) {
-            assertThat(named("etcd", version, new WatchCheck(), PROGRESS_BELOW_START)).as(version).isEqualTo("-");
+            assertThat(named("etcd", version, new WatchCheck(), PROGRESS_BELOW_START))
+                    .as(version)
+                    .isEqualTo("-");
         }
-        assertThat(named("reference", "3.4.23", new WatchCheck(), PROGRESS_BELOW_START)).isEqualTo("-");
-        assertThat(named("etcd", "3.4.23+dfsg", new WatchCheck(), PROGRESS_BELOW_START)).as("a packager's addition").isEqualTo("20221");
+        assertThat(named("reference", "3.4.23", new WatchCheck(), PROGRESS_BELOW_START))
+                .isEqualTo("-");
+        assertThat(named("etcd", "3.4.23+dfsg", new WatchCheck(), PROGRESS_BELOW_START))
+                .as("a packager's addition")
+                .isEqualTo("20221");
     }
 
     @Test
@@ -231,7 +287,8 @@ class KnownBugsTest {
         assertThat(result.verdict()).isEqualTo(Verdict.INVALID);
         KnownBug bug = Objects.requireNonNull(result.anomalies().get(0).looksLike());
         assertThat(bug.sentence())
-                .isEqualTo("This looks like etcd issue 20221, a known bug: a watch on a future revision receives older events; fixed in 3.4.38, 3.5.22 and 3.6.2.");
+                .isEqualTo(
+                        "This looks like etcd issue 20221, a known bug: a watch on a future revision receives older events; fixed in 3.4.38, 3.5.22 and 3.6.2.");
         assertThat(bug.link()).isEqualTo("https://github.com/etcd-io/etcd/issues/20221");
     }
 
@@ -246,27 +303,44 @@ class KnownBugsTest {
             etcd;      3.6.17; false; panic: runtime error: invalid memory address
             """)
     void a_crash_loop_is_named_by_its_error(String store, String version, boolean named, String error) {
-        Anomaly down = new Anomaly("node-down", "n2 exited whenever it was started. n2 logged: " + error, null, List.of(), List.of());
+        Anomaly down = new Anomaly(
+                "node-down", "n2 exited whenever it was started. n2 logged: " + error, null, List.of(), List.of());
         CheckResult recovery = new CheckResult("recovery", "", Verdict.INVALID, "", List.of(down), 1, Map.of(), 0);
 
         assertThat(afterEveryCircumstance(store, version, recovery) != null).isEqualTo(named);
-        Anomaly exit = new Anomaly(error.startsWith("panic") ? "panic" : "crash", "n2 logged: " + error, null,
-                List.of(), List.of());
+        Anomaly exit = new Anomaly(
+                error.startsWith("panic") ? "panic" : "crash", "n2 logged: " + error, null, List.of(), List.of());
         CheckResult logs = new CheckResult("node-logs", "", Verdict.INVALID, "", List.of(exit), 1, Map.of(), 0);
-        assertThat(afterEveryCircumstance(store, version, logs) != null).as("each exit").isEqualTo(named);
-        assertThat(KnownBugs.of(store, version).namedIn(List.of(recovery), new Circumstances(() -> Notation.history("0 w x 1"), Map.of()))
-                .get(0).anomalies().get(0).looksLike()).as("in a run in which nothing happened").isNull();
+        assertThat(afterEveryCircumstance(store, version, logs) != null)
+                .as("each exit")
+                .isEqualTo(named);
+        assertThat(KnownBugs.of(store, version)
+                        .namedIn(List.of(recovery), new Circumstances(() -> Notation.history("0 w x 1"), Map.of()))
+                        .get(0)
+                        .anomalies()
+                        .get(0)
+                        .looksLike())
+                .as("in a run in which nothing happened")
+                .isNull();
     }
 
     @Test
     void the_page_about_its_store_has_a_row_for_each() throws IOException {
         for (KnownBug bug : Stream.of("etcd", "zookeeper", "redis")
                 .flatMap(store -> StoreProfile.bundled(store).orElseThrow().knownBugs(store).stream())
-                .map(BugDescription::bug).toList()) {
+                .map(BugDescription::bug)
+                .toList()) {
             if (bug.link().isEmpty()) continue; // OwnFindingsTest finds its page.
-            String store = Stream.of("etcd", "redis").filter(bug.link()::contains).findFirst().orElse("zookeeper");
+            String store = Stream.of("etcd", "redis")
+                    .filter(bug.link()::contains)
+                    .findFirst()
+                    .orElse("zookeeper");
             List<String> lines = Files.readAllLines(Path.of("../docs/stores", store + ".md"));
-            assertThat(lines).as(bug.name()).anyMatch(line -> line.startsWith("| [") && line.contains("(" + bug.link() + ") | " + bug.what() + " | " + String.join(", ", bug.mendedIn())));
+            assertThat(lines)
+                    .as(bug.name())
+                    .anyMatch(line -> line.startsWith("| [")
+                            && line.contains("(" + bug.link() + ") | " + bug.what() + " | "
+                                    + String.join(", ", bug.mendedIn())));
         }
     }
 
@@ -276,25 +350,45 @@ class KnownBugsTest {
 
     private static KnownBug afterEveryCircumstance(String store, String version, CheckResult found) {
         History history = Notation.history(STARTED + "fault f1 power-cut n2 | node n2 exited");
-        var run = new Circumstances(() -> history, Map.of("n2", () -> Stream.of(store.equals("zookeeper")
-                ? "2026-01-01 00:00:00.000 INFO Getting a snapshot from leader 0x100000005"
-                : "2026-01-01 00:00:00.000000 I | applying snapshot")));
-        return KnownBugs.of(store, version).namedIn(List.of(found), run).get(0).anomalies().get(0).looksLike();
+        var run = new Circumstances(
+                () -> history,
+                Map.of(
+                        "n2",
+                        () -> Stream.of(
+                                store.equals("zookeeper")
+                                        ? "2026-01-01 00:00:00.000 INFO Getting a snapshot from leader 0x100000005"
+                                        : "2026-01-01 00:00:00.000000 I | applying snapshot")));
+        return KnownBugs.of(store, version)
+                .namedIn(List.of(found), run)
+                .get(0)
+                .anomalies()
+                .get(0)
+                .looksLike();
     }
 
-    private static CheckResult judged(String store, List<String> versions, Check check, String line, Map<String, String> logs) {
+    private static CheckResult judged(
+            String store, List<String> versions, Check check, String line, Map<String, String> logs) {
         History history = Notation.history(STARTED + line);
         Map<String, Supplier<Stream<String>>> lines = new HashMap<>();
         logs.forEach((node, log) -> lines.put(node, log::lines));
-        List<CheckResult> found = new Judge(Runnable::run, Duration.ofMinutes(1)).judge(history, List.of(check)).checks();
-        return KnownBugs.of(store, versions).namedIn(found, new Circumstances(() -> history, lines)).get(0);
+        List<CheckResult> found = new Judge(Runnable::run, Duration.ofMinutes(1))
+                .judge(history, List.of(check))
+                .checks();
+        return KnownBugs.of(store, versions)
+                .namedIn(found, new Circumstances(() -> history, lines))
+                .get(0);
     }
 
-    private static String named(String store, List<String> versions, Check check, String line, Map<String, String> logs) {
+    private static String named(
+            String store, List<String> versions, Check check, String line, Map<String, String> logs) {
         CheckResult found = judged(store, versions, check, line, logs);
         assertThat(found.anomalies()).as("the history breaks the promise").isNotEmpty();
-        String named = found.anomalies().stream().map(anomaly -> anomaly.looksLike()).filter(Objects::nonNull)
-                .map(bug -> bug.name().replaceAll("\\D", "")).distinct().collect(Collectors.joining(" "));
+        String named = found.anomalies().stream()
+                .map(anomaly -> anomaly.looksLike())
+                .filter(Objects::nonNull)
+                .map(bug -> bug.name().replaceAll("\\D", ""))
+                .distinct()
+                .collect(Collectors.joining(" "));
         return named.isEmpty() ? "-" : named;
     }
 

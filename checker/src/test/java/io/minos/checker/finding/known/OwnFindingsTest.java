@@ -51,7 +51,8 @@ class OwnFindingsTest {
             -; w1 watch x from 2 prev | w1 created @1 | 0 w x 1 @2 | w1 > x=1~2 | 0 w x 2 @3 | w1 > x=2~3 | w1.
             """)
     void a_race_in_the_creation_of_a_watch_explains_nothing_before_or_after_it(String name, String line) {
-        assertThat(names("etcd", "3.7.5", Notation.history(line), "", new WatchCheck())).containsOnly(name);
+        assertThat(names("etcd", "3.7.5", Notation.history(line), "", new WatchCheck()))
+                .containsOnly(name);
     }
 
     @ParameterizedTest
@@ -64,17 +65,27 @@ class OwnFindingsTest {
             """)
     void a_divergence_needs_a_lost_snapshot_at_one_of_its_members(String loss, String second, String name) {
         List<Event> events = new ArrayList<>(Notation.history(STARTED + "+20000 | fault f1 power-cut n1"
-                + " | healed f1 true | 0:n1 sfinal * x=2~3 @3 | 0:n2 sfinal * x=1~2 @3").events());
+                        + " | healed f1 true | 0:n1 sfinal * x=2~3 @3 | 0:n2 sfinal * x=1~2 @3")
+                .events());
         for (Event event : events) {
             if (event.f().equals(F.FAULT_INJECT)) {
-                ((ObjectNode) event.value()).putArray("target").add("n1").add("n2").add("n3");
+                ((ObjectNode) event.value())
+                        .putArray("target")
+                        .add("n1")
+                        .add("n2")
+                        .add("n3");
             } else if (event.f().equals(F.FAULT_HEALED)) {
-                ((ObjectNode) event.value()).putArray("evidence").addObject().put("what", "disk").put("detail", loss);
+                ((ObjectNode) event.value())
+                        .putArray("evidence")
+                        .addObject()
+                        .put("what", "disk")
+                        .put("detail", loss);
             }
         }
         String log = "00:00:" + second + ".000 \"closing old backend file\"";
 
-        assertThat(names("etcd", "3.7.5", History.of(events), log, new Convergence())).containsOnly(name);
+        assertThat(names("etcd", "3.7.5", History.of(events), log, new Convergence()))
+                .containsOnly(name);
     }
 
     @ParameterizedTest
@@ -85,12 +96,20 @@ class OwnFindingsTest {
             3.7.5,  false, 0, -
             3.7.5,  true,  5, -
             """)
-    void a_nil_pointer_needs_users_and_a_snapshot_that_is_being_installed(String version, boolean hasUsers, int later,
-            String name) throws IOException {
-        List<Event> events = new ArrayList<>(Notation.history(STARTED + "0 w x 1").events());
+    void a_nil_pointer_needs_users_and_a_snapshot_that_is_being_installed(
+            String version, boolean hasUsers, int later, String name) throws IOException {
+        List<Event> events =
+                new ArrayList<>(Notation.history(STARTED + "0 w x 1").events());
         if (hasUsers) {
-            events.add(new Event(events.size(), Duration.ofSeconds(1).toNanos(), "9", "n1", Event.Type.INVOKE,
-                    AuthCall.CHANGE, new ObjectMapper().readTree("{\"rpc\":\"AuthEnable\",\"request\":{}}"), null,
+            events.add(new Event(
+                    events.size(),
+                    Duration.ofSeconds(1).toNanos(),
+                    "9",
+                    "n1",
+                    Event.Type.INVOKE,
+                    AuthCall.CHANGE,
+                    new ObjectMapper().readTree("{\"rpc\":\"AuthEnable\",\"request\":{}}"),
+                    null,
                     null));
         }
         String entry = "{\"level\":\"info\",\"ts\":\"2026-01-01T00:00:02.000000Z\",\"msg\":";
@@ -114,7 +133,8 @@ class OwnFindingsTest {
                 {"level":"fatal","ts":"2026-01-01T00:00:30.000000Z","msg":"discovery failed","error":"%s"}
                 """.formatted(failed + ": input/output error", error);
 
-        assertThat(names("etcd", "3.7.5", history, log, new NodeLogs(Map.of("n2", log::lines)))).containsOnly(name);
+        assertThat(names("etcd", "3.7.5", history, log, new NodeLogs(Map.of("n2", log::lines))))
+                .containsOnly(name);
     }
 
     @ParameterizedTest
@@ -126,8 +146,13 @@ class OwnFindingsTest {
                 panic: 9a5494071864cb32 state.commit 379 is out of range [368, 369]
                 """.formatted(own);
 
-        assertThat(names("etcd", "3.7.5", Notation.history(STARTED + "0 w x 1"), log,
-                new NodeLogs(Map.of("n2", log::lines)))).containsOnly(name);
+        assertThat(names(
+                        "etcd",
+                        "3.7.5",
+                        Notation.history(STARTED + "0 w x 1"),
+                        log,
+                        new NodeLogs(Map.of("n2", log::lines))))
+                .containsOnly(name);
     }
 
     @Test
@@ -160,8 +185,13 @@ class OwnFindingsTest {
                 \tetcdserver/server.go:2279 +0x2
                 """.formatted(before, caller);
 
-        assertThat(names("etcd", "3.7.5", Notation.history(STARTED + "0 w x 1"), log,
-                new NodeLogs(Map.of("n2", log::lines)))).containsOnly(name);
+        assertThat(names(
+                        "etcd",
+                        "3.7.5",
+                        Notation.history(STARTED + "0 w x 1"),
+                        log,
+                        new NodeLogs(Map.of("n2", log::lines))))
+                .containsOnly(name);
     }
 
     @ParameterizedTest
@@ -182,10 +212,21 @@ class OwnFindingsTest {
     void a_renewal_by_a_deposed_leader_is_a_new_finding() {
         List<Event> events = Notation.events(STARTED + "0 grant 7 2 | 0:n2 revoke 7 @6 | 0 alive 7 2 @5").stream()
                 .map(event -> event.f().equals(F.LEASE_REVOKE) && event.type() == Event.Type.OK
-                        ? new Event(event.index(), event.timeNanos(), event.process(), event.node(), event.type(),
-                                event.f(), event.value(), null, new Event.Facts(6, 9, "b")) : event).toList();
+                        ? new Event(
+                                event.index(),
+                                event.timeNanos(),
+                                event.process(),
+                                event.node(),
+                                event.type(),
+                                event.f(),
+                                event.value(),
+                                null,
+                                new Event.Facts(6, 9, "b"))
+                        : event)
+                .toList();
 
-        assertThat(names("etcd", "3.7.5", History.of(events), "", new LeaseCheck())).containsOnly("-");
+        assertThat(names("etcd", "3.7.5", History.of(events), "", new LeaseCheck()))
+                .containsOnly("-");
     }
 
     @ParameterizedTest
@@ -196,7 +237,8 @@ class OwnFindingsTest {
                 + "\"msg\":\"recovered/added member from store\",\"cluster-id\":\"0\"}\n"
                 + "panic: runtime error: invalid memory address or nil pointer dereference";
 
-        assertThat(names("etcd", "3.7.5", history, log, new NodeLogs(Map.of("n2", log::lines)))).containsOnly(name);
+        assertThat(names("etcd", "3.7.5", history, log, new NodeLogs(Map.of("n2", log::lines))))
+                .containsOnly(name);
     }
 
     @ParameterizedTest
@@ -205,7 +247,8 @@ class OwnFindingsTest {
         String log = "00:00:01.000 Severe unrecoverable error, from thread : " + thread
                 + "\n00:00:02.000 Last transaction was partial.";
 
-        assertThat(names("zookeeper", "3.9.6", log, seen("set", "lost", 5, "s/1"))).containsExactly(name);
+        assertThat(names("zookeeper", "3.9.6", log, seen("set", "lost", 5, "s/1")))
+                .containsExactly(name);
     }
 
     @ParameterizedTest
@@ -213,7 +256,8 @@ class OwnFindingsTest {
     void a_server_is_only_slow_while_it_goes_on_retrying(int second, String name) {
         String log = "00:00:02.000 RAFT [a - S-R3F-b] Expected first catchup entry to be a snapshot and peerstate";
 
-        assertThat(names("nats", "2.15.3", log, seen("convergence", "behind", second, "x"))).containsExactly(name);
+        assertThat(names("nats", "2.15.3", log, seen("convergence", "behind", second, "x")))
+                .containsExactly(name);
     }
 
     @ParameterizedTest
@@ -226,8 +270,15 @@ class OwnFindingsTest {
             -;                       0 w x 1 @2 | 0 cas x 1 !2 1~2 @2
             """)
     void a_bug_of_kine_is_told_from_its_neighbour_by_its_signature(String name, String line) {
-        assertThat(names("kine", "0.17.8", Notation.history(line), "", new WatchCheck(), new RevisionMonotonic(),
-                new LinearizableRegister())).containsOnly(name);
+        assertThat(names(
+                        "kine",
+                        "0.17.8",
+                        Notation.history(line),
+                        "",
+                        new WatchCheck(),
+                        new RevisionMonotonic(),
+                        new LinearizableRegister()))
+                .containsOnly(name);
     }
 
     @ParameterizedTest
@@ -235,15 +286,18 @@ class OwnFindingsTest {
     void a_repeated_event_of_nats_needs_a_crash(String state, String name) {
         History history = Notation.history(STARTED + "node n3 " + state);
 
-        assertThat(names("nats", "2.15.3", history, "", List.of(seen("watch", "unique", 5, "x")))).containsOnly(name);
+        assertThat(names("nats", "2.15.3", history, "", List.of(seen("watch", "unique", 5, "x"))))
+                .containsOnly(name);
     }
 
     @Test
     void a_consequence_needs_the_key_of_its_cause() {
         History history = Notation.history(STARTED + "leader n1 2 | leader n2 3 | 0 cas x 1 !2 2~3 | 0 cas y 1 !2 9~4");
-        List<CheckResult> found = history.operations().stream().flatMap(cas -> Stream.of(
-                seen("versions", "wrong-value", 1, cas.action().firstKey(), cas.index()),
-                seen("watch", "phantom", 2, cas.action().firstKey()))).toList();
+        List<CheckResult> found = history.operations().stream()
+                .flatMap(cas -> Stream.of(
+                        seen("versions", "wrong-value", 1, cas.action().firstKey(), cas.index()),
+                        seen("watch", "phantom", 2, cas.action().firstKey())))
+                .toList();
 
         assertThat(names("nats", "2.15.3", history, "", found))
                 .containsExactly("nats-refused-update", "nats-refused-update", "-", "-");
@@ -251,8 +305,13 @@ class OwnFindingsTest {
 
     @Test
     void after_an_unexplained_divergence_a_symptom_alone_names_no_bug() {
-        assertThat(names("etcd", "3.4.23", "", seen("linearizable-register", "stale-read", 1, "x"),
-                seen("revision", "shared", 2, "x"), seen("linearizable-register", "stale-read", 3, "x")))
+        assertThat(names(
+                        "etcd",
+                        "3.4.23",
+                        "",
+                        seen("linearizable-register", "stale-read", 1, "x"),
+                        seen("revision", "shared", 2, "x"),
+                        seen("linearizable-register", "stale-read", 3, "x")))
                 .containsExactly("etcd issue 20418", "-", "-");
     }
 
@@ -262,7 +321,9 @@ class OwnFindingsTest {
                 {"knownBugs": [{"name": "etcd issue 20221", "what": "too broad", "symptoms": ["watch"]},
                   {"name": "ours", "what": "our own", "symptoms": ["lease"]}]}"""));
 
-        assertThat(older.currentBugs("etcd")).map(row -> row.bug().what()).doesNotContain("too broad")
+        assertThat(older.currentBugs("etcd"))
+                .map(row -> row.bug().what())
+                .doesNotContain("too broad")
                 .contains("our own", "a watch on a future revision receives older events");
         assertThat(older.currentBugs("my-store")).hasSize(2);
     }
@@ -272,12 +333,15 @@ class OwnFindingsTest {
     void a_profile_names_exactly_the_findings_that_have_a_page(String store) throws IOException {
         try (Stream<Path> files = Files.list(Path.of("..", "docs", "findings"))) {
             assertThat(files.map(file -> file.getFileName().toString())
-                    .filter(name -> name.matches(store + "-.*\\.md")))
-                    .hasSameElementsAs(Stream.of(store, store + "/postgres").map(StoreProfile::bundled)
-                            .flatMap(Optional::stream).flatMap(profile -> profile.knownBugs(store).stream())
-                    .map(row -> row.bug().name())
+                            .filter(name -> name.matches(store + "-.*\\.md")))
+                    .hasSameElementsAs(Stream.of(store, store + "/postgres")
+                            .map(StoreProfile::bundled)
+                            .flatMap(Optional::stream)
+                            .flatMap(profile -> profile.knownBugs(store).stream())
+                            .map(row -> row.bug().name())
                             .filter(name -> name.startsWith(PREFIX))
-                            .map(name -> name.split(" ", -1)[2] + ".md").toList());
+                            .map(name -> name.split(" ", -1)[2] + ".md")
+                            .toList());
         }
     }
 
@@ -293,14 +357,24 @@ class OwnFindingsTest {
     }
 
     private static List<String> names(String store, String version, History history, String log, Check... checks) {
-        return names(store, version, history, log,
-                new Judge(Runnable::run, Duration.ofMinutes(1)).judge(history, List.of(checks)).checks());
+        return names(
+                store,
+                version,
+                history,
+                log,
+                new Judge(Runnable::run, Duration.ofMinutes(1))
+                        .judge(history, List.of(checks))
+                        .checks());
     }
 
-    private static List<String> names(String store, String version, History history, String log,
-            List<CheckResult> found) {
-        return KnownBugs.of(store, version).namedIn(found, new Circumstances(() -> history, Map.of("n2", log::lines)))
-                .stream().flatMap(check -> check.anomalies().stream()).map(Anomaly::looksLike)
-                .map(bug -> bug == null ? "-" : bug.name().replace(PREFIX, "")).toList();
+    private static List<String> names(
+            String store, String version, History history, String log, List<CheckResult> found) {
+        return KnownBugs.of(store, version)
+                .namedIn(found, new Circumstances(() -> history, Map.of("n2", log::lines)))
+                .stream()
+                .flatMap(check -> check.anomalies().stream())
+                .map(Anomaly::looksLike)
+                .map(bug -> bug == null ? "-" : bug.name().replace(PREFIX, ""))
+                .toList();
     }
 }

@@ -40,9 +40,14 @@ class RecordedBugsTest {
                 Map.of(node, Files.readString(directory.resolve(node + ".log"))::lines);
 
         var found = new Judge(Runnable::run, Duration.ofMinutes(1))
-                .judge(history, List.of(new NodeLogs(logs)), logs, List.of()).checks().get(0).anomalies();
+                .judge(history, List.of(new NodeLogs(logs)), logs, List.of())
+                .checks()
+                .get(0)
+                .anomalies();
 
-        assertThat(found).isNotEmpty().allSatisfy(anomaly -> assertThat(anomaly.looksLike().name()).endsWith(name));
+        assertThat(found)
+                .isNotEmpty()
+                .allSatisfy(anomaly -> assertThat(anomaly.looksLike().name()).endsWith(name));
         assertThat(found.get(found.size() - 1).crash().frame()).isEqualTo(frame);
     }
 
@@ -51,9 +56,13 @@ class RecordedBugsTest {
     void a_recorded_loss_has_its_name() throws IOException {
         History history = HistoryReader.read(Path.of("src/test/testdata/known/etcd-snapshot-power-cut/history.jsonl"));
         var found = new Judge(Runnable::run, Duration.ofMinutes(1))
-                .judge(history, List.of(new Durability()), Map.of(), List.of()).checks().get(0).anomalies();
+                .judge(history, List.of(new Durability()), Map.of(), List.of())
+                .checks()
+                .get(0)
+                .anomalies();
 
-        assertThat(found).isNotEmpty()
+        assertThat(found)
+                .isNotEmpty()
                 .allSatisfy(anomaly -> assertThat(anomaly.looksLike().name()).endsWith("etcd-snapshot-power-cut"));
     }
 }

@@ -14,8 +14,8 @@ import java.util.regex.Pattern;
  * final. An error comes last: {@code !cas [1 2] because :timeout}.
  */
 public final class EdnNotation {
-    private static final Pattern OPERATION =
-            Pattern.compile("(?:(\\d+)(?:@(\\w+))?: )?([?!~$]*)(\\S+)(?: (?!->|because)(.*?))??(?: -> (.*?))?(?: because (.*))?");
+    private static final Pattern OPERATION = Pattern.compile(
+            "(?:(\\d+)(?:@(\\w+))?: )?([?!~$]*)(\\S+)(?: (?!->|because)(.*?))??(?: -> (.*?))?(?: because (.*))?");
 
     private EdnNotation() {}
 
@@ -38,9 +38,13 @@ public final class EdnNotation {
             String asked = Objects.requireNonNullElse(parts.group(5), "nil");
             String type = marks.contains("?") ? "info" : marks.contains("!") ? "fail" : "ok";
             events.append("{%s :type :invoke :value %s}\n".formatted(common, asked));
-            (marks.contains("~") ? last : events).append("{%s :type :%s :value %s :error %s}\n".formatted(common, type,
-                    Objects.requireNonNullElse(parts.group(6), asked),
-                            Objects.requireNonNullElse(parts.group(7), "nil")));
+            (marks.contains("~") ? last : events)
+                    .append("{%s :type :%s :value %s :error %s}\n"
+                            .formatted(
+                                    common,
+                                    type,
+                                    Objects.requireNonNullElse(parts.group(6), asked),
+                                    Objects.requireNonNullElse(parts.group(7), "nil")));
         }
         return events.append(last).toString();
     }

@@ -27,26 +27,57 @@ class EtcdReportTest {
     /** By Go's hash/fnv, New32a. */
     private static final String ITS_HASH = "684236440";
 
-    private static final String FIRST = String.join("",
-            operation(0, 10, 20, "'Type': 'leaseGrant', 'LeaseGrant': {'LeaseID': 77}, 'Txn': null",
+    private static final String FIRST = String.join(
+            "",
+            operation(
+                    0,
+                    10,
+                    20,
+                    "'Type': 'leaseGrant', 'LeaseGrant': {'LeaseID': 77}, 'Txn': null",
                     "'LeaseGrant': {'LeaseID': 0}, 'Revision': 1"),
-            operation(0, 30, 40, txn("", put("a", "1", 77)),
+            operation(
+                    0,
+                    30,
+                    40,
+                    txn("", put("a", "1", 77)),
                     "'Txn': {'Failure': false, 'Results': [{'KVs': null}]}, 'Revision': 2"),
-            operation(0, 50, 60, txn("", put("b", LONG_VALUE, 0)),
+            operation(
+                    0,
+                    50,
+                    60,
+                    txn("", put("b", LONG_VALUE, 0)),
                     "'Txn': null, 'Revision': 0, 'Error': 'context deadline exceeded'"),
             operation(2, 70, 80, "'Type': 'defragment', 'Defragment': {}", "'Defragment': {}, 'Revision': -1"));
-    private static final String SECOND = String.join("",
-            operation(1, 100, 110, "'Type': 'range', 'Range': {'Start': 'a', 'End': 'c', 'Limit': 0, 'Revision': 0}",
+    private static final String SECOND = String.join(
+            "",
+            operation(
+                    1,
+                    100,
+                    110,
+                    "'Type': 'range', 'Range': {'Start': 'a', 'End': 'c', 'Limit': 0, 'Revision': 0}",
                     "'Range': {'KVs': [{'Key': 'a', 'Value': {'Value': '1'}, 'ModRevision': 2, 'Version': 1}, "
                             + "{'Key': 'b', 'Value': {'Hash': " + ITS_HASH
                             + "}, 'ModRevision': 3, 'Version': 1}], 'Count': 2}, 'Revision': 3"),
-            operation(1, 120, 130, txn("{'Key': 'b', 'ExpectedRevision': 3, 'ExpectedVersion': 0}",
-                    "{'Type': 'delete-operation', 'Delete': {'Key': 'b'}}"),
+            operation(
+                    1,
+                    120,
+                    130,
+                    txn(
+                            "{'Key': 'b', 'ExpectedRevision': 3, 'ExpectedVersion': 0}",
+                            "{'Type': 'delete-operation', 'Delete': {'Key': 'b'}}"),
                     "'Txn': {'Failure': false, 'Results': [{'Deleted': 1}]}, 'Revision': 4"),
-            operation(1, 140, 150, "'Type': 'leaseRevoke', 'LeaseRevoke': {'LeaseID': 77}",
+            operation(
+                    1,
+                    140,
+                    150,
+                    "'Type': 'leaseRevoke', 'LeaseRevoke': {'LeaseID': 77}",
                     "'LeaseRevoke': {}, 'Revision': 5"),
             operation(1, 160, 170, "'Type': 'compact', 'Compact': {'Revision': 4}", "'Compact': {}, 'Revision': -1"),
-            operation(1, 180, 190, "'Type': 'compact', 'Compact': {'Revision': 3}",
+            operation(
+                    1,
+                    180,
+                    190,
+                    "'Type': 'compact', 'Compact': {'Revision': 3}",
                     "'ClientError': 'mvcc: required revision has been compacted'"),
             operation(1, 200, 210, "'Type': 'range', 'Range': {'Start': 'a'}", "'Error': 'no leader'"));
 
@@ -94,17 +125,20 @@ class EtcdReportTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '"', value = {
-        "'Value': '1'|'Value': '2'",
-        "'Hash': " + ITS_HASH + "|'Hash': 5",
-        "'ModRevision': 3|'ModRevision': 2",
-        "'ModRevision': 2, 'Version': 1|'ModRevision': 2, 'Version': 2",
-        "'Count': 2|'Count': 3",
-        "'Deleted': 1|'Deleted': 0",
-        "'Failure': false|'Failure': true",
-        "'Revision': 5|'Revision': 4",
-        "'Revision': 3}|'Revision': 5}",
-    })
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            value = {
+                "'Value': '1'|'Value': '2'",
+                "'Hash': " + ITS_HASH + "|'Hash': 5",
+                "'ModRevision': 3|'ModRevision': 2",
+                "'ModRevision': 2, 'Version': 1|'ModRevision': 2, 'Version': 2",
+                "'Count': 2|'Count': 3",
+                "'Deleted': 1|'Deleted': 0",
+                "'Failure': false|'Failure': true",
+                "'Revision': 5|'Revision': 4",
+                "'Revision': 3}|'Revision': 5}",
+            })
     void every_recorded_field_is_checked(String right, String wrong) throws IOException {
         write("client-1", FIRST);
         write("client-2", SECOND.replace(right, wrong));
@@ -122,11 +156,17 @@ class EtcdReportTest {
             operations.append(operation(i, 10, 20, txn("", put("k" + i % 4, "v" + i, 0)), "'Error': 'timeout'"));
             if (i >= 12) continue;
             String kv = "'Key': 'k" + i % 4 + "', 'Value': {'Value': 'v" + i + "'}";
-            events.add(0, "{'Type': 'put-operation', " + kv + ", 'Revision': " + (13 - i) + ", 'IsCreate': " + (i >= 8)
-                    + "}");
+            events.add(
+                    0,
+                    "{'Type': 'put-operation', " + kv + ", 'Revision': " + (13 - i) + ", 'IsCreate': " + (i >= 8)
+                            + "}");
             if (i < 4) kvs.add("{" + kv + ", 'ModRevision': " + (13 - i) + ", 'Version': 3}");
         }
-        operations.append(operation(40, 30, 40, "'Type': 'range', 'Range': {'Start': 'k', 'End': 'l'}",
+        operations.append(operation(
+                40,
+                30,
+                40,
+                "'Type': 'range', 'Range': {'Start': 'k', 'End': 'l'}",
                 "'Range': {'KVs': " + kvs + ", 'Count': 4}, 'Revision': 13"));
         Path file = write("client-1", operations.toString());
         String watch = "{'Request': {'WithPrefix': true}, 'Responses': [{'Events': " + events + "}]}";
@@ -167,32 +207,54 @@ class EtcdReportTest {
             """)
     void watches_are_compared_with_the_writes(String expected, String request, String stream) throws IOException {
         String done = "'Txn': {'Results': [{'Deleted': 1}]}, 'Revision': ";
-        Path file = write("client-1", operation(0, 10, 20, txn("", put("b", "1", 0) + ", " + put("a", "1", 0)),
-                "'Txn': {'Results': [{}, {}]}, 'Revision': 2")
-                + operation(0, 30, 40, txn("", put("a", "2", 0)), "'Error': 'timeout'")
-                + operation(1, 50, 60, txn("", put("a", "3", 0)), done + 4)
-                + operation(1, 70, 80, txn("", "{'Type': 'delete-operation', 'Delete': {'Key': 'b'}}"), done + 5)
-                + operation(1, 90, 100, txn("", put("c", "1", 0)), done + 6)
-                + operation(1, 110, 120, "'Type': 'range', 'Range': {'Start': 'b'}", "'Range': {}, 'Revision': 6"));
+        Path file = write(
+                "client-1",
+                operation(
+                                0,
+                                10,
+                                20,
+                                txn("", put("b", "1", 0) + ", " + put("a", "1", 0)),
+                                "'Txn': {'Results': [{}, {}]}, 'Revision': 2")
+                        + operation(0, 30, 40, txn("", put("a", "2", 0)), "'Error': 'timeout'")
+                        + operation(1, 50, 60, txn("", put("a", "3", 0)), done + 4)
+                        + operation(
+                                1, 70, 80, txn("", "{'Type': 'delete-operation', 'Delete': {'Key': 'b'}}"), done + 5)
+                        + operation(1, 90, 100, txn("", put("c", "1", 0)), done + 6)
+                        + operation(
+                                1, 110, 120, "'Type': 'range', 'Range': {'Start': 'b'}", "'Range': {}, 'Revision': 6"));
         String keys = request.startsWith("*") ? "'WithPrefix': true" : "'Key': '" + request.charAt(0) + "'";
         String watch = "{'Request': {" + keys + ", 'WithPrevKV': true, 'Revision': " + request.substring(2)
-                + "}, 'Responses': " + Stream.of(stream.split(", ")).map(EtcdReportTest::response).toList() + "}";
+                + "}, 'Responses': "
+                + Stream.of(stream.split(", ")).map(EtcdReportTest::response).toList() + "}";
         Files.writeString(file.resolveSibling("watch.json"), watch.replace('\'', '"'));
 
         CheckResult result = judged(report);
 
-        assertThat(result.anomalies().isEmpty() ? result.verdict().name().toLowerCase(Locale.ROOT)
-                : result.anomalies().get(0).kind()).as(result.reason()).isEqualTo(expected);
+        assertThat(
+                        result.anomalies().isEmpty()
+                                ? result.verdict().name().toLowerCase(Locale.ROOT)
+                                : result.anomalies().get(0).kind())
+                .as(result.reason())
+                .isEqualTo(expected);
     }
 
     private static String response(String words) {
-        return words.startsWith("p") ? "{'IsProgressNotify': true, 'Revision': " + words.substring(1) + "}"
-                : "{'Events': " + Stream.of(words.split(" ")).map(event -> event
-                        .replaceAll("<(.)@(.)", ", 'PrevValue': {'Value': {'Value': '$1'}, 'ModRevision': $2}")
-                        .replaceAll("(.)=(.)@", "'Type': 'put-operation', 'Key': '$1', 'Value': {'Value': '$2'}@")
-                        .replaceAll("^-(.)", "'Type': 'delete-operation', 'Key': '$1'")
-                        .replace("@", ", 'Revision': ").replace("+", "'IsCreate': true, "))
-                        .map(fields -> "{" + fields + "}").toList() + "}";
+        return words.startsWith("p")
+                ? "{'IsProgressNotify': true, 'Revision': " + words.substring(1) + "}"
+                : "{'Events': "
+                        + Stream.of(words.split(" "))
+                                .map(event -> event.replaceAll(
+                                                "<(.)@(.)",
+                                                ", 'PrevValue': {'Value': {'Value': '$1'}, 'ModRevision': $2}")
+                                        .replaceAll(
+                                                "(.)=(.)@",
+                                                "'Type': 'put-operation', 'Key': '$1', 'Value': {'Value': '$2'}@")
+                                        .replaceAll("^-(.)", "'Type': 'delete-operation', 'Key': '$1'")
+                                        .replace("@", ", 'Revision': ")
+                                        .replace("+", "'IsCreate': true, "))
+                                .map(fields -> "{" + fields + "}")
+                                .toList()
+                        + "}";
     }
 
     @Test
@@ -200,7 +262,10 @@ class EtcdReportTest {
         write("client-1", FIRST);
         Path second = write("client-2", SECOND.replace("leaseRevoke", "leaseSteal"));
 
-        assertThatThrownBy(() -> judged(report)).isInstanceOf(HarnessFailure.class)
-                .hasMessage(second + " line 15: this is not an operation of an etcd report: there is no request of type leaseSteal.");
+        assertThatThrownBy(() -> judged(report))
+                .isInstanceOf(HarnessFailure.class)
+                .hasMessage(
+                        second
+                                + " line 15: this is not an operation of an etcd report: there is no request of type leaseSteal.");
     }
 }

@@ -30,16 +30,20 @@ public final class GeneratedHistories {
         SplittableRandom random = new SplittableRandom(seed);
         String[] register = {"nil"};
         String format = "INFO  jepsen.util - %d\t:%s\t:%s\t%s";
-        List<String> lines = run(random, format, call -> {
-            call.f = List.of("read", "write", "cas").get(random.nextInt(3));
-            if (call.f.equals("write")) call.value = "" + random.nextInt(5);
-            if (call.f.equals("cas")) call.value = "[" + random.nextInt(5) + " " + random.nextInt(5) + "]";
-        }, call -> {
-            if (call.f.equals("read")) call.value = register[0];
-            else if (call.f.equals("write")) register[0] = call.value;
-            else if (call.value.startsWith("[" + register[0] + " ")) register[0] = call.value.substring(3, 4);
-            else call.type = "fail";
-        });
+        List<String> lines = run(
+                random,
+                format,
+                call -> {
+                    call.f = List.of("read", "write", "cas").get(random.nextInt(3));
+                    if (call.f.equals("write")) call.value = "" + random.nextInt(5);
+                    if (call.f.equals("cas")) call.value = "[" + random.nextInt(5) + " " + random.nextInt(5) + "]";
+                },
+                call -> {
+                    if (call.f.equals("read")) call.value = register[0];
+                    else if (call.f.equals("write")) register[0] = call.value;
+                    else if (call.value.startsWith("[" + register[0] + " ")) register[0] = call.value.substring(3, 4);
+                    else call.type = "fail";
+                });
         return withLastRead(lines, format, "write", "7", "read", valid ? "7" : "nil");
     }
 
@@ -48,14 +52,18 @@ public final class GeneratedHistories {
         SplittableRandom random = new SplittableRandom(seed);
         StringBuilder text = new StringBuilder();
         String format = "{:process %d, :type :%s, :f :%s, :key \"k\", :value %s}";
-        List<String> lines = run(random, format, call -> {
-            call.f = List.of("get", "get", "put", "append").get(random.nextInt(4));
-            if (!call.f.equals("get")) call.value = "x" + random.nextInt(1000);
-        }, call -> {
-            if (call.f.equals("put")) text.setLength(0);
-            if (call.f.equals("get")) call.value = "\"" + text + "\"";
-            else text.append(call.value);
-        });
+        List<String> lines = run(
+                random,
+                format,
+                call -> {
+                    call.f = List.of("get", "get", "put", "append").get(random.nextInt(4));
+                    if (!call.f.equals("get")) call.value = "x" + random.nextInt(1000);
+                },
+                call -> {
+                    if (call.f.equals("put")) text.setLength(0);
+                    if (call.f.equals("get")) call.value = "\"" + text + "\"";
+                    else text.append(call.value);
+                });
         return withLastRead(lines, format, "put", "last", "get", valid ? "last" : "\"\"");
     }
 

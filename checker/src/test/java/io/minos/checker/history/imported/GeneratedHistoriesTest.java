@@ -23,8 +23,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** From the text of a history to the verdict of every engine. */
 class GeneratedHistoriesTest {
-    private static final List<Engine> ENGINES = List.of(new Wgl(), JustInTime.both(), JustInTime.depthFirst(),
-            JustInTime.breadthFirst(), new UniqueValues(JustInTime.both()));
+    private static final List<Engine> ENGINES = List.of(
+            new Wgl(),
+            JustInTime.both(),
+            JustInTime.depthFirst(),
+            JustInTime.breadthFirst(),
+            new UniqueValues(JustInTime.both()));
 
     static Stream<Arguments> seeds() {
         return IntStream.range(0, 20).mapToObj(seed -> Arguments.of(seed, seed % 2 == 0));
@@ -37,11 +41,14 @@ class GeneratedHistoriesTest {
         List<Span<Register.Action>> reduced = Reductions.apply(spans, PorcupineFiles.REGISTER);
 
         assertThat(spans).hasSizeGreaterThan(50);
-        assertThat(new Wgl().check(spans, PorcupineFiles.REGISTER, Budget.unlimited())).isInstanceOf(expected(valid));
+        assertThat(new Wgl().check(spans, PorcupineFiles.REGISTER, Budget.unlimited()))
+                .isInstanceOf(expected(valid));
         for (Engine engine : ENGINES) {
-            assertThat(engine.check(reduced, PorcupineFiles.REGISTER, Budget.unlimited())).isInstanceOf(expected(valid));
+            assertThat(engine.check(reduced, PorcupineFiles.REGISTER, Budget.unlimited()))
+                    .isInstanceOf(expected(valid));
         }
-        if (new Wgl().check(reduced, PorcupineFiles.REGISTER, Budget.unlimited()) instanceof Finding.NotLinearizable not) {
+        if (new Wgl().check(reduced, PorcupineFiles.REGISTER, Budget.unlimited())
+                instanceof Finding.NotLinearizable not) {
             var small = new Shrinker<>(new Wgl(), PorcupineFiles.REGISTER, Budget.unlimited()).shrink(reduced, not);
             assertThat(small.definite()).isBetween(1L, 16L);
             assertThat(new Wgl().check(small.spans(), PorcupineFiles.REGISTER, Budget.unlimited()))
@@ -52,10 +59,12 @@ class GeneratedHistoriesTest {
     @ParameterizedTest
     @MethodSource("seeds")
     void every_engine_gives_a_kv_history_its_known_verdict(int seed, boolean valid) {
-        List<Span<AppendRegister.Action>> spans = PorcupineFiles.keyValues(GeneratedHistories.kvHistory(seed, valid)).get("k");
+        List<Span<AppendRegister.Action>> spans = PorcupineFiles.keyValues(GeneratedHistories.kvHistory(seed, valid))
+                .get("k");
 
         for (Engine engine : ENGINES) {
-            assertThat(engine.check(spans, new AppendRegister("k"), Budget.unlimited())).isInstanceOf(expected(valid));
+            assertThat(engine.check(spans, new AppendRegister("k"), Budget.unlimited()))
+                    .isInstanceOf(expected(valid));
         }
     }
 

@@ -27,9 +27,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class HistoryLimitsTest {
     private static final String EDN =
             "{:type :invoke, :f :read, :process 0}\n{:type :ok, :f :read, :value 1, :process 0}\n"
-            + "{:type :invoke, :f :read, :process 0}\n";
-    private static final String JSON = EDN.replaceAll(":(type|f|value|process) ", "\"$1\": ")
-            .replaceAll(":(invoke|ok|read)", "\"$1\"");
+                    + "{:type :invoke, :f :read, :process 0}\n";
+    private static final String JSON =
+            EDN.replaceAll(":(type|f|value|process) ", "\"$1\": ").replaceAll(":(invoke|ok|read)", "\"$1\"");
     private static final String LOG = "0\t:invoke\t:read\tnil\n0\t:ok\t:read\t1\n0\t:invoke\t:read\tnil\n";
     private static final Map<String, String> FORMATS = Map.of("edn", EDN, "json", JSON, "log", LOG);
 
@@ -52,17 +52,20 @@ class HistoryLimitsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {
-        "edn|{:type :ok, :f :read, :process 0, :error \"\\u00e9\", :value [12 nil]}",
-        "json|{\"type\": \"ok\", \"f\": \"read\", \"process\": 0, \"took\": -1.5, \"value\": [true, null]}",
-        "log|0\t:ok\t:read\t[12 nil]",
-    })
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "edn|{:type :ok, :f :read, :process 0, :error \"\\u00e9\", :value [12 nil]}",
+                "json|{\"type\": \"ok\", \"f\": \"read\", \"process\": 0, \"took\": -1.5, \"value\": [true, null]}",
+                "log|0\t:ok\t:read\t[12 nil]",
+            })
     void a_last_line_that_is_cut_off_anywhere_is_dropped_with_a_remark(String format, String line) throws IOException {
         for (int length = 1; length < line.length(); length++) {
             Recording recording = read(FORMATS.get(format) + line.substring(0, length));
 
             assertThat(recording.remarks()).as(line.substring(0, length)).hasSize(1);
-            assertThat(recording.operations()).extracting(Recorded::outcome)
+            assertThat(recording.operations())
+                    .extracting(Recorded::outcome)
                     .containsExactly(Event.Type.OK, Event.Type.INFO);
         }
         assertThat(read(FORMATS.get(format) + line).remarks()).isEmpty();
@@ -71,34 +74,43 @@ class HistoryLimitsTest {
     static Stream<Arguments> refusals() {
         String numbers = "1,".repeat(BoundedText.VALUES_PER_EVENT_MAX);
         return Stream.of(
-                Arguments.of("edn", "{:type :ok, :f :read, :process 0\n{:type :invoke, :f",
+                Arguments.of(
+                        "edn",
+                        "{:type :ok, :f :read, :process 0\n{:type :invoke, :f",
                         "line 5: this is not EDN: } is missing"),
-                Arguments.of("edn", "{:type :ok, :f :read, :process 0, :value}",
-                        "line 4: this is not EDN: the field value"),
-                Arguments.of("json", "{\"type\": \"ok\", \"f\": \"read\", \"process\": 0,}",
-                        "line 4: this is broken JSON"),
-                Arguments.of("json", "{\"type\": \"ok\", \"f\": \"read\", \"value\": nul}",
-                        "line 4: this is broken JSON"),
+                Arguments.of(
+                        "edn", "{:type :ok, :f :read, :process 0, :value}", "line 4: this is not EDN: the field value"),
+                Arguments.of(
+                        "json", "{\"type\": \"ok\", \"f\": \"read\", \"process\": 0,}", "line 4: this is broken JSON"),
+                Arguments.of(
+                        "json", "{\"type\": \"ok\", \"f\": \"read\", \"value\": nul}", "line 4: this is broken JSON"),
                 Arguments.of("json", "{\"type\": \"ok\",\n\"f\": \"re", "line 4: what begins here has no end"),
                 Arguments.of("log", "0\t:ok\t:read\t[1 2\n", "line 4: the value is not EDN"),
                 Arguments.of("log", "0\t:okay\t:read\t1\n" + LOG, "line 4: this event is damaged"),
-                Arguments.of("edn", "#_".repeat(20_000) + "1",
+                Arguments.of(
+                        "edn", "#_".repeat(20_000) + "1", "line 4: this is not EDN: values are nested deeper than 500"),
+                Arguments.of(
+                        "edn",
+                        "#a ".repeat(20_000) + "1",
                         "line 4: this is not EDN: values are nested deeper than 500"),
-                Arguments.of("edn", "#a ".repeat(20_000) + "1",
-                        "line 4: this is not EDN: values are nested deeper than 500"),
-                Arguments.of("log", "0\t:ok\t:read\t" + "#_ ".repeat(20_000),
+                Arguments.of(
+                        "log",
+                        "0\t:ok\t:read\t" + "#_ ".repeat(20_000),
                         "line 4: the value is not EDN: values are nested deeper"),
-                Arguments.of("edn", "{:value [" + numbers + "1]}",
+                Arguments.of(
+                        "edn",
+                        "{:value [" + numbers + "1]}",
                         "line 4: this is not EDN: an event has more than 2 million values"),
-                Arguments.of("json", "{\"value\": [" + numbers + "1]}",
-                        "line 4: an event has more than 2 million values"),
+                Arguments.of(
+                        "json", "{\"value\": [" + numbers + "1]}", "line 4: an event has more than 2 million values"),
                 Arguments.of("edn", "[" + "1 ".repeat(10_000) + "]", "line 4: this is not an event: [1 1"));
     }
 
     @ParameterizedTest(name = "{0}: {2}")
     @MethodSource("refusals")
     void any_other_damage_is_refused_in_one_short_line(String format, String end, String message) {
-        assertThatThrownBy(() -> read(FORMATS.get(format) + end)).isInstanceOf(HarnessFailure.class)
+        assertThatThrownBy(() -> read(FORMATS.get(format) + end))
+                .isInstanceOf(HarnessFailure.class)
                 .hasMessageContaining(message)
                 .satisfies(e -> assertThat(e.getMessage()).hasSizeLessThan(500));
     }
@@ -132,9 +144,11 @@ class HistoryLimitsTest {
     @Test
     void more_operations_than_the_heap_can_judge_are_refused() {
         Pairs pairs = new Pairs("long", 15_000);
-        BoundedText text = new BoundedText(new StringReader("0\t:invoke\t:read\tnil\n0\t:ok\t:read\t1\n".repeat(20)), pairs);
+        BoundedText text =
+                new BoundedText(new StringReader("0\t:invoke\t:read\tnil\n0\t:ok\t:read\t1\n".repeat(20)), pairs);
 
-        assertThatThrownBy(() -> JepsenLog.read(text, pairs)).hasMessageContaining("too small to check more than 10 operations");
+        assertThatThrownBy(() -> JepsenLog.read(text, pairs))
+                .hasMessageContaining("too small to check more than 10 operations");
     }
 
     @Test

@@ -50,8 +50,13 @@ class TxnFileTest {
     void a_change_of_any_digit_gives_both_readers_the_same_result(boolean lists) throws IOException {
         String text = lists ? LISTS : REGISTERS;
         Format format = lists ? Format.JSON : Format.EDN;
-        var spec = new ModelSpec(lists ? "list-append" : "rw-register", null, List.of(), NamedCheck.Terms.NONE,
-                Recording.Keys.AUTO, null);
+        var spec = new ModelSpec(
+                lists ? "list-append" : "rw-register",
+                null,
+                List.of(),
+                NamedCheck.Terms.NONE,
+                Recording.Keys.AUTO,
+                null);
         Set<Verdict> verdicts = new HashSet<>();
         for (int at = 0; at < text.length(); at++) {
             if (!Character.isDigit(text.charAt(at))) continue;
@@ -59,7 +64,9 @@ class TxnFileTest {
             Optional<TxnFile> plain = TxnFile.read(file, format, lists);
             if (plain.isEmpty()) continue;
             Recording recording = spec.prepare(HistoryFile.read(file, format));
-            CheckResult expected = JUDGE.judge(recording.history(), List.of(spec.check(recording))).checks().get(0);
+            CheckResult expected = JUDGE.judge(recording.history(), List.of(spec.check(recording)))
+                    .checks()
+                    .get(0);
             CheckResult result = TxnFileJudge.judge(plain.get(), spec, JUDGE);
             assertThat(result.reason()).isEqualTo(expected.reason());
             assertThat(result.anomalies().stream().map(Anomaly::calls).toList())

@@ -107,9 +107,11 @@ public class CustomCheckTest {
 
     private static final Stock STOCK = new Stock();
     /** An addition may be dropped, and only a later response tells. */
-    private static final Modelled<Integer> LEAKY = new Modelled<>(0,
-            (level, op, result) -> op instanceof Add add ? List.of(level, level + add.amount())
-                    : STOCK.next(level, op, result));
+    private static final Modelled<Integer> LEAKY = new Modelled<>(
+            0,
+            (level, op, result) ->
+                    op instanceof Add add ? List.of(level, level + add.amount()) : STOCK.next(level, op, result));
+
     private static final Checked NEVER_NEGATIVE = new Checked(history -> history.stream()
             .filter(read -> read.result().asInt() < 0)
             .map(read -> new Violation("Negative level", "The level is " + read.result() + ".", List.of(read.index())))
@@ -120,9 +122,16 @@ public class CustomCheckTest {
 
     private void record(String process, Event.Type type, Op op, Object result) {
         CustomAction request = CustomAction.of("stock", key, op);
-        events.add(new Event(events.size(), events.size(), process, "n1", type, request.f(),
-                type == Event.Type.OK ? request.answered(result) : request, type == Event.Type.FAIL ? "down"
-                        : null, null,
+        events.add(new Event(
+                events.size(),
+                events.size(),
+                process,
+                "n1",
+                type,
+                request.f(),
+                type == Event.Type.OK ? request.answered(result) : request,
+                type == Event.Type.FAIL ? "down" : null,
+                null,
                 type == Event.Type.FAIL ? "no route" : null));
     }
 
@@ -168,22 +177,31 @@ public class CustomCheckTest {
         for (int i = 0; i < Oracles.histories(500, 10_000); i++) {
             drawHistory(random);
             CheckResult result = check(model);
-            List<Operation> operations = History.of(events).operations().stream().filter(one -> !one.failed()).toList();
+            List<Operation> operations = History.of(events).operations().stream()
+                    .filter(one -> !one.failed())
+                    .toList();
 
             assertThat(result.verdict() != Verdict.INVALID).as("%s", events).isEqualTo(hasOrder(model, 0, operations));
             if (result.verdict() == Verdict.VALID) assertThat(result.proved()).isTrue();
-            if (result.verdict() == Verdict.UNKNOWN) assertThat(result.reason())
-                    .containsPattern("no result dep|no operation was|accepts everything");
+            if (result.verdict() == Verdict.UNKNOWN) {
+                assertThat(result.reason()).containsPattern("no result dep|no operation was|accepts everything");
+            }
             verdicts.merge(result.verdict(), 1, Integer::sum);
         }
-        assertThat(List.of(verdicts.get(Verdict.VALID), verdicts.get(Verdict.INVALID))).allMatch(count -> count > 50);
+        assertThat(List.of(verdicts.get(Verdict.VALID), verdicts.get(Verdict.INVALID)))
+                .allMatch(count -> count > 50);
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void a_retired_object_must_be_read_back_too(boolean readsRetired) {
-        note(F.RUN, JsonNodeFactory.instance.objectNode()
-                .set("awaitedWorkloads", JsonNodeFactory.instance.arrayNode().add("stock")));
+        note(
+                F.RUN,
+                JsonNodeFactory.instance
+                        .objectNode()
+                        .set(
+                                "awaitedWorkloads",
+                                JsonNodeFactory.instance.arrayNode().add("stock")));
         phase("load");
         fillAndRead();
         key = "stock/2";
@@ -211,22 +229,29 @@ public class CustomCheckTest {
                 Map.Entry<String, Op> ended = open.remove(random.nextInt(open.size()));
                 Op op = ended.getValue();
                 int luck = random.nextInt(8);
-                record(ended.getKey(), luck == 0 ? Event.Type.FAIL : luck < 3 ? Event.Type.INFO : Event.Type.OK, op,
-                        op instanceof Add ? null : op instanceof Take ? (Object) random.nextBoolean()
-                                : (Object) random.nextInt(4));
+                record(
+                        ended.getKey(),
+                        luck == 0 ? Event.Type.FAIL : luck < 3 ? Event.Type.INFO : Event.Type.OK,
+                        op,
+                        op instanceof Add
+                                ? null
+                                : op instanceof Take ? (Object) random.nextBoolean() : (Object) random.nextInt(4));
             }
         }
     }
 
     private static boolean hasOrder(NondeterministicModel<Integer, Op> model, int state, List<Operation> left) {
-        return left.stream().noneMatch(Operation::ok) || left.stream()
-                .filter(first -> left.stream().noneMatch(other -> other.completed() < first.index()))
-                .anyMatch(first -> {
-                    CustomAction action = (CustomAction) first.action();
-                    List<Operation> rest = left.stream().filter(other -> other.index() != first.index()).toList();
-                    return model.next(state, (Op) action.request(), action.result()).stream()
-                            .anyMatch(next -> hasOrder(model, next, rest));
-                });
+        return left.stream().noneMatch(Operation::ok)
+                || left.stream()
+                        .filter(first -> left.stream().noneMatch(other -> other.completed() < first.index()))
+                        .anyMatch(first -> {
+                            CustomAction action = (CustomAction) first.action();
+                            List<Operation> rest = left.stream()
+                                    .filter(other -> other.index() != first.index())
+                                    .toList();
+                            return model.next(state, (Op) action.request(), action.result()).stream()
+                                    .anyMatch(next -> hasOrder(model, next, rest));
+                        });
     }
 
     @Test
@@ -245,7 +270,8 @@ public class CustomCheckTest {
                 .judgeRun(HistoryReader.read(directory.resolve("history.jsonl")), CheckContext.NONE);
 
         assertThat(judgement.verdict()).isEqualTo(Verdict.INVALID);
-        assertThat(judgement.reason()).startsWith("workload-stock: ")
+        assertThat(judgement.reason())
+                .startsWith("workload-stock: ")
                 .endsWith("level stock/1 → 5 is impossible: the model returns 3 when stock/1 is 3.");
         assertThat(judgement.counts().errorTexts()).isEqualTo(Map.of("down", List.of("no route")));
     }
@@ -273,10 +299,13 @@ public class CustomCheckTest {
     void a_wrong_model_is_blamed_and_not_the_store() {
         fillAndRead();
 
-        assertUnknown(new Modelled<>(0, (level, op, result) -> List.of(1 / level)),
-                "the model threw java.lang.ArithmeticException", "at CustomCheckTest.java:",
+        assertUnknown(
+                new Modelled<>(0, (level, op, result) -> List.of(1 / level)),
+                "the model threw java.lang.ArithmeticException",
+                "at CustomCheckTest.java:",
                 "add stock/1 2 → null in the state 0");
-        assertUnknown(new Modelled<>(0, (level, op, result) -> List.of(level + 1)),
+        assertUnknown(
+                new Modelled<>(0, (level, op, result) -> List.of(level + 1)),
                 "although that operation is declared a read");
         assertUnknown(
                 new Modelled<>(0, (level, op, result) -> result == null ? List.of() : STOCK.next(level, op, result)),
@@ -291,8 +320,8 @@ public class CustomCheckTest {
         fillAndRead();
         var never = new CompletableFuture<List<Integer>>();
 
-        CheckResult result = CustomCheck.ofRun("stock", () -> new Modelled<>(0, (level, op, any) -> never.join()),
-                Duration.ofSeconds(1))
+        CheckResult result = CustomCheck.ofRun(
+                        "stock", () -> new Modelled<>(0, (level, op, any) -> never.join()), Duration.ofSeconds(1))
                 .check(History.of(events), Budget.unlimited());
         never.complete(List.of());
 
@@ -306,10 +335,11 @@ public class CustomCheckTest {
 
         assertThat(check(NEVER_NEGATIVE).verdict()).isEqualTo(Verdict.VALID);
         assertUnknown(new Checked(history -> List.of()), "the checker accepts everything");
-        assertUnknown(new Checked(history -> List.of(new Violation("lost", "", List.of(999L)))),
-                "names the operation 999");
+        assertUnknown(
+                new Checked(history -> List.of(new Violation("lost", "", List.of(999L)))), "names the operation 999");
         ok(new Level(), -1);
-        assertThat(check(NEVER_NEGATIVE).violations()).map(found -> found.fingerprint().toString())
+        assertThat(check(NEVER_NEGATIVE).violations())
+                .map(found -> found.fingerprint().toString())
                 .containsExactly("workload-stock/custom/negative-level");
     }
 
@@ -331,7 +361,9 @@ public class CustomCheckTest {
     void a_workload_that_ends_before_the_first_fault_is_no_pass() {
         phase("load");
         fillAndRead();
-        note(F.FAULT_INJECT, JsonNodeFactory.instance.objectNode().put("id", "f1").put("kind", "kill"));
+        note(
+                F.FAULT_INJECT,
+                JsonNodeFactory.instance.objectNode().put("id", "f1").put("kind", "kill"));
         phase("final");
         phase("done");
 
@@ -341,18 +373,31 @@ public class CustomCheckTest {
     private void send(String name, Object value, Event.Type type, Object result) {
         var request = new CustomAction("stock", name, "stock/1", name.equals("read"), CustomJson.of(value), null);
         String process = "" + events.size();
-        events.add(new Event(events.size(), events.size(), process, "n1", Event.Type.INVOKE, request.f(), request,
-                null, null));
-        events.add(new Event(events.size(), events.size(), process, "n1", type, request.f(),
-                type == Event.Type.OK ? request.answered(result) : request, type == Event.Type.OK ? null
-                        : "error-1000", null));
+        events.add(new Event(
+                events.size(), events.size(), process, "n1", Event.Type.INVOKE, request.f(), request, null, null));
+        events.add(new Event(
+                events.size(),
+                events.size(),
+                process,
+                "n1",
+                type,
+                request.f(),
+                type == Event.Type.OK ? request.answered(result) : request,
+                type == Event.Type.OK ? null : "error-1000",
+                null));
     }
 
     @ParameterizedTest
-    @CsvSource({"total-queue, 2, INFO, VALID", "total-queue, 3, INFO, INVALID", "total-queue, 2, FAIL, INVALID",
-        "fifo-queue, 2, INFO, VALID", "fifo-queue, 3, INFO, INVALID", "fifo-queue, 1, FAIL, VALID"})
-    void an_indeterminate_dequeue_explains_one_missing_value(String model, int values, Event.Type type,
-            Verdict verdict) {
+    @CsvSource({
+        "total-queue, 2, INFO, VALID",
+        "total-queue, 3, INFO, INVALID",
+        "total-queue, 2, FAIL, INVALID",
+        "fifo-queue, 2, INFO, VALID",
+        "fifo-queue, 3, INFO, INVALID",
+        "fifo-queue, 1, FAIL, VALID"
+    })
+    void an_indeterminate_dequeue_explains_one_missing_value(
+            String model, int values, Event.Type type, Verdict verdict) {
         IntStream.rangeClosed(1, values).forEach(value -> send("enqueue", value, Event.Type.OK, null));
         send("dequeue", null, type, null);
         send("dequeue", null, Event.Type.OK, 1);
@@ -373,11 +418,15 @@ public class CustomCheckTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"2, false, 1, VALID", "1, false, 3, INVALID", "1, true, 3, VALID", "2, true, 1, INVALID",
-            "1, 0, 3, UNKNOWN"})
-    void a_built_in_model_reads_the_result_of_a_write_or_gives_no_verdict(int expected, String result, int read,
-            Verdict verdict)
-            throws IOException {
+    @CsvSource({
+        "2, false, 1, VALID",
+        "1, false, 3, INVALID",
+        "1, true, 3, VALID",
+        "2, true, 1, INVALID",
+        "1, 0, 3, UNKNOWN"
+    })
+    void a_built_in_model_reads_the_result_of_a_write_or_gives_no_verdict(
+            int expected, String result, int read, Verdict verdict) throws IOException {
         send("write", 1, Event.Type.OK, true);
         send("write", 9, Event.Type.OK, false);
         send("cas", List.of(expected, 3), Event.Type.OK, new ObjectMapper().readTree(result));
@@ -409,8 +458,12 @@ public class CustomCheckTest {
     @CsvSource({"1, 4, 14, false", "5, 0, 10, false", "2, 1, 11, true", "1, 3, 13, true", "1, 1, 1, true"})
     void a_fault_may_undo_any_writes_and_explains_nothing_else(int during, int settled, int refilled, boolean invalid) {
         ObjectNode run = JsonNodeFactory.instance.objectNode();
-        run.putObject(Guarantees.FIELD).put("reads", "linearizable").put("isolation", "strict-serializable")
-                .put("durable", false).put("settleMillis", 0).putArray("except");
+        run.putObject(Guarantees.FIELD)
+                .put("reads", "linearizable")
+                .put("isolation", "strict-serializable")
+                .put("durable", false)
+                .put("settleMillis", 0)
+                .putArray("except");
         ObjectNode fault = JsonNodeFactory.instance.objectNode().put("id", "f1").put("kind", "kill");
         note(F.RUN, run);
         ok(new Add(1), null);
@@ -421,7 +474,8 @@ public class CustomCheckTest {
         ok(new Level(), settled);
         ok(new Add(10), null);
         ok(new Level(), refilled);
-        CheckResult result = OneCheck.judge(CustomCheck.ofRun("stock", () -> STOCK, Duration.ofMinutes(1)), History.of(events));
+        CheckResult result =
+                OneCheck.judge(CustomCheck.ofRun("stock", () -> STOCK, Duration.ofMinutes(1)), History.of(events));
         assertThat(result.verdict()).as(result.reason()).isEqualTo(invalid ? Verdict.INVALID : Verdict.VALID);
     }
 
@@ -433,14 +487,15 @@ public class CustomCheckTest {
 
     @ParameterizedTest
     @CsvSource({"p/stock/1, -1, INVALID", "p/stock/1, 2, VALID", "p/stock, -1, VALID"})
-    void probes_are_judged_except_on_the_key_that_older_runs_wrote_unrecorded(String probed, int read,
-            Verdict verdict) {
+    void probes_are_judged_except_on_the_key_that_older_runs_wrote_unrecorded(
+            String probed, int read, Verdict verdict) {
         fillAndRead();
         key = probed;
         ok(new Add(2), null);
         ok(new Level(), read);
 
-        assertThat(List.of(check(STOCK).verdict(), check(NEVER_NEGATIVE).verdict())).containsOnly(verdict);
+        assertThat(List.of(check(STOCK).verdict(), check(NEVER_NEGATIVE).verdict()))
+                .containsOnly(verdict);
     }
 
     @ParameterizedTest
@@ -469,11 +524,16 @@ public class CustomCheckTest {
 
     /** Some of these histories have too few responses for a pass. */
     private List<Anomaly> violationsWithExcuses(String model) {
-        return OneCheck.judge(CustomCheck.ofRun("stock", () -> new Specification.BuiltIn(model), Duration.ofMinutes(1)), History.of(events)).anomalies();
+        return OneCheck.judge(
+                        CustomCheck.ofRun("stock", () -> new Specification.BuiltIn(model), Duration.ofMinutes(1)),
+                        History.of(events))
+                .anomalies();
     }
 
     private Verdict withExcuses(Specification specification) {
-        return OneCheck.judge(CustomCheck.ofRun("stock", () -> specification, Duration.ofMinutes(1)), History.of(events)).verdict();
+        return OneCheck.judge(
+                        CustomCheck.ofRun("stock", () -> specification, Duration.ofMinutes(1)), History.of(events))
+                .verdict();
     }
 
     @ParameterizedTest
@@ -490,8 +550,14 @@ public class CustomCheckTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"register, write, read", "cas-register, write, read", "unordered-queue, enqueue, dequeue",
-        "total-queue, enqueue, dequeue", "counter, add, read", "pn-counter, add, read"})
+    @CsvSource({
+        "register, write, read",
+        "cas-register, write, read",
+        "unordered-queue, enqueue, dequeue",
+        "total-queue, enqueue, dequeue",
+        "counter, add, read",
+        "pn-counter, add, read"
+    })
     void no_fault_excuses_a_value_that_no_loss_or_repetition_gives(String model, String write, String read) {
         exceptKills();
         send(write, 2, Event.Type.OK, null);
@@ -530,7 +596,10 @@ public class CustomCheckTest {
         ok(new Level(), read);
         ok(new Add(3), null);
 
-        assertThat(withExcuses(new Modelled<>(0, (level, op, result) -> op instanceof Add add ? List.of(add.amount())
-                : STOCK.next(level, op, result)))).isEqualTo(verdict);
+        assertThat(withExcuses(new Modelled<>(
+                        0,
+                        (level, op, result) ->
+                                op instanceof Add add ? List.of(add.amount()) : STOCK.next(level, op, result))))
+                .isEqualTo(verdict);
     }
 }

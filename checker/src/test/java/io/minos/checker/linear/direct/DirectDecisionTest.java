@@ -50,7 +50,8 @@ class DirectDecisionTest {
         Draw<FifoQueue.Action> draw = (fresh, process) -> random.nextInt(4) == 0
                 ? new FifoQueue.Action.Enqueue("" + fresh)
                 : new FifoQueue.Action.Dequeue(random.nextInt(4) == 0 ? Cell.MISSING : new Cell(older(fresh)));
-        assertThat(fifo ? undecided(new FifoQueue("q"), draw) : undecided(new UnorderedQueue("q"), draw)).isZero();
+        assertThat(fifo ? undecided(new FifoQueue("q"), draw) : undecided(new UnorderedQueue("q"), draw))
+                .isZero();
     }
 
     @ParameterizedTest
@@ -59,8 +60,8 @@ class DirectDecisionTest {
         Draw<FiniteSet.Action> draw = (fresh, process) -> switch (random.nextInt(removes ? 12 : 10)) {
             case 0, 1 -> new FiniteSet.Action.Add("" + fresh, random.nextBoolean() ? null : true);
             case 2 -> new FiniteSet.Action.Contains(older(fresh), random.nextBoolean());
-            case 10, 11 -> new FiniteSet.Action.Remove(older(fresh),
-                    random.nextBoolean() ? null : random.nextBoolean());
+            case 10, 11 ->
+                new FiniteSet.Action.Remove(older(fresh), random.nextBoolean() ? null : random.nextBoolean());
             default -> {
                 TreeSet<String> seen = new TreeSet<>();
                 for (int i = random.nextInt(4); i > 0; i--) seen.add(older(fresh));
@@ -79,7 +80,9 @@ class DirectDecisionTest {
             case 1, 2 -> new AppendRegister.Action.Append(fresh + ";");
             default -> {
                 StringBuilder text = new StringBuilder();
-                for (int i = random.nextInt(4); i > 0; i--) text.append(older(fresh)).append(';');
+                for (int i = random.nextInt(4); i > 0; i--) {
+                    text.append(older(fresh)).append(';');
+                }
                 yield new AppendRegister.Action.Get(text.toString());
             }
         };
@@ -109,7 +112,8 @@ class DirectDecisionTest {
         Draw<Mutex.Action> draw = (fresh, process) -> {
             boolean succeeds = !refusals || random.nextInt(6) > 0;
             long fence = !succeeds || random.nextInt(3) == 0 ? 0 : random.nextInt(fresh + 2);
-            return random.nextBoolean() ? new Mutex.Action.Acquire(process, succeeds, fence)
+            return random.nextBoolean()
+                    ? new Mutex.Action.Acquire(process, succeeds, fence)
                     : new Mutex.Action.Release(process, succeeds);
         };
         assertThat(undecided(new Mutex("m", reentrant), draw)).isLessThanOrEqualTo(undecidedMax);
@@ -120,9 +124,13 @@ class DirectDecisionTest {
         Draw<MultiRegister.Action> draw = (fresh, process) -> {
             List<MultiRegister.Part> parts = new ArrayList<>();
             for (int i = 1 + random.nextInt(3); i > 0; i--) {
-                Cell seen = random.nextInt(5) == 0 ? Cell.MISSING : new Cell(older(fresh + 1) + "." + random.nextInt(2));
-                parts.add(new MultiRegister.Part("k" + random.nextInt(2), random.nextInt(6) > 0
-                        ? new Register.Action.Read(seen) : new Register.Action.Write(fresh + "." + i % 2, null)));
+                Cell seen =
+                        random.nextInt(5) == 0 ? Cell.MISSING : new Cell(older(fresh + 1) + "." + random.nextInt(2));
+                parts.add(new MultiRegister.Part(
+                        "k" + random.nextInt(2),
+                        random.nextInt(6) > 0
+                                ? new Register.Action.Read(seen)
+                                : new Register.Action.Write(fresh + "." + i % 2, null)));
             }
             return new MultiRegister.Action(parts);
         };
@@ -162,7 +170,8 @@ class DirectDecisionTest {
                         && (!expected || given.stream().noneMatch(DirectDecision::isRefusal));
                 if (finding.isEmpty() && !forZones) undecided++;
                 finding.ifPresent(found -> assertThat(found instanceof Finding.Linearizable)
-                        .as("%s: %s", found, given).isEqualTo(expected));
+                        .as("%s: %s", found, given)
+                        .isEqualTo(expected));
             }
             replaysAsItSteps(spans.stream().map(Span::action).toList(), model);
         }
@@ -174,7 +183,9 @@ class DirectDecisionTest {
         S state = model.initial();
         for (int i = 0; i < actions.size() && state != null; i++) {
             state = model.step(state, actions.get(i));
-            assertThat(model.allows(actions.subList(0, i + 1))).as("%s", actions).isEqualTo(state != null);
+            assertThat(model.allows(actions.subList(0, i + 1)))
+                    .as("%s", actions)
+                    .isEqualTo(state != null);
         }
     }
 
@@ -204,8 +215,10 @@ class DirectDecisionTest {
             long returned = Math.max(invoked + 1, 19 + spans.size() * 2L + random.nextInt(spread) - random.nextInt(5));
             busyUntil[thread] = returned;
             if (unanswered != null) crashes[thread]++;
-            spans.add(unanswered == null ? new Span<>(id, invoked, returned, action)
-                    : new Span<>(id, invoked, Span.NEVER, unanswered));
+            spans.add(
+                    unanswered == null
+                            ? new Span<>(id, invoked, returned, action)
+                            : new Span<>(id, invoked, Span.NEVER, unanswered));
         }
         if (random.nextBoolean()) Collections.shuffle(spans, random);
         return spans;

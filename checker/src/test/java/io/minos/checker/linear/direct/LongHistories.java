@@ -22,10 +22,25 @@ import org.jspecify.annotations.Nullable;
  */
 final class LongHistories {
     /** The name of a model, and after a plus what else the clients do. */
-    static final List<String> WORKLOADS = List.of("register", "cas-register", "versioned-register", "multi-register",
-            "kv", "set", "set+contains", "set+remove", "set+churn", "fifo-queue", "fifo-queue+backlog",
-            "unordered-queue", "unordered-queue+backlog", "mutex", "reentrant-mutex", "fenced-mutex",
+    static final List<String> WORKLOADS = List.of(
+            "register",
+            "cas-register",
+            "versioned-register",
+            "multi-register",
+            "kv",
+            "set",
+            "set+contains",
+            "set+remove",
+            "set+churn",
+            "fifo-queue",
+            "fifo-queue+backlog",
+            "unordered-queue",
+            "unordered-queue+backlog",
+            "mutex",
+            "reentrant-mutex",
+            "fenced-mutex",
             "reentrant-fenced-mutex");
+
     private static final int CLIENTS = 10;
     private static final int KEYS = 20;
 
@@ -33,7 +48,8 @@ final class LongHistories {
     private record Request(String f, String value, Effect effect) {}
 
     private interface Effect {
-        @Nullable String apply();
+        @Nullable
+        String apply();
     }
 
     private static final class Client {
@@ -160,16 +176,19 @@ final class LongHistories {
         Request plain = switch (random.nextInt(workload.equals("register") ? 2 : 3)) {
             case 0 -> new Request("read", "nil", () -> get("x"));
             case 1 -> new Request("write", value, () -> put("x", value));
-            default -> new Request("cas", pair, () -> {
-                if (!cells.getOrDefault("x", "nil").equals(expected)) return null;
-                put("x", value);
-                return pair;
-            });
+            default ->
+                new Request("cas", pair, () -> {
+                    if (!cells.getOrDefault("x", "nil").equals(expected)) return null;
+                    put("x", value);
+                    return pair;
+                });
         };
-        return !versioned ? plain : new Request(plain.f(), "[nil " + plain.value() + "]", () -> {
-            String response = plain.effect().apply();
-            return response == null ? null : "[" + version + " " + response + "]";
-        });
+        return !versioned
+                ? plain
+                : new Request(plain.f(), "[nil " + plain.value() + "]", () -> {
+                    String response = plain.effect().apply();
+                    return response == null ? null : "[" + version + " " + response + "]";
+                });
     }
 
     private Request transaction(String value) {
@@ -177,7 +196,9 @@ final class LongHistories {
         boolean[] writes = {random.nextBoolean(), random.nextBoolean(), random.nextBoolean()};
         int[] keys = {first, (first + 1 + random.nextInt(5)) % KEYS, (first + 6 + random.nextInt(5)) % KEYS};
         IntFunction<String> head = i -> (writes[i] ? "[:w " : "[:r ") + keys[i] + " ";
-        return new Request("txn", micros(i -> head.apply(i) + (writes[i] ? value : "nil") + "]"),
+        return new Request(
+                "txn",
+                micros(i -> head.apply(i) + (writes[i] ? value : "nil") + "]"),
                 () -> micros(i -> head.apply(i) + (writes[i] ? put("k" + keys[i], value) : get("k" + keys[i])) + "]"));
     }
 
@@ -207,8 +228,11 @@ final class LongHistories {
         if (churns && choice == 1) choice = 2;
         if (choice == 3) {
             String element = String.valueOf(Math.max(1, invoked - random.nextInt(30)));
-            return new Request("contains", element, () -> String.valueOf(elements.contains(element)
-                    || elements.size() < invoked && workload.equals("set+contains") && errs()));
+            return new Request(
+                    "contains",
+                    element,
+                    () -> String.valueOf(elements.contains(element)
+                            || elements.size() < invoked && workload.equals("set+contains") && errs()));
         }
         if (choice == 2 && !workload.equals("set+contains") && !removable.isEmpty()) {
             String element = removable.removeLast();

@@ -32,8 +32,13 @@ class LongHistoriesTest {
 
     private CheckResult judged(String workload, boolean faulty) throws IOException {
         Path file = Files.writeString(directory.resolve("history.edn"), LongHistories.of(workload, OPERATIONS, faulty));
-        ModelSpec spec = new ModelSpec(workload.replaceAll("\\+.*", ""), null, List.of(), NamedCheck.Terms.NONE,
-                Recording.Keys.AUTO, Set.of("cas", "acquire"));
+        ModelSpec spec = new ModelSpec(
+                workload.replaceAll("\\+.*", ""),
+                null,
+                List.of(),
+                NamedCheck.Terms.NONE,
+                Recording.Keys.AUTO,
+                Set.of("cas", "acquire"));
         Recording prepared = spec.prepare(HistoryFile.read(file, null));
         return spec.check(prepared).check(prepared.history(), Budget.ofSteps(20_000L * OPERATIONS, 1 << 24));
     }

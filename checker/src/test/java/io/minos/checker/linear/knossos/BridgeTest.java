@@ -39,7 +39,9 @@ class BridgeTest {
         for (int i = 0; i < HISTORIES; i++) {
             List<Span<Action>> spans = KnossosTest.history(random);
             Finding ours = new Wgl().check(spans, REGISTER, Budget.unlimited());
-            assertThat(knossos.check(spans, REGISTER, Budget.unlimited())).as("%s", spans).isInstanceOf(ours.getClass());
+            assertThat(knossos.check(spans, REGISTER, Budget.unlimited()))
+                    .as("%s", spans)
+                    .isInstanceOf(ours.getClass());
             invalid += ours instanceof Finding.NotLinearizable ? 1 : 0;
         }
         assertThat(invalid).as("both verdicts occur").isBetween(HISTORIES / 5, HISTORIES * 4 / 5);
@@ -47,12 +49,15 @@ class BridgeTest {
 
     @Test
     void the_operation_that_fits_no_order_is_named() {
-        List<Span<Action>> spans = List.of(new Span<>(0, 0, 1, new Action.Write("a", null)),
+        List<Span<Action>> spans = List.of(
+                new Span<>(0, 0, 1, new Action.Write("a", null)),
                 new Span<>(1, 2, 3, new Action.Cas("a", "c", false, null)));
 
         Finding finding = knossos.check(spans, REGISTER, Budget.unlimited());
 
-        assertThat(((Finding.NotLinearizable) finding).blocked()).extracting(Finding.Blocked::id).containsExactly(1L);
+        assertThat(((Finding.NotLinearizable) finding).blocked())
+                .extracting(Finding.Blocked::id)
+                .containsExactly(1L);
     }
 
     @Test

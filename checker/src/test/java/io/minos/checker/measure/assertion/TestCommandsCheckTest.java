@@ -34,12 +34,14 @@ class TestCommandsCheckTest {
             command-traffic, false, false, sometimes, VALID
             other,           false, false, always,    VALID
             """)
-    void a_relayed_driver_needs_a_response_and_any_other_a_sometimes(String note, boolean relayed, boolean responded,
-            String assertion, Verdict verdict) {
+    void a_relayed_driver_needs_a_response_and_any_other_a_sometimes(
+            String note, boolean relayed, boolean responded, String assertion, Verdict verdict) {
         byte[] history = HISTORY.formatted(note, relayed, responded, assertion).getBytes(StandardCharsets.UTF_8);
 
-        CheckResult result = new TestCommandsCheck().check(
-                HistoryReader.read(Path.of("history.jsonl"), new ByteArrayInputStream(history)), Budget.unlimited());
+        CheckResult result = new TestCommandsCheck()
+                .check(
+                        HistoryReader.read(Path.of("history.jsonl"), new ByteArrayInputStream(history)),
+                        Budget.unlimited());
 
         assertThat(result.verdict()).as(result.reason()).isEqualTo(verdict);
     }

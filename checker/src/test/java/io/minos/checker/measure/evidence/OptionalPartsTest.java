@@ -31,8 +31,16 @@ final class OptionalPartsTest {
     }
 
     private void note(String f, ObjectNode value) {
-        events.add(new Event(events.size(), events.size(), f.startsWith("fault") ? Event.NEMESIS : Event.RUNNER, null,
-                Event.Type.INFO, f, value, null, null));
+        events.add(new Event(
+                events.size(),
+                events.size(),
+                f.startsWith("fault") ? Event.NEMESIS : Event.RUNNER,
+                null,
+                Event.Type.INFO,
+                f,
+                value,
+                null,
+                null));
     }
 
     private void add(String word) {
@@ -42,17 +50,31 @@ final class OptionalPartsTest {
             case "skipped" -> run.put("faultsLeftOut", "power-cut");
             case "three-planned" -> note("planned-load", object().put("episodes", 3));
             case "[" -> beganNanos = events.size();
-            case "storm]" -> note(PlayedRound.EVENT,
-                    object().put("rate", 1).put("beganNanos", beganNanos).put("endedNanos", events.size()));
-            case "1]", "2]", "1-]", "2-]" -> note(PlayedEpisode.EVENT, new PlayedEpisode(word.charAt(0) - '0', "e",
-                    true, beganNanos, events.size(), List.of(), List.of(),
-                    word.contains("-") ? "no sign came" : "", true).json());
+            case "storm]" ->
+                note(
+                        PlayedRound.EVENT,
+                        object().put("rate", 1).put("beganNanos", beganNanos).put("endedNanos", events.size()));
+            case "1]", "2]", "1-]", "2-]" ->
+                note(
+                        PlayedEpisode.EVENT,
+                        new PlayedEpisode(
+                                        word.charAt(0) - '0',
+                                        "e",
+                                        true,
+                                        beganNanos,
+                                        events.size(),
+                                        List.of(),
+                                        List.of(),
+                                        word.contains("-") ? "no sign came" : "",
+                                        true)
+                                .json());
             default -> addFault(word);
         }
     }
 
     private void addFault(String word) {
-        ObjectNode fault = object().put("id", "f" + events.size()).put("kind", word.replaceAll("[-?]$", ""))
+        ObjectNode fault = object().put("id", "f" + events.size())
+                .put("kind", word.replaceAll("[-?]$", ""))
                 .put("optional", true);
         fault.putArray("target").add("n1");
         note(word.endsWith("?") ? F.FAULT_MISSED : F.FAULT_INJECT, fault);

@@ -17,15 +17,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class WorkloadAnswersTest {
-    private static final String LOAD = "nodes n1 | w1 watch r/ from 0 | 0 w c/1 1 | 0 r c/1 1 | fault f1 kill n1"
-            + " | 0 w r/1 1 | 0 r r/1 1 | ";
+    private static final String LOAD =
+            "nodes n1 | w1 watch r/ from 0 | 0 w c/1 1 | 0 r c/1 1 | fault f1 kill n1" + " | 0 w r/1 1 | 0 r r/1 1 | ";
     private static final String END = " | 0 w r/1 2 | phase final | 0 final r/ r/1=2~5 | 0 final c/ c/1=1~2";
 
     private static List<Event> events(String line, String... awaited) {
         List<Event> events = new ArrayList<>(Notation.events(LOAD + line + END));
-        ObjectNode run = ((ObjectNode) events.get(0).value()).put("target", "etcd").put("concurrency", 1);
+        ObjectNode run =
+                ((ObjectNode) events.get(0).value()).put("target", "etcd").put("concurrency", 1);
         run.putObject(EnoughEvidence.WORKLOADS).put("r/", "register").put("c/", "sessions");
-        Stream.of(awaited).forEach(kind -> run.withArray(WorkloadAnswers.AWAITED).add(kind));
+        Stream.of(awaited)
+                .forEach(kind -> run.withArray(WorkloadAnswers.AWAITED).add(kind));
         return events;
     }
 
@@ -45,7 +47,9 @@ class WorkloadAnswersTest {
             """)
     void a_workload_needs_its_own_answers_after_the_last_fault(String kind, String line, String reason) {
         assertThat(check(events(line, "register", kind)).reason()).contains(reason);
-        assertThat(check(events(line)).verdict()).as("a run of an older version").isEqualTo(Verdict.VALID);
+        assertThat(check(events(line)).verdict())
+                .as("a run of an older version")
+                .isEqualTo(Verdict.VALID);
     }
 
     @ParameterizedTest
@@ -53,7 +57,8 @@ class WorkloadAnswersTest {
     void an_object_that_the_store_computes_needs_a_final_read(String key, Verdict verdict) {
         List<Event> events = events("7 w x 1 | healed f1 true", "register");
         var add = new ObjectAction.CounterAdd(key, 1);
-        events.replaceAll(event -> !event.process().equals("7") ? event
+        events.replaceAll(event -> !event.process().equals("7")
+                ? event
                 : new Event(event.index(), event.timeNanos(), "7", "n1", event.type(), add.f(), add, null, null));
 
         assertThat(check(events).verdict()).isEqualTo(verdict);

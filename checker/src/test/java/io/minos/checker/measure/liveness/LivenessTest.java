@@ -30,11 +30,26 @@ class LivenessTest {
     /** Puts these notes in the places of the words {@code phase note}. */
     private static String judge(Check check, String words, String f, List<ObjectNode> notes) {
         Iterator<ObjectNode> next = notes.iterator();
-        History history = History.of(Notation.history("facts target=a nodes=n1,n2,n3" + SERVED + " | " + words)
-                .events().stream().map(event -> event.f().equals(F.PHASE) ? new Event(event.index(), event.timeNanos(),
-                        Event.RUNNER, null, Event.Type.INFO, f, next.next(), null, null) : event).toList());
+        History history =
+                History.of(Notation.history("facts target=a nodes=n1,n2,n3" + SERVED + " | " + words).events().stream()
+                        .map(event -> event.f().equals(F.PHASE)
+                                ? new Event(
+                                        event.index(),
+                                        event.timeNanos(),
+                                        Event.RUNNER,
+                                        null,
+                                        Event.Type.INFO,
+                                        f,
+                                        next.next(),
+                                        null,
+                                        null)
+                                : event)
+                        .toList());
         CheckResult result = check.check(history, Budget.unlimited());
-        return result.anomalies().stream().map(Anomaly::kind).findFirst().orElse(result.verdict().name());
+        return result.anomalies().stream()
+                .map(Anomaly::kind)
+                .findFirst()
+                .orElse(result.verdict().name());
     }
 
     private static ObjectNode object() {
@@ -72,7 +87,8 @@ class LivenessTest {
         ObjectNode note = object();
         note.putArray("nodes").add("n1").add("n2");
         String words = "fault f1 pause n3 | phase note | " + probes + " | healed f1 true" + SERVED;
-        assertThat(judge(new RecoveryCheck(), words, LivenessNotes.MAJORITY, List.of(note))).isEqualTo(expected);
+        assertThat(judge(new RecoveryCheck(), words, LivenessNotes.MAJORITY, List.of(note)))
+                .isEqualTo(expected);
     }
 
     @ParameterizedTest
@@ -81,12 +97,27 @@ class LivenessTest {
         ObjectNode majority = object();
         majority.putArray("nodes").add("n1").add("n2");
         History history = History.of(Notation.events("facts target=a nodes=n1,n2,n3" + SERVED + " | fault f1 pause n3"
-                + " | phase note | 4:n2! w x 2 | phase " + phase + " | 2:n2 w x 1 | healed f1 true" + SERVED).stream()
-                .map(event -> !String.valueOf(event.value()).contains("note") ? event : new Event(event.index(),
-                        event.timeNanos(), Event.RUNNER, null, Event.Type.INFO, LivenessNotes.MAJORITY, majority, null, null))
+                        + " | phase note | 4:n2! w x 2 | phase " + phase + " | 2:n2 w x 1 | healed f1 true" + SERVED)
+                .stream()
+                .map(event -> !String.valueOf(event.value()).contains("note")
+                        ? event
+                        : new Event(
+                                event.index(),
+                                event.timeNanos(),
+                                Event.RUNNER,
+                                null,
+                                Event.Type.INFO,
+                                LivenessNotes.MAJORITY,
+                                majority,
+                                null,
+                                null))
                 .toList());
 
-        assertThat(new RecoveryCheck().check(history, Budget.unlimited()).verdict().name()).isEqualTo(expected);
+        assertThat(new RecoveryCheck()
+                        .check(history, Budget.unlimited())
+                        .verdict()
+                        .name())
+                .isEqualTo(expected);
     }
 
     @ParameterizedTest(name = "{0}")
@@ -107,8 +138,11 @@ class LivenessTest {
     @ParameterizedTest
     @CsvSource({"stuck-member, 1 w x 1", "VALID, 1! w x 2"})
     void a_member_is_stuck_only_if_another_accepted_writes(String expected, String write) {
-        assertThat(judge(new RecoveryCheck(), "+70000 | " + write + " | phase note" + SERVED,
-                LivenessNotes.STUCK_MEMBER, List.of(object().put("node", "n4").put("waitedMillis", 60_000))))
+        assertThat(judge(
+                        new RecoveryCheck(),
+                        "+70000 | " + write + " | phase note" + SERVED,
+                        LivenessNotes.STUCK_MEMBER,
+                        List.of(object().put("node", "n4").put("waitedMillis", 60_000))))
                 .isEqualTo(expected);
     }
 
@@ -127,13 +161,17 @@ class LivenessTest {
             another process;       UNKNOWN;          descriptors; 10 40 70 100 130 *160;          160
             files outlast a start; leak-files;       files;       10 40 70 100 130 *160;          160
             """)
-    void a_leak_is_growth_that_repeats_and_stays(String name, String expected, String figure, String values,
-            @Nullable String afterWait) {
+    void a_leak_is_growth_that_repeats_and_stays(
+            String name, String expected, String figure, String values, @Nullable String afterWait) {
         List<ObjectNode> samples = new ArrayList<>();
         Stream.of(values.split(" ")).forEach(value -> samples.add(sample(samples.size(), 0, figure, value)));
         if (afterWait != null) samples.add(sample(samples.size() - 1, 70_000, figure, afterWait));
-        assertThat(judge(new LeakCheck(), "+1" + " | phase note".repeat(samples.size()), LivenessNotes.RESOURCES,
-                samples)).isEqualTo(expected);
+        assertThat(judge(
+                        new LeakCheck(),
+                        "+1" + " | phase note".repeat(samples.size()),
+                        LivenessNotes.RESOURCES,
+                        samples))
+                .isEqualTo(expected);
     }
 
     /** The sizes are MiB. Each is sampled twice, and n3 is the stalled node. */
@@ -153,17 +191,30 @@ class LivenessTest {
             beyond any usual bound;   UNKNOWN;      20 320 620 920;   20 20 20 20;    20;  ;   false
             a JVM fills its heap;     VALID;        20 320 620 920;   20 20 20 20;    20;  ;   true
             """)
-    void only_growth_beyond_data_garbage_and_a_declared_bound_is_a_violation(String name, String expected,
-            String leader, String follower, @Nullable Long caughtUp, @Nullable Long bound, boolean mayKeepGarbage) {
-        var stall = new StallMemory(List.of("n3"), 4_000, Map.of("n1", bytes(leader), "n2", bytes(follower)),
-                bytes(caughtUp), mayKeepGarbage, bytes(bound));
+    void only_growth_beyond_data_garbage_and_a_declared_bound_is_a_violation(
+            String name,
+            String expected,
+            String leader,
+            String follower,
+            @Nullable Long caughtUp,
+            @Nullable Long bound,
+            boolean mayKeepGarbage) {
+        var stall = new StallMemory(
+                List.of("n3"),
+                4_000,
+                Map.of("n1", bytes(leader), "n2", bytes(follower)),
+                bytes(caughtUp),
+                mayKeepGarbage,
+                bytes(bound));
         assertThat(judge(new LeakCheck(), "+1 | phase note", LivenessNotes.STALL_MEMORY, List.of(stall.toJson())))
                 .isEqualTo(expected);
     }
 
     private static List<Long> bytes(String mebibytes) {
-        return Stream.of(mebibytes.split(" ")).flatMap(size -> Stream.of(size, size))
-                .map(size -> Long.parseLong(size) << 20).toList();
+        return Stream.of(mebibytes.split(" "))
+                .flatMap(size -> Stream.of(size, size))
+                .map(size -> Long.parseLong(size) << 20)
+                .toList();
     }
 
     private static OptionalLong bytes(@Nullable Long mebibytes) {
@@ -171,8 +222,16 @@ class LivenessTest {
     }
 
     private static ObjectNode sample(int round, long waitedMillis, String figure, String value) {
-        return new ResourceSample(round, waitedMillis, Map.of("n1", new ResourceSample.OfNode(
-                value.startsWith("*") ? 2 : 1, 16, Map.of(figure, Long.valueOf(value.replace("*", ""))), List.of())))
+        return new ResourceSample(
+                        round,
+                        waitedMillis,
+                        Map.of(
+                                "n1",
+                                new ResourceSample.OfNode(
+                                        value.startsWith("*") ? 2 : 1,
+                                        16,
+                                        Map.of(figure, Long.valueOf(value.replace("*", ""))),
+                                        List.of())))
                 .toJson();
     }
 }

@@ -33,10 +33,18 @@ class UnseenRecoveriesTest {
 
     /** Puts this note in the places of the words {@code phase note}, and a crash of n3 in those of {@code phase crash}. */
     private static History history(String words, String f, ObjectNode note) {
-        return history(words, event -> switch (event.f().equals(F.PHASE) ? event.value().path("name").asText() : "") {
+        return history(words, event -> switch (event.f().equals(F.PHASE)
+                ? event.value().path("name").asText()
+                : "") {
             case "note" -> replaced(event, f, note);
-            case "crash" -> replaced(event, F.NODE_STATE,
-                    object().put("node", "n3").put("state", "exited").put("requested", false).put("status", 1));
+            case "crash" ->
+                replaced(
+                        event,
+                        F.NODE_STATE,
+                        object().put("node", "n3")
+                                .put("state", "exited")
+                                .put("requested", false)
+                                .put("status", 1));
             default -> event;
         });
     }
@@ -60,10 +68,12 @@ class UnseenRecoveriesTest {
             no measurement;     14;     ; UNKNOWN; was not measured
             within the bound;   11; 0.2;  VALID;   served again
             """)
-    void an_outage_beyond_the_bound_is_never_silent(String name, int rounds, Double starved, Verdict verdict,
-            String reason) {
+    void an_outage_beyond_the_bound_is_never_silent(
+            String name, int rounds, Double starved, Verdict verdict, String reason) {
         String turn = ALL_FAIL + " | +5000" + (starved == null ? "" : " | phase note");
-        CheckResult result = check(history(START + HEALED + turn.repeat(rounds) + SERVED, LivenessNotes.PROCESSORS,
+        CheckResult result = check(history(
+                START + HEALED + turn.repeat(rounds) + SERVED,
+                LivenessNotes.PROCESSORS,
                 object().put("millis", 5_000).put("starved", starved)));
 
         assertThat(result.verdict()).isEqualTo(verdict);
@@ -79,8 +89,8 @@ class UnseenRecoveriesTest {
             a fault is in force;        5; fault f2 pause n2; healed f2 true;
             the node is dead;           5; node n2 exited;    node n2 started;
             """)
-    void a_long_outage_that_was_not_seen_to_end_is_a_possible_hang(String name, int rounds, String before, String after,
-            String reason) {
+    void a_long_outage_that_was_not_seen_to_end_is_a_possible_hang(
+            String name, int rounds, String before, String after, String reason) {
         CheckResult result = check(Notation.history(START + HEALED + (before == null ? "" : " | " + before)
                 + " | 2:n2! r x 1 | 1 w x 1 | +5000".repeat(rounds) + " | " + after + SERVED));
 
@@ -94,10 +104,12 @@ class UnseenRecoveriesTest {
             no experiment found it down;       +1;                          INVALID; n3 answered no request
             it has crashed;                    phase crash | phase note;    INVALID; n3 answered no request
             """)
-    void a_member_that_went_down_outside_the_faults_is_not_held_against_the_store(String name, String before,
-            Verdict verdict, String reason) {
+    void a_member_that_went_down_outside_the_faults_is_not_held_against_the_store(
+            String name, String before, Verdict verdict, String reason) {
         String outage = " | 3:n3! r x 1 | 1 w x 1 | +5000".repeat(14);
-        CheckResult result = check(history(START + HEALED + " | " + before + outage, F.MEMBER_DOWN,
+        CheckResult result = check(history(
+                START + HEALED + " | " + before + outage,
+                F.MEMBER_DOWN,
                 object().put("node", "n3").put("agoNanos", 0)));
 
         assertThat(result.verdict()).isEqualTo(verdict);
@@ -111,11 +123,13 @@ class UnseenRecoveriesTest {
             a fault came before;         fault f1 partition n2 | healed f1 true; false; INVALID
             a node has crashed;          phase crash;                            false; INVALID
             """)
-    void an_outage_that_prevents_every_fault_is_not_held_against_the_store(String name, String before, boolean reached,
-            Verdict verdict) {
+    void an_outage_that_prevents_every_fault_is_not_held_against_the_store(
+            String name, String before, boolean reached, Verdict verdict) {
         String words = START + SERVED + " | " + before + " | phase note" + (ALL_FAIL + " | +5000").repeat(14);
 
-        assertThat(check(history(words, F.STEADY_STATE, object().put("reached", reached))).verdict()).isEqualTo(verdict);
+        assertThat(check(history(words, F.STEADY_STATE, object().put("reached", reached)))
+                        .verdict())
+                .isEqualTo(verdict);
     }
 
     @ParameterizedTest
@@ -133,15 +147,28 @@ class UnseenRecoveriesTest {
         String turns = " | 2:n2! w p/n2 1 | 3:n3 w p/n3 1 | +3000 | 2:n2 w p/n2 1 | 3:n3! w p/n3 1 | +3000";
         var episode = new PlayedEpisode(1, "one", true, 0, 60_000_000_000L, List.of(), List.of(), "", recovered);
 
-        assertThat(check(history(START + HEALED + turns.repeat(10) + " | phase note" + SERVED, PlayedEpisode.EVENT,
-                episode.json())).verdict()).isEqualTo(verdict);
+        assertThat(check(history(
+                                START + HEALED + turns.repeat(10) + " | phase note" + SERVED,
+                                PlayedEpisode.EVENT,
+                                episode.json()))
+                        .verdict())
+                .isEqualTo(verdict);
     }
 
     /** Lets n1 respond to every request of these processes. */
     private static UnaryOperator<Event> redirecting(String... processes) {
         return event -> event.type() == Event.Type.OK && List.of(processes).contains(event.process())
-                ? new Event(event.index(), event.timeNanos(), event.process(), "n1", event.type(), event.f(),
-                        event.value(), event.error(), event.facts()) : event;
+                ? new Event(
+                        event.index(),
+                        event.timeNanos(),
+                        event.process(),
+                        "n1",
+                        event.type(),
+                        event.f(),
+                        event.value(),
+                        event.error(),
+                        event.facts())
+                : event;
     }
 
     @Test
@@ -151,11 +178,16 @@ class UnseenRecoveriesTest {
                 + " | 3:n3 final x x=1~2 @2";
 
         assertThat(check(history(words, redirecting("2", "3"))).reason()).contains("not shown that n2, n3 caught up");
-        assertThat(CatchUpEvidence.unshownNodes(history(words, redirecting("3")))).containsExactly("n3");
+        assertThat(CatchUpEvidence.unshownNodes(history(words, redirecting("3"))))
+                .containsExactly("n3");
         assertThat(check(history(words, redirecting())).reason()).doesNotContain("not shown");
-        assertThat(new EnoughEvidence().check(history(words, redirecting("3")), Budget.unlimited()).reason())
+        assertThat(new EnoughEvidence()
+                        .check(history(words, redirecting("3")), Budget.unlimited())
+                        .reason())
                 .endsWith("from other nodes in place of n3");
-        assertThat(new EnoughEvidence().check(history(words, redirecting()), Budget.unlimited()).reason())
+        assertThat(new EnoughEvidence()
+                        .check(history(words, redirecting()), Budget.unlimited())
+                        .reason())
                 .endsWith("from every node");
     }
 
@@ -163,10 +195,14 @@ class UnseenRecoveriesTest {
     void a_bare_majority_that_accepts_a_write_shows_that_its_members_have_caught_up() {
         ObjectNode majority = object();
         majority.putArray("nodes").add("n1").add("n2");
-        History history = history(START + HEALED + " | phase majority | fault f2 pause n3 | phase note | 2:n2 w x 1"
-                + " | healed f2 true" + SERVED, LivenessNotes.MAJORITY, majority);
+        History history = history(
+                START + HEALED + " | phase majority | fault f2 pause n3 | phase note | 2:n2 w x 1" + " | healed f2 true"
+                        + SERVED,
+                LivenessNotes.MAJORITY,
+                majority);
 
-        assertThat(CatchUpEvidence.unshownNodes(History.of(history.events().stream().map(redirecting("2", "3")).toList())))
+        assertThat(CatchUpEvidence.unshownNodes(History.of(
+                        history.events().stream().map(redirecting("2", "3")).toList())))
                 .containsExactly("n3");
     }
 }

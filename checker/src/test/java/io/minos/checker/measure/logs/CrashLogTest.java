@@ -86,7 +86,10 @@ class CrashLogTest {
                 \t/b/pkg_logger.go:83 +0x1
                 go.etcd.io/etcd/mvcc.(*keyIndex).put(0x1)
                 \t/b/key_index.go:89 +0x1
-                """)).hasSize(3).extracting(anomaly -> anomaly.crash().frame()).containsOnly("mvcc.(*keyIndex).put");
+                """))
+                .hasSize(3)
+                .extracting(anomaly -> anomaly.crash().frame())
+                .containsOnly("mvcc.(*keyIndex).put");
     }
 
     @Test
@@ -94,7 +97,8 @@ class CrashLogTest {
         String auth = NIL.formatted("auth.(*authStore).isOpPermitted.func2");
 
         assertThat(anomalies("etcd", "", auth + NIL.formatted("lease.get[...]") + auth))
-                .filteredOn(anomaly -> anomaly.kind().equals("panic")).extracting(anomaly -> anomaly.crash().frame())
+                .filteredOn(anomaly -> anomaly.kind().equals("panic"))
+                .extracting(anomaly -> anomaly.crash().frame())
                 .containsExactly("auth.(*authStore).isOpPermitted", "lease.get");
     }
 
@@ -103,8 +107,10 @@ class CrashLogTest {
     void an_exit_has_the_frame_of_the_root_cause_in_the_code_that_the_profile_names(String store, String frame) {
         String handled = JVM.replace("EOF", "Socket").replace("FileHeader", "Learner");
 
-        assertThat(anomalies(store, "Caused by: java.io.EOFException", handled + JVM + handled)).singleElement()
-                .extracting(Anomaly::crash).isEqualTo(new Crash("Caused by: java.io.EOFException", frame));
+        assertThat(anomalies(store, "Caused by: java.io.EOFException", handled + JVM + handled))
+                .singleElement()
+                .extracting(Anomaly::crash)
+                .isEqualTo(new Crash("Caused by: java.io.EOFException", frame));
     }
 
     @Test
@@ -118,7 +124,9 @@ class CrashLogTest {
                   File "/usr/lib/python3.11/json/__init__.py", line 346, in loads
                     return _default_decoder.decode(s)
                 ValueError: no JSON
-                """)).singleElement().extracting(Anomaly::crash)
+                """))
+                .singleElement()
+                .extracting(Anomaly::crash)
                 .isEqualTo(new Crash("ValueError: no JSON", "journal.replay"));
     }
 
@@ -141,9 +149,12 @@ class CrashLogTest {
         List<Event> events = new ArrayList<>();
         note(events, F.RUN).put("target", store);
         if (!logged.isEmpty()) {
-            ExitFacts.of(false, 1).writeTo(note(events, F.NODE_STATE).put("node", "n1").put(NodeExit.LOGGED, logged));
+            ExitFacts.of(false, 1)
+                    .writeTo(note(events, F.NODE_STATE).put("node", "n1").put(NodeExit.LOGGED, logged));
         }
-        return new NodeLogs(Map.of("n1", log::lines)).check(History.of(events), Budget.unlimited()).anomalies();
+        return new NodeLogs(Map.of("n1", log::lines))
+                .check(History.of(events), Budget.unlimited())
+                .anomalies();
     }
 
     private static ObjectNode note(List<Event> events, String f) {

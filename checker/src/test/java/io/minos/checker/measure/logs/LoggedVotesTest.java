@@ -64,8 +64,8 @@ class LoggedVotesTest {
             vote-forgotten; wipe;      n1; 10; true
             vote-forgotten; power-cut; n1; 10; false
             """)
-    void only_earlier_damage_to_a_member_that_is_replaced_explains_a_lost_vote(String expected, String kind, String node,
-            int second, boolean stays) {
+    void only_earlier_damage_to_a_member_that_is_replaced_explains_a_lost_vote(
+            String expected, String kind, String node, int second, boolean stays) {
         fault(kind, node, second).putObject("parameters").put("stays", Boolean.toString(stays));
 
         assertThat(kinds(check(FORGOTTEN, "received a"))).isEqualTo(expected);
@@ -76,9 +76,14 @@ class LoggedVotesTest {
     void the_damage_that_explains_a_lost_vote_is_recorded_as_an_excuse() {
         fault("wipe", "n1", 10);
 
-        assertThat((List<?>) check(FORGOTTEN, "received a").facts().get(Excuse.FACT)).singleElement()
-                .asInstanceOf(InstanceOfAssertFactories.MAP).containsEntry("subject", "votes").containsEntry("node", "n1")
-                .containsEntry("fromNanos", 10_000_000_000L).containsKey("fault").doesNotContainKey("toNanos");
+        assertThat((List<?>) check(FORGOTTEN, "received a").facts().get(Excuse.FACT))
+                .singleElement()
+                .asInstanceOf(InstanceOfAssertFactories.MAP)
+                .containsEntry("subject", "votes")
+                .containsEntry("node", "n1")
+                .containsEntry("fromNanos", 10_000_000_000L)
+                .containsKey("fault")
+                .doesNotContainKey("toNanos");
     }
 
     @Test
@@ -102,9 +107,12 @@ class LoggedVotesTest {
 
         assertThat(result.reason())
                 .isEqualTo("n1 voted for n2 in term 5, and had no vote in that term after a restart.");
-        assertThat(result.anomalies().get(0).steps()).containsExactly("n1 logged: " + message("a", "cast b"),
-                "n2 logged: " + message("b", "received a"), "n1 logged: " + message("a", "start 5"),
-                "n1 logged: " + message("a", "recall 0"));
+        assertThat(result.anomalies().get(0).steps())
+                .containsExactly(
+                        "n1 logged: " + message("a", "cast b"),
+                        "n2 logged: " + message("b", "received a"),
+                        "n1 logged: " + message("a", "start 5"),
+                        "n1 logged: " + message("a", "recall 0"));
     }
 
     @ParameterizedTest(name = "{1} / {2} / {3}: {0}")
@@ -125,7 +133,8 @@ class LoggedVotesTest {
     @Test
     void a_double_vote_that_the_voter_has_logged_is_reported_once() {
         assertThat(check("cast b, start 5, cast c", "received a", "received a").anomalies())
-                .filteredOn(anomaly -> anomaly.kind().equals("voted-twice")).hasSize(1);
+                .filteredOn(anomaly -> anomaly.kind().equals("voted-twice"))
+                .hasSize(1);
     }
 
     @ParameterizedTest
@@ -135,8 +144,8 @@ class LoggedVotesTest {
             voted-twice; wipe;      n2; 10
             voted-twice; power-cut; n1; 10
             """)
-    void only_earlier_damage_to_the_voter_explains_that_both_counted_it(String expected, String kind, String node,
-            int second) {
+    void only_earlier_damage_to_the_voter_explains_that_both_counted_it(
+            String expected, String kind, String node, int second) {
         fault(kind, node, second);
         assertThat(kinds(check("start 5", "received a", "received a"))).isEqualTo(expected);
     }
@@ -173,8 +182,16 @@ class LoggedVotesTest {
             """)
     void a_line_after_an_exit_does_not_show_that_the_earlier_lines_are_complete(String expected, int second, String a) {
         ObjectNode exit = run.objectNode().put("node", "n1");
-        events.add(new Event(1, second * 1_000_000_000L, Event.RUNNER, null, Event.Type.INFO, F.NODE_STATE,
-                exit.put("state", "exited"), null, null));
+        events.add(new Event(
+                1,
+                second * 1_000_000_000L,
+                Event.RUNNER,
+                null,
+                Event.Type.INFO,
+                F.NODE_STATE,
+                exit.put("state", "exited"),
+                null,
+                null));
         assertThat(kinds(check(a, "received a"))).isEqualTo(expected);
     }
 
@@ -188,8 +205,12 @@ class LoggedVotesTest {
 
     @Test
     void without_durable_writes_a_vote_is_lost_only_in_a_restart() {
-        run.putObject(Guarantees.FIELD).put("reads", "linearizable").put("isolation", "strict-serializable")
-                .put("durable", false).put("settleMillis", 0).putArray("except");
+        run.putObject(Guarantees.FIELD)
+                .put("reads", "linearizable")
+                .put("isolation", "strict-serializable")
+                .put("durable", false)
+                .put("settleMillis", 0)
+                .putArray("except");
         assertThat(kinds(check("start 4, start 4", "received a", "received a"))).isEmpty();
         assertThat(kinds(check("start 4", "received a", "received a"))).isEqualTo("voted-twice");
     }
@@ -201,7 +222,8 @@ class LoggedVotesTest {
     private ObjectNode fault(String kind, String node, int second) {
         ObjectNode fault = run.objectNode().put("id", "f1").put("kind", kind);
         fault.putArray("target").add(node);
-        events.add(new Event(1, second * 1_000_000_000L, Event.NEMESIS, null, Event.Type.INFO, F.FAULT_INJECT, fault, null, null));
+        events.add(new Event(
+                1, second * 1_000_000_000L, Event.NEMESIS, null, Event.Type.INFO, F.FAULT_INJECT, fault, null, null));
         return fault;
     }
 
@@ -212,11 +234,15 @@ class LoggedVotesTest {
     private CheckResult check(String a, String b, String c) {
         Event first = new Event(0, 0, Event.RUNNER, null, Event.Type.INFO, F.RUN, run, null, null);
         return new RaftLog(Map.of("n1", () -> log("a", a), "n2", () -> log("b", b), "n3", () -> log("c", c)))
-                .check(History.of(Stream.concat(Stream.of(first), events.stream()).toList()), Budget.unlimited());
+                .check(
+                        History.of(
+                                Stream.concat(Stream.of(first), events.stream()).toList()),
+                        Budget.unlimited());
     }
 
     private Stream<String> log(String member, String steps) {
-        return Stream.of(steps.split(", ")).filter(step -> !step.isEmpty())
+        return Stream.of(steps.split(", "))
+                .filter(step -> !step.isEmpty())
                 .map(step -> "{\"level\":\"info\",\"ts\":\"2026-01-01T10:00:" + (step.equals("later") ? 30 : 20)
                         + ".000Z\",\"msg\":\"" + message(member, step) + "\"}");
     }
@@ -231,13 +257,16 @@ class LoggedVotesTest {
             case "cast" -> request.formatted("0", "cast MsgVote for", other);
             case "prevote" -> request.formatted("0", "cast MsgPreVote for", other);
             case "recall" -> request.formatted(other, "rejected MsgPreVote from", "c".repeat(idDigits));
-            case "ignore" -> request.formatted(other, "ignored MsgVote from", "c".repeat(idDigits)) + ": lease is not expired";
+            case "ignore" ->
+                request.formatted(other, "ignored MsgVote from", "c".repeat(idDigits)) + ": lease is not expired";
             case "campaign" -> self + " became candidate" + term;
             case "received" -> self + " received MsgVoteResp from " + other + term;
             case "prevoted" -> self + " received MsgPreVoteResp from " + other + term;
             case "later" -> "saved snapshot";
             case "refused" -> self + " received MsgVoteResp rejection from " + other + term;
-            case "start" -> "newRaft " + self + " [peers: [], term: " + words[1] + ", commit: 9, applied: 0, lastindex: 9, lastterm: 2]";
+            case "start" ->
+                "newRaft " + self + " [peers: [], term: " + words[1]
+                        + ", commit: 9, applied: 0, lastindex: 9, lastterm: 2]";
             default -> throw new IllegalArgumentException(step);
         };
     }

@@ -26,7 +26,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Runs begin at 10:00:00. In their notation, "20 disk-full n1" is an event at 20 s; the log is always n1's. */
 class NodeLogsTest {
     private static final String FULL = "20 disk-full n1, 25 exit, 30 healed";
-    private static final String NO_SPACE = "panic: write 1.snap: no space left on device\n\ngoroutine 7 [running]:\nmain.save()\n";
+    private static final String NO_SPACE =
+            "panic: write 1.snap: no space left on device\n\ngoroutine 7 [running]:\nmain.save()\n";
 
     @ParameterizedTest(name = "{0}: {1}")
     @CsvSource(delimiter = ';', textBlock = """
@@ -51,14 +52,25 @@ class NodeLogsTest {
         CheckResult excused = check("20 " + kind + " n1, 30 healed", log);
 
         assertThat(excused.verdict()).isEqualTo(Verdict.VALID);
-        assertThat(excused.reason()).contains("except for what is excused: n1 at 25.0 s under f1 (" + kind + " of n1), because ");
-        assertThat(verdict("15 " + kind + " n1, 21 healed", log)).as("just after").isEqualTo(Verdict.VALID);
-        assertThat(verdict("20 partition n1, 30 healed", log)).as("another fault").isEqualTo(Verdict.INVALID);
-        assertThat(verdict("20 " + kind + " n2, 30 healed", log)).as("another node").isEqualTo(Verdict.INVALID);
+        assertThat(excused.reason())
+                .contains("except for what is excused: n1 at 25.0 s under f1 (" + kind + " of n1), because ");
+        assertThat(verdict("15 " + kind + " n1, 21 healed", log))
+                .as("just after")
+                .isEqualTo(Verdict.VALID);
+        assertThat(verdict("20 partition n1, 30 healed", log))
+                .as("another fault")
+                .isEqualTo(Verdict.INVALID);
+        assertThat(verdict("20 " + kind + " n2, 30 healed", log))
+                .as("another node")
+                .isEqualTo(Verdict.INVALID);
         assertThat(verdict("28 " + kind + " n1, 30 healed", log)).as("before").isEqualTo(Verdict.INVALID);
-        assertThat(check("10 " + kind + " n1, 19 healed", log).anomalies().get(0).steps())
+        assertThat(check("10 " + kind + " n1, 19 healed", log)
+                        .anomalies()
+                        .get(0)
+                        .steps())
                 .contains("This is not excused: no " + kind + " of n1 was in force at 25.0 s or in the 5 s before.");
-        assertThat(verdict("20 " + kind + " n1, 30 healed", log.replace(message, "nil map"))).isEqualTo(Verdict.INVALID);
+        assertThat(verdict("20 " + kind + " n1, 30 healed", log.replace(message, "nil map")))
+                .isEqualTo(Verdict.INVALID);
     }
 
     @ParameterizedTest(name = "{0}: {1}")
@@ -78,18 +90,27 @@ class NodeLogsTest {
     void what_a_newer_go_prints_at_a_fatal_signal_is_a_crash() {
         String trace = "goroutine 226 gp=0x14ef0b3f32c0 m=0 mp=0x1e331e0 [syscall]:\nruntime.notetsleepg(0x1e557a0)\n";
 
-        assertThat(check("20 partition n2, 25 exit, 30 healed", "SIGSEGV: segmentation violation\nPC=0x499641 m=0 sigcode=1\n\n" + trace
-                + trace.replace("syscall", "select"))
-                .anomalies()).extracting(anomaly -> anomaly.kind()).containsExactly("fatal", "stack-trace");
-        assertThat(verdict(FULL, "panic: write 1.snap: no space left on device\n\nruntime stack:\n" + "runtime.throw()\n".repeat(12) + trace))
-                .as("a trace belongs to the crash that is excused").isEqualTo(Verdict.VALID);
+        assertThat(check(
+                                "20 partition n2, 25 exit, 30 healed",
+                                "SIGSEGV: segmentation violation\nPC=0x499641 m=0 sigcode=1\n\n" + trace
+                                        + trace.replace("syscall", "select"))
+                        .anomalies())
+                .extracting(anomaly -> anomaly.kind())
+                .containsExactly("fatal", "stack-trace");
+        assertThat(verdict(
+                        FULL,
+                        "panic: write 1.snap: no space left on device\n\nruntime stack:\n"
+                                + "runtime.throw()\n".repeat(12) + trace))
+                .as("a trace belongs to the crash that is excused")
+                .isEqualTo(Verdict.VALID);
     }
 
     @Test
     void a_panic_does_not_hide_that_the_log_of_another_node_is_missing() {
         Check logs = new NodeLogs(Map.of("n1", () -> "panic: nil map".lines()));
 
-        CheckResult result = new SeenLogs(logs, List.of("there is no log of n2")).check(History.of(List.of()), Budget.unlimited());
+        CheckResult result =
+                new SeenLogs(logs, List.of("there is no log of n2")).check(History.of(List.of()), Budget.unlimited());
 
         assertThat(result.verdict()).isEqualTo(Verdict.INVALID);
         assertThat(result.violations()).hasSize(1);
@@ -100,17 +121,30 @@ class NodeLogsTest {
     void a_crash_at_every_start_does_not_hide_a_later_one_with_another_cause() {
         StringBuilder log = new StringBuilder();
         for (int start = 0; start < 30; start++) {
-            log.append("panic: index ").append(466 + start).append(" is lost\n\ngoroutine ").append(start).append(" [running]:\n");
+            log.append("panic: index ")
+                    .append(466 + start)
+                    .append(" is lost\n\ngoroutine ")
+                    .append(start)
+                    .append(" [running]:\n");
         }
 
         CheckResult result = check("20 kill n1, 30 healed", log + "panic: nil map\n");
 
-        assertThat(result.anomalies()).extracting(anomaly -> anomaly.summary()).containsExactly(
-                "n1 logged: panic: index 466 is lost", "n1 logged: goroutine 0 [running]:", "n1 logged: panic: nil map");
+        assertThat(result.anomalies())
+                .extracting(anomaly -> anomaly.summary())
+                .containsExactly(
+                        "n1 logged: panic: index 466 is lost",
+                        "n1 logged: goroutine 0 [running]:",
+                        "n1 logged: panic: nil map");
     }
 
     @ParameterizedTest
-    @CsvSource({"VALID, disk-error, 9, 6", "INVALID, disk-error, 8, 6", "INVALID, disk-error, 9, 11", "INVALID, kill, 9, 6"})
+    @CsvSource({
+        "VALID, disk-error, 9, 6",
+        "INVALID, disk-error, 8, 6",
+        "INVALID, disk-error, 9, 11",
+        "INVALID, kill, 9, 6"
+    })
     void the_abort_after_a_panic_of_postgres_is_the_same_crash(Verdict expected, String fault, int pid, int signal) {
         String log = """
                 2026-01-01 10:00:00.500 UTC [7] LOG:  starting
@@ -118,7 +152,9 @@ class NodeLogsTest {
                 2026-01-01 10:00:25.006 UTC [7] LOG:  server process (PID %d) was terminated by signal %d
                 """.formatted(pid, signal);
 
-        assertThat(new NodeLogs(Map.of("n1", log::lines)).check(history("20 " + fault + " n1"), Budget.unlimited()).verdict())
+        assertThat(new NodeLogs(Map.of("n1", log::lines))
+                        .check(history("20 " + fault + " n1"), Budget.unlimited())
+                        .verdict())
                 .isEqualTo(expected);
     }
 
@@ -134,19 +170,32 @@ class NodeLogsTest {
             """)
     void an_io_point_excuses_only_the_error_that_it_has_injected(Verdict expected, String evidence, String message) {
         List<Event> events = new ArrayList<>(history("20 io-point n1").events());
-        note(events, 21, F.FAULT_ACTIVE).put("id", "f1").putArray("evidence").addObject()
-                .put("what", "system-call").put("detail", evidence);
+        note(events, 21, F.FAULT_ACTIVE)
+                .put("id", "f1")
+                .putArray("evidence")
+                .addObject()
+                .put("what", "system-call")
+                .put("detail", evidence);
         String log = "2026-01-01 10:00:00.500000 I | starting\n2026-01-01 10:00:25.000000 C | " + message;
 
-        assertThat(new NodeLogs(Map.of("n1", log::lines)).check(History.of(events), Budget.unlimited()).verdict())
+        assertThat(new NodeLogs(Map.of("n1", log::lines))
+                        .check(History.of(events), Budget.unlimited())
+                        .verdict())
                 .isEqualTo(expected);
     }
 
     @ParameterizedTest
-    @CsvSource({"torn-write, load, io-point power-cut", "eio, load, io-point disk-error kill", "delay, start, io-point slow-disk kill"})
+    @CsvSource({
+        "torn-write, load, io-point power-cut",
+        "eio, load, io-point disk-error kill",
+        "delay, start, io-point slow-disk kill"
+    })
     void an_io_point_amounts_to_the_faults_whose_work_it_does(String action, String during, String kinds) {
-        assertThat(Stream.concat(Stream.of("io-point"),
-                OlderHistories.fault("io-point", Map.of("action", action, "during", during)).amountsTo().stream()))
+        assertThat(Stream.concat(
+                        Stream.of("io-point"),
+                        OlderHistories.fault("io-point", Map.of("action", action, "during", during))
+                                .amountsTo()
+                                .stream()))
                 .containsExactly(kinds.split(" "));
     }
 
@@ -154,7 +203,9 @@ class NodeLogsTest {
     void a_panic_without_a_timestamp_is_dated_by_the_first_exit_after_the_last_timestamp() {
         String log = "2026/01/01 10:00:01 serving\n" + NO_SPACE + "2026/01/01 10:00:29 serving\n";
 
-        assertThat(verdict(FULL + ", 50 exit", log)).as("the panic is excused, and nothing explains the second exit").isEqualTo(Verdict.UNKNOWN);
+        assertThat(verdict(FULL + ", 50 exit", log))
+                .as("the panic is excused, and nothing explains the second exit")
+                .isEqualTo(Verdict.UNKNOWN);
         assertThat(verdict(FULL + ", 50 exit", log + NO_SPACE)).isEqualTo(Verdict.INVALID);
     }
 
@@ -168,16 +219,20 @@ class NodeLogsTest {
 
     @Test
     void an_excused_crash_covers_its_own_output_and_nothing_after_it() {
-        String java = "FATAL cannot write: No space left on device\njava.io.IOException\n\tat a.B.c(B.java:1)\nCaused by: x\n\tat a.B.d(B.java:2)\n";
+        String java =
+                "FATAL cannot write: No space left on device\njava.io.IOException\n\tat a.B.c(B.java:1)\nCaused by: x\n\tat a.B.d(B.java:2)\n";
         String older = "2026-01-01 10:00:25.000000 C | no space left on device\n" + NO_SPACE;
 
         for (String crash : List.of(NO_SPACE, java, older)) {
-            assertThat(check(FULL, crash).facts().get(NodeLogs.EXCUSED).toString()).containsOnlyOnce("n1 at");
+            assertThat(check(FULL, crash).facts().get(NodeLogs.EXCUSED).toString())
+                    .containsOnlyOnce("n1 at");
             assertThat(verdict(FULL, crash)).isEqualTo(Verdict.VALID);
-            assertThat(verdict(FULL, crash + "serving\npanic: index out of range")).isEqualTo(Verdict.INVALID);
+            assertThat(verdict(FULL, crash + "serving\npanic: index out of range"))
+                    .isEqualTo(Verdict.INVALID);
             assertThat(verdict(FULL, crash + "WARNING: DATA RACE")).isEqualTo(Verdict.INVALID);
         }
-        assertThat(verdict(FULL, java + "serving\njava.lang.IllegalStateException\n\tat a.B.e(B.java:3)")).isEqualTo(Verdict.INVALID);
+        assertThat(verdict(FULL, java + "serving\njava.lang.IllegalStateException\n\tat a.B.e(B.java:3)"))
+                .isEqualTo(Verdict.INVALID);
     }
 
     @Test
@@ -193,14 +248,16 @@ class NodeLogsTest {
                 """;
 
         assertThat(verdict(FULL, crash)).isEqualTo(Verdict.VALID);
-        assertThat(verdict(FULL, crash + "{\"level\":\"info\"}\npanic: failed to save snapshot")).isEqualTo(Verdict.INVALID);
+        assertThat(verdict(FULL, crash + "{\"level\":\"info\"}\npanic: failed to save snapshot"))
+                .isEqualTo(Verdict.INVALID);
     }
 
     @Test
     void a_log_that_was_not_read_to_its_end_is_no_pass() {
         NodeLogs logs = new NodeLogs(Map.of("n1", "fine\n".repeat(10_000)::lines));
 
-        assertThat(logs.check(history("1 exit"), Budget.ofSteps(2_048, 1)).verdict()).isEqualTo(Verdict.UNKNOWN);
+        assertThat(logs.check(history("1 exit"), Budget.ofSteps(2_048, 1)).verdict())
+                .isEqualTo(Verdict.UNKNOWN);
     }
 
     @ParameterizedTest(name = "{0}: {1}, {2}, {3}")
@@ -210,19 +267,25 @@ class NodeLogsTest {
             INVALID; true;  true;  nil pointer dereference
             VALID;   true;  false; nil pointer dereference
             """)
-    void damage_that_stays_excuses_a_later_crash_that_names_it_or_any_if_detection_is_not_promised(Verdict expected,
-            boolean stayed, boolean promised, String message) {
+    void damage_that_stays_excuses_a_later_crash_that_names_it_or_any_if_detection_is_not_promised(
+            Verdict expected, boolean stayed, boolean promised, String message) {
         List<Event> events = new ArrayList<>();
         ObjectNode run = note(events, 0, F.RUN).put("started", "2026-01-01T10:00:00Z");
         (promised ? Guarantees.UNSTATED : Guarantees.UNSTATED.without("bit-flip")).writeTo(run);
         ObjectNode fault = note(events, 2, F.FAULT_INJECT).put("id", "f1").put("kind", "bit-flip");
         fault.putArray("target").add("n1");
         fault.putObject("parameters").put("stays", "true");
-        note(events, 4, F.FAULT_HEALED).put("id", "f1").putArray("evidence").addObject()
-                .put("what", stayed ? "damage-stays" : "members").put("detail", "n1");
+        note(events, 4, F.FAULT_HEALED)
+                .put("id", "f1")
+                .putArray("evidence")
+                .addObject()
+                .put("what", stayed ? "damage-stays" : "members")
+                .put("detail", "n1");
         String log = "2026-01-01 10:00:00.500000 I | starting\n2026-01-01 10:00:25.000000 C | " + message;
 
-        assertThat(new NodeLogs(Map.of("n1", log::lines)).check(History.of(events), Budget.unlimited()).verdict())
+        assertThat(new NodeLogs(Map.of("n1", log::lines))
+                        .check(History.of(events), Budget.unlimited())
+                        .verdict())
                 .isEqualTo(expected);
     }
 
@@ -236,18 +299,34 @@ class NodeLogsTest {
 
     private static History history(String run) {
         List<Event> events = new ArrayList<>();
-        note(events, 0, F.RUN).put("started", "2026-01-01T10:00:00Z").putArray("nodes").add("n1").add("n2");
+        note(events, 0, F.RUN)
+                .put("started", "2026-01-01T10:00:00Z")
+                .putArray("nodes")
+                .add("n1")
+                .add("n2");
         note(events, 0, F.NODE_STATE).put("node", "n1").put("state", "started");
         int faults = 0;
         for (String event : run.split(", ", -1)) {
             String[] words = event.split(" ", -1);
             long seconds = Long.parseLong(words[0]);
             switch (words[1]) {
-                case "healed" -> note(events, seconds, F.FAULT_HEALED).put("id", "f" + faults).put("effective", true);
-                case "exit", "killed" -> note(events, seconds, F.NODE_STATE).put("node", "n1").put("state", "exited")
-                        .put("detail", words[1].equals("exit") ? "unexpected, exit status 2" : "wanted, exit status 137");
-                default -> note(events, seconds, F.FAULT_INJECT).put("id", "f" + ++faults).put("kind", words[1])
-                        .putArray("target").add(words[2]);
+                case "healed" ->
+                    note(events, seconds, F.FAULT_HEALED)
+                            .put("id", "f" + faults)
+                            .put("effective", true);
+                case "exit", "killed" ->
+                    note(events, seconds, F.NODE_STATE)
+                            .put("node", "n1")
+                            .put("state", "exited")
+                            .put(
+                                    "detail",
+                                    words[1].equals("exit") ? "unexpected, exit status 2" : "wanted, exit status 137");
+                default ->
+                    note(events, seconds, F.FAULT_INJECT)
+                            .put("id", "f" + ++faults)
+                            .put("kind", words[1])
+                            .putArray("target")
+                            .add(words[2]);
             }
         }
         return History.of(events);
@@ -255,7 +334,8 @@ class NodeLogsTest {
 
     private static ObjectNode note(List<Event> events, long seconds, String f) {
         ObjectNode value = JsonNodeFactory.instance.objectNode();
-        events.add(new Event(events.size(), seconds * 1_000_000_000, Event.RUNNER, null, Event.Type.INFO, f, value, null, null));
+        events.add(new Event(
+                events.size(), seconds * 1_000_000_000, Event.RUNNER, null, Event.Type.INFO, f, value, null, null));
         return value;
     }
 }

@@ -31,14 +31,16 @@ class RepeatedLinesTest {
     }
 
     private static String eachSecond(int from, int count, String words) {
-        return IntStream.range(from, from + count).mapToObj(i -> START.plusSeconds(i) + " " + words + " " + i + "\n")
+        return IntStream.range(from, from + count)
+                .mapToObj(i -> START.plusSeconds(i) + " " + words + " " + i + "\n")
                 .collect(Collectors.joining());
     }
 
     @Test
     void a_stuck_node_is_quoted_with_its_new_complaint_and_not_with_its_commonest_line() {
-        assertThat(reason(eachSecond(0, 90, "ERROR no metrics sink") + eachSecond(11, 79, "INFO request")
-                + eachSecond(12, 52, "WARN gap before entry")))
+        assertThat(reason(eachSecond(0, 90, "ERROR no metrics sink")
+                        + eachSecond(11, 79, "INFO request")
+                        + eachSecond(12, 52, "WARN gap before entry")))
                 .endsWith("n2 kept logging this line, 52 times from 12.0 s on:"
                         + " 2026-01-01T10:00:12Z WARN gap before entry 12.");
     }
@@ -47,7 +49,9 @@ class RepeatedLinesTest {
     private static Object lastingErrors(String log) {
         History history = Notation.history("facts target=a nodes=n1,n2 started=" + START + " | +10000"
                 + " | fault f1 pause n1 | +1000 | healed f1 true | +2000 | phase resumed | +7000 | phase done");
-        return new NodeLogs(Map.of("n2", () -> log.lines().sorted())).check(history, Budget.unlimited()).facts()
+        return new NodeLogs(Map.of("n2", () -> log.lines().sorted()))
+                .check(history, Budget.unlimited())
+                .facts()
                 .getOrDefault(NodeLogs.LASTING_ERRORS, List.of());
     }
 
@@ -60,14 +64,19 @@ class RepeatedLinesTest {
 
     @Test
     void routine_errors_mere_warnings_and_errors_of_the_fault_or_the_shutdown_are_not_noted() {
-        assertThat(lastingErrors(eachSecond(0, 20, "ERROR no metrics sink") + eachSecond(12, 8, "WARN slow disk")
-                + eachSecond(10, 3, "ERROR no peer") + eachSecond(21, 9, "ERROR shutting down"))).isEqualTo(List.of());
+        assertThat(lastingErrors(eachSecond(0, 20, "ERROR no metrics sink")
+                        + eachSecond(12, 8, "WARN slow disk")
+                        + eachSecond(10, 3, "ERROR no peer")
+                        + eachSecond(21, 9, "ERROR shutting down")))
+                .isEqualTo(List.of());
     }
 
     @Test
     void routine_lines_rare_lines_and_lines_outside_the_outage_are_not_quoted() {
-        assertThat(reason(eachSecond(0, 90, "INFO tick") + eachSecond(0, 8, "ERROR no peer yet")
-                + eachSecond(40, 2, "ERROR rare") + eachSecond(95, 9, "ERROR shutting down")))
+        assertThat(reason(eachSecond(0, 90, "INFO tick")
+                        + eachSecond(0, 8, "ERROR no peer yet")
+                        + eachSecond(40, 2, "ERROR rare")
+                        + eachSecond(95, 9, "ERROR shutting down")))
                 .doesNotContain("kept logging");
     }
 }

@@ -117,12 +117,15 @@ class RunCluesTest {
     private Judgement judged() {
         Map<String, Supplier<Stream<String>>> lines = new TreeMap<>();
         logs.forEach((node, log) -> lines.put(node, log::stream));
-        return new Judge(Runnable::run, Duration.ofMinutes(1)).judge(History.of(events),
-                List.of(new NodeLogs(lines), new RecoveryCheck(lines)), lines, List.of());
+        return new Judge(Runnable::run, Duration.ofMinutes(1))
+                .judge(History.of(events), List.of(new NodeLogs(lines), new RecoveryCheck(lines)), lines, List.of());
     }
 
     private static CheckResult violated(Judgement run) {
-        return run.checks().stream().filter(check -> check.verdict() == Verdict.INVALID).findFirst().orElseThrow();
+        return run.checks().stream()
+                .filter(check -> check.verdict() == Verdict.INVALID)
+                .findFirst()
+                .orElseThrow();
     }
 
     private Anomaly anomaly() {
@@ -131,9 +134,15 @@ class RunCluesTest {
 
     private String clues(Clue.Topic topic) {
         Judgement run = judged();
-        return RunClues.in(run.run(), violated(run).check(), violated(run).anomalies().get(0)).stream()
-                .filter(clue -> clue.topic() == topic).flatMap(clue -> Stream.concat(Stream.of(clue.sentence()),
-                        clue.lines().stream().map(Clue.Line::text))).collect(Collectors.joining("\n"));
+        return RunClues.in(
+                        run.run(),
+                        violated(run).check(),
+                        violated(run).anomalies().get(0))
+                .stream()
+                .filter(clue -> clue.topic() == topic)
+                .flatMap(clue -> Stream.concat(
+                        Stream.of(clue.sentence()), clue.lines().stream().map(Clue.Line::text)))
+                .collect(Collectors.joining("\n"));
     }
 
     @ParameterizedTest
@@ -182,8 +191,10 @@ class RunCluesTest {
                   {'change':'creation','path':'snap/9.meta'}, {'change':'write','path':'snap/7.db.tmp','count':2}]}""");
         crash("cannot read snap/7.db: it is empty");
 
-        assertThat(clues(Clue.Topic.FILES)).isEqualTo("The power cut dropped these unsynced changes on n1:"
-                + " snap/7.db.tmp (2 writes from byte 0), snap/9.meta (its creation), wal/1 (1 write from byte 70).");
+        assertThat(clues(Clue.Topic.FILES))
+                .isEqualTo(
+                        "The power cut dropped these unsynced changes on n1:"
+                                + " snap/7.db.tmp (2 writes from byte 0), snap/9.meta (its creation), wal/1 (1 write from byte 70).");
         assertThat(clues(Clue.Topic.ONSET)).endsWith("INFO saving a snapshot");
     }
 
@@ -194,9 +205,13 @@ class RunCluesTest {
             the index is damaged | wal/17.log | index.db   | ""
             a snap is damaged    | wal/17.log | snap/3.db  | snap/#.db
             """)
-    void a_crash_has_the_one_file_that_lost_data_unless_its_message_names_it(String message, String one, String other, String file) {
-        restart("'crashes','loses-unsynced-data'", 137,
-                "{'what':'disk','node':'n1','dropped':[{'change':'write','path':'" + one + "'},{'change':'write','path':'" + other + "'}]}");
+    void a_crash_has_the_one_file_that_lost_data_unless_its_message_names_it(
+            String message, String one, String other, String file) {
+        restart(
+                "'crashes','loses-unsynced-data'",
+                137,
+                "{'what':'disk','node':'n1','dropped':[{'change':'write','path':'" + one
+                        + "'},{'change':'write','path':'" + other + "'}]}");
         crash("panic: " + message);
 
         assertThat(anomaly().crash().file()).isEqualTo(file);
@@ -209,7 +224,10 @@ class RunCluesTest {
         note(F.FAULT_INJECT, "{'id':'f1','kind':'some','target':['n1'],'traits':['" + trait + "']}");
         crash("# Can't recover from AOF write error when the AOF fsync policy is 'always'. Exiting...");
 
-        assertThat(new NodeLogs(Map.of("n1", logs.get("n1")::stream)).check(History.of(events), Budget.unlimited()).verdict()).isEqualTo(expected);
+        assertThat(new NodeLogs(Map.of("n1", logs.get("n1")::stream))
+                        .check(History.of(events), Budget.unlimited())
+                        .verdict())
+                .isEqualTo(expected);
     }
 
     @Test
@@ -240,12 +258,17 @@ class RunCluesTest {
         restart("'crashes'", 137, "");
         log("n1", "ERROR no metrics sink");
         log("n1", "ERROR connection refused by n2");
-        log("n1", "WARN the applier has ended\njava.lang.IllegalStateException: gap\n\tat org.kv.Applier.run(A.java:9)");
+        log(
+                "n1",
+                "WARN the applier has ended\njava.lang.IllegalStateException: gap\n\tat org.kv.Applier.run(A.java:9)");
         hang();
 
-        assertThat(clues(Clue.Topic.ONSET)).startsWith("n1's first unusual error:")
-                .contains("the applier has ended java.lang.IllegalStateException: gap (in Applier.run)",
-                        "n2 kept logging this, 50 times").doesNotContain("sink", "refused", "timed out", "queue");
+        assertThat(clues(Clue.Topic.ONSET))
+                .startsWith("n1's first unusual error:")
+                .contains(
+                        "the applier has ended java.lang.IllegalStateException: gap (in Applier.run)",
+                        "n2 kept logging this, 50 times")
+                .doesNotContain("sink", "refused", "timed out", "queue");
     }
 
     @Test
@@ -255,7 +278,8 @@ class RunCluesTest {
         hang();
 
         assertThat(anomaly().wording().clause()).isEqualTo("n1 runs, but no longer answers");
-        assertThat(clues(Clue.Topic.ONSET)).containsSubsequence("n1 logged no unusual error", "installed snapshot 7")
+        assertThat(clues(Clue.Topic.ONSET))
+                .containsSubsequence("n1 logged no unusual error", "installed snapshot 7")
                 .doesNotContain("queue");
     }
 
@@ -264,9 +288,10 @@ class RunCluesTest {
         restart("'crashes'", 137, "");
         hang();
         String dump = GO_DUMP + BLOCKED.replace("FUNCTION", "serve").repeat(3) + BLOCKED.replace("FUNCTION", "install");
-        new ThreadDump(dump, StoreProfile.EMPTY.logs()).summarizeIn(
-                note(ThreadDump.EVENT, "{'node':'n1','file':'stacks/n1-1.txt'}"),
-                List.of(new ThreadDump(GO_DUMP, StoreProfile.EMPTY.logs())));
+        new ThreadDump(dump, StoreProfile.EMPTY.logs())
+                .summarizeIn(
+                        note(ThreadDump.EVENT, "{'node':'n1','file':'stacks/n1-1.txt'}"),
+                        List.of(new ThreadDump(GO_DUMP, StoreProfile.EMPTY.logs())));
 
         assertThat(clues(Clue.Topic.STACKS)).isEqualTo("""
                 These threads of n1 stand out in stacks/n1-1.txt:
@@ -294,7 +319,8 @@ class RunCluesTest {
     void a_damaged_fact_gives_no_clues() {
         var anomaly = new Anomaly("crash", "n1 died", null, List.of(), List.of());
 
-        assertThat(RunClues.in(Map.of(RunClues.FACT, List.of(Map.of("check", 1), "x")), "a", anomaly)).isEmpty();
+        assertThat(RunClues.in(Map.of(RunClues.FACT, List.of(Map.of("check", 1), "x")), "a", anomaly))
+                .isEmpty();
     }
 
     @Test
@@ -304,7 +330,7 @@ class RunCluesTest {
                   {'change':'rename','path':'a','to':'b'}]}""");
         crash("cannot read tally.json");
 
-        assertThat(clues(Clue.Topic.FILES)).endsWith(
-                "n1: tally.json (1 write from byte 0 under the name tally.tmp), a (its rename to b).");
+        assertThat(clues(Clue.Topic.FILES))
+                .endsWith("n1: tally.json (1 write from byte 0 under the name tally.tmp), a (its rename to b).");
     }
 }

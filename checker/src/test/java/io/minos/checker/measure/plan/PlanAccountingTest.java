@@ -28,8 +28,14 @@ class PlanAccountingTest {
     }
 
     private static PlanAccount account(String words) {
-        return PlanAccounting.of(History.of(Notation.events("facts target=a concurrency=3 nodes=n1,n2 | phase load"
-                + " | phase plan" + words).stream().map(PlanAccountingTest::completed).toList()), true).orElseThrow();
+        return PlanAccounting.of(
+                        History.of(Notation.events("facts target=a concurrency=3 nodes=n1,n2 | phase load"
+                                        + " | phase plan" + words)
+                                .stream()
+                                .map(PlanAccountingTest::completed)
+                                .toList()),
+                        true)
+                .orElseThrow();
     }
 
     /** The notation has no words for these events, so phases stand for them. */
@@ -42,30 +48,54 @@ class PlanAccountingTest {
         } else if (name.startsWith("heal-")) {
             return note(event, F.FAULT_HEAL, value.put("id", name.substring("heal-".length())));
         } else if (name.equals("plan")) {
-            value.put("episodes", 2).put("millis", 10_000).putObject("injections").put("partition", 2).put("kill", 1);
+            value.put("episodes", 2)
+                    .put("millis", 10_000)
+                    .putObject("injections")
+                    .put("partition", 2)
+                    .put("kill", 1);
             return note(event, "planned-load", value);
         } else if (name.endsWith("episode")) {
             boolean whole = name.equals("episode");
-            return note(event, PlayedEpisode.EVENT, new PlayedEpisode(1, "one", true, 0, event.timeNanos(), List.of(),
-                    List.of(), whole ? "" : "no sign came", whole).json());
+            return note(
+                    event,
+                    PlayedEpisode.EVENT,
+                    new PlayedEpisode(
+                                    1,
+                                    "one",
+                                    true,
+                                    0,
+                                    event.timeNanos(),
+                                    List.of(),
+                                    List.of(),
+                                    whole ? "" : "no sign came",
+                                    whole)
+                            .json());
         }
         return event;
     }
 
     private static Event note(Event place, String f, ObjectNode value) {
-        return new Event(place.index(), place.timeNanos(), place.process(), null, Event.Type.INFO, f, value, null, null);
+        return new Event(
+                place.index(), place.timeNanos(), place.process(), null, Event.Type.INFO, f, value, null, null);
     }
 
     private static PlanAccount asPlanned() {
         return account(fault("f1", "partition", 200, true) + " | phase episode | phase episode"
-                + fault("f2", "partition", 900, true) + fault("f3", "kill", 200, true) + " | +9000 | phase heal" + SERVED);
+                + fault("f2", "partition", 900, true) + fault("f3", "kill", 200, true) + " | +9000 | phase heal"
+                + SERVED);
     }
 
     @Test
     void a_run_that_keeps_to_its_plan_lacks_nothing() {
-        assertThat(asPlanned()).isEqualTo(new PlanAccount(new Tally(2, 2),
-                Map.of("partition", new Tally(2, 2), "kill", new Tally(1, 1)), 0, List.of(), new Tally(3, 3),
-                new Tally(10_000, 10_000), List.of()));
+        assertThat(asPlanned())
+                .isEqualTo(new PlanAccount(
+                        new Tally(2, 2),
+                        Map.of("partition", new Tally(2, 2), "kill", new Tally(1, 1)),
+                        0,
+                        List.of(),
+                        new Tally(3, 3),
+                        new Tally(10_000, 10_000),
+                        List.of()));
     }
 
     @Test
@@ -82,8 +112,11 @@ class PlanAccountingTest {
 
     @Test
     void more_faults_of_one_kind_do_not_make_up_for_another() {
-        assertThat(account(fault("f1", "kill", 200, true) + fault("f2", "kill", 200, true) + fault("f3", "kill", 200, true))
-                .allInjections()).isEqualTo(new Tally(3, 1));
+        assertThat(account(fault("f1", "kill", 200, true)
+                                + fault("f2", "kill", 200, true)
+                                + fault("f3", "kill", 200, true))
+                        .allInjections())
+                .isEqualTo(new Tally(3, 1));
     }
 
     @Test
@@ -92,7 +125,9 @@ class PlanAccountingTest {
         asPlanned().plus(account(" | phase heal"), false).addTo(facts);
 
         assertThat(PlanAccount.in(facts).orElseThrow().allInjections()).isEqualTo(new Tally(6, 3));
-        assertThat(PlanAccount.in(Map.of(PlanAccount.FACT, Map.of("episodes", "many")))).isEmpty();
-        assertThat(PlanAccounting.of(Notation.history("facts target=a nodes=n1" + SERVED), true)).isEmpty();
+        assertThat(PlanAccount.in(Map.of(PlanAccount.FACT, Map.of("episodes", "many"))))
+                .isEmpty();
+        assertThat(PlanAccounting.of(Notation.history("facts target=a nodes=n1" + SERVED), true))
+                .isEmpty();
     }
 }

@@ -82,11 +82,21 @@ class AvailabilityCheckTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"late-writes, writesAgain=1900", "valid, writesAgain=2100", "late-elsewhere, elsewhere=1900", "valid, elsewhere=2100", "late-leader, newLeader=1900", "valid, newLeader=2100"})
+    @CsvSource({
+        "late-writes, writesAgain=1900",
+        "valid, writesAgain=2100",
+        "late-elsewhere, elsewhere=1900",
+        "valid, elsewhere=2100",
+        "late-leader, newLeader=1900",
+        "valid, newLeader=2100"
+    })
     void what_a_slow_injection_takes_away_counts_from_when_it_is_gone(String expected, String limit) {
         String meanwhile = "+250 | 0:n2 w x 2 @3 | ".repeat(12);
-        expect(new AvailabilityCheck(), expected,
-                "limits " + limit + " | leader n1 1 | 0 w x 1 @2 | fault f1 partition n1 | " + meanwhile + "active f1 | 1:n2? w x 9 | +2000 | 2:n2? w x 9 | leader n2 2 | 0:n2 w x 3 @4 | healed f1 true");
+        expect(
+                new AvailabilityCheck(),
+                expected,
+                "limits " + limit + " | leader n1 1 | 0 w x 1 @2 | fault f1 partition n1 | " + meanwhile
+                        + "active f1 | 1:n2? w x 9 | +2000 | 2:n2? w x 9 | leader n2 2 | 0:n2 w x 3 @4 | healed f1 true");
     }
 
     /** At whichever node; reads do not count, which a member may answer by itself. */
@@ -124,16 +134,26 @@ class AvailabilityCheckTest {
 
     @Test
     void a_breach_tells_the_fault_when_how_long_and_the_limit() {
-        CheckResult result = new AvailabilityCheck().check(Notation.history("limits newLeader=500 withoutSuccess=5000 | leader n1 2 | 0 w x 1"
-                + " | fault f1 kill n1 | (0:n2 w x 2 | +1500 | leader n2 3 | 0) | healed f1 true"), Budget.unlimited());
-        assertThat(result.reason()).isEqualTo("From 0.006 s on, under f1 (kill of n1), there was no new leader for 1501 ms; the limit newLeader is 500 ms.");
-        assertThat(result.anomalies()).singleElement().satisfies(anomaly -> assertThat(anomaly.steps()).containsExactly("It began at 0.006 s.", "It was over at 1.507 s."));
+        CheckResult result = new AvailabilityCheck()
+                .check(
+                        Notation.history("limits newLeader=500 withoutSuccess=5000 | leader n1 2 | 0 w x 1"
+                                + " | fault f1 kill n1 | (0:n2 w x 2 | +1500 | leader n2 3 | 0) | healed f1 true"),
+                        Budget.unlimited());
+        assertThat(result.reason())
+                .isEqualTo(
+                        "From 0.006 s on, under f1 (kill of n1), there was no new leader for 1501 ms; the limit newLeader is 500 ms.");
+        assertThat(result.anomalies())
+                .singleElement()
+                .satisfies(anomaly ->
+                        assertThat(anomaly.steps()).containsExactly("It began at 0.006 s.", "It was over at 1.507 s."));
         assertThat(result.facts()).isEqualTo(Map.of("newLeaderMillisMax", 1502L, "withoutSuccessMillisMax", 1504L));
     }
 
     @Test
     void without_limits_there_is_nothing_to_judge() {
-        assertThat(new AvailabilityCheck().concerns(Notation.history("nodes n1 | 0 w x 1"))).isFalse();
-        assertThat(new AvailabilityCheck().concerns(Notation.history("limits newLeader=500 | 0 w x 1"))).isTrue();
+        assertThat(new AvailabilityCheck().concerns(Notation.history("nodes n1 | 0 w x 1")))
+                .isFalse();
+        assertThat(new AvailabilityCheck().concerns(Notation.history("limits newLeader=500 | 0 w x 1")))
+                .isTrue();
     }
 }

@@ -47,6 +47,7 @@ final class BruteForceService {
     private final long end;
     /** When the load phase ended, and when its last request had arrived. */
     private final long phaseEnd;
+
     private final long loadEnd;
     private final BitSet stalled = new BitSet();
     private final BitSet underFault = new BitSet();
@@ -56,9 +57,15 @@ final class BruteForceService {
         start = input.calls.stream().mapToLong(Call::from).min().orElseThrow();
         end = input.calls.stream().mapToLong(Call::to).max().orElseThrow();
         phaseEnd = notes(F.PHASE).stream().mapToLong(Note::tick).max().orElseThrow();
-        loadEnd = input.calls.stream().mapToLong(Call::from).filter(tick -> tick < phaseEnd).max().orElseThrow() + 1;
+        loadEnd = input.calls.stream()
+                        .mapToLong(Call::from)
+                        .filter(tick -> tick < phaseEnd)
+                        .max()
+                        .orElseThrow()
+                + 1;
         notes(F.STALL).forEach(stall -> stalled.set((int) (stall.tick() - stall.length()), (int) stall.tick()));
-        input.faults.forEach(fault -> underFault.set((int) fault.from(), (int) Math.max(fault.from(), Math.min(fault.to(), end))));
+        input.faults.forEach(fault ->
+                underFault.set((int) fault.from(), (int) Math.max(fault.from(), Math.min(fault.to(), end))));
     }
 
     static Optional<LongestOutage> longest(List<Counted> all) {
@@ -66,7 +73,8 @@ final class BruteForceService {
         boolean ended = all.stream().anyMatch(Counted::ended);
         boolean open = all.stream().anyMatch(Counted::open);
         if (least == 0 && !ended && !open) return Optional.empty();
-        return Optional.of(new LongestOutage(least, all.stream().mapToLong(Counted::ticks).max().orElseThrow(), open || !ended));
+        return Optional.of(new LongestOutage(
+                least, all.stream().mapToLong(Counted::ticks).max().orElseThrow(), open || !ended));
     }
 
     List<Counted> outages(Measure measure) {
@@ -80,7 +88,7 @@ final class BruteForceService {
                 case WRITES_AGAIN -> labelled(Call::write, fault, outages);
                 case ELSEWHERE -> labelled(call -> !fault.nodes().contains(call.node()), fault, outages);
                 case EVERYWHERE_AFTER_HEAL -> afterHeal(fault, outages);
-                default -> { }
+                default -> {}
             }
         }
         return outages;
@@ -116,8 +124,11 @@ final class BruteForceService {
         }
         if (gap.from() < loadEnd) gaps.add(new Gap(List.of(), gap.from(), loadEnd, false));
         if (gap.has(call -> call.ok() && call.from() >= loadEnd && call.to() <= gap.from())) return;
-        gap.calls().stream().mapToLong(Call::from).filter(tick -> tick >= Math.max(gap.from(), loadEnd) && tick < gap.to())
-                .min().ifPresent(probe -> gaps.add(new Gap(gap.calls(), probe, gap.to(), gap.ended())));
+        gap.calls().stream()
+                .mapToLong(Call::from)
+                .filter(tick -> tick >= Math.max(gap.from(), loadEnd) && tick < gap.to())
+                .min()
+                .ifPresent(probe -> gaps.add(new Gap(gap.calls(), probe, gap.to(), gap.ended())));
     }
 
     private Counted whole(Gap gap, Fault fault) {
@@ -125,9 +136,17 @@ final class BruteForceService {
     }
 
     private Counted counted(Gap gap, Fault fault, long from, LongPredicate counts, LongPredicate isShown) {
-        return new Counted(fault, LongStream.range(from, gap.to()).filter(counts).count(),
-                LongStream.range(from, gap.to()).filter(counts).filter(isShown).filter(this::isUndisturbed).count(),
-                gap.ended(), !gap.ended() && gap.failsAfter(from), gap.isTriedBy(gap.to() - 1));
+        return new Counted(
+                fault,
+                LongStream.range(from, gap.to()).filter(counts).count(),
+                LongStream.range(from, gap.to())
+                        .filter(counts)
+                        .filter(isShown)
+                        .filter(this::isUndisturbed)
+                        .count(),
+                gap.ended(),
+                !gap.ended() && gap.failsAfter(from),
+                gap.isTriedBy(gap.to() - 1));
     }
 
     private boolean isUndisturbed(long tick) {
@@ -138,7 +157,8 @@ final class BruteForceService {
         if (input.calls.stream().noneMatch(kind)) return;
         for (Gap gap : gaps(kind)) {
             boolean overlaps = LongStream.range(gap.from(), gap.to()).anyMatch(fault::holds);
-            boolean follows = fault.to() <= gap.from() && LongStream.range(fault.to(), gap.to()).noneMatch(this::isUnderFault);
+            boolean follows = fault.to() <= gap.from()
+                    && LongStream.range(fault.to(), gap.to()).noneMatch(this::isUnderFault);
             if (overlaps || follows) outages.add(whole(gap, fault));
         }
     }
@@ -159,38 +179,70 @@ final class BruteForceService {
 
     private void afterHeal(Gap gap, String node, Fault fault, boolean needsError, List<Counted> outages) {
         if (gap.to() <= fault.to() || (needsError && !gap.failsAfter(gap.from()))) return;
-        List<Long> heals = input.faults.stream().map(Fault::to).filter(tick -> gap.from() < tick && tick < gap.to()).sorted().toList();
-        long lastHeal = input.faults.stream().mapToLong(Fault::to).filter(tick -> tick <= gap.from()).max().orElse(-1);
+        List<Long> heals = input.faults.stream()
+                .map(Fault::to)
+                .filter(tick -> gap.from() < tick && tick < gap.to())
+                .sorted()
+                .toList();
+        long lastHeal = input.faults.stream()
+                .mapToLong(Fault::to)
+                .filter(tick -> tick <= gap.from())
+                .max()
+                .orElse(-1);
         boolean beginsInCalm = lastHeal >= 0 && !isUnderFault(gap.from());
         if (!(heals.isEmpty() ? beginsInCalm && fault.to() == lastHeal : heals.contains(fault.to()))) return;
-        long from = !beginsInCalm ? heals.get(0) : !heals.isEmpty() ? gap.from()
-                : LongStream.range(gap.from(), gap.to()).filter(gap::isTriedBy).findFirst().orElse(gap.to());
+        long from = !beginsInCalm
+                ? heals.get(0)
+                : !heals.isEmpty()
+                        ? gap.from()
+                        : LongStream.range(gap.from(), gap.to())
+                                .filter(gap::isTriedBy)
+                                .findFirst()
+                                .orElse(gap.to());
         Predicate<Fault> isServedUnder = other -> gap.ended() && other.to() >= gap.to();
-        LongPredicate counts = tick -> input.faults.stream().filter(isServedUnder.negate())
+        LongPredicate counts = tick -> input.faults.stream()
+                .filter(isServedUnder.negate())
                 .noneMatch(other -> other.nodes().contains(node) && other.holds(tick));
-        LongPredicate isShown = tick -> gap.isObserved(tick) && input.faults.stream()
-                .noneMatch(other -> other.holds(tick) && !(isServedUnder.test(other) && other.from() < from));
+        LongPredicate isShown = tick -> gap.isObserved(tick)
+                && input.faults.stream()
+                        .noneMatch(other -> other.holds(tick) && !(isServedUnder.test(other) && other.from() < from));
         Counted outage = counted(gap, fault, from, counts, isShown);
         if (outage.ticks() > 0 && (!needsError || gap.failsAfter(from))) outages.add(outage);
     }
 
     private void leaderless(Fault fault, List<Counted> outages) {
-        Note old = notes(F.LEADER).stream().filter(note -> note.tick() <= fault.from()).reduce((a, b) -> b).orElse(null);
+        Note old = notes(F.LEADER).stream()
+                .filter(note -> note.tick() <= fault.from())
+                .reduce((a, b) -> b)
+                .orElse(null);
         if (old == null || !fault.nodes().contains(old.value().path("node").asText())) return;
         long term = old.value().path("term").asLong();
         OptionalLong next = LongStream.concat(
-                notes(F.LEADER).stream().mapToLong(Note::tick).filter(tick -> tick > fault.from()),
-                input.calls.stream().filter(call -> call.ok() && call.term() > term).mapToLong(Call::to)).min();
+                        notes(F.LEADER).stream().mapToLong(Note::tick).filter(tick -> tick > fault.from()),
+                        input.calls.stream()
+                                .filter(call -> call.ok() && call.term() > term)
+                                .mapToLong(Call::to))
+                .min();
         long to = next.orElse(end);
-        List<Call> led = input.calls.stream().filter(call -> call.ok() && call.term() == term && call.to() < to).toList();
-        long from = Math.max(fault.from(), led.stream().mapToLong(Call::from).max().orElse(0));
+        List<Call> led = input.calls.stream()
+                .filter(call -> call.ok() && call.term() == term && call.to() < to)
+                .toList();
+        long from =
+                Math.max(fault.from(), led.stream().mapToLong(Call::from).max().orElse(0));
         boolean isKnown = input.calls.stream().anyMatch(Call::ok) || (next.isPresent() && to < fault.to());
         if (!isKnown || to <= from || from > fault.to()) return;
         long served = Math.max(from, led.stream().mapToLong(Call::to).max().orElse(0));
         var unserved = new Gap(input.calls, served, to, next.isPresent());
-        outages.add(new Counted(fault, to - from,
-                LongStream.range(from, to).filter(unserved::isTriedBy).filter(this::isUndisturbed).count(), next.isPresent(),
-                next.isEmpty() && input.calls.stream().anyMatch(call -> !call.ok() && call.to() > from), unserved.isTriedBy(to - 1)));
+        outages.add(new Counted(
+                fault,
+                to - from,
+                LongStream.range(from, to)
+                        .filter(unserved::isTriedBy)
+                        .filter(this::isUndisturbed)
+                        .count(),
+                next.isPresent(),
+                next.isEmpty() && input.calls.stream().anyMatch(call -> !call.ok() && call.to() > from),
+                unserved.isTriedBy(to - 1)));
     }
 
     private List<Note> notes(String f) {

@@ -67,25 +67,47 @@ final class LoadHistory {
             fault.nodes().forEach(injected.putArray("target")::add);
             events.add(event(fault.from() * tickNanos, Event.NEMESIS, F.FAULT_INJECT, injected));
             if (fault.to() == UNHEALED) continue;
-            events.add(event(fault.to() * tickNanos, Event.NEMESIS, F.FAULT_HEALED,
+            events.add(event(
+                    fault.to() * tickNanos,
+                    Event.NEMESIS,
+                    F.FAULT_HEALED,
                     object().put("id", fault.id()).put("effective", true)));
         }
         for (int i = 0; i < calls.size(); i++) add(calls.get(i), Integer.toString(i), tickNanos, events);
         events.sort(Comparator.comparingLong(Event::timeNanos));
         List<Event> indexed = new ArrayList<>();
         for (Event each : events) {
-            indexed.add(new Event(indexed.size(), each.timeNanos(), each.process(), each.node(), each.type(), each.f(),
-                    each.said(), each.error(), each.facts()));
+            indexed.add(new Event(
+                    indexed.size(),
+                    each.timeNanos(),
+                    each.process(),
+                    each.node(),
+                    each.type(),
+                    each.f(),
+                    each.said(),
+                    each.error(),
+                    each.facts()));
         }
         return History.of(indexed);
     }
 
     private static void add(Call call, String process, long tickNanos, List<Event> events) {
         String f = call.write() ? F.WRITE : F.READ;
-        ObjectNode value = call.write() ? object().put("key", "x").put("value", process) : object().put("key", "x").putNull("kv");
-        events.add(new Event(0, call.from() * tickNanos, process, call.node(), Event.Type.INVOKE, f, value, null, null));
-        events.add(new Event(0, call.to() * tickNanos, process, call.node(), call.ok() ? Event.Type.OK : Event.Type.FAIL,
-                f, value, call.error(), call.ok() ? new Event.Facts(1, call.term(), call.node()) : null));
+        ObjectNode value = call.write()
+                ? object().put("key", "x").put("value", process)
+                : object().put("key", "x").putNull("kv");
+        events.add(
+                new Event(0, call.from() * tickNanos, process, call.node(), Event.Type.INVOKE, f, value, null, null));
+        events.add(new Event(
+                0,
+                call.to() * tickNanos,
+                process,
+                call.node(),
+                call.ok() ? Event.Type.OK : Event.Type.FAIL,
+                f,
+                value,
+                call.error(),
+                call.ok() ? new Event.Facts(1, call.term(), call.node()) : null));
     }
 
     private static Event event(long nanos, String process, String f, ObjectNode value) {

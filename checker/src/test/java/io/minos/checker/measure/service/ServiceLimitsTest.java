@@ -35,7 +35,12 @@ class ServiceLimitsTest {
         load(input, 1, 4000, 10, 5, 0);
         for (int part = 0; part < 2; part++) {
             String[] words = (part == 0 ? during : after).split(" ");
-            load(input, 4001 + 4000L * part, 8000 + 4000L * part, Long.parseLong(words[0]), Long.parseLong(words[1]),
+            load(
+                    input,
+                    4001 + 4000L * part,
+                    8000 + 4000L * part,
+                    Long.parseLong(words[0]),
+                    Long.parseLong(words[1]),
                     Integer.parseInt(words[2]));
         }
         return input;
@@ -43,12 +48,18 @@ class ServiceLimitsTest {
 
     private static CheckResult judge(LoadHistory input, String limit) {
         String[] words = limit.split("[.=]", 3);
-        input.run.withObjectProperty(ServiceLimits.FIELD).withObjectProperty(words[0]).put(words[1], words[2]);
+        input.run
+                .withObjectProperty(ServiceLimits.FIELD)
+                .withObjectProperty(words[0])
+                .put(words[1], words[2]);
         return new AvailabilityCheck().check(input.history(MILLI), Budget.unlimited());
     }
 
     private static String outcome(CheckResult result) {
-        return result.anomalies().stream().map(Anomaly::kind).findFirst().orElse(result.verdict().name());
+        return result.anomalies().stream()
+                .map(Anomaly::kind)
+                .findFirst()
+                .orElse(result.verdict().name());
     }
 
     @ParameterizedTest(name = "{0}: {1} with {2}, then {3}")
@@ -72,7 +83,8 @@ class ServiceLimitsTest {
             UNKNOWN,                during.errors=15%,      100 5 10, 10 5 0,   use arrivals: open-loop
             UNKNOWN,                during.p42=1s,          10 5 0,   10 5 0,   cannot be checked
             """)
-    void a_limit_holds_only_if_the_load_shows_it(String expected, String limit, String during, String after, String says) {
+    void a_limit_holds_only_if_the_load_shows_it(
+            String expected, String limit, String during, String after, String says) {
         CheckResult result = judge(run(during, after), limit);
 
         assertThat(outcome(result)).isEqualTo(expected);
@@ -90,8 +102,8 @@ class ServiceLimitsTest {
             errors,         during.errors=5%,       10 5 2,   processors-busy, 50% of 400 requests
             VALID,          during.p99=100ms,       10 50 0,  stall,           was 50 ms
             """)
-    void starvation_explains_a_miss_and_never_makes_it_a_pass(String expected, String limit, String during, String note,
-            String says) {
+    void starvation_explains_a_miss_and_never_makes_it_a_pass(
+            String expected, String limit, String during, String note, String says) {
         CheckResult result = judge(run(during, "10 5 0").interval(note, 4000, 9000), limit);
 
         assertThat(outcome(result)).isEqualTo(expected);
@@ -107,7 +119,8 @@ class ServiceLimitsTest {
             VALID,          during.p90=100ms,       no-leader
             UNKNOWN,        during.p90=100ms,       no-free-client
             """)
-    void requests_that_found_no_free_client_neither_blame_the_store_nor_pass(String expected, String limit, String error) {
+    void requests_that_found_no_free_client_neither_blame_the_store_nor_pass(
+            String expected, String limit, String error) {
         LoadHistory input = run("50 5 0", "10 5 0");
         for (long tick = 4002; tick < 8000; tick += 12) input.calls.add(new Call("n2", true, tick, tick + 1, error, 1));
 
@@ -126,7 +139,8 @@ class ServiceLimitsTest {
         for (long tick = 4002; tick < 8000; tick += 10) input.calls.add(new Call("n2", true, tick, tick + 1, error, 1));
         input.run.putObject(AvailabilityCheck.LIMITS).put("elsewhere", 1000);
 
-        assertThat(outcome(new AvailabilityCheck().check(input.history(MILLI), Budget.unlimited()))).isEqualTo(expected);
+        assertThat(outcome(new AvailabilityCheck().check(input.history(MILLI), Budget.unlimited())))
+                .isEqualTo(expected);
     }
 
     /** The clients of n1 wait or rest for 400 ms each time, and those of n2 make up the rate. */
@@ -139,13 +153,14 @@ class ServiceLimitsTest {
             VALID,   during.p50=200ms,  400,
             VALID,   during.p90=400ms,  400,
             """)
-    void one_bad_node_does_not_hide_behind_the_requests_that_its_clients_held_back(String expected, String limit, long latency,
-            String error) {
+    void one_bad_node_does_not_hide_behind_the_requests_that_its_clients_held_back(
+            String expected, String limit, long latency, String error) {
         var input = new LoadHistory().fault(4000, 8000, "n1");
         load(input, 1, 4000, 10, 5, 0);
         for (long tick = 4001; tick < 8000; tick += 10) {
             boolean isBad = tick % 400 == 1;
-            input.calls.add(new Call(isBad ? "n1" : "n2", true, tick, tick + (isBad ? latency : 5), isBad ? error : null, 1));
+            input.calls.add(
+                    new Call(isBad ? "n1" : "n2", true, tick, tick + (isBad ? latency : 5), isBad ? error : null, 1));
         }
 
         CheckResult result = judge(input, limit);
@@ -156,12 +171,14 @@ class ServiceLimitsTest {
 
     @Test
     void a_short_stall_explains_only_its_own_time() {
-        assertThat(outcome(judge(run("10 5 2", "10 5 0").interval(F.STALL, 5000, 5100), "during.errors=5%"))).isEqualTo("errors");
+        assertThat(outcome(judge(run("10 5 2", "10 5 0").interval(F.STALL, 5000, 5100), "during.errors=5%")))
+                .isEqualTo("errors");
     }
 
     @Test
     void a_member_that_failed_by_itself_is_named_and_the_fault_is_not_blamed() {
-        LoadHistory input = run("10 5 2", "10 5 0").note(4000, F.MEMBER_DOWN, LoadHistory.object().put("node", "n3"));
+        LoadHistory input = run("10 5 2", "10 5 0")
+                .note(4000, F.MEMBER_DOWN, LoadHistory.object().put("node", "n3"));
 
         CheckResult result = judge(input, "during.errors=5%");
 
@@ -185,7 +202,9 @@ class ServiceLimitsTest {
     @Test
     void timeouts_below_a_latency_limit_do_not_show_that_it_held() {
         LoadHistory input = run("10 5 0", "10 5 0");
-        for (long tick = 5000; tick < 5020; tick++) input.calls.add(new Call("n1", true, tick, tick + 500, "timeout", 1));
+        for (long tick = 5000; tick < 5020; tick++) {
+            input.calls.add(new Call("n1", true, tick, tick + 500, "timeout", 1));
+        }
 
         assertThat(judge(input, "during.p99=1s").reason()).contains("too many requests timed out");
     }
@@ -222,18 +241,28 @@ class ServiceLimitsTest {
     @Test
     void neither_few_requests_nor_busy_processors_hide_a_store_that_stays_slow() {
         Judgement slowest = withHypothesis(run("10 5 0", "500 900 0"));
-        assertThat(slowest.availability().degradation().orElseThrow()).contains("900 ms").doesNotContain("blame");
+        assertThat(slowest.availability().degradation().orElseThrow())
+                .contains("900 ms")
+                .doesNotContain("blame");
 
         Judgement busy = withHypothesis(run("10 5 0", "80 80 0").interval(F.PROCESSORS_BUSY, 8000, 12_000));
-        assertThat(busy.availability().degradation().orElseThrow()).contains("may not be to blame", "processors were saturated");
+        assertThat(busy.availability().degradation().orElseThrow())
+                .contains("may not be to blame", "processors were saturated");
         assertThat(busy.experiment().hypothesis().outcome()).isEqualTo(Verdict.UNKNOWN);
     }
 
     @Test
     void a_member_without_a_success_after_the_last_heal_is_not_called_recovered() {
-        assertThat(ServiceSummary.of(run("10 5 0", "10 5 3").history(MILLI)).availability().service().unrecovered())
+        assertThat(ServiceSummary.of(run("10 5 0", "10 5 3").history(MILLI))
+                        .availability()
+                        .service()
+                        .unrecovered())
                 .containsExactly("n1");
-        assertThat(ServiceSummary.of(run("10 5 3", "10 5 0").history(MILLI)).availability().service().unrecovered()).isEmpty();
+        assertThat(ServiceSummary.of(run("10 5 3", "10 5 0").history(MILLI))
+                        .availability()
+                        .service()
+                        .unrecovered())
+                .isEmpty();
     }
 
     @Test
@@ -244,12 +273,20 @@ class ServiceLimitsTest {
         history.events().forEach(live::observe);
 
         List<Request> requests = ServiceCurves.of(history).all().requests();
-        assertThat(live.errors()).isEqualTo(100).isEqualTo(requests.stream().filter(Request::isError).count());
-        assertThat(live.successes()).isEqualTo(1100).isEqualTo(requests.stream().filter(Request::succeeded).count());
+        assertThat(live.errors())
+                .isEqualTo(100)
+                .isEqualTo(requests.stream().filter(Request::isError).count());
+        assertThat(live.successes())
+                .isEqualTo(1100)
+                .isEqualTo(requests.stream().filter(Request::succeeded).count());
     }
 
     private static Judgement withHypothesis(LoadHistory input) {
-        input.run.put(Judge.HYPOTHESIS, "it recovers").putObject(AvailabilityCheck.LIMITS).put("withoutSuccess", 1000);
-        return new Judge(Runnable::run, Duration.ofSeconds(10)).judge(input.history(MILLI), List.of(new AvailabilityCheck()));
+        input.run
+                .put(Judge.HYPOTHESIS, "it recovers")
+                .putObject(AvailabilityCheck.LIMITS)
+                .put("withoutSuccess", 1000);
+        return new Judge(Runnable::run, Duration.ofSeconds(10))
+                .judge(input.history(MILLI), List.of(new AvailabilityCheck()));
     }
 }

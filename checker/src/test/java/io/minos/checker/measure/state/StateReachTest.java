@@ -23,7 +23,8 @@ class StateReachTest {
     @CsvSource({"2.11.10, false", "2.12.4, false", "2.12.5, true", "2.12.10, true", "latest, true"})
     void a_state_is_not_missed_in_a_version_that_lacks_its_sign(String version, boolean isCounted) {
         List<Event> events = Notation.events("facts target=nats targetVersion=" + version + " nodes=n1 | 0 r x -");
-        ((ObjectNode) events.get(0).value()).set("profile", StoreProfile.bundled("nats").orElseThrow().copy());
+        ((ObjectNode) events.get(0).value())
+                .set("profile", StoreProfile.bundled("nats").orElseThrow().copy());
 
         Map<?, ?> reach = (Map<?, ?>) StateReach.fact(History.of(events), Map.of("n1", Stream::empty));
 
@@ -46,14 +47,21 @@ class StateReachTest {
             starting;   1; request write; 1; 0 quiet;                 node n1 started | 0 w x 1 | node n1 ready
             starting;   1; request write; 0; 0 quiet;                 node n1 started | node n1 ready | 0 w x 1
             """)
-    void an_action_counts_if_it_meets_the_node_in_the_state(String state, int visits, String action, int overlaps,
-            String log, String history) throws IOException {
+    void an_action_counts_if_it_meets_the_node_in_the_state(
+            String state, int visits, String action, int overlaps, String log, String history) throws IOException {
         List<Event> events = Notation.events("nodes n1 n2 | +1000 | 0 r x - | " + history + " | +9000 | 0 r y -");
-        ((ObjectNode) events.get(0).value()).put("started", "2026-01-01T00:00:00Z")
+        ((ObjectNode) events.get(0).value())
+                .put("started", "2026-01-01T00:00:00Z")
                 .set("profile", new ObjectMapper().readTree(PROFILE));
 
-        Object fact = StateReach.fact(History.of(events), Map.of("n2", Stream::empty, "n1",
-                () -> Stream.of(log.split(", ", -1)).map(line -> "2026-01-01T00:00:0" + line.replaceFirst(" ", "Z "))));
+        Object fact = StateReach.fact(
+                History.of(events),
+                Map.of(
+                        "n2",
+                        Stream::empty,
+                        "n1",
+                        () -> Stream.of(log.split(", ", -1))
+                                .map(line -> "2026-01-01T00:00:0" + line.replaceFirst(" ", "Z "))));
 
         StateReach reach = StateReach.in(Map.of(StateReach.FACT, fact)).get(state);
         assertThat(reach.visits()).isEqualTo(visits);

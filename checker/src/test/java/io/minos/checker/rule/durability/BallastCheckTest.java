@@ -26,11 +26,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The histories are in {@link Notation}, with K for a key of the ballast and END for a final read of it. */
 class BallastCheckTest {
     private static final Guarantees STRONG = Guarantees.UNSTATED;
-    private static final Map<String, Guarantees> GUARANTEES = Map.of("strong", STRONG,
-            "eventual", STRONG.at(Guarantees.Reads.EVENTUAL, ConsistencyModel.READ_UNCOMMITTED),
-            "except-kill", STRONG.without("kill"),
-            "volatile", new Guarantees(STRONG.reads(), STRONG.isolation(), false, STRONG.faults(), STRONG.settle(),
-                    true));
+    private static final Map<String, Guarantees> GUARANTEES = Map.of(
+            "strong",
+            STRONG,
+            "eventual",
+            STRONG.at(Guarantees.Reads.EVENTUAL, ConsistencyModel.READ_UNCOMMITTED),
+            "except-kill",
+            STRONG.without("kill"),
+            "volatile",
+            new Guarantees(STRONG.reads(), STRONG.isolation(), false, STRONG.faults(), STRONG.settle(), true));
 
     @ParameterizedTest(name = "{0}, {1}: {2}")
     @CsvSource(delimiter = ';', textBlock = """
@@ -62,38 +66,57 @@ class BallastCheckTest {
             cold-key-lost;     except-kill; 0 w K 1 | END
             """)
     void a_cold_key_keeps_its_last_write_as_far_as_that_is_guaranteed(String expected, String level, String line) {
-        List<Event> events = Notation.events("nodes n1 n2 | " + line.replace("END", "9 final ballast/0/")
-                .replace("KILL", "fault f1 kill n1 | active f1 | healed f1 true").replace("K", "ballast/0/0"));
+        List<Event> events = Notation.events("nodes n1 n2 | "
+                + line.replace("END", "9 final ballast/0/")
+                        .replace("KILL", "fault f1 kill n1 | active f1 | healed f1 true")
+                        .replace("K", "ballast/0/0"));
         var run = (ObjectNode) events.get(0).value();
         GUARANTEES.get(level).writeTo(run);
         PlannedWorkloads.write(new BallastWorkload(), run);
 
         CheckResult result = OneCheck.judge(new BallastCheck(), History.of(events));
 
-        assertThat(result.anomalies().isEmpty() ? result.verdict().name() : result.anomalies().get(0).kind())
+        assertThat(
+                        result.anomalies().isEmpty()
+                                ? result.verdict().name()
+                                : result.anomalies().get(0).kind())
                 .isEqualTo(expected);
     }
 
     @Test
     void a_store_that_was_to_be_aged_does_not_pass_without_the_evidence_of_its_age() {
         List<Event> events = Notation.events("nodes n1 | 0 w ballast/0/0 1 | 9 final ballast/0/ ballast/0/0=1");
-        PlannedWorkloads.write(new BallastWorkload(), ((ObjectNode) events.get(0).value()).put(AgedStore.FIELD, true));
+        PlannedWorkloads.write(
+                new BallastWorkload(), ((ObjectNode) events.get(0).value()).put(AgedStore.FIELD, true));
 
-        assertThat(new BallastCheck().check(History.of(events), Budget.unlimited()).reason())
+        assertThat(new BallastCheck()
+                        .check(History.of(events), Budget.unlimited())
+                        .reason())
                 .contains("the store was to be aged");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"0 w K 1 @3 | END K=1~3 @3", "0? w K 1 | END K=1~3 @3", "0? w K 1 | END K=1~2 @2",
-        "0! w K 1 | END K=1~2 @2", "0 w K 2 @3 | 0? w K 1 | END K=1~4 @4", "0 del K 1 @3 | 0? w K 1 | END K=1~4 @4"})
+    @ValueSource(
+            strings = {
+                "0 w K 1 @3 | END K=1~3 @3",
+                "0? w K 1 | END K=1~3 @3",
+                "0? w K 1 | END K=1~2 @2",
+                "0! w K 1 | END K=1~2 @2",
+                "0 w K 2 @3 | 0? w K 1 | END K=1~4 @4",
+                "0 del K 1 @3 | 0? w K 1 | END K=1~4 @4"
+            })
     void no_check_objects_to_a_value_that_is_written_again(String line) {
-        List<Event> events = Notation.events(("nodes n1 | 0 w K 1 @2 | " + line).replace("END", "9 final ballast/0/")
+        List<Event> events = Notation.events(("nodes n1 | 0 w K 1 @2 | " + line)
+                .replace("END", "9 final ballast/0/")
                 .replace("K", "ballast/0/0"));
         PlannedWorkloads.write(new BallastWorkload(), (ObjectNode) events.get(0).value());
         History history = History.of(events);
 
-        assertThat(CheckRegistry.concerning(history, Map.of())).isNotEmpty()
-                .allSatisfy(check -> assertThat(check.check(history, Budget.unlimited()).anomalies()).isEmpty());
+        assertThat(CheckRegistry.concerning(history, Map.of()))
+                .isNotEmpty()
+                .allSatisfy(check -> assertThat(
+                                check.check(history, Budget.unlimited()).anomalies())
+                        .isEmpty());
     }
 
     @Test

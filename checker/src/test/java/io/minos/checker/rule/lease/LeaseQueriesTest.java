@@ -18,15 +18,22 @@ class LeaseQueriesTest {
 
     /** Lease 7 has one key, and was granted for 10 s a little more than 3 s ago. */
     private static Script granted() {
-        return new Script().write(2).grant(7, 2).ok(new LeaseAction.Put(7, "l/a", "v"), 3).pass(3);
+        return new Script()
+                .write(2)
+                .grant(7, 2)
+                .ok(new LeaseAction.Put(7, "l/a", "v"), 3)
+                .pass(3);
     }
 
     private static List<String> queried(Script script, long ttl, long granted, String... keys) {
-        return script.ok(2, new TimeToLive(7, true), new TimeToLive(7, true, ttl, granted, List.of(keys)), 3).write(9).anomalies(LEASE);
+        return script.ok(2, new TimeToLive(7, true), new TimeToLive(7, true, ttl, granted, List.of(keys)), 3)
+                .write(9)
+                .anomalies(LEASE);
     }
 
     private static List<String> listed(Script script, int node, String... ids) {
-        return script.ok(node, new Administration.Leases(), new Administration.Leases(List.of(ids)), 3).anomalies(LEASE);
+        return script.ok(node, new Administration.Leases(), new Administration.Leases(List.of(ids)), 3)
+                .anomalies(LEASE);
     }
 
     @Test
@@ -34,8 +41,10 @@ class LeaseQueriesTest {
         assertThat(queried(granted(), 6, 10, "l/a")).isEmpty();
         assertThat(queried(granted(), 8, 10, "l/a")).containsExactly("wrong-ttl");
         assertThat(queried(granted(), 5, 10, "l/a")).containsExactly("impossible-ttl");
-        assertThat(queried(granted().ok(new LeaseAction.KeepAlive(7, 10L), 3), 6, 10, "l/a")).containsExactly("wrong-ttl");
-        assertThat(queried(granted().ended(Event.Type.INFO, new LeaseAction.KeepAlive(7), "timeout"), 9, 10, "l/a")).isEmpty();
+        assertThat(queried(granted().ok(new LeaseAction.KeepAlive(7, 10L), 3), 6, 10, "l/a"))
+                .containsExactly("wrong-ttl");
+        assertThat(queried(granted().ended(Event.Type.INFO, new LeaseAction.KeepAlive(7), "timeout"), 9, 10, "l/a"))
+                .isEmpty();
     }
 
     @Test
@@ -47,7 +56,8 @@ class LeaseQueriesTest {
     @Test
     void a_key_may_be_missing_only_while_it_is_put_again() {
         assertThat(queried(granted(), 6, 10)).containsExactly("wrong-keys");
-        assertThat(queried(granted().ended(Event.Type.INFO, new LeaseAction.Put(7, "l/a", "w"), "timeout"), 6, 10)).isEmpty();
+        assertThat(queried(granted().ended(Event.Type.INFO, new LeaseAction.Put(7, "l/a", "w"), "timeout"), 6, 10))
+                .isEmpty();
     }
 
     @Test
@@ -85,14 +95,17 @@ class LeaseQueriesTest {
     @Test
     void a_list_shows_what_precedes_a_write_of_its_member() {
         assertThat(listed(granted().writeAt(2, 4), 2)).containsExactly("gone");
-        assertThat(listed(granted().writeAt(2, 4).note(Event.RUNNER, F.NODE_STATE, "node", "n2"), 2)).isEmpty();
+        assertThat(listed(granted().writeAt(2, 4).note(Event.RUNNER, F.NODE_STATE, "node", "n2"), 2))
+                .isEmpty();
     }
 
     @Test
     void a_revocation_finds_a_lease_that_is_covered() {
         var revoke = new LeaseAction.Revoke(7);
-        assertThat(granted().failed(2, revoke, "lease-not-found").anomalies(LEASE)).containsExactly("gone");
-        assertThat(granted().pass(8).failed(2, revoke, "lease-not-found").anomalies(LEASE)).isEmpty();
+        assertThat(granted().failed(2, revoke, "lease-not-found").anomalies(LEASE))
+                .containsExactly("gone");
+        assertThat(granted().pass(8).failed(2, revoke, "lease-not-found").anomalies(LEASE))
+                .isEmpty();
     }
 
     @Test
@@ -100,7 +113,8 @@ class LeaseQueriesTest {
         Supplier<Script> granted = () -> Script.on("n1", "n2").write(2).grant(7, 2);
 
         assertThat(queried(granted.get().pass(3), 10, 10)).isEmpty();
-        assertThat(queried(Script.on("n1").writeAt(2, 2).grant(7, 2).pass(3), 10, 10)).isEmpty();
+        assertThat(queried(Script.on("n1").writeAt(2, 2).grant(7, 2).pass(3), 10, 10))
+                .isEmpty();
         assertThat(queried(granted.get().pass(3), 11, 10)).containsExactly("wrong-ttl");
         assertThat(queried(granted.get().writeAt(2, 3).pass(3), 10, 10)).containsExactly("wrong-ttl");
     }

@@ -27,23 +27,31 @@ final class LedgerHistory {
 
     /** @param level of reads, or else of isolation */
     LedgerHistory(String level, boolean durable) {
-        boolean ofReads = List.of("linearizable", "sequential", "read-your-writes", "eventual").contains(level);
+        boolean ofReads = List.of("linearizable", "sequential", "read-your-writes", "eventual")
+                .contains(level);
         Guarantees.Reads reads = ofReads ? Guarantees.Reads.named(level) : Guarantees.Reads.LINEARIZABLE;
         ObjectNode run = JsonNodeFactory.instance.objectNode();
-        new Guarantees(reads, ofReads ? reads.defaultIsolation() : ConsistencyModel.named(level), durable,
-                Guarantees.Coverage.ALL, SETTLE, true).writeTo(run);
+        new Guarantees(
+                        reads,
+                        ofReads ? reads.defaultIsolation() : ConsistencyModel.named(level),
+                        durable,
+                        Guarantees.Coverage.ALL,
+                        SETTLE,
+                        true)
+                .writeTo(run);
         events.add(new Event(0, 0, Event.RUNNER, null, Event.Type.INFO, F.RUN, run, null, null));
     }
 
     void event(int process, Event.Type type, ObjectAction action) {
         nanos += 1_000_000;
-        events.add(new Event(events.size(), nanos, Integer.toString(process), null, type, action.f(), action,
-                null, null));
+        events.add(
+                new Event(events.size(), nanos, Integer.toString(process), null, type, action.f(), action, null, null));
     }
 
     /** Adds a fault that is healed at once. */
     void fault() {
-        ObjectNode fault = JsonNodeFactory.instance.objectNode().put("id", ++faults).put("kind", "kill");
+        ObjectNode fault =
+                JsonNodeFactory.instance.objectNode().put("id", ++faults).put("kind", "kill");
         fault.putArray("target").add("n1");
         for (String f : List.of(F.FAULT_INJECT, F.FAULT_HEAL, F.FAULT_HEALED)) {
             nanos += 1_000_000;
@@ -56,8 +64,11 @@ final class LedgerHistory {
     }
 
     static ObjectAction.Balances balances(List<String> accounts, long... sums) {
-        return new ObjectAction.Balances(accounts, IntStream.range(0, sums.length)
-                .mapToObj(i -> new ObjectAction.Balance(accounts.get(i), sums[i])).toList());
+        return new ObjectAction.Balances(
+                accounts,
+                IntStream.range(0, sums.length)
+                        .mapToObj(i -> new ObjectAction.Balance(accounts.get(i), sums[i]))
+                        .toList());
     }
 
     /**
@@ -89,8 +100,12 @@ final class LedgerHistory {
             case "add", "open" -> request;
             case "read" -> new ObjectAction.CounterRead(key, numbers[0]);
             case "sees" -> balances(accounts, numbers);
-            default -> new ObjectAction.Transfer(accounts.get(0), accounts.get(1), numbers[0],
-                    words.get(1).equals("move"));
+            default ->
+                new ObjectAction.Transfer(
+                        accounts.get(0),
+                        accounts.get(1),
+                        numbers[0],
+                        words.get(1).equals("move"));
         };
         int process = Integer.parseInt(words.get(0));
         event(process, Event.Type.INVOKE, request);

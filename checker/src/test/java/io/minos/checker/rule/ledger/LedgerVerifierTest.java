@@ -31,15 +31,21 @@ class LedgerVerifierTest {
         "sequential, 0 add c 1; 0 read c 0; fault, 0 u0 1, false",
         "sequential, fault; settle; 0 add c 1; 0 read c 0, 0 u0 1, false",
         "sequential, 0 add c 1; fault; settle; 0 read c 1; 0 read c 0, 0 1 u0 2, true",
-        "linearizable, 0 add c 1; fault; settle; 0 read c 1; 0 read c 0, 0 1 u0 2, false"})
+        "linearizable, 0 add c 1; fault; settle; 0 read c 1; 0 read c 0, 0 1 u0 2, false"
+    })
     void only_an_order_that_explains_the_history_is_accepted(String reads, String line, String order, boolean legal) {
         History history = new LedgerHistory(reads, false).with(line).history();
         List<Performed> operations = history.operations().stream()
-                .map(one -> new Performed(one, (ObjectAction) one.action(), false)).toList();
+                .map(one -> new Performed(one, (ObjectAction) one.action(), false))
+                .toList();
         List<Move> moves = Stream.of(order.split(" ", -1))
-                .map(word -> new Move(Integer.parseInt(word.replace("u", "")), word.startsWith("u"))).toList();
+                .map(word -> new Move(Integer.parseInt(word.replace("u", "")), word.startsWith("u")))
+                .toList();
 
-        assertThat(LedgerVerifier.accepts(Ledger.of(operations, Set.of(), LossWindows.of(history)),
-                LedgerLevel.of(Guarantees.Reads.named(reads)), moves)).isEqualTo(legal);
+        assertThat(LedgerVerifier.accepts(
+                        Ledger.of(operations, Set.of(), LossWindows.of(history)),
+                        LedgerLevel.of(Guarantees.Reads.named(reads)),
+                        moves))
+                .isEqualTo(legal);
     }
 }

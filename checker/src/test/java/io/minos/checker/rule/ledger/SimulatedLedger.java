@@ -40,9 +40,10 @@ final class SimulatedLedger {
      */
     LedgerHistory run(int timeoutPercent, int lag, int lost) {
         if (bank) history.with("99 open abcde 10");
-        List<Client> clients = IntStream.range(0, CLIENTS).mapToObj(i -> new Client()).toList();
+        List<Client> clients =
+                IntStream.range(0, CLIENTS).mapToObj(i -> new Client()).toList();
         for (int i = 0; i < CLIENTS; i++) clients.get(i).process = 100 + i;
-        for (int started = 0; started < OPERATIONS || clients.stream().anyMatch(one -> !one.call.isEmpty());) {
+        for (int started = 0; started < OPERATIONS || clients.stream().anyMatch(one -> !one.call.isEmpty()); ) {
             Client client = clients.get(random.nextInt(CLIENTS));
             if (!client.call.isEmpty()) {
                 advance(client, timeoutPercent, lag);
@@ -67,7 +68,8 @@ final class SimulatedLedger {
         if (random.nextBoolean()) return bank ? new ObjectAction.Balances(ACCOUNTS) : new ObjectAction.CounterRead("c");
         int from = random.nextInt(ACCOUNTS.size());
         int to = (from + 1 + random.nextInt(ACCOUNTS.size() - 1)) % ACCOUNTS.size();
-        return bank ? new ObjectAction.Transfer(ACCOUNTS.get(from), ACCOUNTS.get(to), 1 + random.nextInt(5))
+        return bank
+                ? new ObjectAction.Transfer(ACCOUNTS.get(from), ACCOUNTS.get(to), 1 + random.nextInt(5))
                 : new ObjectAction.CounterAdd("c", 1 + random.nextInt(5));
     }
 

@@ -27,14 +27,17 @@ class IndeterminateGuardsTest {
             """;
 
     @ParameterizedTest
-    @CsvSource(delimiter = ';', value = {"\"1\"; VALID", "null; INVALID"})
+    @CsvSource(
+            delimiter = ';',
+            value = {"\"1\"; VALID", "null; INVALID"})
     void revisions_place_an_indeterminate_transaction_only_where_its_guards_held(String compared, Verdict verdict) {
         String history = HISTORY.replace("GUARDED", """
                 {"ops":[["r","x",null],["w","x","2"]],"if":[{"key":"x","value":%s,"mod":0}]}""".formatted(compared));
 
-        CheckResult result = new LinearizableTxn().check(
-                HistoryReader.read(Path.of("history.jsonl"), new ByteArrayInputStream(history.getBytes(UTF_8))),
-                Budget.unlimited());
+        CheckResult result = new LinearizableTxn()
+                .check(
+                        HistoryReader.read(Path.of("history.jsonl"), new ByteArrayInputStream(history.getBytes(UTF_8))),
+                        Budget.unlimited());
 
         assertThat(result.verdict()).as(result.reason()).isEqualTo(verdict);
     }

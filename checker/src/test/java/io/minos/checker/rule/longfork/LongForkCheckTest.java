@@ -31,12 +31,20 @@ class LongForkCheckTest {
         List<Event> events = new ArrayList<>(Notation.events("nodes n1 n2 | " + line));
         ObjectNode run = events.get(0).value().deepCopy();
         run.putObject(PlannedWorkloads.PREFIXES).put("f/", "long-fork");
-        new Guarantees(Guarantees.Reads.LINEARIZABLE, ConsistencyModel.SNAPSHOT_ISOLATION, false,
-                Guarantees.Coverage.ALL, Duration.ofSeconds(1), true).writeTo(run);
+        new Guarantees(
+                        Guarantees.Reads.LINEARIZABLE,
+                        ConsistencyModel.SNAPSHOT_ISOLATION,
+                        false,
+                        Guarantees.Coverage.ALL,
+                        Duration.ofSeconds(1),
+                        true)
+                .writeTo(run);
         events.set(0, new Event(0, 0, Event.RUNNER, null, Event.Type.INFO, F.RUN, run, null, null));
         History history = History.of(events);
         return CheckSelection.forRun(history, CheckContext.NONE).checks().stream()
-                .filter(check -> check.name().equals("long-fork")).findFirst().orElseThrow()
+                .filter(check -> check.name().equals("long-fork"))
+                .findFirst()
+                .orElseThrow()
                 .check(history, Budget.unlimited());
     }
 
@@ -50,11 +58,13 @@ class LongForkCheckTest {
 
     @Test
     void a_fault_does_not_explain_a_fork_of_later_writes() {
-        assertThat(checked("4 txn w,f/z,3 | " + FAULT + FIRST + SECOND).verdict()).isEqualTo(Verdict.INVALID);
+        assertThat(checked("4 txn w,f/z,3 | " + FAULT + FIRST + SECOND).verdict())
+                .isEqualTo(Verdict.INVALID);
     }
 
     @Test
     void a_fault_does_not_explain_a_fork_that_was_read_before_it() {
-        assertThat(checked(FIRST + SECOND + " | " + FAULT + "4 txn w,f/z,3").verdict()).isEqualTo(Verdict.INVALID);
+        assertThat(checked(FIRST + SECOND + " | " + FAULT + "4 txn w,f/z,3").verdict())
+                .isEqualTo(Verdict.INVALID);
     }
 }

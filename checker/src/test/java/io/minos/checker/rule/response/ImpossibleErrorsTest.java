@@ -13,7 +13,8 @@ import org.junit.jupiter.api.Test;
 
 class ImpossibleErrorsTest {
     private static final Action LEADER = new ElectionAction.Leader("e", null);
-    private static final Action USER_GET = new AuthCall("UserGet", JsonNodeFactory.instance.objectNode().put("name", "u"), null, null);
+    private static final Action USER_GET =
+            new AuthCall("UserGet", JsonNodeFactory.instance.objectNode().put("name", "u"), null, null);
 
     private static List<String> byEtcd(Action request, String error) {
         return new Script().run("protocol", "gRPC").failed(1, request, error).anomalies(new Responses());
@@ -21,18 +22,27 @@ class ImpossibleErrorsTest {
 
     @Test
     void an_error_of_another_kind_of_request_is_a_violation() {
-        assertThat(List.of(byEtcd(LEADER, "key-not-found"), byEtcd(USER_GET, "compacted"), byEtcd(new Action.Read("k"), "lease-not-found"),
-                byEtcd(new LeaseAction.TimeToLive(1, true, 0, 0, null), "lease-not-found"))).containsOnly(List.of("wrong-outcome"));
+        assertThat(List.of(
+                        byEtcd(LEADER, "key-not-found"),
+                        byEtcd(USER_GET, "compacted"),
+                        byEtcd(new Action.Read("k"), "lease-not-found"),
+                        byEtcd(new LeaseAction.TimeToLive(1, true, 0, 0, null), "lease-not-found")))
+                .containsOnly(List.of("wrong-outcome"));
     }
 
     @Test
     void a_request_may_get_its_own_errors_and_those_of_the_cluster() {
-        assertThat(List.of(byEtcd(LEADER, "election-no-leader"), byEtcd(LEADER, "no-leader"), byEtcd(USER_GET, "user-not-found"),
-                byEtcd(new LeaseAction.Revoke(1), "lease-not-found"))).containsOnly(List.of());
+        assertThat(List.of(
+                        byEtcd(LEADER, "election-no-leader"),
+                        byEtcd(LEADER, "no-leader"),
+                        byEtcd(USER_GET, "user-not-found"),
+                        byEtcd(new LeaseAction.Revoke(1), "lease-not-found")))
+                .containsOnly(List.of());
     }
 
     @Test
     void an_adapter_may_name_its_errors_as_it_likes() {
-        assertThat(new Script().failed(1, new Action.Read("k"), "key-not-found").anomalies(new Responses())).isEmpty();
+        assertThat(new Script().failed(1, new Action.Read("k"), "key-not-found").anomalies(new Responses()))
+                .isEmpty();
     }
 }

@@ -41,17 +41,28 @@ class RefusalCausesTest {
             0; kill;      java.io.StreamCorruptedException
             """)
     void corruption_needs_a_fault_that_damages_files(int violations, String fault, String text) {
-        assertThat(ofAdapter().fault(fault).failed(1, READ, "crash", text).fault("bit-flip").anomalies(new Responses()))
-                .hasSize(violations).allMatch("reported-corruption"::equals);
+        assertThat(ofAdapter()
+                        .fault(fault)
+                        .failed(1, READ, "crash", text)
+                        .fault("bit-flip")
+                        .anomalies(new Responses()))
+                .hasSize(violations)
+                .allMatch("reported-corruption"::equals);
     }
 
     @Test
     void a_node_that_acknowledges_writes_must_not_keep_refusing_reads() {
         assertThat(refused(ofAdapter().pass(11), READ, "refused", 8, 1)).containsExactly("persistent-refusal");
-        assertThat(refused(ofAdapter().pass(11), READ, "refused", 5, 1)).as("a hiccup").isEmpty();
-        assertThat(refused(ofAdapter().pass(11), READ, "refused", 8, 2)).as("a follower").isEmpty();
-        assertThat(refused(ofAdapter().fault("pause").pass(11), READ, "refused", 8, 1)).isEmpty();
-        assertThat(refused(ofAdapter().pass(11), new Action.Cas("k", "1", "2"), "refused", 8, 1)).isEmpty();
+        assertThat(refused(ofAdapter().pass(11), READ, "refused", 5, 1))
+                .as("a hiccup")
+                .isEmpty();
+        assertThat(refused(ofAdapter().pass(11), READ, "refused", 8, 2))
+                .as("a follower")
+                .isEmpty();
+        assertThat(refused(ofAdapter().fault("pause").pass(11), READ, "refused", 8, 1))
+                .isEmpty();
+        assertThat(refused(ofAdapter().pass(11), new Action.Cas("k", "1", "2"), "refused", 8, 1))
+                .isEmpty();
     }
 
     @Test
@@ -66,8 +77,10 @@ class RefusalCausesTest {
     void an_error_about_the_request_must_be_true_of_it() {
         Action grant = new LeaseAction.Grant(7, 10);
         Action txn = new Action.Txn(List.of(new Action.Micro.Write("a", "1"), new Action.Micro.Write("b", "1")));
-        assertThat(refused(Script.ofEtcd().grant(7, 1), grant, "lease-exists", 1, 1)).isEmpty();
-        Map.of("lease-exists", grant, "lease-ttl", grant, "duplicate-key", txn).forEach((error, request) ->
-                assertThat(refused(Script.ofEtcd(), request, error, 1, 1)).containsExactly("wrong-outcome"));
+        assertThat(refused(Script.ofEtcd().grant(7, 1), grant, "lease-exists", 1, 1))
+                .isEmpty();
+        Map.of("lease-exists", grant, "lease-ttl", grant, "duplicate-key", txn)
+                .forEach((error, request) -> assertThat(refused(Script.ofEtcd(), request, error, 1, 1))
+                        .containsExactly("wrong-outcome"));
     }
 }

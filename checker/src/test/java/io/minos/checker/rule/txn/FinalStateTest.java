@@ -29,8 +29,14 @@ class FinalStateTest {
         for (ConsistencyModel level : ConsistencyModel.values()) {
             List<Event> events = Notation.events("nodes n1 n2 | 0 txn w,t/x,1 w,t/y,1 | 0 txn r,t/x,1"
                     + " | 1? txn w,t/x,2 w,t/y,2 | +5000 | 2 final t/ " + first + " | 3:n2 final t/ " + second);
-            new Guarantees(Guarantees.Reads.SEQUENTIAL, level, true, Guarantees.Coverage.ALL, Duration.ofSeconds(1),
-                    true).writeTo((ObjectNode) events.get(0).value());
+            new Guarantees(
+                            Guarantees.Reads.SEQUENTIAL,
+                            level,
+                            true,
+                            Guarantees.Coverage.ALL,
+                            Duration.ofSeconds(1),
+                            true)
+                    .writeTo((ObjectNode) events.get(0).value());
 
             CheckResult result = new Isolation().check(History.of(events), Budget.unlimited());
 

@@ -21,8 +21,8 @@ class StreamRequestsTest {
     private long revision = 1;
 
     private static Action.Watch watch(long id, String prefix, long start, String stream) {
-        return new Action.Watch("w" + id, prefix, start, true, "", "", false, false, false, false, false, 0, true,
-                stream, 0);
+        return new Action.Watch(
+                "w" + id, prefix, start, true, "", "", false, false, false, false, false, 0, true, stream, 0);
     }
 
     private void request(long id, long start) {
@@ -30,8 +30,20 @@ class StreamRequestsTest {
     }
 
     private void respond(long id, long watchId, String what, String reason) {
-        script.ofWatch("w" + id, Event.Type.INFO, new WatchStream.Message("w" + id, revision, what.contains("created"),
-                what.contains("canceled"), 0, reason, what.equals("progress"), List.of(), watchId, false));
+        script.ofWatch(
+                "w" + id,
+                Event.Type.INFO,
+                new WatchStream.Message(
+                        "w" + id,
+                        revision,
+                        what.contains("created"),
+                        what.contains("canceled"),
+                        0,
+                        reason,
+                        what.equals("progress"),
+                        List.of(),
+                        watchId,
+                        false));
     }
 
     private void open(long id, long start) {
@@ -57,14 +69,14 @@ class StreamRequestsTest {
     void a_creation_and_a_cancellation_must_be_answered() {
         open(0, 0);
         request(1, 0);
-        assertThat(after(4, () -> { })).isEmpty();
-        assertThat(after(2, () -> { })).containsExactly("unanswered");
+        assertThat(after(4, () -> {})).isEmpty();
+        assertThat(after(2, () -> {})).containsExactly("unanswered");
         respond(1, 1, "created", "");
         script.ofWatch("w1", Event.Type.OK, watch(1, "x/", 0, "s")).pass(60);
-        assertThat(after(0, () -> { })).as("behind a backlog").isEmpty();
-        assertThat(after(1, () -> { })).containsExactly("unanswered");
+        assertThat(after(0, () -> {})).as("behind a backlog").isEmpty();
+        assertThat(after(1, () -> {})).containsExactly("unanswered");
         respond(1, 1, "canceled", "");
-        assertThat(after(1, () -> { })).isEmpty();
+        assertThat(after(1, () -> {})).isEmpty();
     }
 
     @Test
@@ -72,23 +84,29 @@ class StreamRequestsTest {
         open(0, 0);
         request(1, 0);
         request(2, 0);
-        after(9, () -> { });
+        after(9, () -> {});
         respond(1, 1, "created", "");
-        assertThat(after(4, () -> { })).isEmpty();
-        assertThat(after(2, () -> { })).containsExactly("unanswered");
+        assertThat(after(4, () -> {})).isEmpty();
+        assertThat(after(2, () -> {})).containsExactly("unanswered");
     }
 
     @ParameterizedTest
     @CsvSource({"2, 0", "3, 1"})
     void an_event_may_wait_behind_older_responses_to_other_watches(long header, int violations) {
-        script.write(2).ofWatch("w0", Event.Type.INVOKE, watch(0, "m/", 3, "s"))
+        script.write(2)
+                .ofWatch("w0", Event.Type.INVOKE, watch(0, "m/", 3, "s"))
                 .ofWatch("w1", Event.Type.INVOKE, watch(1, "m/", 2, "s"));
         respond(0, 0, "created", "");
         respond(1, 1, "created", "");
         var event = new WatchStream.WatchEvent(false, new Kv("m/key", "v2", 2, 2, 1, 0), null);
-        script.write(3).pass(4).ofWatch("w1", Event.Type.INFO,
+        script.write(3)
+                .pass(4)
+                .ofWatch(
+                        "w1",
+                        Event.Type.INFO,
                         new WatchStream.Message("w1", header, false, false, 0, "", false, List.of(event), 1L, false))
-                .pass(4).ofWatch("w0", Event.Type.OK, watch(0, "m/", 3, "s"));
+                .pass(4)
+                .ofWatch("w0", Event.Type.OK, watch(0, "m/", 3, "s"));
         assertThat(script.anomalies(new WatchCheck())).hasSize(violations).allMatch("live"::equals);
     }
 
@@ -97,7 +115,7 @@ class StreamRequestsTest {
         script.ofWatch("w9", Event.Type.INVOKE, watch(9, "x/", 0, "t")).pass(6);
         open(0, 0);
         script.pass(2).ofWatch("w9", Event.Type.OK, watch(9, "x/", 0, "t"));
-        assertThat(after(0, () -> { })).containsExactly("unanswered");
+        assertThat(after(0, () -> {})).containsExactly("unanswered");
     }
 
     @ParameterizedTest
@@ -107,9 +125,10 @@ class StreamRequestsTest {
         open(1, start);
         if (fault != null) script.fault(fault);
         assertThat(after(9, () -> {
-            askProgress();
-            if (revision % 3 == 0) respond(0, WatchStream.NO_WATCH_ID, "progress", "");
-        })).isEmpty();
+                    askProgress();
+                    if (revision % 3 == 0) respond(0, WatchStream.NO_WATCH_ID, "progress", "");
+                }))
+                .isEmpty();
         assertThat(after(9, this::askProgress)).hasSize(violations).allMatch("unanswered-progress"::equals);
     }
 
@@ -131,9 +150,11 @@ class StreamRequestsTest {
             assertThat(script.anomalies(new WatchCheck())).isEmpty();
             script.ofWatch("w" + id, Event.Type.INVOKE, watch(id, "m/", 3, "s"));
             respond(id, id, "created", "");
-            var event = new WatchStream.WatchEvent(false, new Kv("m/key", "v3", 2, 3, 2, 0),
-                    id == 0 ? null : new Kv("m/key", "v2", 2, 2, 1, 0));
-            script.ofWatch("w" + id, Event.Type.INFO,
+            var event = new WatchStream.WatchEvent(
+                    false, new Kv("m/key", "v3", 2, 3, 2, 0), id == 0 ? null : new Kv("m/key", "v2", 2, 2, 1, 0));
+            script.ofWatch(
+                    "w" + id,
+                    Event.Type.INFO,
                     new WatchStream.Message("w" + id, 3, false, false, 0, "", false, List.of(event), id, false));
         }
         assertThat(script.anomalies(new WatchCheck())).containsExactly("prev-value");

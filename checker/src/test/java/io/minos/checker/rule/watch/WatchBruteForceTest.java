@@ -52,8 +52,16 @@ class WatchBruteForceTest {
             boolean proved = "proved".equals(result.facts().get("passed"));
             if (legal || proved || run.indeterminate.isEmpty()) {
                 assertThat(result.verdict() != Verdict.INVALID)
-                        .as("seed %d: %s; %s, %s, %s from %d: %s", seed, result.reason(), run.acknowledged,
-                                run.indeterminate, run.prefix, run.start, run.replies).isEqualTo(legal);
+                        .as(
+                                "seed %d: %s; %s, %s, %s from %d: %s",
+                                seed,
+                                result.reason(),
+                                run.acknowledged,
+                                run.indeterminate,
+                                run.prefix,
+                                run.start,
+                                run.replies)
+                        .isEqualTo(legal);
             }
             outcomes.merge((legal ? "legal " : "illegal ") + (proved ? "proved" : result.verdict()), 1, Integer::sum);
         }
@@ -71,7 +79,8 @@ class WatchBruteForceTest {
             Delays run = new Delays(new SplittableRandom(Oracles.seed(seed)), hasRevisions);
             CheckResult result = run.tape.judged();
             boolean expected = run.writes().stream().anyMatch(run::isLate);
-            assertThat(result.verdict() == Verdict.INVALID).as("seed %d: %s", seed, result.reason())
+            assertThat(result.verdict() == Verdict.INVALID)
+                    .as("seed %d: %s", seed, result.reason())
                     .isEqualTo(expected);
             late += expected ? 1 : 0;
         }
@@ -96,7 +105,8 @@ class WatchBruteForceTest {
                 List<String> keys = new ArrayList<>(List.of("r/a1", "r/a2", "r/b"));
                 List<Put> txn = new ArrayList<>(List.of(new Put(keys.remove(random.nextInt(3)), "v" + i)));
                 while (!keys.isEmpty() && random.nextBoolean()) {
-                    txn.add(random.nextInt(txn.size() + 1),
+                    txn.add(
+                            random.nextInt(txn.size() + 1),
                             new Put(keys.remove(random.nextInt(keys.size())), random.nextInt(3) == 0 ? null : "v" + i));
                 }
                 int luck = random.nextInt(12);
@@ -124,22 +134,32 @@ class WatchBruteForceTest {
                 case 0, 1 -> notices.remove(at);
                 case 2 -> Collections.swap(notices, at, (at + 1) % notices.size());
                 case 3 -> notices.add(at, notices.get(random.nextInt(notices.size())));
-                case 4 -> notices.set(at, new Notice(new Put(notices.get(at).put().key(),
-                        random.nextInt(3) == 0 ? null : "v" + random.nextInt(5)), notices.get(at).revision()));
+                case 4 ->
+                    notices.set(
+                            at,
+                            new Notice(
+                                    new Put(
+                                            notices.get(at).put().key(),
+                                            random.nextInt(3) == 0 ? null : "v" + random.nextInt(5)),
+                                    notices.get(at).revision()));
                 case 5 -> notices.set(at, new Notice(notices.get(at).put(), 2 + random.nextInt(last - 1)));
-                default -> { /* The stream stays correct. */ }
+                default -> {
+                    /* The stream stays correct. */
+                }
             }
             List<Notice> batch = new ArrayList<>();
             for (int i = 0; i < notices.size(); i++) {
                 batch.add(notices.get(i));
                 boolean atEnd = i + 1 == notices.size();
-                boolean whole = atEnd || notices.get(i + 1).revision() != notices.get(i).revision();
+                boolean whole =
+                        atEnd || notices.get(i + 1).revision() != notices.get(i).revision();
                 if (atEnd || random.nextInt(whole ? 2 : 20) == 0) {
                     replies.add(new Reply(List.copyOf(batch), 0));
                     batch.clear();
                     if (random.nextInt(4) == 0) {
                         int error = random.nextInt(6) == 0 ? 2 * random.nextInt(2) - 1 : 0;
-                        replies.add(new Reply(List.of(), Math.min(last, notices.get(i).revision() + error)));
+                        replies.add(new Reply(
+                                List.of(), Math.min(last, notices.get(i).revision() + error)));
                     }
                 }
             }
@@ -169,7 +189,9 @@ class WatchBruteForceTest {
             for (List<Put> txn : acknowledged.containsKey(next) ? List.of(acknowledged.get(next)) : unused) {
                 List<List<Put>> longer = new ArrayList<>(log);
                 longer.add(txn);
-                if (isLegal(longer, unused.stream().filter(other -> !other.equals(txn)).toList())) {
+                if (isLegal(
+                        longer,
+                        unused.stream().filter(other -> !other.equals(txn)).toList())) {
                     return true;
                 }
             }
@@ -182,9 +204,13 @@ class WatchBruteForceTest {
             int before = start - 1;
             for (Reply reply : replies) {
                 delivered.addAll(reply.notices());
-                int reached = reply.progress() > 0 ? reply.progress() : delivered.get(delivered.size() - 1).revision();
+                int reached = reply.progress() > 0
+                        ? reply.progress()
+                        : delivered.get(delivered.size() - 1).revision();
                 if (reached < before
-                        || !delivered.equals(expected.stream().filter(one -> one.revision() <= reached).toList())) {
+                        || !delivered.equals(expected.stream()
+                                .filter(one -> one.revision() <= reached)
+                                .toList())) {
                     return false;
                 }
                 before = reached;
@@ -208,6 +234,7 @@ class WatchBruteForceTest {
         private final List<Phase> phases = new ArrayList<>(List.of(new Phase(0, List.of(), "", false)));
         /** When the event of each revision arrived. */
         private final Map<Integer, Integer> arrivals = new TreeMap<>();
+
         private final List<Fault> faults = new ArrayList<>();
         private String leader = "";
         private int revision = 1;
@@ -236,8 +263,8 @@ class WatchBruteForceTest {
                 case 5 -> {
                     faults.add(new Fault("f" + tape.tick, node, random.nextBoolean()));
                     Fault fault = faults.get(faults.size() - 1);
-                    ObjectNode value = Tape.object().put("id", fault.id())
-                            .put("kind", fault.cutsLinks() ? "partition" : "pause");
+                    ObjectNode value =
+                            Tape.object().put("id", fault.id()).put("kind", fault.cutsLinks() ? "partition" : "pause");
                     value.putArray("target").add(node);
                     change("fault-inject", value);
                 }
@@ -257,8 +284,12 @@ class WatchBruteForceTest {
             revision += writes ? 1 : 0;
             requests.add(new Request(node, writes, revision, tape.tick + 1, tape.tick + 2));
             ObjectNode value = Tape.object().put("key", writes ? "r/0" : "r/1");
-            tape.call(node, writes ? "write" : "read", writes ? value.put("value", "v" + revision)
-                    : value.putNull("kv"), Event.Type.OK, hasRevisions ? revision : 0);
+            tape.call(
+                    node,
+                    writes ? "write" : "read",
+                    writes ? value.put("value", "v" + revision) : value.putNull("kv"),
+                    Event.Type.OK,
+                    hasRevisions ? revision : 0);
         }
 
         private void heal(Fault fault) {
@@ -290,12 +321,19 @@ class WatchBruteForceTest {
         /** Runs the clock of one event, tick by tick. */
         boolean isLate(Request write) {
             Integer arrival = arrivals.get(write.revision());
-            int end = arrival == null ? tape.tick : requests.stream().filter(one -> one.ended() <= arrival - LAG_TICKS)
-                    .mapToInt(Request::began).max().orElse(0);
+            int end = arrival == null
+                    ? tape.tick
+                    : requests.stream()
+                            .filter(one -> one.ended() <= arrival - LAG_TICKS)
+                            .mapToInt(Request::began)
+                            .max()
+                            .orElse(0);
             int clock = 0;
             for (int tick = write.ended(); tick < end && clock < LIMIT_TICKS; tick++) {
                 boolean held = nodeHasShown(write, tick);
-                if (!held && (!receives(tick - 1) || phase(tick).began() == tick && phase(tick).beginsWithElection())
+                if (!held
+                        && (!receives(tick - 1)
+                                || phase(tick).began() == tick && phase(tick).beginsWithElection())
                         && !awaitsFirstWrite(tick - 1)) {
                     clock = 0;
                 }
@@ -306,17 +344,25 @@ class WatchBruteForceTest {
         }
 
         private boolean nodeHasShown(Request write, int tick) {
-            return requests.stream().anyMatch(one -> one.node().equals("n1") && one.ended() <= tick && (hasRevisions
-                    ? one.revision() >= write.revision() : one.writes() && one.began() >= write.ended() + LAG_TICKS));
+            return requests.stream()
+                    .anyMatch(one -> one.node().equals("n1")
+                            && one.ended() <= tick
+                            && (hasRevisions
+                                    ? one.revision() >= write.revision()
+                                    : one.writes() && one.began() >= write.ended() + LAG_TICKS));
         }
 
         private Phase phase(int tick) {
-            return phases.stream().filter(phase -> phase.began() <= tick).reduce((one, later) -> later).orElseThrow();
+            return phases.stream()
+                    .filter(phase -> phase.began() <= tick)
+                    .reduce((one, later) -> later)
+                    .orElseThrow();
         }
 
         private boolean hadSuccess(int tick, Predicate<Request> such) {
             Phase phase = phase(tick);
-            return requests.stream().anyMatch(one -> such.test(one) && phase(one.began()).equals(phase));
+            return requests.stream()
+                    .anyMatch(one -> such.test(one) && phase(one.began()).equals(phase));
         }
 
         /** The node can deliver what it has: no fault hits it, and the store as a whole has not stopped. */
@@ -339,8 +385,11 @@ class WatchBruteForceTest {
 
         private boolean sparesLeader(int tick) {
             Phase phase = phase(tick);
-            return delivers(tick) && phase.faults().stream().noneMatch(
-                    fault -> phase.leader().isEmpty() ? fault.cutsLinks() : fault.node().equals(phase.leader()));
+            return delivers(tick)
+                    && phase.faults().stream()
+                            .noneMatch(fault -> phase.leader().isEmpty()
+                                    ? fault.cutsLinks()
+                                    : fault.node().equals(phase.leader()));
         }
     }
 
@@ -356,7 +405,15 @@ class WatchBruteForceTest {
 
         private void add(String process, @Nullable String node, Event.Type type, String f, ObjectNode value, long at) {
             tick++;
-            events.add(new Event(events.size(), tick * TICK_NANOS, process, node, type, f, value, null,
+            events.add(new Event(
+                    events.size(),
+                    tick * TICK_NANOS,
+                    process,
+                    node,
+                    type,
+                    f,
+                    value,
+                    null,
                     at == 0 ? null : new Event.Facts(at, 1, node)));
         }
 
@@ -373,12 +430,21 @@ class WatchBruteForceTest {
         void txn(String node, List<Put> puts, Event.Type outcome, int revision) {
             ObjectNode value = object();
             ArrayNode parts = value.putArray("ops");
-            puts.forEach(put -> parts.addArray().add(put.value() == null ? "d" : "w").add(put.key()).add(put.value()));
+            puts.forEach(put -> parts.addArray()
+                    .add(put.value() == null ? "d" : "w")
+                    .add(put.key())
+                    .add(put.value()));
             call(node, "txn", value, outcome, revision);
         }
 
         void open(String prefix, int start) {
-            add("w", "n1", Event.Type.INVOKE, "watch", watch.put("prefix", prefix).put("startRevision", start), 0);
+            add(
+                    "w",
+                    "n1",
+                    Event.Type.INVOKE,
+                    "watch",
+                    watch.put("prefix", prefix).put("startRevision", start),
+                    0);
         }
 
         void created(int revision) {
@@ -386,12 +452,16 @@ class WatchBruteForceTest {
         }
 
         void reply(Reply reply) {
-            ObjectNode value = object().put("progress", reply.notices().isEmpty()).put("revision", reply.progress());
+            ObjectNode value =
+                    object().put("progress", reply.notices().isEmpty()).put("revision", reply.progress());
             ArrayNode notices = value.putArray("events");
             for (Notice notice : reply.notices()) {
                 String written = notice.put().value();
-                ObjectNode kv = notices.addObject().put("type", written == null ? "delete" : "put").putObject("kv");
-                kv.put("key", notice.put().key()).put("mod", notice.revision())
+                ObjectNode kv = notices.addObject()
+                        .put("type", written == null ? "delete" : "put")
+                        .putObject("kv");
+                kv.put("key", notice.put().key())
+                        .put("mod", notice.revision())
                         .put("value", written == null ? "" : written);
                 value.put("revision", notice.revision());
             }

@@ -19,7 +19,9 @@ class WatchDelaysTest {
 
     private static String firstKind(List<Event> events) {
         CheckResult result = new WatchCheck().check(History.of(events), Budget.unlimited());
-        return result.anomalies().isEmpty() ? "valid" : result.anomalies().get(0).kind();
+        return result.anomalies().isEmpty()
+                ? "valid"
+                : result.anomalies().get(0).kind();
     }
 
     @ParameterizedTest(name = "{0}: {1}, {2}")
@@ -33,7 +35,7 @@ class WatchDelaysTest {
             """)
     void a_fault_elsewhere_excuses_only_a_node_that_may_depend_on_it(String expected, String facts, String fault) {
         assertThat(firstKind(Notation.events("facts " + facts + " | " + OPEN + "fault f1 " + fault
-                + " | 0 w x 1 @2 | +9000 | 0 r y - @2 | +1000 | healed f1 true | w1 > x=1~2 | w1.")))
+                        + " | 0 w x 1 @2 | +9000 | 0 r y - @2 | +1000 | healed f1 true | w1 > x=1~2 | w1.")))
                 .isEqualTo(expected);
     }
 

@@ -61,16 +61,19 @@ class WeakReadsTest {
                 String operation;
                 if (kind < 60) {
                     applied[client] = Math.min(log.size() - 1, applied[client] + random.nextInt(3));
-                    int at = goesBack && round > 900 ? Math.max(0, applied[client] - random.nextInt(9))
+                    int at = goesBack && round > 900
+                            ? Math.max(0, applied[client] - random.nextInt(9))
                             : applied[client];
                     operation = "r " + key + " " + log.get(at).getOrDefault(key, "-");
                 } else {
                     Map<String, String> state = new HashMap<>(log.get(log.size() - 1));
                     String value = "v" + round + "_" + turn;
                     String before = kind < 93 ? state.put(key, value) : state.remove(key);
-                    operation = kind < 80 ? "w " + key + " " + value
-                            : kind < 93 ? "cas " + key + " " + (before == null ? "-" : before) + " " + value
-                            : "del " + key + (before == null ? " 0" : " 1");
+                    operation = kind < 80
+                            ? "w " + key + " " + value
+                            : kind < 93
+                                    ? "cas " + key + " " + (before == null ? "-" : before) + " " + value
+                                    : "del " + key + (before == null ? " 0" : " 1");
                     if (!indeterminate || random.nextBoolean()) log.add(state);
                     applied[client] = log.size() - 1;
                 }

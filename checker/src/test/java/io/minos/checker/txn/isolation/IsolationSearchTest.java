@@ -24,8 +24,8 @@ class IsolationSearchTest {
     }
 
     private static Decision decide(String txns, String level, Window... windows) {
-        return IsolationSearch.decide(table(txns), ConsistencyModel.named(level), new LossWindows(List.of(windows)),
-                Budget.unlimited());
+        return IsolationSearch.decide(
+                table(txns), ConsistencyModel.named(level), new LossWindows(List.of(windows)), Budget.unlimited());
     }
 
     private static Anomaly anomaly(Decision decision) {
@@ -55,35 +55,46 @@ class IsolationSearchTest {
             0 x=1 | 0 x=2 | 0 x?1;                            serializable;       strong-session-serializable; G-single-process
             0 x=1 | 0 x=- | 0 x=2 | 1 x?-;                    strong-session-serializable; strict-serializable; G-single-realtime
             """)
-    void each_anomaly_separates_two_levels_for_the_search_and_for_the_verifier(String txns, String weaker, String stronger,
-            String kind) {
+    void each_anomaly_separates_two_levels_for_the_search_and_for_the_verifier(
+            String txns, String weaker, String stronger, String kind) {
         assertThat(decide(txns, weaker))
-                .isInstanceOfSatisfying(Decision.Proved.class, proved -> assertThat(proved.lost()).isEmpty());
+                .isInstanceOfSatisfying(
+                        Decision.Proved.class,
+                        proved -> assertThat(proved.lost()).isEmpty());
         assertThat(anomaly(decide(txns, stronger)).kind()).isEqualTo(kind);
         TxnTable table = table(txns);
-        assertThatThrownBy(() -> OrderVerifier.verify(table, IsolationRules.of(ConsistencyModel.named(stronger)),
-                LossWindows.NONE, certificate(table, weaker, LossWindows.NONE), METER)).hasMessageContaining("verifier rejects");
+        assertThatThrownBy(() -> OrderVerifier.verify(
+                        table,
+                        IsolationRules.of(ConsistencyModel.named(stronger)),
+                        LossWindows.NONE,
+                        certificate(table, weaker, LossWindows.NONE),
+                        METER))
+                .hasMessageContaining("verifier rejects");
     }
 
     @Test
     void a_violation_among_many_transactions_is_told_in_a_few() {
-        String noise = IntStream.range(1, 2_000).mapToObj(i -> "%d n?%d n=%d".formatted(i % 3, i, i + 1))
+        String noise = IntStream.range(1, 2_000)
+                .mapToObj(i -> "%d n?%d n=%d".formatted(i % 3, i, i + 1))
                 .collect(Collectors.joining(" | "));
-        Anomaly anomaly = anomaly(decide("0 n=1 x=1 | 0 a=1 | " + noise + " | 1 y=1 b=1 | 4 y?1 x?- b?1", "strong-session-prefix"));
+        Anomaly anomaly = anomaly(
+                decide("0 n=1 x=1 | 0 a=1 | " + noise + " | 1 y=1 b=1 | 4 y?1 x?- b?1", "strong-session-prefix"));
         assertThat(anomaly.operations()).hasSizeLessThanOrEqualTo(6);
     }
 
     @Test
     void an_anomaly_says_what_each_transaction_did_and_what_follows() {
-        assertThat(anomaly(decide("0 x=1 y=1 z=1 | 1 x=2 y=2 | 2 x?1 y?2", "read-atomic")).steps()).containsExactly(
-                "T1 is #0 of process 0: wrote x=1, wrote y=1, and more.",
-                "T2 is #1 of process 1: wrote x=2, wrote y=2.",
-                "T3 is #2 of process 2: read x as 1, read y as 2.",
-                "T3 read y as 2, which T2 wrote.",
-                "T3 read x as 1, although it must see that T2 wrote x=2, so T2 precedes T1.",
-                "T3 read x as 1, which T1 wrote.",
-                "T3 read y as 2, although it must see that T1 wrote y=1, so T1 precedes T2.",
-                "No order satisfies all of this.");
+        assertThat(anomaly(decide("0 x=1 y=1 z=1 | 1 x=2 y=2 | 2 x?1 y?2", "read-atomic"))
+                        .steps())
+                .containsExactly(
+                        "T1 is #0 of process 0: wrote x=1, wrote y=1, and more.",
+                        "T2 is #1 of process 1: wrote x=2, wrote y=2.",
+                        "T3 is #2 of process 2: read x as 1, read y as 2.",
+                        "T3 read y as 2, which T2 wrote.",
+                        "T3 read x as 1, although it must see that T2 wrote x=2, so T2 precedes T1.",
+                        "T3 read x as 1, which T1 wrote.",
+                        "T3 read y as 2, although it must see that T1 wrote y=1, so T1 precedes T2.",
+                        "No order satisfies all of this.");
     }
 
     /** The transactions have the ids 0, 1 and so on, and the events 0 and 1, 2 and 3 and so on. */
@@ -100,14 +111,21 @@ class IsolationSearchTest {
             """)
     void a_fault_undoes_whole_transactions_in_its_window_and_for_good(String txns, long from, long to, String lost) {
         Decision decision = decide(txns, "strict-serializable", new Window(from, to));
-        assertThat(decision instanceof Decision.Proved proof ? proof.lost().toString() : "refuted").isEqualTo(lost);
+        assertThat(decision instanceof Decision.Proved proof ? proof.lost().toString() : "refuted")
+                .isEqualTo(lost);
     }
 
     @Test
     void the_verifier_rejects_a_loss_without_a_fault() {
         TxnTable table = table("0 x=1 | 0 x=2 | 1 x?1");
-        OrderCertificate withLoss = certificate(table, "strict-serializable", new LossWindows(List.of(new Window(4, 4))));
-        assertThatThrownBy(() -> OrderVerifier.verify(table, IsolationRules.of(ConsistencyModel.STRICT_SERIALIZABLE),
-                LossWindows.NONE, withLoss, METER)).hasMessageContaining("#1 is lost without a fault");
+        OrderCertificate withLoss =
+                certificate(table, "strict-serializable", new LossWindows(List.of(new Window(4, 4))));
+        assertThatThrownBy(() -> OrderVerifier.verify(
+                        table,
+                        IsolationRules.of(ConsistencyModel.STRICT_SERIALIZABLE),
+                        LossWindows.NONE,
+                        withLoss,
+                        METER))
+                .hasMessageContaining("#1 is lost without a fault");
     }
 }

@@ -24,8 +24,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 class NeighbourhoodsTest {
     private static final int HOT_KEYS = 10;
     /** Either order of the writers of 20 contradicts either order of the writers of 21. */
-    private static final List<String> KNOT = List.of("w20=1 w22=1", "w20=2 w23=1", "w21=1 w24=1", "w21=2 w25=1",
-            "r20=1 r24=1 r25=1", "r20=2 r24=1 r25=1", "r21=1 r22=1 r23=1", "r21=2 r22=1 r23=1");
+    private static final List<String> KNOT = List.of(
+            "w20=1 w22=1",
+            "w20=2 w23=1",
+            "w21=1 w24=1",
+            "w21=2 w25=1",
+            "r20=1 r24=1 r25=1",
+            "r20=2 r24=1 r25=1",
+            "r21=1 r22=1 r23=1",
+            "r21=2 r22=1 r23=1");
 
     @ParameterizedTest
     @ValueSource(strings = {"first", "last", "scattered", "entangled"})
@@ -38,11 +45,13 @@ class NeighbourhoodsTest {
         TxnTable.Builder table = TxnTable.Builder.of(parsed(txns), id -> false);
         table.untimed();
 
-        Decision decision = IsolationSearch.decide(table.build(), ConsistencyModel.SERIALIZABLE, LossWindows.NONE,
-                Budget.ofSteps(2_000_000, 32L << 20));
+        Decision decision = IsolationSearch.decide(
+                table.build(), ConsistencyModel.SERIALIZABLE, LossWindows.NONE, Budget.ofSteps(2_000_000, 32L << 20));
 
-        assertThat(decision).isInstanceOfSatisfying(Decision.Refuted.class,
-                refuted -> assertThat(refuted.anomaly().operations()).hasSize(KNOT.size()));
+        assertThat(decision)
+                .isInstanceOfSatisfying(
+                        Decision.Refuted.class,
+                        refuted -> assertThat(refuted.anomaly().operations()).hasSize(KNOT.size()));
     }
 
     @Test
@@ -50,16 +59,18 @@ class NeighbourhoodsTest {
         TxnTable.Builder table = TxnTable.Builder.of(parsed(shuffledSerial(100)), id -> false);
         table.untimed();
 
-        assertThat(IsolationSearch.decide(table.build(), ConsistencyModel.SERIALIZABLE, LossWindows.NONE,
-                Budget.unlimited())).isInstanceOf(Decision.Proved.class);
+        assertThat(IsolationSearch.decide(
+                        table.build(), ConsistencyModel.SERIALIZABLE, LossWindows.NONE, Budget.unlimited()))
+                .isInstanceOf(Decision.Proved.class);
     }
 
     @Test
     void a_pass_says_that_its_search_gave_up() {
-        var check = new TxnsCheck("rw-register", parsed(shuffledSerial(100)), Set.of(), false,
-                List.of(ConsistencyModel.SERIALIZABLE));
+        var check = new TxnsCheck(
+                "rw-register", parsed(shuffledSerial(100)), Set.of(), false, List.of(ConsistencyModel.SERIALIZABLE));
 
-        CheckResult result = check.check(History.of(List.of()), Budget.unlimited().limited(100));
+        CheckResult result =
+                check.check(History.of(List.of()), Budget.unlimited().limited(100));
 
         assertThat(result.passedAndReason()).startsWith("no anomaly found, but the search gave up: ");
     }

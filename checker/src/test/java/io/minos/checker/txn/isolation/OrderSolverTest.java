@@ -13,8 +13,8 @@ class OrderSolverTest {
     private static final int EVENTS = 6;
 
     private static OrderSolver solver(OrderConstraints constraints, int events) {
-        return new OrderSolver(constraints, LongStream.range(0, events).toArray(), event -> false,
-                new StepMeter(Budget.unlimited()));
+        return new OrderSolver(
+                constraints, LongStream.range(0, events).toArray(), event -> false, new StepMeter(Budget.unlimited()));
     }
 
     private static boolean satisfies(int[] order, OrderConstraints constraints, int[] which) {
@@ -47,7 +47,11 @@ class OrderSolverTest {
             var constraints = new OrderConstraints();
             OrderSolver solver = solver(constraints, EVENTS);
             for (int[] order = solver.solve(); order != null; order = solver.solve()) {
-                assertThat(satisfies(order, constraints, IntStream.range(0, constraints.size()).toArray())).isTrue();
+                assertThat(satisfies(
+                                order,
+                                constraints,
+                                IntStream.range(0, constraints.size()).toArray()))
+                        .isTrue();
                 for (int added = 0; added < 3; added++) {
                     constraints.require(Rule.MISSED, -1, -1);
                     for (int i = random.nextInt(10) == 0 ? 1 : random.nextInt(2, 4); i > 0; i--) {
@@ -57,7 +61,8 @@ class OrderSolverTest {
                 }
             }
             assertThat(anyPermutationSatisfies(IntStream.range(0, EVENTS).toArray(), 0, constraints, solver.core()))
-                    .as("round %d", round).isFalse();
+                    .as("round %d", round)
+                    .isFalse();
         }
     }
 
@@ -71,6 +76,10 @@ class OrderSolverTest {
             constraints.require(Rule.OBSERVED, -1, -1, event, event - 1);
             if (event % 50 == 49) order = solver.solve();
         }
-        assertThat(satisfies(order, constraints, IntStream.range(0, constraints.size()).toArray())).isTrue();
+        assertThat(satisfies(
+                        order,
+                        constraints,
+                        IntStream.range(0, constraints.size()).toArray()))
+                .isTrue();
     }
 }

@@ -12,8 +12,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param succeeded whether the response says that they held; null without a response
  */
-public record Branch(List<Comparison> comparisons, @Nullable Boolean succeeded, Instruction success,
-        Instruction failure) implements Instruction {
+public record Branch(
+        List<Comparison> comparisons, @Nullable Boolean succeeded, Instruction success, Instruction failure)
+        implements Instruction {
 
     @Override
     public void perform(Execution execution) {
@@ -33,9 +34,16 @@ public record Branch(List<Comparison> comparisons, @Nullable Boolean succeeded, 
 
     private void check(Execution execution, boolean claimed, @Nullable Comparison violated) {
         if (claimed && violated != null) {
-            execution.require(false, violated.cell(), Field.SUCCEEDED, () -> "it succeeded, although " + violated + " does not hold");
+            execution.require(
+                    false,
+                    violated.cell(),
+                    Field.SUCCEEDED,
+                    () -> "it succeeded, although " + violated + " does not hold");
         } else if (!claimed && violated == null && comparisons.stream().allMatch(one -> one.isDecided(execution))) {
-            execution.require(false, comparisons.isEmpty() ? Cell.REVISION : comparisons.get(0).cell(), Field.SUCCEEDED,
+            execution.require(
+                    false,
+                    comparisons.isEmpty() ? Cell.REVISION : comparisons.get(0).cell(),
+                    Field.SUCCEEDED,
                     () -> "it failed, although its comparisons hold: " + comparisons);
         }
     }

@@ -16,7 +16,12 @@ import java.util.Locale;
 public record Comparison(KeySpan keys, EntryField field, Relation relation, KeyEntry operand) implements Instruction {
     private static final KeyEntry ABSENT = new KeyEntry("", "", 0, 0, 0, 0);
 
-    public enum Relation { EQUAL, GREATER, LESS, NOT_EQUAL }
+    public enum Relation {
+        EQUAL,
+        GREATER,
+        LESS,
+        NOT_EQUAL
+    }
 
     public static Comparison isAbsent(String key) {
         return equalTo(key, EntryField.VERSION, 0);
@@ -27,8 +32,8 @@ public record Comparison(KeySpan keys, EntryField field, Relation relation, KeyE
     }
 
     public static Comparison equalTo(String key, EntryField field, long number) {
-        return new Comparison(KeySpan.of(key), field, Relation.EQUAL,
-                new KeyEntry(key, "", number, number, number, number));
+        return new Comparison(
+                KeySpan.of(key), field, Relation.EQUAL, new KeyEntry(key, "", number, number, number, number));
     }
 
     /** A comparison does nothing by itself. Its branch evaluates it. */
@@ -41,7 +46,8 @@ public record Comparison(KeySpan keys, EntryField field, Relation relation, KeyE
 
     /** Returns false if the comparison is about the revision of a key, and revisions are not replayed. */
     boolean isDecided(Execution execution) {
-        return execution.contract().revisions() || (field != EntryField.MOD && field != EntryField.CREATE)
+        return execution.contract().revisions()
+                || (field != EntryField.MOD && field != EntryField.CREATE)
                 || execution.rangeBefore(keys).isEmpty();
     }
 

@@ -7,7 +7,12 @@ import java.util.regex.Pattern;
 
 /** The fields by which etcd compares and sorts keys, under their names in {@code rpc.proto}. */
 public enum EntryField implements Comparator<KeyEntry> {
-    KEY, VERSION, CREATE, MOD, VALUE, LEASE;
+    KEY,
+    VERSION,
+    CREATE,
+    MOD,
+    VALUE,
+    LEASE;
 
     /** A history writes {@code 17x…4096} for {@code 17x} padded with {@code x} to 4,096 bytes, at most 16 MiB. */
     private static final Pattern PADDED = Pattern.compile("([^…]*)([^…])…(\\d{1,7}|1[0-6]\\d{6})");
@@ -19,7 +24,8 @@ public enum EntryField implements Comparator<KeyEntry> {
             case VERSION -> Long.compare(one.version(), other.version());
             case CREATE -> Long.compare(one.create(), other.create());
             case MOD -> Long.compare(one.mod(), other.mod());
-            case VALUE -> one.value().equals(other.value()) ? 0 : expand(one.value()).compareTo(expand(other.value()));
+            case VALUE ->
+                one.value().equals(other.value()) ? 0 : expand(one.value()).compareTo(expand(other.value()));
             case LEASE -> Long.compare(one.lease(), other.lease());
         };
     }

@@ -52,7 +52,8 @@ public interface Instruction {
     }
 
     static Instruction of(List<Instruction> parts) {
-        List<Instruction> kept = parts.stream().filter(part -> !part.equals(NOTHING)).toList();
+        List<Instruction> kept =
+                parts.stream().filter(part -> !part.equals(NOTHING)).toList();
         return kept.isEmpty() ? NOTHING : kept.size() == 1 ? kept.get(0) : new Sequence(kept);
     }
 

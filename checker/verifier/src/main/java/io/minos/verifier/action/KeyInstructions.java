@@ -76,7 +76,10 @@ public final class KeyInstructions {
             List<KeyEntry> held = execution.store().range(keys, View.PRESENT);
             if (deleted != UNSTATED || held.isEmpty()) held = execution.range(keys);
             int count = held.size();
-            execution.require(deleted == UNSTATED || deleted == count, new Cell.OfKey(keys.first()), Field.DELETED,
+            execution.require(
+                    deleted == UNSTATED || deleted == count,
+                    new Cell.OfKey(keys.first()),
+                    Field.DELETED,
                     () -> "it has deleted " + deleted + " keys from " + keys.first() + " on, but there are " + count);
             held.forEach(entry -> execution.delete(entry.key()));
         }
@@ -99,8 +102,8 @@ public final class KeyInstructions {
      * @param since present if the read need not be atomic, so that each key may show any state from that step on,
      *     or in a stale read any state at all
      */
-    public record Listing(KeySpan keys, List<KeyEntry> shown,
-            Instruction.@Nullable Begin since) implements Instruction {
+    public record Listing(KeySpan keys, List<KeyEntry> shown, Instruction.@Nullable Begin since)
+            implements Instruction {
         @Override
         public void perform(Execution execution) {
             int agreeing = 0;
@@ -114,7 +117,8 @@ public final class KeyInstructions {
             if (held.size() == agreeing) return;
             Set<String> shownKeys = shown.stream().map(KeyEntry::key).collect(Collectors.toSet());
             for (KeyEntry entry : held) {
-                if (!shownKeys.contains(entry.key()) && execution.contract().isListed().test(entry.key())) {
+                if (!shownKeys.contains(entry.key())
+                        && execution.contract().isListed().test(entry.key())) {
                     compare(execution, entry.key(), null, entry);
                 }
             }
@@ -129,18 +133,22 @@ public final class KeyInstructions {
             Integer begun = since == null ? null : since.position(execution);
             if (begun == null) return false;
             List<KeyVersion> versions = execution.store().versions(key);
-            int before = execution.isCurrent() ? SequentialStore.countWhile(versions, one -> one.position() < begun)
-                    : 0;
+            int before =
+                    execution.isCurrent() ? SequentialStore.countWhile(versions, one -> one.position() < begun) : 0;
             StoreContract contract = execution.contract();
             return contract.agrees(entry, execution.store().get(key, new View(Long.MAX_VALUE, begun)))
                     || versions.subList(before, versions.size()).stream()
-                            .anyMatch(later -> contract.agrees(entry, later.entry())
-                            || contract.agrees(entry, later.previous()));
+                            .anyMatch(later ->
+                                    contract.agrees(entry, later.entry()) || contract.agrees(entry, later.previous()));
         }
     }
 
     /** Claims what a key held at a revision. The store refuses a revision that it does not have. */
-    public record GetAt(String key, long revision, boolean answered, @Nullable KeyEntry shown) implements OnKey {
+    public record GetAt(
+            String key,
+            long revision,
+            boolean answered,
+            @Nullable KeyEntry shown) implements OnKey {
         @Override
         public void perform(Execution execution) {
             if (RevisionInstructions.isReadable(execution, revision) && answered) {

@@ -34,10 +34,11 @@ public final class LeaseInstructions {
         public void perform(Execution execution) {
             var cell = new Cell.OfLease(lease);
             execution.refuseIf(execution.lease(lease) != null, LEASE_EXISTS, cell);
-            execution.require(granted == 0 || granted >= requested, cell,
+            execution.require(
+                    granted == 0 || granted >= requested,
+                    cell,
                     () -> "it grants " + granted + " s, which is less than the " + requested + " s requested");
-            execution.setLease(lease,
-                    new LiveLease(granted, livesUntil(sentNanos, Math.max(requested, granted))));
+            execution.setLease(lease, new LiveLease(granted, livesUntil(sentNanos, Math.max(requested, granted))));
         }
 
         @Override
@@ -57,15 +58,21 @@ public final class LeaseInstructions {
         public void perform(Execution execution) {
             var cell = new Cell.OfLease(lease);
             LiveLease old = execution.lease(lease);
-            execution.require((old != null) == writes(), cell,
-                    () -> writes() ? "it renews " + cell + ", which does not exist"
-                    : "it finds no " + cell + ", which exists");
+            execution.require(
+                    (old != null) == writes(),
+                    cell,
+                    () -> writes()
+                            ? "it renews " + cell + ", which does not exist"
+                            : "it finds no " + cell + ", which exists");
             if (old == null || !writes()) return;
-            execution.require(old.ttlSeconds() == 0 || old.ttlSeconds() == ttlSeconds, cell,
+            execution.require(
+                    old.ttlSeconds() == 0 || old.ttlSeconds() == ttlSeconds,
+                    cell,
                     () -> "it renews " + cell + " for " + ttlSeconds + " s, and not for " + old.ttlSeconds() + " s");
-            execution.setLease(lease,
-                    new LiveLease(old.ttlSeconds(),
-                    Math.max(old.livesUntilNanos(), livesUntil(sentNanos, ttlSeconds))));
+            execution.setLease(
+                    lease,
+                    new LiveLease(
+                            old.ttlSeconds(), Math.max(old.livesUntilNanos(), livesUntil(sentNanos, ttlSeconds))));
         }
 
         @Override

@@ -27,13 +27,16 @@ public final class ObjectInstructions {
 
     /** Each element has its length, so that no two lists have the same text. */
     public static String encode(List<String> elements) {
-        return elements.stream().map(element -> element.length() + ":" + element).collect(Collectors.joining());
+        return elements.stream()
+                .map(element -> element.length() + ":" + element)
+                .collect(Collectors.joining());
     }
 
     public record Add(String key, long delta) implements OnKey {
         @Override
         public void perform(Execution execution) {
-            execution.put(key, number(execution, key).add(BigInteger.valueOf(delta)).toString(), 0);
+            execution.put(
+                    key, number(execution, key).add(BigInteger.valueOf(delta)).toString(), 0);
         }
 
         @Override
@@ -47,7 +50,9 @@ public final class ObjectInstructions {
         @Override
         public void perform(Execution execution) {
             BigInteger held = number(execution, key);
-            execution.require(held.equals(BigInteger.valueOf(shown)), new Cell.OfKey(key),
+            execution.require(
+                    held.equals(BigInteger.valueOf(shown)),
+                    new Cell.OfKey(key),
                     () -> "it shows " + key + " as " + shown + ", but the sum is " + held);
         }
     }
@@ -62,10 +67,14 @@ public final class ObjectInstructions {
         public void perform(Execution execution) {
             BigInteger balance = number(execution, debit.key);
             boolean isCovered = balance.compareTo(BigInteger.valueOf(credit.delta)) >= 0;
-            execution.require(succeeded == null || succeeded == isCovered, new Cell.OfKey(debit.key),
+            execution.require(
+                    succeeded == null || succeeded == isCovered,
+                    new Cell.OfKey(debit.key),
                     () -> "it " + (isCovered ? "refuses" : "moves") + " " + credit.delta + " from a balance of "
-                    + balance);
-            if (execution.conditions().succeeds(succeeded, isCovered)) Instruction.of(debit, credit).perform(execution);
+                            + balance);
+            if (execution.conditions().succeeds(succeeded, isCovered)) {
+                Instruction.of(debit, credit).perform(execution);
+            }
         }
 
         @Override
@@ -99,7 +108,9 @@ public final class ObjectInstructions {
 
         @Override
         public void perform(Execution execution) {
-            execution.require(text(execution, key).equals(encoded), new Cell.OfKey(key),
+            execution.require(
+                    text(execution, key).equals(encoded),
+                    new Cell.OfKey(key),
                     () -> "it shows other elements than the list " + key + " has");
         }
     }

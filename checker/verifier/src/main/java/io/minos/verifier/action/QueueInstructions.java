@@ -20,7 +20,9 @@ public final class QueueInstructions {
     private QueueInstructions() {}
 
     private static @Nullable KeyEntry oldest(Execution execution, KeySpan keys) {
-        return execution.range(keys).stream().min(Comparator.comparingLong(KeyEntry::create)).orElse(null);
+        return execution.range(keys).stream()
+                .min(Comparator.comparingLong(KeyEntry::create))
+                .orElse(null);
     }
 
     /**
@@ -29,25 +31,37 @@ public final class QueueInstructions {
      * @param owner null if the response only says that the contender does not own the lock
      * @param create the create revision of the contender's key
      */
-    public record Owner(KeySpan keys, String contender, long create, @Nullable KeyEntry owner) implements Instruction {
+    public record Owner(
+            KeySpan keys,
+            String contender,
+            long create,
+            @Nullable KeyEntry owner) implements Instruction {
         @Override
         public void perform(Execution execution) {
             KeyEntry oldest = oldest(execution, keys);
             // Without revisions, a store says only which key owns the lock.
-            boolean agrees = oldest != null && (owner == null ? !oldest.key().equals(contender)
-                    : execution.contract().revisions() ? execution.contract().agrees(owner, oldest)
-                    : owner.key().equals(oldest.key()));
-            execution.require(agrees, new Cell.OfKey(oldest == null ? contender : oldest.key()),
+            boolean agrees = oldest != null
+                    && (owner == null
+                            ? !oldest.key().equals(contender)
+                            : execution.contract().revisions()
+                                    ? execution.contract().agrees(owner, oldest)
+                                    : owner.key().equals(oldest.key()));
+            execution.require(
+                    agrees,
+                    new Cell.OfKey(oldest == null ? contender : oldest.key()),
                     () -> "it names " + (owner == null ? "another key" : owner.key()) + " as the lock's owner, but "
                             + (oldest == null ? "the lock is free" : "the owner is " + oldest.key() + ", " + oldest));
             KeyEntry own = execution.get(contender);
-            execution.require(execution.contract().agrees(create, own == null ? 0 : own.create()),
-                    new Cell.OfKey(contender), () -> contender + " was not created at revision " + create);
+            execution.require(
+                    execution.contract().agrees(create, own == null ? 0 : own.create()),
+                    new Cell.OfKey(contender),
+                    () -> contender + " was not created at revision " + create);
         }
     }
 
     /** Claims who is first, unless the store has refused the request because it has no candidate. */
-    public record Leader(KeySpan keys, boolean answered, @Nullable KeyEntry shown) implements Instruction {
+    public record Leader(
+            KeySpan keys, boolean answered, @Nullable KeyEntry shown) implements Instruction {
         @Override
         public void perform(Execution execution) {
             KeyEntry oldest = oldest(execution, keys);
@@ -69,15 +83,22 @@ public final class QueueInstructions {
         public void perform(Execution execution) {
             var cell = new Cell.OfKey(candidate);
             Integer entered = entry.position(execution);
-            KeyEntry own = entered == null ? null : execution.store().get(candidate, new View(Long.MAX_VALUE, entered + 1));
+            KeyEntry own =
+                    entered == null ? null : execution.store().get(candidate, new View(Long.MAX_VALUE, entered + 1));
             if (own == null) throw new Mismatch(cell, () -> candidate + " has not entered the queue");
-            execution.require(execution.contract().agrees(create, own.create()), cell,
+            execution.require(
+                    execution.contract().agrees(create, own.create()),
+                    cell,
                     () -> candidate + " was not created at revision " + create);
             KeyEntry oldest = oldest(execution, keys);
             if (oldest != null && oldest.create() < own.create()) {
-                execution.require(false, new Cell.OfKey(oldest.key()), () -> "it passes over " + oldest.key() + ", which is older");
+                execution.require(
+                        false,
+                        new Cell.OfKey(oldest.key()),
+                        () -> "it passes over " + oldest.key() + ", which is older");
             }
-            execution.require(!exists || execution.get(candidate) != null, cell, () -> "its own key " + candidate + " is gone");
+            execution.require(
+                    !exists || execution.get(candidate) != null, cell, () -> "its own key " + candidate + " is gone");
         }
     }
 

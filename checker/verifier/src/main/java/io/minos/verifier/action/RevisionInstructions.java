@@ -15,8 +15,8 @@ public final class RevisionInstructions {
     static boolean isReadable(Execution execution, long revision) {
         execution.refuseIf(revision > execution.revisionBefore(), FUTURE_REVISION, Cell.REVISION);
         // A member that lags may not have applied a compaction yet.
-        execution.refuseIf(execution.isCurrent() && revision < execution.store().compactRevision(), COMPACTED,
-                Cell.COMPACTION);
+        execution.refuseIf(
+                execution.isCurrent() && revision < execution.store().compactRevision(), COMPACTED, Cell.COMPACTION);
         return revision <= execution.revisionBefore();
     }
 
@@ -32,7 +32,10 @@ public final class RevisionInstructions {
     public record InnerHeader(long revision) implements Instruction {
         @Override
         public void perform(Execution execution) {
-            execution.require(revision == execution.revision(), Cell.REVISION, Field.REVISION,
+            execution.require(
+                    revision == execution.revision(),
+                    Cell.REVISION,
+                    Field.REVISION,
                     () -> "a part of it has the revision " + revision);
         }
     }
@@ -56,7 +59,9 @@ public final class RevisionInstructions {
     public record AfterCompaction(Instruction.Begin compaction) implements Instruction {
         @Override
         public void perform(Execution execution) {
-            execution.require(compaction.position(execution) != null, Cell.COMPACTION,
+            execution.require(
+                    compaction.position(execution) != null,
+                    Cell.COMPACTION,
                     () -> "its compaction has not been performed");
         }
     }

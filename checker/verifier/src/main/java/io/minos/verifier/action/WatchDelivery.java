@@ -22,8 +22,9 @@ import org.jspecify.annotations.Nullable;
  * @param revision of the response's header
  * @param compactRevision the compaction for which the watch was canceled; 0 if there is none
  */
-public record WatchDelivery(Watch watch, long revision, List<Event> events, Ending ending, long compactRevision,
-        Previous previous) implements Instruction {
+public record WatchDelivery(
+        Watch watch, long revision, List<Event> events, Ending ending, long compactRevision, Previous previous)
+        implements Instruction {
 
     /**
      * What a watch asks for.
@@ -32,14 +33,24 @@ public record WatchDelivery(Watch watch, long revision, List<Event> events, Endi
      * @param first the first revision that it must deliver; 0 if that is not known yet
      * @param established the index after which it must deliver every change that is requested
      */
-    public record Watch(long opened, long openedNanos, KeySpan keys, long first, long established, boolean noPut,
+    public record Watch(
+            long opened,
+            long openedNanos,
+            KeySpan keys,
+            long first,
+            long established,
+            boolean noPut,
             boolean noDelete) {}
 
     /**
      * @param entry of a deletion, only the key and the revision count
      * @param creates whether the event claims to create its key; null if only its entry says that
      */
-    public record Event(boolean isDeletion, KeyEntry entry, @Nullable KeyEntry previous, @Nullable Boolean creates) {
+    public record Event(
+            boolean isDeletion,
+            KeyEntry entry,
+            @Nullable KeyEntry previous,
+            @Nullable Boolean creates) {
         @Override
         public String toString() {
             return isDeletion ? "a deletion of " + entry.key() : "a put of " + entry + " into " + entry.key();
@@ -47,10 +58,18 @@ public record WatchDelivery(Watch watch, long revision, List<Event> events, Endi
     }
 
     /** How far a response claims that the watch is complete. */
-    public enum Ending { WITHIN_REVISION, AFTER_LAST_EVENT, AFTER_HEADER }
+    public enum Ending {
+        WITHIN_REVISION,
+        AFTER_LAST_EVENT,
+        AFTER_HEADER
+    }
 
     /** Whether the events have the previous values of their keys. */
-    public enum Previous { FORBIDDEN, OPTIONAL, REQUIRED }
+    public enum Previous {
+        FORBIDDEN,
+        OPTIONAL,
+        REQUIRED
+    }
 
     /** @param next the index of the first change in the log that the watch has not passed */
     private record Cursor(int next, long lastRevision) {}
@@ -68,9 +87,13 @@ public record WatchDelivery(Watch watch, long revision, List<Event> events, Endi
     @Override
     public void perform(Execution execution) {
         StoreContract contract = execution.contract();
-        execution.require(!contract.revisions() || revision <= execution.revision(), Cell.REVISION,
+        execution.require(
+                !contract.revisions() || revision <= execution.revision(),
+                Cell.REVISION,
                 () -> "it has the revision " + revision + ", which the store has not reached");
-        List<Event> watched = events.stream().filter(event -> contract.isWatched().test(event.entry.key())).toList();
+        List<Event> watched = events.stream()
+                .filter(event -> contract.isWatched().test(event.entry.key()))
+                .toList();
         if (contract.revisions() && !contract.skipsEvents()) followLog(execution, watched);
         else watched.forEach(event -> followKey(execution, event));
     }
@@ -84,8 +107,8 @@ public record WatchDelivery(Watch watch, long revision, List<Event> events, Endi
         for (Event event : watched) {
             Field gap = last == 0 ? Field.FIRST_EVENT : Field.NEXT_EVENT;
             last = event.entry.mod();
-            execution.require(last <= revision, Cell.REVISION,
-                    () -> "it delivers " + event + " beyond its own revision");
+            execution.require(
+                    last <= revision, Cell.REVISION, () -> "it delivers " + event + " beyond its own revision");
             next = skipUnwanted(execution, log, next, last);
             KeyVersion due = next < log.size() ? log.get(next++) : null;
             boolean isWanted = due != null && wants(execution, due);
@@ -94,17 +117,27 @@ public record WatchDelivery(Watch watch, long revision, List<Event> events, Endi
                 continue;
             }
             boolean isPassed = isWanted && due.revision() < last;
-            Field field = isPassed ? gap : !isWanted || due.key().equals(event.entry.key()) ? Field.OTHER
-                    : watched.stream().anyMatch(other -> isSameChange(execution, other, due)) ? Field.EVENT_ORDER : gap;
-            execution.refute(new Mismatch(new Cell.OfKey(isPassed ? due.key() : event.entry.key()), field,
-                    () -> "it delivers " + event + ", but the next change is " + (due == null ? "yet to come" : due))
+            Field field = isPassed
+                    ? gap
+                    : !isWanted || due.key().equals(event.entry.key())
+                            ? Field.OTHER
+                            : watched.stream().anyMatch(other -> isSameChange(execution, other, due))
+                                    ? Field.EVENT_ORDER
+                                    : gap;
+            execution.refute(new Mismatch(
+                            new Cell.OfKey(isPassed ? due.key() : event.entry.key()),
+                            field,
+                            () -> "it delivers " + event + ", but the next change is "
+                                    + (due == null ? "yet to come" : due))
                     .inPlaceOf(isWanted && due.revision() <= last ? due : null));
         }
         long complete = ending == Ending.AFTER_HEADER ? revision : ending == Ending.AFTER_LAST_EVENT ? last : 0;
         next = skipUnwanted(execution, log, next, complete);
         KeyVersion missed = next < log.size() && log.get(next).revision() <= complete ? log.get(next) : null;
         if (missed != null) {
-            execution.refute(new Mismatch(new Cell.OfKey(missed.key()), Field.NEXT_EVENT, () -> "it passes over " + missed).inPlaceOf(missed));
+            execution.refute(
+                    new Mismatch(new Cell.OfKey(missed.key()), Field.NEXT_EVENT, () -> "it passes over " + missed)
+                            .inPlaceOf(missed));
         }
         if (compactRevision != 0) requireCompaction(execution, Math.max(watch.first, last + 1));
         execution.memory().remember(watch.opened, new Cursor(next, last));
@@ -119,7 +152,8 @@ public record WatchDelivery(Watch watch, long revision, List<Event> events, Endi
     }
 
     private boolean wants(Execution execution, KeyVersion change) {
-        return !(change.entry() == null ? watch.noDelete : watch.noPut) && watch.keys.contains(change.key())
+        return !(change.entry() == null ? watch.noDelete : watch.noPut)
+                && watch.keys.contains(change.key())
                 && (!execution.contract().revisions() || change.revision() >= watch.first)
                 && execution.contract().isWatched().test(change.key());
     }
@@ -130,36 +164,56 @@ public record WatchDelivery(Watch watch, long revision, List<Event> events, Endi
 
     private static boolean isSameChange(Execution execution, Event event, KeyVersion change) {
         StoreContract contract = execution.contract();
-        return !event.isDeletion ? contract.agrees(event.entry, change.entry()) : change.entry() == null
-                && event.entry.key().equals(change.key()) && contract.agrees(event.entry.mod(), change.revision());
+        return !event.isDeletion
+                ? contract.agrees(event.entry, change.entry())
+                : change.entry() == null
+                        && event.entry.key().equals(change.key())
+                        && contract.agrees(event.entry.mod(), change.revision());
     }
 
     private static boolean hasRightPrevious(Execution execution, Event event, KeyVersion change) {
         StoreContract contract = execution.contract();
-        return event.previous == null || contract.agrees(event.previous, change.previous()) || contract.isLosable().test(change.key());
+        return event.previous == null
+                || contract.agrees(event.previous, change.previous())
+                || contract.isLosable().test(change.key());
     }
 
     /** etcd reads the previous value when it sends the event, so a compaction may have removed that value. */
     private void requirePrevious(Execution execution, Event event, KeyVersion change) {
         var key = new Cell.OfKey(change.key());
         String before = ", but the key was ";
-        execution.require(hasRightPrevious(execution, event, change), key, Field.PREVIOUS, () -> "it delivers " + event
-                + " with the previous value " + event.previous + before + Objects.toString(change.previous(), "absent"));
-        execution.require(event.creates == null || event.creates == (change.previous() == null), key, Field.CREATE,
-                () -> "it delivers " + event + (change.previous() == null ? " not as" : " as") + " the creation of its key"
-                + before + Objects.toString(change.previous(), "absent"));
-        execution.require(event.previous == null || previous != Previous.FORBIDDEN, key,
+        execution.require(
+                hasRightPrevious(execution, event, change),
+                key,
+                Field.PREVIOUS,
+                () -> "it delivers " + event + " with the previous value " + event.previous + before
+                        + Objects.toString(change.previous(), "absent"));
+        execution.require(
+                event.creates == null || event.creates == (change.previous() == null),
+                key,
+                Field.CREATE,
+                () -> "it delivers " + event + (change.previous() == null ? " not as" : " as")
+                        + " the creation of its key" + before + Objects.toString(change.previous(), "absent"));
+        execution.require(
+                event.previous == null || previous != Previous.FORBIDDEN,
+                key,
                 () -> "it delivers " + event + " with a previous value, which the watch did not ask for");
-        boolean isDue = previous == Previous.REQUIRED && change.previous() != null
+        boolean isDue = previous == Previous.REQUIRED
+                && change.previous() != null
                 && !execution.contract().othersCompact();
-        execution.require(event.previous != null || !isDue || execution.store().compactRevision() >= change.revision(),
-                Cell.COMPACTION, Field.PREVIOUS, () -> "it delivers " + event + " without its previous value");
+        execution.require(
+                event.previous != null || !isDue || execution.store().compactRevision() >= change.revision(),
+                Cell.COMPACTION,
+                Field.PREVIOUS,
+                () -> "it delivers " + event + " without its previous value");
     }
 
     private void requireCompaction(Execution execution, long nextRevision) {
-        boolean wasCompacted = execution.contract().othersCompact() ? compactRevision <= execution.revision()
+        boolean wasCompacted = execution.contract().othersCompact()
+                ? compactRevision <= execution.revision()
                 : execution.store().wasCompactedAt(compactRevision);
-        execution.require(wasCompacted && nextRevision < compactRevision,
+        execution.require(
+                wasCompacted && nextRevision < compactRevision,
                 execution.contract().othersCompact() ? Cell.REVISION : Cell.COMPACTION,
                 () -> "no compaction at revision " + compactRevision + " has removed the next events of the watch");
     }
@@ -170,7 +224,8 @@ public record WatchDelivery(Watch watch, long revision, List<Event> events, Endi
         KeyCursor cursor = execution.memory().recall(name, KeyCursor.class);
         NavigableSet<Integer> before = cursor != null ? cursor.passed : possibleStarts(changes);
         NavigableSet<Integer> after = new TreeSet<>();
-        boolean maySkip = execution.contract().skipsEvents() || execution.contract().isLosable().test(name.key);
+        boolean maySkip = execution.contract().skipsEvents()
+                || execution.contract().isLosable().test(name.key);
         for (int passed : before) {
             for (int i = passed; i < changes.size(); i++) {
                 KeyVersion change = changes.get(i);
@@ -182,7 +237,9 @@ public record WatchDelivery(Watch watch, long revision, List<Event> events, Endi
             if (repeats(execution, event, changes.subList(0, passed))) after.add(passed);
             if (maySkip) break;
         }
-        execution.require(!after.isEmpty(), new Cell.OfKey(name.key),
+        execution.require(
+                !after.isEmpty(),
+                new Cell.OfKey(name.key),
                 () -> "it delivers " + event + ", which is not the next change of that key");
         execution.memory().remember(name, new KeyCursor(after.isEmpty() ? before : after));
     }
@@ -198,7 +255,9 @@ public record WatchDelivery(Watch watch, long revision, List<Event> events, Endi
     private static boolean repeats(Execution execution, Event event, List<KeyVersion> passed) {
         boolean isAbsent = passed.isEmpty() || passed.get(passed.size() - 1).entry() == null;
         StoreContract contract = execution.contract();
-        return (event.isDeletion && isAbsent && (contract.behindAdapter() || contract.isLosable().test(event.entry.key())))
+        return (event.isDeletion
+                        && isAbsent
+                        && (contract.behindAdapter() || contract.isLosable().test(event.entry.key())))
                 || (execution.mayRepeatEvents() && passed.stream().anyMatch(one -> matches(execution, event, one)));
     }
 }

@@ -41,7 +41,8 @@ final class ApiTranslator {
     }
 
     /** Returns null for a transaction with an empty operation, which etcd refuses in every state. */
-    @Nullable Instruction instruction() {
+    @Nullable
+    Instruction instruction() {
         JsonNode request = exchange.request().path("request");
         if (hasEmptyOperation(request)) return exchange.isOk() ? MISFIT : null;
         JsonNode response = exchange.response().path("response");
@@ -56,13 +57,17 @@ final class ApiTranslator {
     boolean isSerializable() {
         JsonNode request = exchange.request().path("request");
         if (!exchange.f().equals("api-txn")) {
-            return exchange.f().equals("api-range") && request.path("serializable").asBoolean();
+            return exchange.f().equals("api-range")
+                    && request.path("serializable").asBoolean();
         }
-        return operations(request).allMatch(part -> part.path("request_range").path("serializable").asBoolean());
+        return operations(request)
+                .allMatch(
+                        part -> part.path("request_range").path("serializable").asBoolean());
     }
 
     private static Stream<JsonNode> operations(JsonNode txn) {
-        return Stream.concat(txn.path("success").valueStream(), txn.path("failure").valueStream());
+        return Stream.concat(
+                txn.path("success").valueStream(), txn.path("failure").valueStream());
     }
 
     private static boolean hasEmptyOperation(JsonNode txn) {
@@ -82,32 +87,53 @@ final class ApiTranslator {
     private Instruction grant(JsonNode request, JsonNode response) {
         long requested = request.path("ID").asLong();
         long id = response.path("ID").asLong(requested);
-        return requested != 0 && id != requested ? MISFIT
-                : new Grant(id, request.path("TTL").asLong(), response.path("TTL").asLong(),
-                exchange.invoked().nanos());
+        return requested != 0 && id != requested
+                ? MISFIT
+                : new Grant(
+                        id,
+                        request.path("TTL").asLong(),
+                        response.path("TTL").asLong(),
+                        exchange.invoked().nanos());
     }
 
     private Instruction range(JsonNode request, JsonNode response) {
-        var bounds = new RangeQuery.Bounds(request.path("min_mod_revision").asLong(),
-                request.path("max_mod_revision").asLong(), request.path("min_create_revision").asLong(),
+        var bounds = new RangeQuery.Bounds(
+                request.path("min_mod_revision").asLong(),
+                request.path("max_mod_revision").asLong(),
+                request.path("min_create_revision").asLong(),
                 request.path("max_create_revision").asLong());
-        var options = new RangeQuery.Options(request.path("limit").asLong(),
+        var options = new RangeQuery.Options(
+                request.path("limit").asLong(),
                 constant(request, "sort_order", RangeQuery.Order.NONE),
                 constant(request, "sort_target", EntryField.KEY),
-                request.path("keys_only").asBoolean(), request.path("count_only").asBoolean(), bounds);
-        return new RangeQuery(keys(request), request.path("revision").asLong(), options, response.isMissingNode() ? null
-                : new RangeQuery.Page(entries(response.path("kvs")), response.path("count").asLong(),
-                        response.path("more").asBoolean()));
+                request.path("keys_only").asBoolean(),
+                request.path("count_only").asBoolean(),
+                bounds);
+        return new RangeQuery(
+                keys(request),
+                request.path("revision").asLong(),
+                options,
+                response.isMissingNode()
+                        ? null
+                        : new RangeQuery.Page(
+                                entries(response.path("kvs")),
+                                response.path("count").asLong(),
+                                response.path("more").asBoolean()));
     }
 
     private Instruction put(JsonNode request, JsonNode response) {
-        var put = new Put(key(request), request.path("ignore_value").asBoolean() ? null
-                : request.path("value").asText(),
-                request.path("lease").asLong(), request.path("ignore_lease").asBoolean());
+        var put = new Put(
+                key(request),
+                request.path("ignore_value").asBoolean()
+                        ? null
+                        : request.path("value").asText(),
+                request.path("lease").asLong(),
+                request.path("ignore_lease").asBoolean());
         if (!request.path("prev_kv").asBoolean()) return response.has("prev_kv") ? MISFIT : put;
-        return response.isMissingNode() ? put
-                : Instruction.of(new Get(put.key(), response.has("prev_kv") ? entry(response.path("prev_kv")) : null),
-                put);
+        return response.isMissingNode()
+                ? put
+                : Instruction.of(
+                        new Get(put.key(), response.has("prev_kv") ? entry(response.path("prev_kv")) : null), put);
     }
 
     private Instruction deleteRange(JsonNode request, JsonNode response) {
@@ -120,8 +146,11 @@ final class ApiTranslator {
     }
 
     private Instruction txn(JsonNode request, JsonNode response) {
-        Boolean succeeded = response.isMissingNode() ? null : response.path("succeeded").asBoolean();
-        return new Branch(request.path("compare").valueStream().map(this::comparison).toList(), succeeded,
+        Boolean succeeded =
+                response.isMissingNode() ? null : response.path("succeeded").asBoolean();
+        return new Branch(
+                request.path("compare").valueStream().map(this::comparison).toList(),
+                succeeded,
                 branch(request.path("success"), Boolean.TRUE.equals(succeeded) ? response : NO_RESPONSE),
                 branch(request.path("failure"), Boolean.FALSE.equals(succeeded) ? response : NO_RESPONSE));
     }
@@ -132,8 +161,10 @@ final class ApiTranslator {
         List<Instruction> parts = new ArrayList<>();
         for (int i = 0; i < requests.size(); i++) {
             JsonNode request = requests.path(i);
-            String kind = Stream.of("range", "put", "delete_range", "txn").filter(one -> request.has("request_" + one))
-                    .findFirst().orElse("");
+            String kind = Stream.of("range", "put", "delete_range", "txn")
+                    .filter(one -> request.has("request_" + one))
+                    .findFirst()
+                    .orElse("");
             JsonNode answer = answers.path(i).path("response_" + kind);
             if (kind.isEmpty() || answer.isMissingNode() != response.isMissingNode()) return MISFIT;
             long revision = request.path("request_range").path("revision").asLong();
@@ -149,13 +180,18 @@ final class ApiTranslator {
     /** The operand of another target than the one that is named counts as absent (txn.go, compareKV). */
     private Comparison comparison(JsonNode compare) {
         EntryField target = constant(compare, "target", EntryField.VERSION);
-        long number = compare.path(switch (target) {
-            case CREATE -> "create_revision";
-            case MOD -> "mod_revision";
-            case LEASE -> "lease";
-            default -> "version";
-        }).asLong();
-        return new Comparison(keys(compare), target, constant(compare, "result", Comparison.Relation.EQUAL),
+        long number = compare.path(
+                        switch (target) {
+                            case CREATE -> "create_revision";
+                            case MOD -> "mod_revision";
+                            case LEASE -> "lease";
+                            default -> "version";
+                        })
+                .asLong();
+        return new Comparison(
+                keys(compare),
+                target,
+                constant(compare, "result", Comparison.Relation.EQUAL),
                 new KeyEntry("", compare.path("value").asText(), number, number, number, number));
     }
 
@@ -164,7 +200,8 @@ final class ApiTranslator {
     }
 
     private KeySpan keys(JsonNode message) {
-        return KeySpan.ofRange(key(message), EntryField.expand(message.path("range_end").asText()));
+        return KeySpan.ofRange(
+                key(message), EntryField.expand(message.path("range_end").asText()));
     }
 
     private List<KeyEntry> entries(JsonNode kvs) {
@@ -172,13 +209,20 @@ final class ApiTranslator {
     }
 
     private KeyEntry entry(JsonNode kv) {
-        return fields.shared(new KeyEntry(key(kv), kv.path("value").asText(), kv.path("create_revision").asLong(),
-                kv.path("mod_revision").asLong(), kv.path("version").asLong(), kv.path("lease").asLong()));
+        return fields.shared(new KeyEntry(
+                key(kv),
+                kv.path("value").asText(),
+                kv.path("create_revision").asLong(),
+                kv.path("mod_revision").asLong(),
+                kv.path("version").asLong(),
+                kv.path("lease").asLong()));
     }
 
     private static <E extends Enum<E>> E constant(JsonNode message, String field, E byDefault) {
         String name = message.path(field).asText(byDefault.name());
-        return Stream.of(byDefault.getDeclaringClass().getEnumConstants()).filter(one -> one.name().equals(name))
-                .findFirst().orElseThrow(() -> new Rejection("\"" + field + "\" has a value that etcd does not know"));
+        return Stream.of(byDefault.getDeclaringClass().getEnumConstants())
+                .filter(one -> one.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new Rejection("\"" + field + "\" has a value that etcd does not know"));
     }
 }

@@ -41,7 +41,9 @@ record Exchange(JsonNode invocation, JsonNode completion) {
 
     /** Returns 0 for a renewal, which goes through no consensus, so that its revision is that of some member. */
     long revision() {
-        return isOk() && !f().equals("lease-keep-alive") ? completion.path("facts").path("revision").asLong() : 0;
+        return isOk() && !f().equals("lease-keep-alive")
+                ? completion.path("facts").path("revision").asLong()
+                : 0;
     }
 
     String error() {

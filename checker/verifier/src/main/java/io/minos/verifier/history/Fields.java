@@ -19,7 +19,8 @@ final class Fields {
     static long number(JsonNode object, String name) {
         JsonNode value = object.path(name);
         try {
-            return value.canConvertToExactIntegral() && value.canConvertToLong() ? value.asLong()
+            return value.canConvertToExactIntegral() && value.canConvertToLong()
+                    ? value.asLong()
                     : Long.parseLong(value.asText().strip());
         } catch (NumberFormatException e) {
             throw new Rejection("\"" + name + "\" must be an integer");
@@ -45,13 +46,19 @@ final class Fields {
     }
 
     /** Reads a kv of the history, which is null for a key that is absent. */
-    @Nullable KeyEntry entryOrNull(JsonNode kv) {
+    @Nullable
+    KeyEntry entryOrNull(JsonNode kv) {
         return kv.isNull() || kv.isMissingNode() ? null : entry(kv);
     }
 
     KeyEntry entry(JsonNode kv) {
-        return shared(new KeyEntry(key(kv, "key"), kv.path("value").asText(""), kv.path("create").asLong(),
-                kv.path("mod").asLong(), kv.path("version").asLong(), kv.path("lease").asLong()));
+        return shared(new KeyEntry(
+                key(kv, "key"),
+                kv.path("value").asText(""),
+                kv.path("create").asLong(),
+                kv.path("mod").asLong(),
+                kv.path("version").asLong(),
+                kv.path("lease").asLong()));
     }
 
     KeyEntry shared(KeyEntry entry) {

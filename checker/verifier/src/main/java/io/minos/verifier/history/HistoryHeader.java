@@ -34,12 +34,15 @@ public record HistoryHeader(JsonNode run) {
 
     /** Returns the kind of the planned workload to which a key belongs; empty if there is none. */
     public String workloadOf(String key) {
-        return run.path("workloadPrefixes").path(key.substring(0, key.indexOf('/') + 1)).asText();
+        return run.path("workloadPrefixes")
+                .path(key.substring(0, key.indexOf('/') + 1))
+                .asText();
     }
 
     /** Returns what the workload of a key says that its keys are, such as {@code registers}. */
     public Optional<String> typeOfKey(String key) {
-        return Optional.ofNullable(run.path("workloads").path(workloadOf(key)).path("keys").textValue());
+        return Optional.ofNullable(
+                run.path("workloads").path(workloadOf(key)).path("keys").textValue());
     }
 
     public long settleNanos() {
@@ -48,7 +51,8 @@ public record HistoryHeader(JsonNode run) {
 
     /** Returns whether the store guarantees anything under this kind of fault. */
     public boolean covers(String kind) {
-        return promises().has("faults") ? texts(promises().path("faults")).contains(kind)
+        return promises().has("faults")
+                ? texts(promises().path("faults")).contains(kind)
                 : !names(promises().path("except"), kind);
     }
 
@@ -60,12 +64,14 @@ public record HistoryHeader(JsonNode run) {
 
     /** A file system that turns read-only loses what was not synced, as a power cut does. */
     private static boolean names(JsonNode kinds, String kind) {
-        return texts(kinds).contains(kind) || (kind.equals("read-only-disk") && texts(kinds).contains("power-cut"));
+        return texts(kinds).contains(kind)
+                || (kind.equals("read-only-disk") && texts(kinds).contains("power-cut"));
     }
 
     /** Returns whether the run is to be judged by this check. */
     public boolean asksFor(String check) {
-        return run.path("checks").isEmpty() ? !texts(run.path("notJudged")).contains(check)
+        return run.path("checks").isEmpty()
+                ? !texts(run.path("notJudged")).contains(check)
                 : texts(run.path("checks")).contains(check);
     }
 

@@ -35,7 +35,9 @@ public enum OperationFamily {
 
     /** Returns whether the run has asked for a guarantee that covers these operations. */
     public boolean isGuaranteed(HistoryHeader header) {
-        return this != UNKNOWN && header.hasLinearizableReads() && (!needsStrictIsolation || header.isStrict())
+        return this != UNKNOWN
+                && header.hasLinearizableReads()
+                && (!needsStrictIsolation || header.isStrict())
                 && (checks.isEmpty() || checks.stream().anyMatch(header::asksFor));
     }
 

@@ -66,11 +66,15 @@ final class OperationTranslator {
             case "list-txn" -> OperationFamily.LISTS;
             case "lease-grant", "lease-keep-alive", "lease-revoke", "lease-put" -> OperationFamily.LEASES;
             case "lock-try", "lock-release", "guarded-read", "guarded-write" -> OperationFamily.LOCKS;
-            case "election-campaign", "election-proclaim", "election-resign", "election-leader", "service-lock",
+            case "election-campaign",
+                    "election-proclaim",
+                    "election-resign",
+                    "election-leader",
+                    "service-lock",
                     "service-unlock" -> OperationFamily.ELECTIONS;
             case "read-at", "compact" -> OperationFamily.COMPACTIONS;
             case "api-range", "api-put", "api-delete-range", "api-txn", "api-lease-grant", "api-lease-revoke" ->
-                    OperationFamily.API;
+                OperationFamily.API;
             default -> OperationFamily.UNKNOWN;
         };
     }
@@ -80,39 +84,61 @@ final class OperationTranslator {
      *
      * @param since for a read of a prefix that need not be atomic, its first step
      */
-    @Nullable Instruction instruction(Instruction.@Nullable Begin since) {
+    @Nullable
+    Instruction instruction(Instruction.@Nullable Begin since) {
         return switch (exchange.f()) {
             case "read", "guarded-read" -> shown("kv");
             case "write", "add" -> Instruction.of(shown("prev"), put(0));
-            case "delete", "lock-release" -> Instruction.of(shown("prev"),
-                    new Delete(KeySpan.of(key()), response.path("deleted").asLong(UNSTATED)));
+            case "delete", "lock-release" ->
+                Instruction.of(
+                        shown("prev"),
+                        new Delete(KeySpan.of(key()), response.path("deleted").asLong(UNSTATED)));
             case "cas" -> compareAndSet();
             case "range", "members", "final-read" -> listing(since);
             case "txn" -> transaction();
             case "guarded-txn" -> new Branch(guards(), succeeded(), transaction(), refusedTransaction());
-            case "read-at" -> new GetAt(key(), number("revision"), exchange.isOk(),
-                    fields.entryOrNull(response.path("kv")));
+            case "read-at" ->
+                new GetAt(key(), number("revision"), exchange.isOk(), fields.entryOrNull(response.path("kv")));
             case "compact" -> new Compact(number("revision"));
-            case "lease-grant" -> new Grant(response.path("lease").asLong(number("lease")), number("ttl"),
-                    response.path("granted").asLong(), exchange.invoked().nanos());
+            case "lease-grant" ->
+                new Grant(
+                        response.path("lease").asLong(number("lease")),
+                        number("ttl"),
+                        response.path("granted").asLong(),
+                        exchange.invoked().nanos());
             case "lease-keep-alive" -> keepAlive();
-            case "lease-revoke" -> new Revoke(number("lease"), !header.namesStore() || header.refusesEndedLeases()
-                    || (exchange.revision() != 0 && !header.hasSparseRevisions()) || !exchange.isOk());
+            case "lease-revoke" ->
+                new Revoke(
+                        number("lease"),
+                        !header.namesStore()
+                                || header.refusesEndedLeases()
+                                || (exchange.revision() != 0 && !header.hasSparseRevisions())
+                                || !exchange.isOk());
             case "lease-put" -> put(number("lease"));
             case "lock-try" -> lockTry();
             case "guarded-write" -> guardedWrite();
             case "election-campaign", "service-lock" -> entry();
-            case "election-proclaim" -> new Branch(List.of(isCandidacy()), null, put(number("lease")),
-                    new Refuse(QueueInstructions.NOT_LEADER, key()));
-            case "election-resign" -> new Branch(List.of(isCandidacy()), null, new Delete(KeySpan.of(key()), UNSTATED), NOTHING);
+            case "election-proclaim" ->
+                new Branch(
+                        List.of(isCandidacy()),
+                        null,
+                        put(number("lease")),
+                        new Refuse(QueueInstructions.NOT_LEADER, key()));
+            case "election-resign" ->
+                new Branch(List.of(isCandidacy()), null, new Delete(KeySpan.of(key()), UNSTATED), NOTHING);
             case "service-unlock" -> new Delete(KeySpan.of(key()), UNSTATED);
             case "election-leader" -> new Leader(queue(), exchange.isOk(), fields.entryOrNull(response.path("kv")));
             case "counter-add" -> new Add(key(), number("delta"));
             case "counter-read" -> exchange.isOk() ? new Sum(key(), Fields.number(response, "value")) : NOTHING;
-            case "open-accounts" -> Instruction.of(accounts().stream()
-                    .<Instruction>map(account -> new Put(account, Long.toString(number("balance")), 0)).toList());
-            case "transfer" -> new Transfer(new Add(fields.key(request, "from"), -number("amount")),
-                    new Add(fields.key(request, "to"), number("amount")), succeeded());
+            case "open-accounts" ->
+                Instruction.of(accounts().stream()
+                        .<Instruction>map(account -> new Put(account, Long.toString(number("balance")), 0))
+                        .toList());
+            case "transfer" ->
+                new Transfer(
+                        new Add(fields.key(request, "from"), -number("amount")),
+                        new Add(fields.key(request, "to"), number("amount")),
+                        succeeded());
             case "balances" -> balances();
             case "list-txn" -> listTransaction();
             default -> throw new IllegalArgumentException(exchange.f());
@@ -150,8 +176,14 @@ final class OperationTranslator {
     private Instruction listing(Instruction.@Nullable Begin since) {
         if (!exchange.isOk()) return NOTHING;
         KeySpan keys = KeySpan.ofPrefix(fields.key(request, "prefix"));
-        List<KeyEntry> shown = response.path("kvs").valueStream().map(fields::entry).toList();
-        boolean fits = shown.stream().map(KeyEntry::key).filter(keys::contains).distinct().count() == shown.size()
+        List<KeyEntry> shown =
+                response.path("kvs").valueStream().map(fields::entry).toList();
+        boolean fits = shown.stream()
+                                .map(KeyEntry::key)
+                                .filter(keys::contains)
+                                .distinct()
+                                .count()
+                        == shown.size()
                 && response.path("count").asLong(shown.size()) == shown.size();
         return fits ? new Listing(keys, shown, since) : MISFIT;
     }
@@ -160,10 +192,13 @@ final class OperationTranslator {
         List<Comparison> guards = new ArrayList<>();
         for (JsonNode guard : request.path("if")) {
             String key = fields.key(guard, "key");
-            guards.add(guard.hasNonNull("value") ? Comparison.hasValue(key, guard.path("value").asText())
-                    : Comparison.isAbsent(key));
+            guards.add(
+                    guard.hasNonNull("value")
+                            ? Comparison.hasValue(key, guard.path("value").asText())
+                            : Comparison.isAbsent(key));
             if (guard.path("mod").asLong() != 0) {
-                guards.add(Comparison.equalTo(key, EntryField.MOD, guard.path("mod").asLong()));
+                guards.add(Comparison.equalTo(
+                        key, EntryField.MOD, guard.path("mod").asLong()));
             }
         }
         return guards;
@@ -190,7 +225,8 @@ final class OperationTranslator {
 
     private Instruction refusedTransaction() {
         return Boolean.FALSE.equals(succeeded())
-                ? Instruction.of(response.path("ops").valueStream().map(this::read).toList())
+                ? Instruction.of(
+                        response.path("ops").valueStream().map(this::read).toList())
                 : NOTHING;
     }
 
@@ -198,14 +234,21 @@ final class OperationTranslator {
     private Instruction read(JsonNode step) {
         if (!step.path(0).asText().equals("r")) return MISFIT;
         String key = fields.name(Fields.text(step.path(1), "ops"));
-        return new Get(key, !step.hasNonNull(2) ? null
-                : fields.shared(new KeyEntry(key, step.path(2).asText(), 0, step.path(3).asLong(), 0, 0)));
+        return new Get(
+                key,
+                !step.hasNonNull(2)
+                        ? null
+                        : fields.shared(new KeyEntry(
+                                key, step.path(2).asText(), 0, step.path(3).asLong(), 0, 0)));
     }
 
     /** A renewal without a response can only have made the lease last longer, which a lease may do anyway. */
     private @Nullable Instruction keepAlive() {
         if (!response.hasNonNull("ttl")) return null;
-        var renew = new Renew(number("lease"), Fields.number(response, "ttl"), exchange.invoked().nanos());
+        var renew = new Renew(
+                number("lease"),
+                Fields.number(response, "ttl"),
+                exchange.invoked().nanos());
         return header.hasSessions() && !renew.writes() ? null : renew;
     }
 
@@ -216,14 +259,24 @@ final class OperationTranslator {
     private @Nullable Instruction lockTry() {
         KeyEntry owner = fields.entryOrNull(response.path("owner"));
         Boolean entered = Fields.flag(response, "entered");
-        boolean enters = !exchange.isOk() || Boolean.TRUE.equals(entered)
+        boolean enters = !exchange.isOk()
+                || Boolean.TRUE.equals(entered)
                 || (owner != null && owner.key().equals(key()));
         if (!enters && owner == null) return null;
-        Instruction entry = new Branch(List.of(Comparison.isAbsent(key())), exchange.revision() == 0 ? null : entered,
-                enters ? new Put(key(), "", number("lease")) : NOTHING, NOTHING);
-        return !exchange.isOk() ? entry : Instruction.of(entry,
-                new Owner(KeySpan.ofPrefix(fields.key(request, "lock")), key(), response.path("create").asLong(),
-                owner));
+        Instruction entry = new Branch(
+                List.of(Comparison.isAbsent(key())),
+                exchange.revision() == 0 ? null : entered,
+                enters ? new Put(key(), "", number("lease")) : NOTHING,
+                NOTHING);
+        return !exchange.isOk()
+                ? entry
+                : Instruction.of(
+                        entry,
+                        new Owner(
+                                KeySpan.ofPrefix(fields.key(request, "lock")),
+                                key(),
+                                response.path("create").asLong(),
+                                owner));
     }
 
     private KeySpan queue() {
@@ -241,27 +294,42 @@ final class OperationTranslator {
     /** A candidate that is in the queue already keeps its place, and a campaign then proclaims its value. */
     private Instruction entry() {
         var put = new Put(candidate(), request.path("value").asText(""), number("lease"));
-        return new Branch(List.of(Comparison.isAbsent(put.key())), null, put, request.has("value")
-                ? new Branch(List.of(Comparison.hasValue(put.key(), request.path("value").asText())), null, NOTHING, put)
-                : NOTHING);
+        return new Branch(
+                List.of(Comparison.isAbsent(put.key())),
+                null,
+                put,
+                request.has("value")
+                        ? new Branch(
+                                List.of(Comparison.hasValue(
+                                        put.key(), request.path("value").asText())),
+                                null,
+                                NOTHING,
+                                put)
+                        : NOTHING);
     }
 
     /** Returns the second step of a call that waits in a queue: it acquires, or else it gives up and deletes its key. */
     Instruction endOfWait(Instruction.Begin entry) {
         if (!exchange.isOk()) return new Delete(KeySpan.of(candidate()), UNSTATED);
         boolean isLock = exchange.f().equals("service-lock");
-        return response.path("key").asText().equals(candidate()) && (isLock || response.path("rev").asLong() > 0)
-                ? new Acquired(queue(), candidate(), entry, response.path("rev").asLong(), isLock) : MISFIT;
+        return response.path("key").asText().equals(candidate())
+                        && (isLock || response.path("rev").asLong() > 0)
+                ? new Acquired(queue(), candidate(), entry, response.path("rev").asLong(), isLock)
+                : MISFIT;
     }
 
     private Instruction guardedWrite() {
-        List<Comparison> fence = !request.path("fenced").asBoolean() ? List.of()
+        List<Comparison> fence = !request.path("fenced").asBoolean()
+                ? List.of()
                 : List.of(Comparison.equalTo(fields.key(request, "holder"), EntryField.CREATE, number("create")));
         return new Branch(fence, succeeded(), Instruction.of(shown("prev"), put(0)), NOTHING);
     }
 
     private List<String> accounts() {
-        return request.path("accounts").valueStream().map(account -> fields.name(account.asText())).toList();
+        return request.path("accounts")
+                .valueStream()
+                .map(account -> fields.name(account.asText()))
+                .toList();
     }
 
     private Instruction balances() {
@@ -281,10 +349,19 @@ final class OperationTranslator {
         List<Instruction> parts = new ArrayList<>();
         for (JsonNode step : request.path("ops")) {
             if (step.hasNonNull("append")) {
-                parts.add(new Append(fields.key(step, "key"), step.path("append").asText()));
+                parts.add(
+                        new Append(fields.key(step, "key"), step.path("append").asText()));
             } else if (exchange.isOk()) {
-                parts.add(!lists.hasNext() ? MISFIT : new Elements(fields.key(step, "key"),
-                        lists.next().path("elements").valueStream().map(JsonNode::asText).toList()));
+                parts.add(
+                        !lists.hasNext()
+                                ? MISFIT
+                                : new Elements(
+                                        fields.key(step, "key"),
+                                        lists.next()
+                                                .path("elements")
+                                                .valueStream()
+                                                .map(JsonNode::asText)
+                                                .toList()));
             }
         }
         return lists.hasNext() ? MISFIT : Instruction.of(parts);

@@ -13,8 +13,13 @@ import java.util.function.Predicate;
  * @param operations in the order of their ids
  * @param responses the number of the store's responses by {@code f}, whether the verifier knows them or not
  */
-public record ParsedHistory(HistoryHeader header, String fingerprint, long lines, List<RecordedOperation> operations,
-        List<Disturbance> disturbances, Map<String, Long> responses) {
+public record ParsedHistory(
+        HistoryHeader header,
+        String fingerprint,
+        long lines,
+        List<RecordedOperation> operations,
+        List<Disturbance> disturbances,
+        Map<String, Long> responses) {
     public ParsedHistory with(List<RecordedOperation> others) {
         return new ParsedHistory(header, fingerprint, lines, others, disturbances, responses);
     }
@@ -25,10 +30,14 @@ public record ParsedHistory(HistoryHeader header, String fingerprint, long lines
      */
     public boolean hasRevisions() {
         Predicate<RecordedOperation> puts = one -> one.outcome() == RecordedOperation.Outcome.ANSWERED
-                && one.refusal() == null && !one.hasFailedCondition()
+                && one.refusal() == null
+                && !one.hasFailedCondition()
                 && one.instruction().contains(KeyInstructions.Put.class::isInstance);
         Predicate<RecordedOperation> hasOne = one -> one.revision() != 0;
-        return !header.lacksRevisions() && (header.hasRevisions() || operations.stream().anyMatch(hasOne.and(puts))
-                || (operations.stream().noneMatch(puts) && operations.stream().anyMatch(hasOne)));
+        return !header.lacksRevisions()
+                && (header.hasRevisions()
+                        || operations.stream().anyMatch(hasOne.and(puts))
+                        || (operations.stream().noneMatch(puts)
+                                && operations.stream().anyMatch(hasOne)));
     }
 }

@@ -14,13 +14,31 @@ import org.jspecify.annotations.Nullable;
  * @param serializable whether a member may have answered from its own state, which is that of {@code revision}
  * @param refusal the error by which the response claims something about the store; null if it has none
  */
-public record RecordedOperation(long id, String process, String f, OperationFamily family, Outcome outcome,
-        Moment invoked, Moment completed, long revision, boolean serializable, @Nullable String refusal,
+public record RecordedOperation(
+        long id,
+        String process,
+        String f,
+        OperationFamily family,
+        Outcome outcome,
+        Moment invoked,
+        Moment completed,
+        long revision,
+        boolean serializable,
+        @Nullable String refusal,
         Instruction instruction) {
 
     /** Creates an operation that belongs to no client's session. */
-    public RecordedOperation(long id, String f, OperationFamily family, Outcome outcome, Moment invoked,
-            Moment completed, long revision, boolean serializable, @Nullable String refusal, Instruction instruction) {
+    public RecordedOperation(
+            long id,
+            String f,
+            OperationFamily family,
+            Outcome outcome,
+            Moment invoked,
+            Moment completed,
+            long revision,
+            boolean serializable,
+            @Nullable String refusal,
+            Instruction instruction) {
         this(id, "", f, family, outcome, invoked, completed, revision, serializable, refusal, instruction);
     }
 
@@ -49,8 +67,20 @@ public record RecordedOperation(long id, String process, String f, OperationFami
 
     /** Returns the operation as it would be if its response had been lost. */
     public RecordedOperation unanswered() {
-        return outcome != Outcome.ANSWERED ? this : new RecordedOperation(id, process, f, family, Outcome.INDETERMINATE,
-                invoked, Moment.NEVER, 0, false, null, instruction.request());
+        return outcome != Outcome.ANSWERED
+                ? this
+                : new RecordedOperation(
+                        id,
+                        process,
+                        f,
+                        family,
+                        Outcome.INDETERMINATE,
+                        invoked,
+                        Moment.NEVER,
+                        0,
+                        false,
+                        null,
+                        instruction.request());
     }
 
     /** Returns when the operation was invoked, or when the watch of a response was opened. */

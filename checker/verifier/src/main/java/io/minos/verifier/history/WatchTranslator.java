@@ -29,8 +29,10 @@ final class WatchTranslator {
         request = invocation.path("value");
         opened = Exchange.moment(invocation);
         String key = EntryField.expand(request.path("key").asText(""));
-        keys = key.isEmpty() ? KeySpan.ofPrefix(fields.key(request, "prefix"))
-                : KeySpan.ofRange(key, EntryField.expand(request.path("rangeEnd").asText("")));
+        keys = key.isEmpty()
+                ? KeySpan.ofPrefix(fields.key(request, "prefix"))
+                : KeySpan.ofRange(
+                        key, EntryField.expand(request.path("rangeEnd").asText("")));
         startRevision = request.path("startRevision").asLong();
         first = startRevision;
     }
@@ -40,11 +42,13 @@ final class WatchTranslator {
     }
 
     /** Returns null for a watch from a negative revision, which older versions of etcd begin wherever they like. */
-    @Nullable WatchDelivery delivery(JsonNode line) {
+    @Nullable
+    WatchDelivery delivery(JsonNode line) {
         if (startRevision < 0) return null;
         JsonNode response = line.path("value");
         long revision = response.path("revision").asLong();
-        List<WatchDelivery.Event> events = response.path("events").valueStream().map(this::event).toList();
+        List<WatchDelivery.Event> events =
+                response.path("events").valueStream().map(this::event).toList();
         if (response.path("created").asBoolean() && !isCreated && startRevision == 0) {
             first = first == 0 ? revision + 1 : first;
             established = Fields.number(line, "index");
@@ -53,17 +57,30 @@ final class WatchTranslator {
         isCreated |= response.path("created").asBoolean();
         Ending ending = ending(response);
         isCanceled |= response.path("canceled").asBoolean();
-        var watch = new WatchDelivery.Watch(opened.index(), opened.nanos(), keys, first, established,
-                request.path("noPut").asBoolean(), request.path("noDelete").asBoolean());
-        return new WatchDelivery(watch, revision, events, ending, response.path("compactRevision").asLong(),
+        var watch = new WatchDelivery.Watch(
+                opened.index(),
+                opened.nanos(),
+                keys,
+                first,
+                established,
+                request.path("noPut").asBoolean(),
+                request.path("noDelete").asBoolean());
+        return new WatchDelivery(
+                watch,
+                revision,
+                events,
+                ending,
+                response.path("compactRevision").asLong(),
                 previous(response));
     }
 
     /** The progress of a whole stream says nothing about a watch that the stream does not have yet, or any more. */
     private Ending ending(JsonNode response) {
-        boolean isOfThisWatch = !isCanceled && (isCreated || response.path("watchId").asLong() != -1);
+        boolean isOfThisWatch =
+                !isCanceled && (isCreated || response.path("watchId").asLong() != -1);
         if (response.path("progress").asBoolean() && isOfThisWatch) return Ending.AFTER_HEADER;
-        return response.path("fragment").asBoolean() || response.path("events").isEmpty() ? Ending.WITHIN_REVISION
+        return response.path("fragment").asBoolean() || response.path("events").isEmpty()
+                ? Ending.WITHIN_REVISION
                 : Ending.AFTER_LAST_EVENT;
     }
 
@@ -77,14 +94,17 @@ final class WatchTranslator {
 
     private WatchDelivery.Event event(JsonNode event) {
         KeyEntry previous = fields.entryOrNull(event.path("prev"));
-        return new WatchDelivery.Event(event.path("type").asText().equals("delete"),
+        return new WatchDelivery.Event(
+                event.path("type").asText().equals("delete"),
                 inBytes(fields.entry(event.path("kv"))),
-                previous == null ? null : inBytes(previous), Fields.flag(event, "creates"));
+                previous == null ? null : inBytes(previous),
+                Fields.flag(event, "creates"));
     }
 
     private KeyEntry inBytes(KeyEntry entry) {
         String key = request.path("binary").asBoolean() ? EntryField.expand(entry.key()) : entry.key();
-        return key.equals(entry.key()) ? entry
+        return key.equals(entry.key())
+                ? entry
                 : new KeyEntry(key, entry.value(), entry.create(), entry.mod(), entry.version(), entry.lease());
     }
 }

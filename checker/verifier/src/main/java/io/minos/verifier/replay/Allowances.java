@@ -27,8 +27,11 @@ public final class Allowances {
 
         /** Accepts a bug around each fault, election and exit. */
         public static AcceptedBug whenDisturbed(Deviation deviation, ParsedHistory history) {
-            return new AcceptedBug(deviation,
-                    history.disturbances().stream().map(one -> Window.of(one, history.header())).toList());
+            return new AcceptedBug(
+                    deviation,
+                    history.disturbances().stream()
+                            .map(one -> Window.of(one, history.header()))
+                            .toList());
         }
     }
 
@@ -76,8 +79,12 @@ public final class Allowances {
             Window window = Window.of(fault, header);
             if (!fault.kinds().stream().allMatch(header::covers)) {
                 // A divergence takes in the three deviations that only make a response wrong.
-                List.of(Deviation.DIVERGENCE, Deviation.LOST_WRITE, Deviation.DUPLICATE_WRITE,
-                        Deviation.FAILED_WRITE_APPLIED).forEach(deviation -> allow(deviation, window));
+                List.of(
+                                Deviation.DIVERGENCE,
+                                Deviation.LOST_WRITE,
+                                Deviation.DUPLICATE_WRITE,
+                                Deviation.FAILED_WRITE_APPLIED)
+                        .forEach(deviation -> allow(deviation, window));
             } else if (fault.kinds().stream().anyMatch(header::mayLoseUnder)) {
                 allow(Deviation.LOST_WRITE, window);
             }
@@ -95,15 +102,19 @@ public final class Allowances {
     /** @throws Rejection if the fault that the step names does not allow it */
     Window window(CertificateStep.Deviate step, RecordedOperation operation) {
         return windows(step.deviation()).stream()
-                .filter(one -> one.isOf(step.fault()) && one.admits(step.deviation(), operation)).findFirst()
-                .orElseThrow(() -> new Rejection("line " + step.fault() + " allows no " + step.deviation()
-                        + " in that operation"));
+                .filter(one -> one.isOf(step.fault()) && one.admits(step.deviation(), operation))
+                .findFirst()
+                .orElseThrow(() -> new Rejection(
+                        "line " + step.fault() + " allows no " + step.deviation() + " in that operation"));
     }
 
     /** Returns the windows of all deviations, the earliest first. */
     public List<Window> windows() {
-        return windows.values().stream().flatMap(List::stream).distinct()
-                .sorted(Comparator.comparingLong(Window::fromNanos)).toList();
+        return windows.values().stream()
+                .flatMap(List::stream)
+                .distinct()
+                .sorted(Comparator.comparingLong(Window::fromNanos))
+                .toList();
     }
 
     /**
@@ -112,14 +123,20 @@ public final class Allowances {
      * @throws Rejection if that fault allows nothing
      */
     public Window windowOf(long fault) {
-        return windows().stream().filter(one -> one.isOf(fault)).max(Comparator.comparingLong(Window::toNanos))
+        return windows().stream()
+                .filter(one -> one.isOf(fault))
+                .max(Comparator.comparingLong(Window::toNanos))
                 .orElseThrow(() -> new Rejection("line " + fault + " allows no step"));
     }
 
     /** Returns the time after which no write can be undone any more. */
     long lastLossNanos() {
-        return windows.keySet().stream().filter(Deviation::undoes).flatMap(one -> windows(one).stream())
-                .mapToLong(Window::toNanos).max().orElse(Long.MIN_VALUE);
+        return windows.keySet().stream()
+                .filter(Deviation::undoes)
+                .flatMap(one -> windows(one).stream())
+                .mapToLong(Window::toNanos)
+                .max()
+                .orElse(Long.MIN_VALUE);
     }
 
     boolean mayDiverge(RecordedOperation operation) {

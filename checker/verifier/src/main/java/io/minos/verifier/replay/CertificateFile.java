@@ -36,15 +36,21 @@ public final class CertificateFile {
     private static final int VERSION = 2;
     /** An operation has two lines. It may be performed, repeated and lost, and come again in a period, after an advance. */
     private static final int STEPS_PER_LINE_MAX = 4;
+
     private static final int BYTES_PER_LINE_MAX = 2048;
 
     private CertificateFile() {}
 
     public static void write(RunCertificate certificate, Path file) throws IOException {
         RunCertificate.Claim claim = certificate.claim();
-        ObjectNode header = JsonNodeFactory.instance.objectNode().put("certificateVersion", VERSION)
-                .put("history", certificate.history()).put("steps", certificate.steps().size());
-        claim.withoutFamilies().stream().sorted().map(CertificateFile::name)
+        ObjectNode header = JsonNodeFactory.instance
+                .objectNode()
+                .put("certificateVersion", VERSION)
+                .put("history", certificate.history())
+                .put("steps", certificate.steps().size());
+        claim.withoutFamilies().stream()
+                .sorted()
+                .map(CertificateFile::name)
                 .forEach(header.putArray("withoutFamilies")::add);
         claim.withoutOperations().stream().sorted().forEach(header.putArray("withoutOperations")::add);
         try (Writer out = Files.newBufferedWriter(file)) {
@@ -71,9 +77,14 @@ public final class CertificateFile {
             line.put("period", begin.fault());
         } else if (step instanceof Commit commit) {
             line.put("commit", commit.operation()).put("snapshot", commit.snapshot());
-            commit.reads().forEach(read -> line.withArrayProperty("reads").addArray().add(read.key()).add(read.step()));
+            commit.reads()
+                    .forEach(read -> line.withArrayProperty("reads")
+                            .addArray()
+                            .add(read.key())
+                            .add(read.step()));
         } else if (step instanceof Deviate deviate) {
-            line.put("deviation", deviate.deviation().toString()).put("operation", deviate.operation())
+            line.put("deviation", deviate.deviation().toString())
+                    .put("operation", deviate.operation())
                     .put("fault", deviate.fault());
             if (deviate.step() != 0) line.put("step", deviate.step());
         }
@@ -89,7 +100,8 @@ public final class CertificateFile {
         try (JsonLines lines = JsonLines.open(file, "the certificate")) {
             JsonNode header = lines.hasNext() ? lines.next() : JsonNodeFactory.instance.missingNode();
             int version = header.path("certificateVersion").asInt();
-            Rejection.unless(version >= 1 && version <= VERSION, "the file is no certificate of a version up to " + VERSION);
+            Rejection.unless(
+                    version >= 1 && version <= VERSION, "the file is no certificate of a version up to " + VERSION);
             if (!header.path("history").asText().equals(history.fingerprint())) {
                 throw new Rejection("the certificate belongs to another history");
             }
@@ -127,34 +139,51 @@ public final class CertificateFile {
     }
 
     private static RunCertificate.Claim claim(JsonNode header) {
-        Stream<OperationFamily> families = header.path("withoutFamilies").valueStream().map(CertificateFile::family);
+        Stream<OperationFamily> families =
+                header.path("withoutFamilies").valueStream().map(CertificateFile::family);
         Stream<Long> operations = header.path("withoutOperations").valueStream().map(CertificateFile::number);
         return new RunCertificate.Claim(families.collect(Collectors.toSet()), operations.collect(Collectors.toSet()));
     }
 
     private static OperationFamily family(JsonNode name) {
-        return Stream.of(OperationFamily.values()).filter(family -> name(family).equals(name.asText())).findFirst()
-                .orElseThrow(() -> new Rejection("the certificate leaves out a family of operations that does not exist"));
+        return Stream.of(OperationFamily.values())
+                .filter(family -> name(family).equals(name.asText()))
+                .findFirst()
+                .orElseThrow(
+                        () -> new Rejection("the certificate leaves out a family of operations that does not exist"));
     }
 
     private static WeakScope.Part part(JsonNode name) {
-        return Stream.of(WeakScope.Part.values()).filter(part -> part.toString().equals(name.asText())).findFirst()
+        return Stream.of(WeakScope.Part.values())
+                .filter(part -> part.toString().equals(name.asText()))
+                .findFirst()
                 .orElseThrow(() -> new Rejection("the certificate has a part that does not exist"));
     }
 
     private static CertificateStep step(JsonNode line) {
-        if (line.has("expire")) return new Expire(number(line.path("expire")), line.path("key").textValue());
+        if (line.has("expire")) {
+            return new Expire(number(line.path("expire")), line.path("key").textValue());
+        }
         if (line.has("advance")) return new Advance(number(line.path("advance")));
         if (line.has("part")) return new BeginPart(part(line.path("part")));
         if (line.has("period")) return new BeginPeriod(number(line.path("period")));
         if (line.has("commit")) {
-            return new Commit(number(line.path("commit")), line.path("snapshot").asInt(), line.path("reads")
-                    .valueStream().map(read -> new Commit.Read(read.path(0).asText(), read.path(1).asInt())).toList());
+            return new Commit(
+                    number(line.path("commit")),
+                    line.path("snapshot").asInt(),
+                    line.path("reads")
+                            .valueStream()
+                            .map(read -> new Commit.Read(
+                                    read.path(0).asText(), read.path(1).asInt()))
+                            .toList());
         }
         if (!line.has("deviation")) return new Perform(number(line));
         Deviation deviation = Deviation.named(line.path("deviation").asText())
                 .orElseThrow(() -> new Rejection("the certificate has a deviation that does not exist"));
-        return new Deviate(deviation, number(line.path("operation")), number(line.path("fault")),
+        return new Deviate(
+                deviation,
+                number(line.path("operation")),
+                number(line.path("fault")),
                 line.path("step").asInt());
     }
 

@@ -31,7 +31,9 @@ public enum Deviation {
     }
 
     public static Optional<Deviation> named(String name) {
-        return Stream.of(values()).filter(deviation -> deviation.toString().equals(name)).findFirst();
+        return Stream.of(values())
+                .filter(deviation -> deviation.toString().equals(name))
+                .findFirst();
     }
 
     @Override

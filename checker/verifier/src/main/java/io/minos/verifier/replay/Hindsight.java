@@ -84,7 +84,8 @@ final class Hindsight implements Execution.Memory {
 
     private List<KeyVersion> changesOf(int step) {
         List<KeyVersion> log = store.log();
-        return log.subList(SequentialStore.countWhile(log, one -> one.position() < step),
+        return log.subList(
+                SequentialStore.countWhile(log, one -> one.position() < step),
                 SequentialStore.countWhile(log, one -> one.position() <= step));
     }
 
@@ -96,7 +97,8 @@ final class Hindsight implements Execution.Memory {
             KeyVersion replaced = store.beneath(made);
             long lastRead = lastReadNanos(orAbsence(replaced, made.key()));
             boolean isUnnoticed = lastRead <= byNanos || Objects.equals(value(made), value(replaced));
-            Mismatch.unless(isUnnoticed && (replaced == null || wasMadeBy(replaced, byNanos)),
+            Mismatch.unless(
+                    isUnnoticed && (replaced == null || wasMadeBy(replaced, byNanos)),
                     new Cell.OfKey(made.key()),
                     () -> made.key() + " was used after the fault's window");
             markRead(made, lastRead);
@@ -117,7 +119,8 @@ final class Hindsight implements Execution.Memory {
     void lose(long operation, int step, int position, long byNanos) {
         List<KeyVersion> changes = changesOf(step);
         LeaseVersion ofLease = store.leaseChangeOf(step);
-        if (changes.isEmpty() ? ofLease == null || ofLease.operation() != operation
+        if (changes.isEmpty()
+                ? ofLease == null || ofLease.operation() != operation
                 : changes.get(0).operation() != operation || store.isLost(changes.get(0), View.PRESENT)) {
             throw new Rejection("step " + step + " has no write of that operation that could be lost");
         }
@@ -125,7 +128,9 @@ final class Hindsight implements Execution.Memory {
         for (KeyVersion change : changes) {
             KeyVersion beneath = store.beneath(change);
             boolean isUnnoticed = lastReadNanos(change) <= byNanos || Objects.equals(value(change), value(beneath));
-            Mismatch.unless(wasMadeBy(change, byNanos) && isUnnoticed, new Cell.OfKey(change.key()),
+            Mismatch.unless(
+                    wasMadeBy(change, byNanos) && isUnnoticed,
+                    new Cell.OfKey(change.key()),
                     () -> change + " has outlasted the fault's window");
             markRead(orAbsence(beneath, change.key()), lastReadNanos(change));
             store.lose(change, position);
@@ -136,8 +141,11 @@ final class Hindsight implements Execution.Memory {
     private void lose(LeaseVersion change, long byNanos) {
         LeaseVersion beneath = store.leaseVersion(change.id(), 1);
         boolean isRenewal = change.lease() != null && beneath != null && beneath.lease() != null;
-        Mismatch.unless(change.equals(store.leaseVersion(change.id(), 0)) && stepNanos.get(change.position() - 1) <= byNanos
-                        && (isRenewal || lastReadNanos(change) <= byNanos), new Cell.OfLease(change.id()),
+        Mismatch.unless(
+                change.equals(store.leaseVersion(change.id(), 0))
+                        && stepNanos.get(change.position() - 1) <= byNanos
+                        && (isRenewal || lastReadNanos(change) <= byNanos),
+                new Cell.OfLease(change.id()),
                 () -> "that change of lease " + change.id() + " has outlasted the fault's window");
         markRead(Objects.requireNonNullElse(beneath, change.id()), lastReadNanos(change));
         store.loseLeaseChange(change.id());

@@ -18,7 +18,8 @@ final class KeyStates {
      */
     record State(int step, @Nullable String value, Moment since) {
         boolean isKnownTo(RecordedOperation reader) {
-            return since.index() <= reader.completed().index() && since.nanos() <= reader.completed().nanos();
+            return since.index() <= reader.completed().index()
+                    && since.nanos() <= reader.completed().nanos();
         }
     }
 

@@ -39,7 +39,9 @@ final class LaterSightings {
             if (held == null || !held.value().equals(shown.value())) return;
             Mismatch.Field wrong = execution.contract().difference(shown, held);
             if (wrong == null || !execution.contract().isListed().test(key())) return;
-            throw new Mismatch(new Cell.OfKey(key()), wrong,
+            throw new Mismatch(
+                    new Cell.OfKey(key()),
+                    wrong,
                     () -> "it sets " + key() + " to " + held + ", but " + reader + " shows that version as " + shown);
         }
     }
@@ -65,7 +67,8 @@ final class LaterSightings {
     }
 
     private void add(RecordedOperation reader, KeyEntry entry) {
-        sightings.computeIfAbsent(new Written(entry.key(), entry.value()), absent -> new LinkedHashMap<>())
+        sightings
+                .computeIfAbsent(new Written(entry.key(), entry.value()), absent -> new LinkedHashMap<>())
                 .putIfAbsent(entry, new Sighting(reader, entry));
     }
 
@@ -79,10 +82,22 @@ final class LaterSightings {
             // After a loss, another request may write the same value at the same revision.
             if (writers.getOrDefault(written, 0) != 1) return;
             sightings.getOrDefault(written, Map.of()).values().stream()
-                    .filter(one -> one.shown.mod() == write.revision()).forEach(parts::add);
+                    .filter(one -> one.shown.mod() == write.revision())
+                    .forEach(parts::add);
         });
-        return parts.size() == 1 ? write : new RecordedOperation(write.id(), write.process(), write.f(), write.family(),
-                write.outcome(), write.invoked(), write.completed(), write.revision(), write.serializable(), null,
-                Instruction.of(parts));
+        return parts.size() == 1
+                ? write
+                : new RecordedOperation(
+                        write.id(),
+                        write.process(),
+                        write.f(),
+                        write.family(),
+                        write.outcome(),
+                        write.invoked(),
+                        write.completed(),
+                        write.revision(),
+                        write.serializable(),
+                        null,
+                        Instruction.of(parts));
     }
 }

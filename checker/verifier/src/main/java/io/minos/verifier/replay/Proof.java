@@ -40,6 +40,7 @@ public final class Proof {
     private final Map<String, Long> notCovered;
     /** The operations that some order has replayed, by their places in the history's list. */
     private final BitSet replayed = new BitSet();
+
     private final Set<OperationFamily> wholeFamilies = EnumSet.noneOf(OperationFamily.class);
     private final Set<Part> wholeParts = EnumSet.noneOf(Part.class);
     private final Map<Deviation, Long> deviations = new EnumMap<>(Deviation.class);
@@ -57,7 +58,8 @@ public final class Proof {
      * @throws Rejection if the certificate does not explain the history
      */
     public static Proof verify(ParsedHistory history, RunCertificate certificate, Collection<AcceptedBug> accepted) {
-        Rejection.unless(certificate.history().equals(history.fingerprint()), "the certificate belongs to another history");
+        Rejection.unless(
+                certificate.history().equals(history.fingerprint()), "the certificate belongs to another history");
         return new Proof(history, certificate, new Allowances(history, accepted));
     }
 
@@ -65,41 +67,54 @@ public final class Proof {
         this.history = history;
         this.allowances = allowances;
         steps = certificate.steps();
-        responses = history.responses().values().stream().mapToLong(Long::longValue).sum();
+        responses =
+                history.responses().values().stream().mapToLong(Long::longValue).sum();
         notCovered = new TreeMap<>(history.responses());
-        boolean isExact = steps.stream().takeWhile(step -> !(step instanceof BeginPart))
+        boolean isExact = steps.stream()
+                .takeWhile(step -> !(step instanceof BeginPart))
                 .noneMatch(step -> step instanceof Deviate || step instanceof BeginPeriod);
         var scope = new ReplayScope(history, certificate.claim(), isExact ? Allowances.NONE : allowances);
         contract = scope.contract();
         replay(scope);
         replayPeriods(certificate.claim());
         noteWholeFamilies();
-        isWhole = replayParts() && certificate.claim().isWhole()
+        isWhole = replayParts()
+                && certificate.claim().isWhole()
                 && (isExact || hasPeriods || !history.hasRevisions() || allowances.hasNoBounds());
         notCovered.values().removeIf(count -> count == 0);
     }
 
     private void replay(ReplayScope scope) {
         var replay = new Replay(scope);
-        takeAll(step -> {
-            replay.take(step);
-            replay.store().journal().forget();
-        }, replay::missing);
+        takeAll(
+                step -> {
+                    replay.take(step);
+                    replay.store().journal().forget();
+                },
+                replay::missing);
         count(scope.operations());
     }
 
     private void replayPeriods(RunCertificate.Claim claim) {
-        List<Long> faults = steps.stream().filter(BeginPeriod.class::isInstance).map(step -> ((BeginPeriod) step).fault()).toList();
+        List<Long> faults = steps.stream()
+                .filter(BeginPeriod.class::isInstance)
+                .map(step -> ((BeginPeriod) step).fault())
+                .toList();
         hasPeriods = !faults.isEmpty();
         if (!hasPeriods) return;
-        Rejection.unless(history.hasRevisions() && faults.size() > 1 && faults.lastIndexOf(Window.NO_FAULT) == 0,
+        Rejection.unless(
+                history.hasRevisions() && faults.size() > 1 && faults.lastIndexOf(Window.NO_FAULT) == 0,
                 "its periods do not begin with the history, or no fault divides them");
         faults.stream().skip(1).map(allowances::windowOf).forEach(gaps::add);
         for (int i = 0; i <= gaps.size(); i++) {
             long from = i == 0 ? Long.MIN_VALUE : gaps.get(i - 1).toNanos();
             Rejection.unless(i == gaps.size() || gaps.get(i).toNanos() > from, "its periods are out of order");
             Rejection.unless(steps.get(taken++) instanceof BeginPeriod, "a part comes before a period");
-            replay(ReplayScope.ofPeriod(history, claim, allowances, from,
+            replay(ReplayScope.ofPeriod(
+                    history,
+                    claim,
+                    allowances,
+                    from,
                     i == gaps.size() ? Long.MAX_VALUE : gaps.get(i).fromNanos()));
         }
     }
@@ -109,7 +124,9 @@ public final class Proof {
         List<WeakScope> unproved = WeakScope.allOf(history);
         while (taken < steps.size()) {
             Part part = ((BeginPart) steps.get(taken++)).part();
-            WeakScope weak = unproved.stream().filter(one -> one.part() == part).findFirst()
+            WeakScope weak = unproved.stream()
+                    .filter(one -> one.part() == part)
+                    .findFirst()
                     .orElseThrow(() -> new Rejection("the history has no further " + part + " with a weaker level"));
             var replay = new WeakReplay(weak, allowances);
             takeAll(replay::take, replay::missing);
@@ -122,12 +139,14 @@ public final class Proof {
 
     /** Takes the steps up to the next period or part. */
     private void takeAll(Consumer<CertificateStep> replay, Supplier<Optional<RecordedOperation>> missing) {
-        while (taken < steps.size() && !(steps.get(taken) instanceof BeginPart || steps.get(taken) instanceof BeginPeriod)) {
+        while (taken < steps.size()
+                && !(steps.get(taken) instanceof BeginPart || steps.get(taken) instanceof BeginPeriod)) {
             CertificateStep step = steps.get(taken++);
             try {
                 replay.accept(step);
             } catch (Mismatch | Rejection e) {
-                String operation = step instanceof Perform perform ? ", operation #" + perform.operation() + ","
+                String operation = step instanceof Perform perform
+                        ? ", operation #" + perform.operation() + ","
                         : step instanceof Commit commit ? ", operation #" + commit.operation() + "," : "";
                 throw new Rejection("step " + taken + operation + " is impossible: " + e.getMessage());
             }
@@ -146,7 +165,8 @@ public final class Proof {
             while (all.get(place).id() < operation.id()) place++;
             if (replayed.get(place) || operation.outcome() != all.get(place).outcome()) continue;
             replayed.set(place);
-            if (operation.outcome() == Outcome.ANSWERED && !operation.instruction().contains(Instruction.Begin.class::isInstance)) {
+            if (operation.outcome() == Outcome.ANSWERED
+                    && !operation.instruction().contains(Instruction.Begin.class::isInstance)) {
                 notCovered.merge(operation.f(), -1L, Long::sum);
             }
         }
@@ -158,7 +178,9 @@ public final class Proof {
         for (int place = 0; place < history.operations().size(); place++) {
             RecordedOperation operation = history.operations().get(place);
             if (replayed.get(place) && operation.outcome() == Outcome.ANSWERED) wholeFamilies.add(operation.family());
-            if (!replayed.get(place) && !operation.serializable() && operation.mayTakeEffect()) partial.add(operation.family());
+            if (!replayed.get(place) && !operation.serializable() && operation.mayTakeEffect()) {
+                partial.add(operation.family());
+            }
         }
         wholeFamilies.removeAll(partial);
     }
@@ -169,7 +191,8 @@ public final class Proof {
     }
 
     public long replayed() {
-        return responses - notCovered.values().stream().mapToLong(Long::longValue).sum();
+        return responses
+                - notCovered.values().stream().mapToLong(Long::longValue).sum();
     }
 
     /** Returns the number of the responses that were not replayed, by {@code f}. */
@@ -205,12 +228,15 @@ public final class Proof {
         List<Map.Entry<String, Long>> kinds = new ArrayList<>(notCovered.entrySet());
         kinds.sort(Map.Entry.<String, Long>comparingByValue().reversed());
         List<String> omitted = new ArrayList<>();
-        kinds.stream().limit(kindsMax)
+        kinds.stream()
+                .limit(kindsMax)
                 .forEach(kind -> omitted.add(String.format(Locale.ROOT, "%,d %s", kind.getValue(), kind.getKey())));
-        long others = kinds.stream().skip(kindsMax).mapToLong(Map.Entry::getValue).sum();
+        long others =
+                kinds.stream().skip(kindsMax).mapToLong(Map.Entry::getValue).sum();
         if (others > 0) omitted.add(String.format(Locale.ROOT, "%,d others", others));
         if (hasPeriods) {
-            omitted.add("the revisions that " + (gaps.size() == 1 ? "1 fault has" : gaps.size() + " faults have") + " disturbed");
+            omitted.add("the revisions that " + (gaps.size() == 1 ? "1 fault has" : gaps.size() + " faults have")
+                    + " disturbed");
         } else if (!(contract.revisions() && history.header().hasLinearizableReads())
                 && history.operations().stream().anyMatch(one -> one.revision() != 0)) {
             omitted.add("all revisions");

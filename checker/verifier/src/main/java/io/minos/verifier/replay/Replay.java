@@ -132,7 +132,9 @@ public final class Replay {
         performed.set(number);
         journal.onUndo(() -> performed.clear(number));
         waitUntil(operation.invoked().index() + 1, operation.invoked().nanos());
-        reject(operation.completed().index() < clock.index() || operation.completed().nanos() < clock.nanos(),
+        reject(
+                operation.completed().index() < clock.index()
+                        || operation.completed().nanos() < clock.nanos(),
                 "the operation had completed before an earlier step began");
         return operation;
     }
@@ -145,7 +147,9 @@ public final class Replay {
     private void perform(RecordedOperation operation, Execution execution) {
         long revision = operation.revision();
         if (operation.serializable()) {
-            Mismatch.unless(revision <= store.revision(), Cell.REVISION,
+            Mismatch.unless(
+                    revision <= store.revision(),
+                    Cell.REVISION,
                     () -> "the store has not reached its revision " + revision);
             execution.seeing(View.ofRevision(revision));
         }
@@ -154,15 +158,22 @@ public final class Replay {
         List<Execution.Refusal> refusals = execution.refusals();
         if (operation.refusal() != null) {
             journal.undoTo(unchanged);
-            execution.require(refusals.stream().anyMatch(refusal -> refusal.error().equals(operation.refusal())),
-                    Cell.REVISION, Mismatch.Field.REFUSAL, () -> "the store had no cause to refuse it with " + operation.refusal());
+            execution.require(
+                    refusals.stream().anyMatch(refusal -> refusal.error().equals(operation.refusal())),
+                    Cell.REVISION,
+                    Mismatch.Field.REFUSAL,
+                    () -> "the store had no cause to refuse it with " + operation.refusal());
         } else if (!refusals.isEmpty()) {
-            throw new Mismatch(refusals.get(0).cell(), Mismatch.Field.SUCCESS,
+            throw new Mismatch(
+                    refusals.get(0).cell(),
+                    Mismatch.Field.SUCCESS,
                     () -> "the store must refuse it with " + refusals.get(0).error());
         }
         long reached = execution.revision();
         if (!contract.agrees(revision, reached)) {
-            throw new Mismatch(Cell.REVISION, Mismatch.Field.REVISION,
+            throw new Mismatch(
+                    Cell.REVISION,
+                    Mismatch.Field.REVISION,
                     () -> "it has the revision " + revision + ", but the store is at revision " + reached);
         }
     }
@@ -175,7 +186,9 @@ public final class Replay {
         String key = step.key();
         if (key != null) {
             reject(!contract.behindAdapter(), "the keys of a lease must end together");
-            Mismatch.unless(store.keysOf(step.lease()).contains(key), new Cell.OfKey(key),
+            Mismatch.unless(
+                    store.keysOf(step.lease()).contains(key),
+                    new Cell.OfKey(key),
                     () -> key + " is not attached to " + cell);
             if (lease != null) {
                 waitUntil(0, Math.min(lease.livesUntilNanos(), scope.firstRevocationNanos(step.lease())));
@@ -210,13 +223,19 @@ public final class Replay {
             case STALE_READ, LOST_UPDATE -> {
                 reject(step.step() < 1 || step.step() > position, "it reads a state that has not existed");
                 perform(admit(operation.id()), execution.seeing(new View(Long.MAX_VALUE, step.step())));
-                Mismatch.unless(execution.hasWritten() == (deviation == Deviation.LOST_UPDATE), Cell.REVISION,
+                Mismatch.unless(
+                        execution.hasWritten() == (deviation == Deviation.LOST_UPDATE),
+                        Cell.REVISION,
                         () -> "a lost update must write, and a stale read must not");
             }
             case WRONG_REFUSAL -> refusalOf(admit(operation.id())).perform(execution);
             case REPEATED_EVENT -> perform(admit(operation.id()), execution.repeatingEvents());
-            case DIVERGENCE -> perform(admit(operation.id()), execution.waiving(
-                    cell -> scope.mayDiffer(cell, window.toNanos(), operation.beganNanos()), Conditions.AS_ANSWERED));
+            case DIVERGENCE ->
+                perform(
+                        admit(operation.id()),
+                        execution.waiving(
+                                cell -> scope.mayDiffer(cell, window.toNanos(), operation.beganNanos()),
+                                Conditions.AS_ANSWERED));
             case LOST_WRITE, DIRTY_READ -> lose(operation, step.step(), window, execution);
             case DUPLICATE_WRITE, FAILED_WRITE_APPLIED -> applyUnrecorded(operation, deviation, window, execution);
         }
@@ -241,7 +260,8 @@ public final class Replay {
     /** Applies a request's writes, although the history shows no such effect of it. */
     private void applyUnrecorded(RecordedOperation operation, Deviation deviation, Window window, Execution execution) {
         boolean isRefused = !operation.mayTakeEffect() || operation.hasFailedCondition();
-        reject(deviation == Deviation.DUPLICATE_WRITE ? operation.outcome() == Outcome.FAILED : !isRefused,
+        reject(
+                deviation == Deviation.DUPLICATE_WRITE ? operation.outcome() == Outcome.FAILED : !isRefused,
                 "the operation has another outcome");
         waitUntil(operation.invoked().index() + 1, operation.invoked().nanos());
         Conditions conditions = deviation == Deviation.DUPLICATE_WRITE ? Conditions.REPEATED : Conditions.FORCED;

@@ -55,9 +55,11 @@ public final class ReplayScope {
     private final boolean revisions;
     /** Whether only the values are replayed, of which each must still show the revision of its write. */
     private final boolean keepsMods;
+
     private final boolean behindAdapter;
     /** Every key that a request writes, with the time of the first such request. */
     private final NavigableMap<String, Long> firstWriteNanos = new TreeMap<>();
+
     private final Set<String> writtenAreas = new HashSet<>();
     private final Set<String> unlistedKeys = new HashSet<>();
     private final Set<String> unwatchedKeys = new HashSet<>();
@@ -66,6 +68,7 @@ public final class ReplayScope {
     private final Map<String, List<RecordedOperation>> overwrites = new HashMap<>();
     /** For each key and value, the revision that the store has acknowledged; 0 if several requests write that value. */
     private final Map<Written, Long> acknowledgedMods = new HashMap<>();
+
     private final Map<Long, Long> firstRevocationNanos = new HashMap<>();
     private final NavigableMap<String, Boolean> foreignKeys = new TreeMap<>();
     private final Set<Long> foreignLeases = new HashSet<>();
@@ -85,20 +88,31 @@ public final class ReplayScope {
     }
 
     /** Covers the operations that began between two times. Those that were still open at the end are indeterminate. */
-    public static ReplayScope ofPeriod(ParsedHistory history, Claim claim, Allowances allowances, long fromNanos,
-            long toNanos) {
-        var later = new LaterSightings(history.operations(), one -> one.completed().nanos() >= toNanos
-                && one.outcome() == Outcome.ANSWERED && one.family().isGuaranteed(history.header())
-                && !claim.withoutFamilies().contains(one.family()) && !claim.withoutOperations().contains(one.id())
-                && !allowances.mayDiverge(one));
-        List<RecordedOperation> operations = history.operations().stream().filter(one -> one.invoked().nanos() < toNanos)
+    public static ReplayScope ofPeriod(
+            ParsedHistory history, Claim claim, Allowances allowances, long fromNanos, long toNanos) {
+        var later = new LaterSightings(
+                history.operations(),
+                one -> one.completed().nanos() >= toNanos
+                        && one.outcome() == Outcome.ANSWERED
+                        && one.family().isGuaranteed(history.header())
+                        && !claim.withoutFamilies().contains(one.family())
+                        && !claim.withoutOperations().contains(one.id())
+                        && !allowances.mayDiverge(one));
+        List<RecordedOperation> operations = history.operations().stream()
+                .filter(one -> one.invoked().nanos() < toNanos)
                 .map(one -> one.completed().nanos() < toNanos ? later.claimedOf(one) : one.unanswered())
-                .filter(one -> one.outcome() == Outcome.ANSWERED || one.writes()).toList();
+                .filter(one -> one.outcome() == Outcome.ANSWERED || one.writes())
+                .toList();
         return new ReplayScope(history, claim, Allowances.NONE, fromNanos, operations, null);
     }
 
-    private ReplayScope(ParsedHistory history, Claim claim, Allowances allowances, long fromNanos,
-            List<RecordedOperation> operations, @Nullable Predicate<RecordedOperation> isMember) {
+    private ReplayScope(
+            ParsedHistory history,
+            Claim claim,
+            Allowances allowances,
+            long fromNanos,
+            List<RecordedOperation> operations,
+            @Nullable Predicate<RecordedOperation> isMember) {
         this.header = history.header();
         this.claim = claim;
         this.allowances = allowances;
@@ -111,15 +125,19 @@ public final class ReplayScope {
         revisions = isExact() && history.hasRevisions();
         keepsMods = !isExact() && history.hasRevisions();
         // Beside keys with revisions, the change of an object without one may or may not have made a revision.
-        if (revisions && history.operations().stream().noneMatch(one -> one.family().isOfObjects() && one.revision() != 0)) {
+        if (revisions
+                && history.operations().stream().noneMatch(one -> one.family().isOfObjects() && one.revision() != 0)) {
             families.removeIf(OperationFamily::isOfObjects);
         }
         behindAdapter = header.namesStore() && history.operations().stream().allMatch(one -> one.revision() == 0);
         hasOtherWriters = header.isShared() || header.isOfTest();
         gapsSince = hasOtherWriters || header.hasSparseRevisions() ? new Moment(0, 0) : null;
         // Another program need not record its compactions.
-        othersCompact = hasOtherWriters || header.compactsItself()
-                || (!header.namesStore() && history.operations().stream().noneMatch(one -> one.f().equals("compact")));
+        othersCompact = hasOtherWriters
+                || header.compactsItself()
+                || (!header.namesStore()
+                        && history.operations().stream()
+                                .noneMatch(one -> one.f().equals("compact")));
         covered.forEach(operation -> operation.instruction().visit(part -> register(operation, part)));
         int before;
         do {
@@ -130,12 +148,17 @@ public final class ReplayScope {
 
     private void register(RecordedOperation operation, Instruction part) {
         if (part instanceof Grant) grants.putIfAbsent(part.lease(), operation);
-        if (part instanceof Revoke) firstRevocationNanos.putIfAbsent(part.lease(), operation.invoked().nanos());
+        if (part instanceof Revoke) {
+            firstRevocationNanos.putIfAbsent(part.lease(), operation.invoked().nanos());
+        }
         KeySpan keys = part.writes() ? part.keys() : null;
         if (keys == null || !keys.isSingleKey()) return;
         String key = keys.first();
         if (firstWriteNanos.putIfAbsent(key, operation.invoked().nanos()) == null) writtenAreas.add(area(key));
-        if (!isExact() && operation.outcome() == Outcome.ANSWERED && operation.mayTakeEffect() && part instanceof Put
+        if (!isExact()
+                && operation.outcome() == Outcome.ANSWERED
+                && operation.mayTakeEffect()
+                && part instanceof Put
                 && !operation.instruction().contains(Branch.class::isInstance)) {
             overwrites.computeIfAbsent(key, absent -> new ArrayList<>()).add(operation);
         }
@@ -144,8 +167,8 @@ public final class ReplayScope {
         }
         // Without revisions, a store may keep its objects and locks in any form, and its sets and leases from watches.
         OperationFamily family = operation.family();
-        if (family.isOfObjects() || (family == OperationFamily.LOCKS && operation.f().equals("lock-try")
-                && !revisions)) {
+        if (family.isOfObjects()
+                || (family == OperationFamily.LOCKS && operation.f().equals("lock-try") && !revisions)) {
             unlistedKeys.add(key);
         }
         if (!revisions && family != OperationFamily.REGISTERS && family != OperationFamily.TRANSACTIONS) {
@@ -157,11 +180,12 @@ public final class ReplayScope {
         return key.substring(0, key.indexOf('/') + 1);
     }
 
-    private List<RecordedOperation> withoutUncovered(List<RecordedOperation> operations,
-            Predicate<RecordedOperation> isKnown) {
+    private List<RecordedOperation> withoutUncovered(
+            List<RecordedOperation> operations, Predicate<RecordedOperation> isKnown) {
         List<RecordedOperation> kept = new ArrayList<>(operations.size());
         for (RecordedOperation operation : operations) {
-            boolean isCovered = isKnown.test(operation) && !operation.instruction().contains(this::dependsOnForeign);
+            boolean isCovered =
+                    isKnown.test(operation) && !operation.instruction().contains(this::dependsOnForeign);
             if (isCovered) kept.add(operation);
             else if (operation.mayTakeEffect() || operation.beganNanos() <= fromNanos) {
                 operation.instruction().visit(part -> makeForeign(operation, part));
@@ -193,7 +217,10 @@ public final class ReplayScope {
         }
         if (!hasOtherWriters || part instanceof Listing || part instanceof WatchDelivery) return false;
         KeySpan keys = part.keys();
-        return keys != null && (keys.isSingleKey() ? isForeign(keys.first()) : !keys.within(foreignKeys).isEmpty());
+        return keys != null
+                && (keys.isSingleKey()
+                        ? isForeign(keys.first())
+                        : !keys.within(foreignKeys).isEmpty());
     }
 
     private void makeForeign(RecordedOperation operation, Instruction part) {
@@ -232,11 +259,17 @@ public final class ReplayScope {
     }
 
     public StoreContract contract() {
-        return new StoreContract(revisions, header.omitsFields(), header.skipsEvents(), othersCompact, behindAdapter,
+        return new StoreContract(
+                revisions,
+                header.omitsFields(),
+                header.skipsEvents(),
+                othersCompact,
+                behindAdapter,
                 key -> !unlistedKeys.contains(key) && !isForeign(key),
                 key -> !unlistedKeys.contains(key) && !unwatchedKeys.contains(key) && !isForeign(key),
                 key -> wasWrittenBy(new Cell.OfKey(key), lastLossNanos),
-                held -> !keepsMods || unlistedKeys.contains(held.key()) ? 0
+                held -> !keepsMods || unlistedKeys.contains(held.key())
+                        ? 0
                         : acknowledgedMods.getOrDefault(new Written(held.key(), held.value()), 0L));
     }
 
@@ -248,7 +281,8 @@ public final class ReplayScope {
     /** Returns whether a request to write a key, or to grant a lease, was sent by a time. */
     public boolean wasWrittenBy(Cell cell, long nanos) {
         RecordedOperation grant = cell instanceof Cell.OfLease(long id) ? grants.get(id) : null;
-        Long first = cell instanceof Cell.OfKey(String key) ? firstWriteNanos.get(key)
+        Long first = cell instanceof Cell.OfKey(String key)
+                ? firstWriteNanos.get(key)
                 : grant == null ? null : (Long) grant.invoked().nanos();
         return first != null && first <= nanos;
     }
@@ -258,7 +292,8 @@ public final class ReplayScope {
         List<RecordedOperation> writes = overwrites.getOrDefault(cell.toString(), List.of());
         int next = SequentialStore.countWhile(writes, one -> one.invoked().nanos() <= divergedNanos);
         return wasWrittenBy(cell, divergedNanos)
-                && writes.subList(next, writes.size()).stream().takeWhile(one -> one.invoked().nanos() < nanos)
+                && writes.subList(next, writes.size()).stream()
+                        .takeWhile(one -> one.invoked().nanos() < nanos)
                         .noneMatch(one -> one.completed().nanos() < nanos);
     }
 

@@ -81,7 +81,9 @@ final class WeakExecution {
         for (Comparison comparison : branch.comparisons()) {
             if (comparison.field() == EntryField.MOD || !(succeeds || comparesOutcomes)) continue;
             String key = comparison.keys().first();
-            String expected = comparison.field() == EntryField.VALUE ? comparison.operand().value() : null;
+            String expected = comparison.field() == EntryField.VALUE
+                    ? comparison.operand().value()
+                    : null;
             require(Objects.equals(expected, value(key, false)) == succeeds, key);
         }
         perform(succeeds ? branch.success() : branch.failure());
@@ -93,7 +95,8 @@ final class WeakExecution {
 
     /** @param isShown false for a comparison, which sees the same state as the next read of its key */
     private @Nullable String see(String key, boolean isShown) {
-        List<Commit.Read> named = unread.stream().filter(read -> read.key().equals(key)).toList();
+        List<Commit.Read> named =
+                unread.stream().filter(read -> read.key().equals(key)).toList();
         if (named.size() > 1 && isShown) unread.remove(named.get(0));
         int before = named.isEmpty() ? snapshot : named.get(0).step();
         State state = keys.apply(key).from(before).get(0);

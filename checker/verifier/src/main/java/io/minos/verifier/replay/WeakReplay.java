@@ -48,7 +48,8 @@ final class WeakReplay {
         }
 
         int lastStepBefore(RecordedOperation operation) {
-            return Objects.requireNonNull(steps.lowerEntry(operation.invoked().index())).getValue();
+            return Objects.requireNonNull(steps.lowerEntry(operation.invoked().index()))
+                    .getValue();
         }
     }
 
@@ -62,6 +63,7 @@ final class WeakReplay {
     private final Map<List<String>, Session> sessions = new HashMap<>();
     /** By the name of an order: its last acknowledged write or loss, and whether a final read has ended those. */
     private final Map<String, Integer> lastChanges = new HashMap<>();
+
     private final Set<String> finished = new HashSet<>();
     private boolean areOrdersOver;
     private int position;
@@ -77,7 +79,8 @@ final class WeakReplay {
     /** Returns an operation that has a response, and that no step has performed. */
     Optional<RecordedOperation> missing() {
         return scope.operations().stream()
-                .filter(one -> one.outcome() == Outcome.ANSWERED && !performedAt.containsKey(one.id())).findFirst();
+                .filter(one -> one.outcome() == Outcome.ANSWERED && !performedAt.containsKey(one.id()))
+                .findFirst();
     }
 
     /** @throws Rejection if the level does not allow the step */
@@ -106,8 +109,8 @@ final class WeakReplay {
 
     /** A plain read on the keys of transactions belongs to no session. */
     private Session session(RecordedOperation operation, String key) {
-        boolean isPlainRead = scope.part() != Part.READS && !operation.family().isOfTransactions()
-                && !operation.writes();
+        boolean isPlainRead =
+                scope.part() != Part.READS && !operation.family().isOfTransactions() && !operation.writes();
         if (level.order() == Order.NONE || isPlainRead) return new Session();
         String client = level.order() == Order.REAL_TIME ? "" : operation.process();
         return sessions.computeIfAbsent(List.of(client, orderOf(key)), absent -> new Session());
@@ -128,13 +131,17 @@ final class WeakReplay {
             return;
         }
         requireForm(step);
-        var execution = new WeakExecution(this::states, step,
-                scope.part() == Part.READS && level.sight() == Sight.SERIAL);
+        var execution =
+                new WeakExecution(this::states, step, scope.part() == Part.READS && level.sight() == Sight.SERIAL);
         execution.perform(operation.instruction());
         execution.sightings.forEach(read -> requireVisible(operation, read, execution.written.containsKey(read.key())));
         execution.written.forEach((key, value) -> write(operation, key, value, step.snapshot()));
         boolean mustBeSeen = level.sight() != Sight.OWN_WRITES || !execution.written.isEmpty();
-        session(operation, WeakScope.keysOf(operation, access -> true).stream().findFirst().orElse(""))
+        session(
+                        operation,
+                        WeakScope.keysOf(operation, access -> true).stream()
+                                .findFirst()
+                                .orElse(""))
                 .add(operation, position, mustBeSeen && operation.outcome() == Outcome.ANSWERED);
     }
 
@@ -142,8 +149,12 @@ final class WeakReplay {
         boolean seesOneState = level.sight() == Sight.SNAPSHOT || level.sight() == Sight.SERIAL;
         Rejection.unless(!seesOneState || step.reads().isEmpty(), "its reads must see one state");
         Rejection.unless(level.sight() == Sight.SNAPSHOT || step.snapshot() == position, "the level has no snapshots");
-        Rejection.unless(IntStream.concat(IntStream.of(step.snapshot()), step.reads().stream().mapToInt(Read::step))
-                .allMatch(before -> before >= 1 && before <= position), "it reads a state that has not existed");
+        Rejection.unless(
+                IntStream.concat(
+                                IntStream.of(step.snapshot()),
+                                step.reads().stream().mapToInt(Read::step))
+                        .allMatch(before -> before >= 1 && before <= position),
+                "it reads a state that has not existed");
     }
 
     private void requireVisible(RecordedOperation operation, Sighting read, boolean isWritten) {
@@ -157,14 +168,20 @@ final class WeakReplay {
         State last = states(key).lastWrite();
         Rejection.unless(!level.writersConflict() || last.step() < snapshot, "it overlaps another writer of its keys");
         if (operation.outcome() == Outcome.ANSWERED) change(key);
-        states(key).write(scope.part() != Part.LISTS ? new State(position, value, operation.invoked())
-                : new State(position, Objects.requireNonNullElse(last.value(), "") + value,
-                        last.since().orLater(operation.invoked())));
+        states(key)
+                .write(
+                        scope.part() != Part.LISTS
+                                ? new State(position, value, operation.invoked())
+                                : new State(
+                                        position,
+                                        Objects.requireNonNullElse(last.value(), "") + value,
+                                        last.since().orLater(operation.invoked())));
     }
 
     /** Returns the last step that an operation's read of a key must see. A final read also ends all changes. */
     private int mustSee(RecordedOperation operation, String key) {
-        int step = level.sight() == Sight.COMMITTED ? 0 : session(operation, key).lastStepBefore(operation);
+        int step =
+                level.sight() == Sight.COMMITTED ? 0 : session(operation, key).lastStepBefore(operation);
         if (!scope.isFinal(operation)) return step;
         finished.add(orderOf(key));
         return Math.max(step, lastChanges.getOrDefault(orderOf(key), 0));
@@ -182,8 +199,11 @@ final class WeakReplay {
         for (KeyEntry entry : listing.shown()) {
             if (!scope.isListed(entry.key())) continue;
             Rejection.unless(keys.containsKey(entry.key()), "it shows a key that no request writes");
-            if (scope.part() != Part.LISTS) shown.put(entry.key(), entry.value());
-            else if (!entry.value().isEmpty()) shown.put(entry.key(), encode(List.of(entry.value().split(" ", -1))));
+            if (scope.part() != Part.LISTS) {
+                shown.put(entry.key(), entry.value());
+            } else if (!entry.value().isEmpty()) {
+                shown.put(entry.key(), encode(List.of(entry.value().split(" ", -1))));
+            }
         }
         listing.keys().within(keys).forEach((key, states) -> {
             int oldest = mustSee(operation, key) + 1;
@@ -199,9 +219,10 @@ final class WeakReplay {
 
     /** Where replicas merge their writes, a deletion that has found nothing may still delete the key later. */
     private void leaveTombstone(RecordedOperation operation) {
-        boolean foundNothing = operation.instruction()
-                .contains(part -> part instanceof Delete one && one.deleted() == 0);
-        Rejection.unless(foundNothing && level.order() == Order.SESSION_PER_KEY && tombstones.add(operation.id()),
+        boolean foundNothing =
+                operation.instruction().contains(part -> part instanceof Delete one && one.deleted() == 0);
+        Rejection.unless(
+                foundNothing && level.order() == Order.SESSION_PER_KEY && tombstones.add(operation.id()),
                 "the operation has already been performed");
         performedAt.put(operation.id(), position);
         WeakScope.keysOf(operation, Instruction::writes)

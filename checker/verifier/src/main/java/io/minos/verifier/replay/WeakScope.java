@@ -35,7 +35,8 @@ public final class WeakScope {
         Optional<Level> level(HistoryHeader header) {
             if (this == READS) return Level.ofReads(header.reads());
             boolean isStrict = header.hasLinearizableReads() && header.isStrict();
-            return isStrict || (this == LISTS && !header.asksFor("list-append")) ? Optional.empty()
+            return isStrict || (this == LISTS && !header.asksFor("list-append"))
+                    ? Optional.empty()
                     : Level.ofIsolation(header.isolation());
         }
 
@@ -52,6 +53,7 @@ public final class WeakScope {
     private final NavigableMap<String, Boolean> writtenKeys = new TreeMap<>();
     /** How many final reads have shown each state. */
     private final Map<Object, Integer> finalStates = new HashMap<>();
+
     private final Moment lastWrite;
     private final long quietNanos;
     private final List<RecordedOperation> operations;
@@ -73,20 +75,30 @@ public final class WeakScope {
         this.part = part;
         this.level = level;
         List<RecordedOperation> all = history.operations();
-        all.stream().filter(one -> one.family() == OperationFamily.TRANSACTIONS)
+        all.stream()
+                .filter(one -> one.family() == OperationFamily.TRANSACTIONS)
                 .forEach(transaction -> keysOfTransactions.addAll(keysOf(transaction, access -> true)));
-        all.stream().filter(RecordedOperation::isFinalRead)
+        all.stream()
+                .filter(RecordedOperation::isFinalRead)
                 .forEach(read -> finalStates.merge(shown(read), 1, Integer::sum));
-        lastWrite = all.stream().filter(this::isAcknowledgedWrite).map(RecordedOperation::completed)
-                .reduce(Moment::orLater).orElse(Moment.NEVER);
-        quietNanos = history.disturbances().stream().filter(fault -> !fault.kinds().isEmpty())
-                .mapToLong(Disturbance::endNanos).reduce(lastWrite.nanos(), Math::max);
+        lastWrite = all.stream()
+                .filter(this::isAcknowledgedWrite)
+                .map(RecordedOperation::completed)
+                .reduce(Moment::orLater)
+                .orElse(Moment.NEVER);
+        quietNanos = history.disturbances().stream()
+                .filter(fault -> !fault.kinds().isEmpty())
+                .mapToLong(Disturbance::endNanos)
+                .reduce(lastWrite.nanos(), Math::max);
         var scope = new ReplayScope(history, this::isMember);
         isListed = scope.contract().isListed();
-        isWhole = scope.operations().size() == all.stream().filter(this::isMember).count();
+        isWhole =
+                scope.operations().size() == all.stream().filter(this::isMember).count();
         scope.operations().forEach(one -> keysOf(one, Instruction::writes).forEach(key -> writtenKeys.put(key, true)));
-        operations = scope.operations().stream().filter(one -> !(one.instruction() instanceof Listing listing)
-                || !listing.keys().within(writtenKeys).isEmpty()).toList();
+        operations = scope.operations().stream()
+                .filter(one -> !(one.instruction() instanceof Listing listing)
+                        || !listing.keys().within(writtenKeys).isEmpty())
+                .toList();
     }
 
     /** Returns the single keys that the chosen instructions of an operation name. */
@@ -101,14 +113,16 @@ public final class WeakScope {
 
     /** A transaction whose guard has failed counts as a read. */
     private boolean isAcknowledgedWrite(RecordedOperation operation) {
-        return operation.outcome() == Outcome.ANSWERED && isOnOwnKeys(operation)
+        return operation.outcome() == Outcome.ANSWERED
+                && isOnOwnKeys(operation)
                 && !keysOf(operation, Instruction::writes).isEmpty()
                 && !(operation.family().isOfTransactions() && operation.hasFailedCondition());
     }
 
     private boolean isOnOwnKeys(RecordedOperation operation) {
         if (operation.instruction() instanceof Listing listing) {
-            return part != Part.LISTS || header.workloadOf(listing.keys().first()).equals("list-append");
+            return part != Part.LISTS
+                    || header.workloadOf(listing.keys().first()).equals("list-append");
         }
         if (part == Part.LISTS || operation.family() == OperationFamily.LISTS) {
             return part == Part.LISTS && operation.family() == OperationFamily.LISTS;
@@ -125,12 +139,13 @@ public final class WeakScope {
         if (instruction.equals(Instruction.NOTHING) || instruction instanceof Instruction.Begin) return false;
         boolean coversMembers = part != Part.LISTS && !header.hasLinearizableReads();
         if (operation.serializable() && !(coversMembers && operation.isFinalRead())) return false;
-        return isOnOwnKeys(operation) && switch (operation.family()) {
-            case REGISTERS, SETS, LISTINGS -> part == Part.READS || operation.writes() || isFinal(operation);
-            case TRANSACTIONS -> part == Part.TRANSACTIONS;
-            case LISTS -> true;
-            default -> false;
-        };
+        return isOnOwnKeys(operation)
+                && switch (operation.family()) {
+                    case REGISTERS, SETS, LISTINGS -> part == Part.READS || operation.writes() || isFinal(operation);
+                    case TRANSACTIONS -> part == Part.TRANSACTIONS;
+                    case LISTS -> true;
+                    default -> false;
+                };
     }
 
     /** Returns whether an operation only reads, and is so late that it must see every acknowledged write. */
@@ -146,7 +161,8 @@ public final class WeakScope {
     }
 
     private static Object shown(RecordedOperation read) {
-        return read.instruction() instanceof Listing listing ? List.of(listing.keys(), Set.copyOf(listing.shown()))
+        return read.instruction() instanceof Listing listing
+                ? List.of(listing.keys(), Set.copyOf(listing.shown()))
                 : read.id();
     }
 

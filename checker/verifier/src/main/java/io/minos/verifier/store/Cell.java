@@ -19,5 +19,8 @@ public sealed interface Cell {
         }
     }
 
-    enum Counter implements Cell { REVISION, COMPACTION }
+    enum Counter implements Cell {
+        REVISION,
+        COMPACTION
+    }
 }

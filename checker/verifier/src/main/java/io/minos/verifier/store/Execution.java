@@ -157,8 +157,16 @@ public final class Execution {
     public void put(String key, String value, long lease) {
         hasWritten = true;
         KeyEntry old = store.get(key, View.PRESENT);
-        change(key, new KeyEntry(key, value, old == null ? nextRevision : old.create(),
-                isUnrecorded ? 0 : nextRevision, old == null ? 1 : old.version() + 1, lease), old);
+        change(
+                key,
+                new KeyEntry(
+                        key,
+                        value,
+                        old == null ? nextRevision : old.create(),
+                        isUnrecorded ? 0 : nextRevision,
+                        old == null ? 1 : old.version() + 1,
+                        lease),
+                old);
     }
 
     /** Deletes a key. To delete a key that is absent changes nothing, and makes no revision. */
@@ -215,8 +223,15 @@ public final class Execution {
     public void requireEntry(String key, @Nullable KeyEntry shown, @Nullable KeyEntry held) {
         Mismatch.Field wrong = contract.difference(shown, held);
         if (wrong == null || isWaived.test(new Cell.OfKey(key))) return;
-        throw new Mismatch(new Cell.OfKey(key), wrong, () -> "it shows " + key + " as " + (shown == null ? "absent" : shown)
-                + ", but the key is " + (held == null ? "absent" : wrong == Mismatch.Field.MOD && !contract.revisions()
-                        ? "of revision " + contract.mod(held) : held));
+        throw new Mismatch(
+                new Cell.OfKey(key),
+                wrong,
+                () -> "it shows " + key + " as " + (shown == null ? "absent" : shown)
+                        + ", but the key is "
+                        + (held == null
+                                ? "absent"
+                                : wrong == Mismatch.Field.MOD && !contract.revisions()
+                                        ? "of revision " + contract.mod(held)
+                                        : held));
     }
 }

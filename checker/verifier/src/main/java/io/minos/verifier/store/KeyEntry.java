@@ -11,8 +11,10 @@ package io.minos.verifier.store;
 public record KeyEntry(String key, String value, long create, long mod, long version, long lease) {
     @Override
     public String toString() {
-        return '"' + value + '"' + (mod == 0 ? ""
-                : " (mod " + mod + ", create " + create + ", version " + version + ")")
+        return '"'
+                + value
+                + '"'
+                + (mod == 0 ? "" : " (mod " + mod + ", create " + create + ", version " + version + ")")
                 + (lease == 0 ? "" : " with lease " + lease);
     }
 }

@@ -13,7 +13,16 @@ public final class Mismatch extends RuntimeException {
         GAP,
         /** A response shows what has changed at the next revision, and no write that is left fits all responses. */
         UNMADE_CHANGE,
-        PRESENCE, VALUE, MOD, CREATE, VERSION, LEASE, COUNT, MORE, DELETED, SUCCEEDED,
+        PRESENCE,
+        VALUE,
+        MOD,
+        CREATE,
+        VERSION,
+        LEASE,
+        COUNT,
+        MORE,
+        DELETED,
+        SUCCEEDED,
         /** The response does not fit its request, in any state. */
         SHAPE,
         /** The store had to refuse the request. */

@@ -58,6 +58,7 @@ public final class SequentialStore {
     private final Map<KeyVersion, Integer> lostAt = new HashMap<>();
     /** The changes of each lease that were not lost, in order. */
     private final Map<Long, List<LeaseVersion>> leases = new HashMap<>();
+
     private final Map<Integer, LeaseVersion> leaseChanges = new HashMap<>();
     private final Map<Long, Map<String, KeyEntry>> attachedKeys = new HashMap<>();
     private final List<Long> compactions = new ArrayList<>(List.of(-1L));
@@ -101,7 +102,8 @@ public final class SequentialStore {
     /** Returns the change that determines a key in a view; null if there is none. */
     public @Nullable KeyVersion version(String key, View view) {
         List<KeyVersion> all = versions.getOrDefault(key, List.of());
-        int end = view.isPresent() ? all.size()
+        int end = view.isPresent()
+                ? all.size()
                 : countWhile(all, one -> one.revision() <= view.revision() && one.position() < view.position());
         while (end > 0 && isLost(all.get(end - 1), view)) end--;
         return end == 0 ? null : all.get(end - 1);

@@ -18,8 +18,15 @@ import org.jspecify.annotations.Nullable;
  * @param isLosable whether a step may undo a change of a key, so that a watch may have seen another history of that key
  * @param acknowledgedMod the revision with which the store acknowledged the write of a value; 0 if it is unknown
  */
-public record StoreContract(boolean revisions, boolean omitsFields, boolean skipsEvents, boolean othersCompact,
-        boolean behindAdapter, Predicate<String> isListed, Predicate<String> isWatched, Predicate<String> isLosable,
+public record StoreContract(
+        boolean revisions,
+        boolean omitsFields,
+        boolean skipsEvents,
+        boolean othersCompact,
+        boolean behindAdapter,
+        Predicate<String> isListed,
+        Predicate<String> isWatched,
+        Predicate<String> isLosable,
         ToLongFunction<KeyEntry> acknowledgedMod) {
 
     /** Returns whether a response shows a key as the store holds it. Null stands for a key that is absent. */

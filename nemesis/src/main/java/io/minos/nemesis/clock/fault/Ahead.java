@@ -22,7 +22,9 @@ record Ahead(long min, long max) {
      * @param other what the other clock would have shown instead
      */
     static Ahead of(long second, long asked, long answered, LongUnaryOperator other) {
-        return new Ahead(second * SECOND - other.applyAsLong(answered) - SLACK, (second + 1) * SECOND - other.applyAsLong(asked) + SLACK);
+        return new Ahead(
+                second * SECOND - other.applyAsLong(answered) - SLACK,
+                (second + 1) * SECOND - other.applyAsLong(asked) + SLACK);
     }
 
     /** When both are so. */

@@ -48,13 +48,15 @@ final class ClockTrial {
 
     private void look(LongUnaryOperator lie) {
         long asked = now();
-        OptionalLong second = cluster.find(WallClocks.class).map(clocks -> clocks.wallClock(node))
+        OptionalLong second = cluster.find(WallClocks.class)
+                .map(clocks -> clocks.wallClock(node))
                 .orElse(OptionalLong.empty());
         long answered = now();
         if (second.isPresent()) {
             ifRight = ifRight.and(Ahead.of(second.getAsLong(), asked, answered, nanos -> nanos));
             ifLying = ifLying.and(Ahead.of(second.getAsLong(), asked, answered, lie));
-            shown = node + ": its clock shows " + Instant.ofEpochSecond(second.getAsLong()) + " at " + Instant.ofEpochSecond(0, answered).truncatedTo(ChronoUnit.MILLIS);
+            shown = node + ": its clock shows " + Instant.ofEpochSecond(second.getAsLong()) + " at "
+                    + Instant.ofEpochSecond(0, answered).truncatedTo(ChronoUnit.MILLIS);
         }
     }
 
@@ -66,6 +68,8 @@ final class ClockTrial {
         if (ifRight.isPossible()) {
             return Evidence.against("clock", shown + ", as a correct clock does");
         }
-        return ifLying.isPossible() ? Evidence.proof("clock", shown) : Evidence.against("clock", shown + ", which is not the intended skew");
+        return ifLying.isPossible()
+                ? Evidence.proof("clock", shown)
+                : Evidence.against("clock", shown + ", which is not the intended skew");
     }
 }

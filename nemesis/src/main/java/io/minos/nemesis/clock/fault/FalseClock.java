@@ -35,19 +35,24 @@ public final class FalseClock implements Fault {
             .means("The wall clock jumps ahead by this much, or back if the value is negative.");
     private static final Parameter<Long> GAINING = Parameters.percent("by", "10%", -90, 900)
             .means("The wall clock runs faster by this much, or slower if the value is negative.");
-    public static final FaultDefinition JUMP = FaultDefinition.breaking(Part.CLOCK, it -> new FalseClock(it.cluster(), it.targets(), BY.in(it.parameters()), 0), BY)
-            .needs(Capability.CLOCKS).by(Mechanism.VDSO)
+    public static final FaultDefinition JUMP = FaultDefinition.breaking(
+                    Part.CLOCK, it -> new FalseClock(it.cluster(), it.targets(), BY.in(it.parameters()), 0), BY)
+            .needs(Capability.CLOCKS)
+            .by(Mechanism.VDSO)
             .traits(FaultTrait.SKEWS_CLOCK)
-            .drawn(Role.CONDITION.of(0.7, LEADER, LEADER, RANDOM).with(dice ->
-                    Map.of("by", dice.oneOf("", "-") + dice.scaled(3, 3_000, "s"))))
-            .says("The targets' wall clocks jump, and are then corrected.",
-                    SharedHelp.CLOCKS);
-    public static final FaultDefinition DRIFT = FaultDefinition.breaking(Part.CLOCK, it -> new FalseClock(it.cluster(), it.targets(), Duration.ZERO, GAINING.in(it.parameters())), GAINING)
-            .needs(Capability.CLOCKS).by(Mechanism.VDSO)
+            .drawn(Role.CONDITION
+                    .of(0.7, LEADER, LEADER, RANDOM)
+                    .with(dice -> Map.of("by", dice.oneOf("", "-") + dice.scaled(3, 3_000, "s"))))
+            .says("The targets' wall clocks jump, and are then corrected.", SharedHelp.CLOCKS);
+    public static final FaultDefinition DRIFT = FaultDefinition.breaking(
+                    Part.CLOCK,
+                    it -> new FalseClock(it.cluster(), it.targets(), Duration.ZERO, GAINING.in(it.parameters())),
+                    GAINING)
+            .needs(Capability.CLOCKS)
+            .by(Mechanism.VDSO)
             .traits(FaultTrait.SKEWS_CLOCK)
             .drawn(Role.CONDITION.of(0.2, LEADER, RANDOM).with("by", "-50%", "100%"))
-            .says("The targets' wall clocks run too fast or too slow, and are then corrected.",
-                    SharedHelp.CLOCKS);
+            .says("The targets' wall clocks run too fast or too slow, and are then corrected.", SharedHelp.CLOCKS);
 
     /** How exactly a clock is known before it drifts, so that little is seen soon. */
     private static final Duration EXACTLY = Duration.ofMillis(40);
@@ -86,10 +91,14 @@ public final class FalseClock implements Fault {
         }
         OptionalLong server = clocks.serverTelling(lie);
         return server.isEmpty()
-                ? Evidence.against("clock", node + " reports no clock, and no process with the skew listens on a TCP"
-                        + " port, so the skew is unverified; start the store directly and in the foreground")
-                : Evidence.proof("clock", node + " reports no clock; the skewed clock functions were read back from"
-                        + " the memory of its listening process " + server.getAsLong());
+                ? Evidence.against(
+                        "clock",
+                        node + " reports no clock, and no process with the skew listens on a TCP"
+                                + " port, so the skew is unverified; start the store directly and in the foreground")
+                : Evidence.proof(
+                        "clock",
+                        node + " reports no clock; the skewed clock functions were read back from"
+                                + " the memory of its listening process " + server.getAsLong());
     }
 
     @Override

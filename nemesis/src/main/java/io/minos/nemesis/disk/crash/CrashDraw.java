@@ -26,6 +26,7 @@ final class CrashDraw {
     private final RandomGenerator random;
     /** The changes that reach the disk, each write with those of its sectors that do. */
     private final Map<UnsyncedChange, Set<Long>> kept = new HashMap<>();
+
     private final Map<Inode, Sectors> contents = new HashMap<>();
     private final Map<Inode, Map<String, Inode>> directories = new HashMap<>();
     private final Map<Inode, Map<String, String>> extended = new HashMap<>();
@@ -42,8 +43,8 @@ final class CrashDraw {
         this.posix = posix;
         this.random = random;
         changes = cache.unsynced(nanos);
-        this.state = state == CrashState.TORN && changes.stream().noneMatch(CrashDraw::canTear)
-                ? CrashState.PREFIX : state;
+        this.state =
+                state == CrashState.TORN && changes.stream().noneMatch(CrashDraw::canTear) ? CrashState.PREFIX : state;
     }
 
     private static boolean canTear(UnsyncedChange change) {
@@ -75,8 +76,13 @@ final class CrashDraw {
         }
         NavigableMap<String, Inode> files = cache.files(this::entries);
         NavigableMap<String, DiskImage.Entry> image = new TreeMap<>();
-        files.forEach((path, file) -> image.put(path, new DiskImage.Entry(file.number, file.attributes, content(file),
-                extended.getOrDefault(file, file.durableExtended))));
+        files.forEach((path, file) -> image.put(
+                path,
+                new DiskImage.Entry(
+                        file.number,
+                        file.attributes,
+                        content(file),
+                        extended.getOrDefault(file, file.durableExtended))));
         return new CrashedDisk(state, new DiskImage(image), dropped(files), droppedCalls, keptByExt4, losses);
     }
 
@@ -88,7 +94,8 @@ final class CrashDraw {
     /** Half of the prefixes end at the latest change, because a crash point is aimed at that one. */
     private int endOfPrefix() {
         int[] ends = IntStream.range(0, changes.size())
-                .filter(i -> state == CrashState.TORN ? canTear(changes.get(i)) : !isSaved(changes.get(i))).toArray();
+                .filter(i -> state == CrashState.TORN ? canTear(changes.get(i)) : !isSaved(changes.get(i)))
+                .toArray();
         return ends.length == 0 ? 0 : ends[random.nextBoolean() ? ends.length - 1 : random.nextInt(ends.length)];
     }
 
@@ -113,8 +120,11 @@ final class CrashDraw {
         } else if (!notResized.contains(change.file) && sometimes()) {
             // ext4 raises the size on the disk to the end of a write, or of a page that it writes back.
             long page = (long) Sectors.PER_PAGE * Sectors.BYTES;
-            content(change.file).extendTo(random.nextBoolean() ? Math.min(change.end, change.size)
-                    : random.nextLong(change.size / page + 1) * page);
+            content(change.file)
+                    .extendTo(
+                            random.nextBoolean()
+                                    ? Math.min(change.end, change.size)
+                                    : random.nextLong(change.size / page + 1) * page);
         }
     }
 
@@ -148,13 +158,15 @@ final class CrashDraw {
         Map<Inode, Set<Long>> writtenLater = new HashMap<>();
         files.values().forEach(file -> writtenLater.put(file, new HashSet<>()));
         Map<Inode, List<String>> paths = new HashMap<>();
-        files.forEach((path, file) -> paths.computeIfAbsent(file, first -> new ArrayList<>()).add(path));
+        files.forEach((path, file) ->
+                paths.computeIfAbsent(file, first -> new ArrayList<>()).add(path));
         Set<Inode> existing = new HashSet<>(files.values());
         existing.addAll(cache.files().values());
         for (int i = changes.size() - 1; i >= 0; i--) {
             UnsyncedChange change = changes.get(i);
             String age = ", " + Math.max(0, (nanos - change.nanos) / 1_000_000) + " ms old";
-            boolean isGone = change instanceof DataChange data ? !writtenLater.containsKey(data.file)
+            boolean isGone = change instanceof DataChange data
+                    ? !writtenLater.containsKey(data.file)
                     : !existing.contains(((EntryChange) change).file) && !((EntryChange) change).replaces;
             if (isGone) {
                 continue;
@@ -168,7 +180,8 @@ final class CrashDraw {
                 missing.removeIf(onDisk::contains);
                 if (!missing.isEmpty()) {
                     if (missing.size() == write.sectors.size()) droppedCalls.add(write.call());
-                    lines.add(withRemark(write.describe(missing), write) + age
+                    lines.add(withRemark(write.describe(missing), write)
+                            + age
                             + noted(write.dropped(write.firstByte(missing), now)));
                 }
             } else if (!kept.containsKey(change)) {
@@ -189,8 +202,10 @@ final class CrashDraw {
     private String withRemark(String loss, UnsyncedChange change) {
         String remark;
         if (change instanceof DataChange write && !write.resizes) {
-            remark = write.flushedBy.filter(cause -> kept.containsKey(cause) || cause.committed)
-                    .map(cause -> "ext4's auto_da_alloc would probably have kept").orElse("");
+            remark = write.flushedBy
+                    .filter(cause -> kept.containsKey(cause) || cause.committed)
+                    .map(cause -> "ext4's auto_da_alloc would probably have kept")
+                    .orElse("");
         } else if (change instanceof EntryChange entry && entry.journaled) {
             remark = "ext4 and XFS would have kept";
         } else {
@@ -204,9 +219,15 @@ final class CrashDraw {
     }
 
     static List<String> failedWrites(Map<String, Inode> files) {
-        return files.entrySet().stream().filter(file -> !file.getValue().failed.isEmpty())
-                .map(file -> "the " + DiskEvent.of(DiskEvent.Kind.WRITE, 0, file.getKey()).call() + " ("
-                        + DataChange.bytes(file.getValue().failed, 0, file.getValue().cached.size())
-                        + ") whose sync failed").toList();
+        return files.entrySet().stream()
+                .filter(file -> !file.getValue().failed.isEmpty())
+                .map(file -> "the "
+                        + DiskEvent.of(DiskEvent.Kind.WRITE, 0, file.getKey()).call() + " ("
+                        + DataChange.bytes(
+                                file.getValue().failed,
+                                0,
+                                file.getValue().cached.size())
+                        + ") whose sync failed")
+                .toList();
     }
 }

@@ -21,8 +21,13 @@ public final class CrashedDisk {
     private final List<String> keptByExt4;
     private final List<DroppedChange> losses;
 
-    CrashedDisk(CrashState state, DiskImage image, List<String> dropped, Set<String> droppedCalls,
-            List<String> keptByExt4, List<DroppedChange> losses) {
+    CrashedDisk(
+            CrashState state,
+            DiskImage image,
+            List<String> dropped,
+            Set<String> droppedCalls,
+            List<String> keptByExt4,
+            List<DroppedChange> losses) {
         this.losses = List.copyOf(losses);
         this.state = state;
         this.image = image;

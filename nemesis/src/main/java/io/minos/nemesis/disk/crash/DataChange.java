@@ -16,12 +16,14 @@ final class DataChange extends UnsyncedChange {
     long size;
     /** Where the written bytes end. */
     final long end;
+
     final NavigableMap<Long, byte[]> sectors;
     final boolean resizes;
     /** Whether it is a write that makes the file longer. */
     final boolean appends;
     /** The replacement of a file, by a rename or by a truncation to nothing, for which ext4 writes this data early. */
     Optional<UnsyncedChange> flushedBy;
+
     private final long from;
     private final long to;
 
@@ -34,8 +36,11 @@ final class DataChange extends UnsyncedChange {
         resizes = event.kind() == DiskEvent.Kind.RESIZE;
         appends = !resizes && size > file.cached.size();
         DataChange previous = file.unsynced.peekLast();
-        flushedBy = previous == null || !appends ? Optional.empty() : previous.resizes && previous.size == 0
-                ? Optional.of(previous) : previous.flushedBy.filter(DataChange.class::isInstance);
+        flushedBy = previous == null || !appends
+                ? Optional.empty()
+                : previous.resizes && previous.size == 0
+                        ? Optional.of(previous)
+                        : previous.flushedBy.filter(DataChange.class::isInstance);
         boolean exact = event.kind() == DiskEvent.Kind.WRITE && file.failed.isEmpty();
         from = exact ? event.offset() : 0;
         to = exact ? from + event.length() : size;
@@ -66,8 +71,7 @@ final class DataChange extends UnsyncedChange {
 
     /** Describes the part of this write that lies in some of its sectors. */
     String describe(NavigableSet<Long> part) {
-        return (part.size() < sectors.size() ? "a part of the " : "the ") + call()
-                + " (" + bytes(part, from, to) + ")";
+        return (part.size() < sectors.size() ? "a part of the " : "the ") + call() + " (" + bytes(part, from, to) + ")";
     }
 
     long firstByte(NavigableSet<Long> part) {

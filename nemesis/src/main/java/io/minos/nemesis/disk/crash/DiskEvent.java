@@ -15,25 +15,45 @@ import java.nio.charset.StandardCharsets;
  * @param other the new path of a rename, the target of a symbolic link, or the name of an extended attribute
  * @param data the bytes that were written; for a new file its mode, owner and group
  */
-record DiskEvent(Kind kind, long nanos, long beganNanos, long inode, long offset, long length, String path,
-        String other, ByteBuffer data) {
+record DiskEvent(
+        Kind kind,
+        long nanos,
+        long beganNanos,
+        long inode,
+        long offset,
+        long length,
+        String path,
+        String other,
+        ByteBuffer data) {
     private static final ByteBuffer NO_DATA = ByteBuffer.allocate(0);
 
     enum Kind {
-        CREATE, LINK, RENAME, EXCHANGE, REMOVE, WRITE, RESIZE, SET_ATTRIBUTE, REMOVE_ATTRIBUTE,
+        CREATE,
+        LINK,
+        RENAME,
+        EXCHANGE,
+        REMOVE,
+        WRITE,
+        RESIZE,
+        SET_ATTRIBUTE,
+        REMOVE_ATTRIBUTE,
         /** A file that was opened with {@code O_TMPFILE}, and that a link may name later. */
         UNNAMED,
         /** A change that the recorder cannot describe. */
         UNSEEN,
-        OUTSIDE_WRITE, OUTSIDE_SYNC, OUTSIDE_RENAME,
+        OUTSIDE_WRITE,
+        OUTSIDE_SYNC,
+        OUTSIDE_RENAME,
         /** From now on the file can change without a write, for example through a mapping. */
         INDIRECT,
         /** What a part of such a file holds now. */
         CONTENT,
-        FSYNC, FDATASYNC,
+        FSYNC,
+        FDATASYNC,
         /** An {@code msync}, or the end of a write with {@code O_DSYNC}. */
         SYNC_RANGE,
-        SYNC_ALL, FAILED_SYNC,
+        SYNC_ALL,
+        FAILED_SYNC,
         /** A record of {@code file-watch.pl}, whose letter and text are in {@code other}. */
         USE;
 
@@ -48,8 +68,16 @@ record DiskEvent(Kind kind, long nanos, long beganNanos, long inode, long offset
     }
 
     static DiskEvent read(DataInputStream in) throws IOException {
-        return new DiskEvent(Kind.valueOf(text(in)), in.readLong(), in.readLong(), in.readLong(), in.readLong(),
-                in.readLong(), text(in), text(in), ByteBuffer.wrap(bytes(in)));
+        return new DiskEvent(
+                Kind.valueOf(text(in)),
+                in.readLong(),
+                in.readLong(),
+                in.readLong(),
+                in.readLong(),
+                in.readLong(),
+                text(in),
+                text(in),
+                ByteBuffer.wrap(bytes(in)));
     }
 
     private static String text(DataInputStream in) throws IOException {

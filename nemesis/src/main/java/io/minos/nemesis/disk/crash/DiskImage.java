@@ -48,17 +48,26 @@ record DiskImage(NavigableMap<String, Entry> files) {
         }
         Map<String, Object> stat = Files.readAttributes(file, "unix:ino,mode,uid,gid", LinkOption.NOFOLLOW_LINKS);
         Function<String, Number> field = key -> (Number) Objects.requireNonNull(stat.get(key));
-        var attributes = new FileAttributes(field.apply("mode").intValue(), field.apply("uid").intValue(),
+        var attributes = new FileAttributes(
+                field.apply("mode").intValue(),
+                field.apply("uid").intValue(),
                 field.apply("gid").intValue(),
                 Files.isSymbolicLink(file) ? Files.readSymbolicLink(file).toString() : "");
         boolean regular = attributes.type() == FileAttributes.REGULAR;
-        if (!regular && attributes.type() != FileAttributes.DIRECTORY && attributes.target().isEmpty()) {
+        if (!regular
+                && attributes.type() != FileAttributes.DIRECTORY
+                && attributes.target().isEmpty()) {
             return;
         }
         OwnerAccess access = OwnerAccess.toRead(file);
         try {
-            files.put(name, new Entry(field.apply("ino").longValue(), attributes,
-                    regular ? Sectors.read(file) : new Sectors(), ExtendedAttributes.read(file)));
+            files.put(
+                    name,
+                    new Entry(
+                            field.apply("ino").longValue(),
+                            attributes,
+                            regular ? Sectors.read(file) : new Sectors(),
+                            ExtendedAttributes.read(file)));
             for (Path entry : entries(file)) {
                 read(directory, entry, files);
             }
@@ -98,7 +107,8 @@ record DiskImage(NavigableMap<String, Entry> files) {
         changed.replaceAll((path, file) -> {
             Entry later = other.files.getOrDefault(path, file);
             return later.is(file.attributes().type()) && !file.is(FileAttributes.SYMBOLIC_LINK)
-                    ? new Entry(file.inode(), later.attributes(), file.content(), file.extended()) : file;
+                    ? new Entry(file.inode(), later.attributes(), file.content(), file.extended())
+                    : file;
         });
         return new DiskImage(changed);
     }
@@ -111,11 +121,21 @@ record DiskImage(NavigableMap<String, Entry> files) {
     long bytesBeyond(DiskImage old, long blockBytes) {
         Map<Long, Sectors> existing = new HashMap<>();
         old.files.values().forEach(file -> existing.put(file.inode(), file.content()));
-        return files.values().stream().mapToLong(file -> {
-            Sectors before = existing.getOrDefault(file.inode(), new Sectors());
-            return file.content().differenceFrom(before).tailMap((before.size() + Sectors.BYTES - 1) / Sectors.BYTES)
-                    .keySet().stream().map(sector -> sector * Sectors.BYTES / blockBytes).distinct().count();
-        }).sum() * blockBytes;
+        return files.values().stream()
+                        .mapToLong(file -> {
+                            Sectors before = existing.getOrDefault(file.inode(), new Sectors());
+                            return file
+                                    .content()
+                                    .differenceFrom(before)
+                                    .tailMap((before.size() + Sectors.BYTES - 1) / Sectors.BYTES)
+                                    .keySet()
+                                    .stream()
+                                    .map(sector -> sector * Sectors.BYTES / blockBytes)
+                                    .distinct()
+                                    .count();
+                        })
+                        .sum()
+                * blockBytes;
     }
 
     /** Replaces whatever the directory holds. The directory itself stays, since a container engine may mount it. */
@@ -126,7 +146,8 @@ record DiskImage(NavigableMap<String, Entry> files) {
 
     /** Changes a directory that holds the old image. Files that both have keep their inodes and their blocks. */
     void writeOver(DiskImage old, Path directory) throws IOException {
-        Path aside = Files.createTempDirectory(Files.createDirectories(directory).getParent(), "moved-");
+        Path aside =
+                Files.createTempDirectory(Files.createDirectories(directory).getParent(), "moved-");
         for (String path : old.files.keySet()) {
             if (old.hasDirectory(path)) {
                 OwnerAccess.toChange(directory.resolve(path)); // Those that stay get their permissions below.
@@ -158,7 +179,8 @@ record DiskImage(NavigableMap<String, Entry> files) {
         }
         for (Map.Entry<String, Entry> named : files.descendingMap().entrySet()) {
             OwnerAccess.toRead(directory.resolve(named.getKey()));
-            ExtendedAttributes.write(directory.resolve(named.getKey()), named.getValue().extended());
+            ExtendedAttributes.write(
+                    directory.resolve(named.getKey()), named.getValue().extended());
             named.getValue().attributes().applyTo(directory.resolve(named.getKey()));
         }
         delete(aside);

@@ -48,11 +48,16 @@ public final class DiskJournal {
         } else if (event.kind() == DiskEvent.Kind.UNSEEN) {
             unseen.add(event.path());
         } else if (dirtySince.isPresent() && event.kind() != DiskEvent.Kind.UNNAMED) {
-            calls.add(new Call(nanos, event.call(), switch (event.kind()) {
-                case WRITE, CONTENT -> 2;
-                case CREATE, LINK, REMOVE -> 1;
-                default -> 0;
-            }, event.nanos() - dirtySince.getAsLong(), before.newestUnsyncedNanos()));
+            calls.add(new Call(
+                    nanos,
+                    event.call(),
+                    switch (event.kind()) {
+                        case WRITE, CONTENT -> 2;
+                        case CREATE, LINK, REMOVE -> 1;
+                        default -> 0;
+                    },
+                    event.nanos() - dirtySince.getAsLong(),
+                    before.newestUnsyncedNanos()));
         }
     }
 
@@ -63,13 +68,17 @@ public final class DiskJournal {
         }
         // The node had its first files also while the other nodes were being started.
         addStep(steps.isEmpty() ? Long.MIN_VALUE : nanos, cache -> cache.reconcile(real, nanos));
-        bytes += real.files().values().stream().mapToLong(file -> file.content().storedBytes()).sum();
+        bytes += real.files().values().stream()
+                .mapToLong(file -> file.content().storedBytes())
+                .sum();
         last = real;
     }
 
     /** A creation is reported with the time at which its call began, which can precede the step before it. */
     private long addStep(long nanos, Consumer<PageCache> change) {
-        long ordered = steps.isEmpty() ? nanos : Math.max(nanos, steps.get(steps.size() - 1).nanos() + 1);
+        long ordered = steps.isEmpty()
+                ? nanos
+                : Math.max(nanos, steps.get(steps.size() - 1).nanos() + 1);
         steps.add(new Step(ordered, change));
         return ordered;
     }
@@ -98,13 +107,16 @@ public final class DiskJournal {
 
     /** Lets the kernel write everything back at this time, so that no later state lacks an earlier change. */
     public void writeBackAt(long nanos) {
-        steps.add((int) steps.stream().takeWhile(step -> step.nanos() < nanos).count(),
+        steps.add(
+                (int) steps.stream().takeWhile(step -> step.nanos() < nanos).count(),
                 new Step(nanos, cache -> cache.apply(DiskEvent.of(DiskEvent.Kind.SYNC_ALL, nanos, ""))));
     }
 
     private PageCache before(long nanos) {
         var cache = new PageCache();
-        steps.stream().takeWhile(step -> step.nanos() < nanos).forEach(step -> step.change().accept(cache));
+        steps.stream()
+                .takeWhile(step -> step.nanos() < nanos)
+                .forEach(step -> step.change().accept(cache));
         return cache;
     }
 
@@ -119,8 +131,11 @@ public final class DiskJournal {
         PageCache cache = before(nanos);
         Set<Inode> existing = new HashSet<>(cache.files().values());
         return cache.unsynced(nanos).stream()
-                .filter(change -> change instanceof EntryChange entry && entry.journaled
-                        && entry.extended.isEmpty() && existing.contains(entry.file))
-                .map(UnsyncedChange::call).toList();
+                .filter(change -> change instanceof EntryChange entry
+                        && entry.journaled
+                        && entry.extended.isEmpty()
+                        && existing.contains(entry.file))
+                .map(UnsyncedChange::call)
+                .toList();
     }
 }

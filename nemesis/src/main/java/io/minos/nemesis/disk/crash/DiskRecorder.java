@@ -28,8 +28,7 @@ final class DiskRecorder {
     private static final long SECONDS_MAX = 30;
     private static final String ARCHITECTURE = System.getProperty("os.arch");
     private static final String RECORDER = ShellScripts.read(DiskRecorder.class, "disk-recorder.pl");
-    private static final String STARTER =
-            FileWatch.FILTER + ShellScripts.read(DiskRecorder.class, "start-recorded.pl");
+    private static final String STARTER = FileWatch.FILTER + ShellScripts.read(DiskRecorder.class, "start-recorded.pl");
 
     /** By whether a watch is among them. */
     private static final Map<Boolean, String> CALLS = new HashMap<>();
@@ -43,12 +42,24 @@ final class DiskRecorder {
      * @param wrap puts a command where the directory is visible
      * @param events is called by a thread of its own; writes and syncs may come as late as {@link #finish}
      */
-    DiskRecorder(long pid, Path directory, List<Path> volumes, UnaryOperator<List<String>> wrap,
-            Consumer<DiskEvent> events, Optional<FileWatch> watch) throws IOException {
+    DiskRecorder(
+            long pid,
+            Path directory,
+            List<Path> volumes,
+            UnaryOperator<List<String>> wrap,
+            Consumer<DiskEvent> events,
+            Optional<FileWatch> watch)
+            throws IOException {
         var builder = new ProcessBuilder(wrap.apply(Stream.concat(
-                Stream.of("perl", "-e", script(watch.isPresent()), ARCHITECTURE,
-                        watch.map(FileWatch::argument).orElse(""), directory.toString()),
-                volumes.stream().map(Path::toString)).toList()));
+                        Stream.of(
+                                "perl",
+                                "-e",
+                                script(watch.isPresent()),
+                                ARCHITECTURE,
+                                watch.map(FileWatch::argument).orElse(""),
+                                directory.toString()),
+                        volumes.stream().map(Path::toString))
+                .toList()));
         builder.environment().keySet().removeIf(name -> name.startsWith("PERL"));
         builder.environment().put("LC_ALL", "C");
         recorder = builder.start();
@@ -60,7 +71,8 @@ final class DiskRecorder {
                 while (true) {
                     DiskEvent event = DiskEvent.read(in);
                     if (event.kind() == DiskEvent.Kind.USE) {
-                        watch.orElseThrow().accept(event.other().charAt(0), event.other().substring(2));
+                        watch.orElseThrow()
+                                .accept(event.other().charAt(0), event.other().substring(2));
                     } else {
                         events.accept(event);
                     }
@@ -78,8 +90,10 @@ final class DiskRecorder {
 
     /** Returns a command that waits for its recorder and then becomes the given one. */
     static List<String> recorded(List<String> command, boolean watches) throws IOException {
-        return Stream.concat(Stream.of("env", "PERL_BADLANG=0", "perl", "-e", STARTER, ARCHITECTURE, calls(watches)),
-                command.stream()).toList();
+        return Stream.concat(
+                        Stream.of("env", "PERL_BADLANG=0", "perl", "-e", STARTER, ARCHITECTURE, calls(watches)),
+                        command.stream())
+                .toList();
     }
 
     /** Returns a script that does the same with its arguments, for a Perl without modules. */
@@ -89,7 +103,10 @@ final class DiskRecorder {
 
     private static synchronized String calls(boolean watches) throws IOException {
         if (!CALLS.containsKey(watches)) {
-            CALLS.put(watches, Exec.of("env", "LC_ALL=C", "perl", "-e", script(watches), ARCHITECTURE).output());
+            CALLS.put(
+                    watches,
+                    Exec.of("env", "LC_ALL=C", "perl", "-e", script(watches), ARCHITECTURE)
+                            .output());
         }
         return CALLS.get(watches);
     }

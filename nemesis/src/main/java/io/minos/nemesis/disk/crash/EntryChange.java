@@ -28,8 +28,12 @@ final class EntryChange extends UnsyncedChange {
         this.entries = entries;
         extended = entries.isEmpty() ? Optional.of(file.cachedExtended) : Optional.empty();
         creates = event.kind() == DiskEvent.Kind.CREATE;
-        replaces = entries.entrySet().stream().anyMatch(entry -> entry.getValue().isPresent()
-                && entry.getKey().directory().cachedEntries.containsKey(entry.getKey().name()));
+        replaces = entries.entrySet().stream()
+                .anyMatch(entry -> entry.getValue().isPresent()
+                        && entry.getKey()
+                                .directory()
+                                .cachedEntries
+                                .containsKey(entry.getKey().name()));
     }
 
     /** Returns the names and the file. Two changes that share any of them reach the disk in their order. */
@@ -41,7 +45,8 @@ final class EntryChange extends UnsyncedChange {
 
     /** Returns whether it needs all earlier changes of entries, without which it could cut off a part of the tree. */
     boolean followsAll() {
-        return (file.isDirectory() && !creates && extended.isEmpty()) || directories().distinct().count() > 1;
+        return (file.isDirectory() && !creates && extended.isEmpty())
+                || directories().distinct().count() > 1;
     }
 
     /** Returns whether POSIX requires an {@code fsync} of this file or directory to save the change. */

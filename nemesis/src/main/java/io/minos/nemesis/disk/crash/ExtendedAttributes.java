@@ -20,7 +20,9 @@ final class ExtendedAttributes {
     static Map<String, String> after(DiskEvent event, Map<String, String> before) {
         Map<String, String> after = new TreeMap<>(before);
         if (event.kind() == DiskEvent.Kind.SET_ATTRIBUTE) {
-            after.put(event.other(), StandardCharsets.ISO_8859_1.decode(event.data().duplicate()).toString());
+            after.put(
+                    event.other(),
+                    StandardCharsets.ISO_8859_1.decode(event.data().duplicate()).toString());
         } else {
             after.remove(event.other());
         }
@@ -32,7 +34,8 @@ final class ExtendedAttributes {
         for (String name : names(file)) {
             ByteBuffer value = ByteBuffer.allocate(view(file).size(name));
             view(file).read(name, value);
-            attributes.put(name, StandardCharsets.ISO_8859_1.decode(value.flip()).toString());
+            attributes.put(
+                    name, StandardCharsets.ISO_8859_1.decode(value.flip()).toString());
         }
         return attributes;
     }

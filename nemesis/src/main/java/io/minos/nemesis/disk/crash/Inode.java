@@ -12,7 +12,10 @@ import org.jspecify.annotations.Nullable;
 final class Inode {
     final long number;
     FileAttributes attributes;
-    @Nullable Inode parent;
+
+    @Nullable
+    Inode parent;
+
     Sectors cached = new Sectors();
     Sectors durable = new Sectors();
     final Map<String, Inode> cachedEntries = new TreeMap<>();

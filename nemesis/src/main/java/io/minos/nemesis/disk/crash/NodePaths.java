@@ -31,7 +31,9 @@ public interface NodePaths {
             @Override
             public Path data(String node) {
                 try {
-                    return disks.disk(node).toRealPath().resolve(disks.dataDir(node).getFileName());
+                    return disks.disk(node)
+                            .toRealPath()
+                            .resolve(disks.dataDir(node).getFileName());
                 } catch (IOException e) {
                     throw new UncheckedIOException(e);
                 }

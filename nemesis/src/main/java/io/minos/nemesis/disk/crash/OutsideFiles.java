@@ -54,9 +54,13 @@ public final class OutsideFiles {
         boolean renames = event.kind() == DiskEvent.Kind.OUTSIDE_RENAME;
         try {
             Path file = Path.of(renames ? event.other() : event.path());
-            boolean syncs = renames ? synced.remove(Path.of(event.path())) : event.kind() == DiskEvent.Kind.OUTSIDE_SYNC;
-            if (shared.isEmpty() && !file.startsWith(run) && !file.startsWith(disk.resolveSibling(""))
-                    && !disk.startsWith(file) && !OF_RUNTIME.matcher(file.toString()).find()) {
+            boolean syncs =
+                    renames ? synced.remove(Path.of(event.path())) : event.kind() == DiskEvent.Kind.OUTSIDE_SYNC;
+            if (shared.isEmpty()
+                    && !file.startsWith(run)
+                    && !file.startsWith(disk.resolveSibling(""))
+                    && !disk.startsWith(file)
+                    && !OF_RUNTIME.matcher(file.toString()).find()) {
                 shared = Optional.of(file);
             }
             if (renames) {
@@ -72,7 +76,9 @@ public final class OutsideFiles {
 
     private boolean mayHoldState(Path file) {
         boolean isOutput = file.startsWith(run) && !file.startsWith(disk.resolveSibling(""));
-        return !isOutput && !disk.startsWith(file) && !OF_PROCESS.matcher(file.toString()).find();
+        return !isOutput
+                && !disk.startsWith(file)
+                && !OF_PROCESS.matcher(file.toString()).find();
     }
 
     /** Returns a file that the node has written at any time, and that a node of another run may write too. */
@@ -97,14 +103,18 @@ public final class OutsideFiles {
     /** Begins to watch whether the stopped node, once started, reads one of the files. */
     public synchronized void watchReads() {
         watched.clear();
-        all().filter(this::hasChanged).filter(file -> Files.exists(fromHere(file))).forEach(watched::add);
+        all().filter(this::hasChanged)
+                .filter(file -> Files.exists(fromHere(file)))
+                .forEach(watched::add);
         watched.forEach(this::resetAccessTime);
     }
 
     /** Returns a file that the node has read since {@link #watchReads}, or that it once synced and has removed. */
     public synchronized Optional<Path> neededForRecovery() {
-        return all().filter(file -> Files.notExists(fromHere(file)) ? synced.contains(file)
-                : watched.contains(file) && wasRead(file)).findFirst();
+        return all().filter(file -> Files.notExists(fromHere(file))
+                        ? synced.contains(file)
+                        : watched.contains(file) && wasRead(file))
+                .findFirst();
     }
 
     private Stream<Path> all() {
@@ -125,7 +135,8 @@ public final class OutsideFiles {
         try {
             if (Files.isDirectory(fromHere(file))) {
                 try (Stream<Path> entries = Files.list(fromHere(file))) {
-                    return Optional.of("names " + entries.mapToLong(Path::hashCode).sum());
+                    return Optional.of(
+                            "names " + entries.mapToLong(Path::hashCode).sum());
                 }
             }
             try (InputStream in = Files.newInputStream(fromHere(file))) {
@@ -143,8 +154,8 @@ public final class OutsideFiles {
         try {
             Files.setAttribute(fromHere(file), ACCESSED, NEVER);
             digest(file);
-            Files.setAttribute(fromHere(file), ACCESSED,
-                    wasRead(file) ? NEVER : Files.getLastModifiedTime(fromHere(file)));
+            Files.setAttribute(
+                    fromHere(file), ACCESSED, wasRead(file) ? NEVER : Files.getLastModifiedTime(fromHere(file)));
         } catch (IOException e) {
             // The file keeps its access time, and so counts as read.
         }

@@ -22,7 +22,8 @@ record OwnerAccess(Path file, OptionalInt formerMode) {
     static OwnerAccess toRead(Path file) throws IOException {
         boolean isDirectory = Files.isDirectory(file);
         return Files.isSymbolicLink(file) || (Files.isReadable(file) && (!isDirectory || Files.isExecutable(file)))
-                ? new OwnerAccess(file, OptionalInt.empty()) : grant(file, isDirectory ? READ | SEARCH : READ);
+                ? new OwnerAccess(file, OptionalInt.empty())
+                : grant(file, isDirectory ? READ | SEARCH : READ);
     }
 
     static void toChange(Path directory) throws IOException {
@@ -36,9 +37,12 @@ record OwnerAccess(Path file, OptionalInt formerMode) {
         try {
             Files.setAttribute(file, "unix:mode", mode | bits);
         } catch (FileSystemException e) {
-            throw new IOException("the permissions of " + file + " keep Minos out, and it cannot change them ("
-                    + Objects.requireNonNullElse(e.getReason(), "access denied") + "); run the store and Minos as the"
-                    + " same user, or Minos as root", e);
+            throw new IOException(
+                    "the permissions of " + file + " keep Minos out, and it cannot change them ("
+                            + Objects.requireNonNullElse(e.getReason(), "access denied")
+                            + "); run the store and Minos as the"
+                            + " same user, or Minos as root",
+                    e);
         }
         return new OwnerAccess(file, OptionalInt.of(mode));
     }

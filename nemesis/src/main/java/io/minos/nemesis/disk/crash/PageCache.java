@@ -28,6 +28,7 @@ import java.util.stream.Stream;
 final class PageCache {
     /** By default Linux looks every 5 s for data that has been dirty for 30 s, and writes it back. */
     private static final long WRITEBACK_NANOS = Duration.ofSeconds(35).toNanos();
+
     private static final int UNNAMED_MAX = 16;
 
     private Inode root = new Inode(-1, new FileAttributes(FileAttributes.DIRECTORY | 0x1ed, 0, 0, ""));
@@ -40,6 +41,7 @@ final class PageCache {
     private final Deque<UnsyncedChange> latest = new ArrayDeque<>();
     /** When each path last had a change that the recorder could not describe, until that change is written back. */
     private final Map<String, Long> undescribed = new HashMap<>();
+
     private long ext4CommitNanos = Long.MIN_VALUE;
 
     /** Returns the time of the newest change that is not durable. */
@@ -70,20 +72,25 @@ final class PageCache {
             undescribed.put(event.path(), event.nanos());
         }
         switch (event.kind()) {
-            case CREATE, LINK -> name(event.path())
-                    .ifPresentOrElse(name -> create(event, name), () -> createRoot(event));
+            case CREATE, LINK ->
+                name(event.path()).ifPresentOrElse(name -> create(event, name), () -> createRoot(event));
             case RENAME, EXCHANGE, REMOVE -> move(event);
             case UNNAMED -> addUnnamed(event);
             case SYNC_ALL -> savedBy(event, unsynced).forEach(this::commit);
-            default -> (event.inode() == 0 ? find(event.path()) : Optional.ofNullable(inodes.get(event.inode())))
-                    .ifPresent(file -> apply(event, file));
+            default ->
+                (event.inode() == 0 ? find(event.path()) : Optional.ofNullable(inodes.get(event.inode())))
+                        .ifPresent(file -> apply(event, file));
         }
     }
 
     private void apply(DiskEvent event, Inode file) {
         switch (event.kind()) {
-            case WRITE, CONTENT -> write(event, file, file.cached.overwritten(event.offset(), event.data()),
-                    event.offset() + event.data().limit());
+            case WRITE, CONTENT ->
+                write(
+                        event,
+                        file,
+                        file.cached.overwritten(event.offset(), event.data()),
+                        event.offset() + event.data().limit());
             case RESIZE -> resize(event, file);
             case INDIRECT -> file.indirect = true;
             case SET_ATTRIBUTE, REMOVE_ATTRIBUTE -> {
@@ -106,9 +113,13 @@ final class PageCache {
     /** Returns the time of the oldest change of the file that a sync is for; empty if it has nothing to save. */
     OptionalLong dirtySince(DiskEvent sync) {
         Inode file = inodes.get(sync.inode());
-        Stream<? extends UnsyncedChange> changes = file == null ? unsynced.stream().limit(1)
-                : Stream.concat(file.unsynced.stream().limit(1), unsyncedEntries.stream()
-                        .filter(change -> (change.file.equals(file) && !change.journaled) || change.belongsTo(file)));
+        Stream<? extends UnsyncedChange> changes = file == null
+                ? unsynced.stream().limit(1)
+                : Stream.concat(
+                        file.unsynced.stream().limit(1),
+                        unsyncedEntries.stream()
+                                .filter(change ->
+                                        (change.file.equals(file) && !change.journaled) || change.belongsTo(file)));
         return changes.mapToLong(change -> change.nanos).findFirst();
     }
 
@@ -132,14 +143,17 @@ final class PageCache {
     }
 
     private Optional<Inode> find(String path) {
-        return path.isEmpty() ? Optional.of(root)
+        return path.isEmpty()
+                ? Optional.of(root)
                 : name(path).map(name -> name.directory().cachedEntries.get(name.name()));
     }
 
     private Optional<EntryChange.Name> name(String path) {
         int slash = path.lastIndexOf('/');
-        return path.isEmpty() ? Optional.empty() : find(path.substring(0, Math.max(0, slash)))
-                .map(directory -> new EntryChange.Name(directory, path.substring(slash + 1)));
+        return path.isEmpty()
+                ? Optional.empty()
+                : find(path.substring(0, Math.max(0, slash)))
+                        .map(directory -> new EntryChange.Name(directory, path.substring(slash + 1)));
     }
 
     private void create(DiskEvent event, EntryChange.Name name) {
@@ -162,8 +176,13 @@ final class PageCache {
     }
 
     private static Inode newInode(DiskEvent event) {
-        return new Inode(event.inode(), new FileAttributes(event.data().getInt(0), event.data().getInt(4),
-                event.data().getInt(8), event.other()));
+        return new Inode(
+                event.inode(),
+                new FileAttributes(
+                        event.data().getInt(0),
+                        event.data().getInt(4),
+                        event.data().getInt(8),
+                        event.other()));
     }
 
     /** The recorder repeats the event for as long as the file is empty. */
@@ -190,7 +209,8 @@ final class PageCache {
         to.ifPresent(name -> entries.put(name, file));
         var change = new EntryChange(event, file.get(), entries);
         if (change.replaces && event.kind() == DiskEvent.Kind.RENAME) {
-            change.file.unsynced.stream().filter(write -> write.appends)
+            change.file.unsynced.stream()
+                    .filter(write -> write.appends)
                     .forEach(write -> write.flushedBy = Optional.of(change));
         }
         add(change);
@@ -218,7 +238,8 @@ final class PageCache {
         if (!file.failed.isEmpty()) { // A write makes all of its page dirty again.
             for (long sector : List.copyOf(sectors.keySet())) {
                 long first = sector - sector % Sectors.PER_PAGE;
-                file.failed.subSet(first, first + Sectors.PER_PAGE)
+                file.failed
+                        .subSet(first, first + Sectors.PER_PAGE)
                         .forEach(failed -> sectors.putIfAbsent(failed, file.cached.get(failed)));
             }
         }
@@ -231,7 +252,9 @@ final class PageCache {
     private void resize(DiskEvent event, Inode file) {
         if (event.length() != file.cached.size()) {
             add(new DataChange(event, file, event.length(), new TreeMap<>()));
-            file.failed.tailSet((event.length() + Sectors.BYTES - 1) / Sectors.BYTES).clear();
+            file.failed
+                    .tailSet((event.length() + Sectors.BYTES - 1) / Sectors.BYTES)
+                    .clear();
         }
     }
 
@@ -245,8 +268,11 @@ final class PageCache {
         long to = (event.offset() + event.length() + page - 1) / page * Sectors.PER_PAGE;
         // An append outside the sync's range has no blocks yet, so the journal knows nothing of it.
         long lastAppendNanos = changes.stream()
-                .filter(change -> change.appends && !change.sectors.subMap(from, to).isEmpty())
-                .mapToLong(change -> change.nanos).max().orElse(Long.MIN_VALUE);
+                .filter(change ->
+                        change.appends && !change.sectors.subMap(from, to).isEmpty())
+                .mapToLong(change -> change.nanos)
+                .max()
+                .orElse(Long.MIN_VALUE);
         syncSectors(file, changes, from, to, fails);
         if (fails) {
             return;
@@ -256,12 +282,15 @@ final class PageCache {
         long lastBlockEnd = (size + page - 1) / page * page;
         boolean allocates = file.durable.size() > lastBlockEnd
                 && changes.stream().anyMatch(change -> change.appends && change.end > lastBlockEnd);
-        long commitNanos = file.isDirectory() || allocates ? event.beganNanos()
-                : changes.stream().filter(change -> change.resizes).mapToLong(change -> change.nanos)
+        long commitNanos = file.isDirectory() || allocates
+                ? event.beganNanos()
+                : changes.stream()
+                        .filter(change -> change.resizes)
+                        .mapToLong(change -> change.nanos)
                         .reduce(file.durable.size() > size ? lastAppendNanos : Long.MIN_VALUE, Math::max);
         // An overwrite journals its time only if the coarse clock has moved on, so its commit is merely likely.
-        ext4CommitNanos = (savesInode ? changes : List.<DataChange>of()).stream().mapToLong(change -> change.nanos)
-                .reduce(Math.max(ext4CommitNanos, commitNanos), Math::max);
+        ext4CommitNanos = (savesInode ? changes : List.<DataChange>of())
+                .stream().mapToLong(change -> change.nanos).reduce(Math.max(ext4CommitNanos, commitNanos), Math::max);
         commitJournal(event, file, commitNanos);
         if (savesInode) {
             withPrerequisites(change -> change.nanos <= event.beganNanos() && change.belongsTo(file))
@@ -293,7 +322,9 @@ final class PageCache {
     /** Any sync saves the file's resizes, which thereby overtake the writes outside the range. */
     private void syncSectors(Inode file, List<DataChange> changes, long from, long to, boolean fails) {
         for (DataChange change : changes) {
-            if (!fails && !change.sectors.isEmpty() && from <= change.sectors.firstKey()
+            if (!fails
+                    && !change.sectors.isEmpty()
+                    && from <= change.sectors.firstKey()
                     && change.sectors.lastKey() < to) {
                 commit(change);
                 change.sectors.clear();
@@ -301,14 +332,16 @@ final class PageCache {
             }
             Set<Long> covered = change.sectors.subMap(from, to).keySet();
             if (fails) {
-                covered.stream().filter(sector -> sector * Sectors.BYTES < file.cached.size())
+                covered.stream()
+                        .filter(sector -> sector * Sectors.BYTES < file.cached.size())
                         .forEach(file.failed::add);
             } else {
                 change.applyTo(file.durable, covered);
             }
             covered.clear();
             if (change.resizes) {
-                file.unsynced.stream().takeWhile(earlier -> !earlier.equals(change))
+                file.unsynced.stream()
+                        .takeWhile(earlier -> !earlier.equals(change))
                         .forEach(earlier -> earlier.truncate(change.size));
             }
             if (change.sectors.isEmpty()) {
@@ -355,8 +388,11 @@ final class PageCache {
         unsyncedEntries.forEach(change -> reachable.add(change.file));
         reachable.addAll(unnamed);
         inodes.values().retainAll(reachable);
-        return reachable.stream().mapToLong(file -> file.cached.storedBytes()).sum() + unsynced.stream()
-                .mapToLong(change -> change instanceof DataChange data ? data.sectors.size() : 1).sum() * Sectors.BYTES;
+        return reachable.stream().mapToLong(file -> file.cached.storedBytes()).sum()
+                + unsynced.stream()
+                                .mapToLong(change -> change instanceof DataChange data ? data.sectors.size() : 1)
+                                .sum()
+                        * Sectors.BYTES;
     }
 
     /**
@@ -369,7 +405,8 @@ final class PageCache {
         NavigableMap<String, Inode> known = files();
         Set<String> unseen = new TreeSet<>(known.keySet());
         unseen.addAll(real.files().keySet());
-        unseen.removeIf(path -> known.containsKey(path) && real.files().containsKey(path)
+        unseen.removeIf(path -> known.containsKey(path)
+                && real.files().containsKey(path)
                 && known.get(path).number == real.files().get(path).inode());
         if (!unseen.isEmpty()) {
             adoptEntries(real);
@@ -389,7 +426,11 @@ final class PageCache {
                     long last = (found.content().size() - 1) / Sectors.BYTES;
                     changed.put(last, found.content().get(last));
                 }
-                write(DiskEvent.of(DiskEvent.Kind.CONTENT, nanos, path), file, changed, found.content().size());
+                write(
+                        DiskEvent.of(DiskEvent.Kind.CONTENT, nanos, path),
+                        file,
+                        changed,
+                        found.content().size());
             } else if (!found.content().isSameAs(file.cached)) {
                 unseen.add(path);
                 List.copyOf(file.unsynced).forEach(this::commit);
@@ -410,11 +451,14 @@ final class PageCache {
             Inode file = inodes.computeIfAbsent(found.inode(), number -> new Inode(number, found.attributes()));
             file.cachedEntries.clear();
             file.durableEntries.clear();
-            name(path).ifPresentOrElse(name -> {
-                file.parent = name.directory();
-                name.directory().cachedEntries.put(name.name(), file);
-                name.directory().durableEntries.put(name.name(), file);
-            }, () -> root = file);
+            name(path)
+                    .ifPresentOrElse(
+                            name -> {
+                                file.parent = name.directory();
+                                name.directory().cachedEntries.put(name.name(), file);
+                                name.directory().durableEntries.put(name.name(), file);
+                            },
+                            () -> root = file);
         });
     }
 }

@@ -26,6 +26,7 @@ public final class RecordedDisk {
     private final OutsideFiles outside;
     /** Guards the model, which the recorder's thread changes while another thread waits for the recorder. */
     private final Object lock = new Object();
+
     private PageCache cache = new PageCache();
     private @Nullable DiskJournal journal;
     private @Nullable String failure;
@@ -34,9 +35,11 @@ public final class RecordedDisk {
     private OptionalLong setUpNanos = OptionalLong.empty();
     /** The changes before this time are durable, also those that the recorder has yet to report. */
     private OptionalLong durableUntilNanos = OptionalLong.empty();
+
     private @Nullable DiskRecorder recorder;
     /** The paths in which the model differed from the real files at the last comparison. */
     private Set<String> unexplained = Set.of();
+
     private List<String> unseen = List.of();
     private Optional<FileWatch> watch = Optional.empty();
     private boolean recording = true;
@@ -52,8 +55,8 @@ public final class RecordedDisk {
         this.disks = disks;
         this.node = node;
         this.bytesMax = bytesMax;
-        outside = new OutsideFiles(paths.volumes(node).get(0).resolveSibling(""), file -> paths.fromHere(node, file),
-                run);
+        outside = new OutsideFiles(
+                paths.volumes(node).get(0).resolveSibling(""), file -> paths.fromHere(node, file), run);
     }
 
     public OutsideFiles outside() {
@@ -100,7 +103,8 @@ public final class RecordedDisk {
                 return;
             }
             if (!failedWrites().isEmpty()) {
-                DiskImage evicted = draw(CrashState.EVERYTHING, false, new SplittableRandom(0)).image();
+                DiskImage evicted = draw(CrashState.EVERYTHING, false, new SplittableRandom(0))
+                        .image();
                 evicted.writeOver(real, directory());
                 cache.files().values().forEach(file -> file.failed.clear());
                 reconcile();
@@ -151,8 +155,8 @@ public final class RecordedDisk {
         if (bytesSincePruning > PRUNE_EVERY_BYTES) {
             bytesSincePruning = 0;
             if (cache.prune() + (journal == null ? 0 : journal.bytes()) > bytesMax) {
-                throw new IllegalStateException("they take more than " + (bytesMax >> 20)
-                        + " MiB; write less, or give Minos a larger heap");
+                throw new IllegalStateException(
+                        "they take more than " + (bytesMax >> 20) + " MiB; write less, or give Minos a larger heap");
             }
         }
     }
@@ -197,24 +201,32 @@ public final class RecordedDisk {
      *
      * @param synced files that have been synced from outside the node
      */
-    public synchronized CrashedDisk cutPower(CrashState state, boolean posix, List<String> synced,
-            RandomGenerator random) throws IOException {
+    public synchronized CrashedDisk cutPower(
+            CrashState state, boolean posix, List<String> synced, RandomGenerator random) throws IOException {
         boolean hasLived = recorder != null;
         finishRecorder();
         synchronized (lock) {
             DiskImage real = reconcile();
-            unseen = Stream.concat(hasLived ? unexplained.stream() : Stream.of(),
-                    cache.undescribed(System.nanoTime()).stream()).distinct().sorted().toList();
+            unseen = Stream.concat(
+                            hasLived ? unexplained.stream() : Stream.of(),
+                            cache.undescribed(System.nanoTime()).stream())
+                    .distinct()
+                    .sorted()
+                    .toList();
             synced.forEach(file -> cache.apply(DiskEvent.of(DiskEvent.Kind.FDATASYNC, System.nanoTime(), file)));
             CrashedDisk crashed = draw(state, posix, random);
-            if (crashed.image().bytesBeyond(real, ProcFs.pageBytes()) > directory().toFile().getUsableSpace()) {
+            if (crashed.image().bytesBeyond(real, ProcFs.pageBytes())
+                    > directory().toFile().getUsableSpace()) {
                 // The space of removed files is in use again, which a file system allows only after their removal.
                 crashed = draw(CrashState.NAMES, posix, random);
             }
             crashed.image().writeOver(real, directory());
             cache = new PageCache();
-            lastCrash = Optional.of(crashed).filter(one -> one.image().files().values().stream()
-                    .mapToLong(file -> file.content().storedBytes()).sum() <= bytesMax / 2);
+            lastCrash = Optional.of(crashed)
+                    .filter(one -> one.image().files().values().stream()
+                                    .mapToLong(file -> file.content().storedBytes())
+                                    .sum()
+                            <= bytesMax / 2);
             return crashed;
         }
     }

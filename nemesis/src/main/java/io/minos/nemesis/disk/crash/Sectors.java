@@ -19,6 +19,7 @@ final class Sectors {
     static final int BYTES = 512;
     /** The file system writes back blocks of 4 KiB, also on a machine whose pages have room for several. */
     static final int PER_PAGE = 8;
+
     private static final byte[] ZEROS = new byte[BYTES];
     private static final byte[] EMPTY_CHUNK = new byte[128 * BYTES];
 

@@ -47,31 +47,35 @@ public final class BadSyncs implements Fault {
     private static final Parameter<Boolean> RESTART = Parameters.flag("restart", "false")
             .means("With `true`, the heal also restarts a node that has not exited, since it may rightly refuse to"
                     + " write.");
-    public static final FaultDefinition SLOW = FaultDefinition.breaking(Part.DISK, it -> new BadSyncs(it, FACTOR.in(it.parameters())), FACTOR)
+    public static final FaultDefinition SLOW = FaultDefinition.breaking(
+                    Part.DISK, it -> new BadSyncs(it, FACTOR.in(it.parameters())), FACTOR)
             .needs(Capability.DISKS)
-            .traits(FaultTrait.STALLS).by(Mechanism.TRACER).by(Mechanism.IO_POINTS)
-            .drawn(Role.CONDITION.of(4, FOLLOWERS, FOLLOWERS, LEADER, FOLLOWER, ALL)
+            .traits(FaultTrait.STALLS)
+            .by(Mechanism.TRACER)
+            .by(Mechanism.IO_POINTS)
+            .drawn(Role.CONDITION
+                    .of(4, FOLLOWERS, FOLLOWERS, LEADER, FOLLOWER, ALL)
                     .scaled("factor", 10, 200, ""))
-            .says("Syncs of the targets' disks take many times as long.",
-                    """
+            .says("Syncs of the targets' disks take many times as long.", """
                     The factor multiplies the usual time of a sync, or 1 ms if that is more.
-                    """,
-                    SharedHelp.TRACING);
-    public static final FaultDefinition FAILING = FaultDefinition.breaking(Part.DISK, it -> new BadSyncs(it, 0), RESTART)
+                    """, SharedHelp.TRACING);
+    public static final FaultDefinition FAILING = FaultDefinition.breaking(
+                    Part.DISK, it -> new BadSyncs(it, 0), RESTART)
             .needs(Capability.DISKS)
-            .traits(FaultTrait.FAILS_DISK).by(Mechanism.TRACER).by(Mechanism.FAILED_SYNCS)
+            .traits(FaultTrait.FAILS_DISK)
+            .by(Mechanism.TRACER)
+            .by(Mechanism.FAILED_SYNCS)
             .drawn(Role.OUTAGE.of(0.7, LEADER, FOLLOWER).with("restart", "true"))
-            .says("Syncs of the targets' disks fail with an input/output error.",
-                    """
+            .says("Syncs of the targets' disks fail with an input/output error.", """
                     The pages of a failed sync are lost. Healing restarts a node that has exited. With restart: true, \
                     it also kills and starts a node that runs on, since such a node may rightly refuse to write.
-                    """,
-                    SharedHelp.TRACING);
+                    """, SharedHelp.TRACING);
 
     /** Of a good disk. In memory, where the nodes' disks are, a sync takes no time, and many times as long would be none either. */
     private static final Duration USUAL_MIN = Duration.ofMillis(1);
     /** A node that ignores the error has this long to acknowledge further writes. */
     private static final Duration RUNS_ON = Duration.ofMillis(500);
+
     private static final int USUAL_SYNCS = 20;
     private static final Duration USUAL_WITHIN = Duration.ofSeconds(1);
     private static final Duration FIRST_WITHIN = Duration.ofSeconds(3);
@@ -126,7 +130,10 @@ public final class BadSyncs implements Fault {
 
     private IoTracer trace(String node, Duration delay, Effect effect) throws IOException {
         long pid = cluster.pid(node).orElseThrow(() -> new IOException(node + " does not run"));
-        return IoTracer.of(pid, IoRule.everySync(delay, effect), cluster.nodes().commandOutputs().resolve(id + "-" + node + "-" + pid + ".txt"));
+        return IoTracer.of(
+                pid,
+                IoRule.everySync(delay, effect),
+                cluster.nodes().commandOutputs().resolve(id + "-" + node + "-" + pid + ".txt"));
     }
 
     private static List<Duration> took(IoTracer tracer) {
@@ -137,7 +144,9 @@ public final class BadSyncs implements Fault {
         List<Duration> took = took(traced.get(node));
         if (!took.isEmpty()) {
             proved.add(node);
-            String how = factor == 0 ? " failed with an input/output error" : " took " + millis(typical(took)) + ", the typical one; " + millis(usual.get(node)) + " before";
+            String how = factor == 0
+                    ? " failed with an input/output error"
+                    : " took " + millis(typical(took)) + ", the typical one; " + millis(usual.get(node)) + " before";
             seen.accept(Evidence.proof("syncs", node + ": " + took.size() + how));
         }
     }
@@ -189,11 +198,15 @@ public final class BadSyncs implements Fault {
         prove(node, seen);
         if (!proved.contains(node)) {
             List<String> errors = traced.get(node).trace().errors();
-            seen.accept(errors.isEmpty() ? Evidence.against("syncs", node + " had none")
-                    : Evidence.malfunction("syncs", node + ": " + String.join("; ", errors)));
+            seen.accept(
+                    errors.isEmpty()
+                            ? Evidence.against("syncs", node + " had none")
+                            : Evidence.malfunction("syncs", node + ": " + String.join("; ", errors)));
         }
         reportFailedWrites(cluster, node, seen);
-        if (restarts && proved.contains(node) && !Deadline.await(RUNS_ON, () -> cluster.pid(node).isEmpty())) {
+        if (restarts
+                && proved.contains(node)
+                && !Deadline.await(RUNS_ON, () -> cluster.pid(node).isEmpty())) {
             var kill = new Kill(cluster, List.of(node));
             kill.inject(one -> seen.accept(Evidence.note(one.what(), "it survived the error; " + one.detail())));
             kill.heal(seen);
@@ -204,8 +217,12 @@ public final class BadSyncs implements Fault {
     }
 
     static void reportFailedWrites(Capabilities cluster, String node, Consumer<Evidence> seen) {
-        cluster.find(RecordedDisks.class).map(disks -> disks.of(node).failedWrites()).filter(lost -> !lost.isEmpty())
-                .ifPresent(lost -> seen.accept(Evidence.note("disk", "Unless " + node
-                        + " writes these pages again, its next restart loses " + String.join("; ", lost))));
+        cluster.find(RecordedDisks.class)
+                .map(disks -> disks.of(node).failedWrites())
+                .filter(lost -> !lost.isEmpty())
+                .ifPresent(lost -> seen.accept(Evidence.note(
+                        "disk",
+                        "Unless " + node + " writes these pages again, its next restart loses "
+                                + String.join("; ", lost))));
     }
 }

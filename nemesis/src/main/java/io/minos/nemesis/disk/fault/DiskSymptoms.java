@@ -18,9 +18,11 @@ import java.util.function.Supplier;
 final class DiskSymptoms {
     /** How much longer a fault stays if the node has not noticed it. */
     private static final Duration NOTICED_WITHIN = Duration.ofSeconds(5);
+
     private static final long LOOK_MILLIS = 20;
     /** On a busy machine a single write may time out. */
     private static final int REFUSALS_MIN = 3;
+
     private static final String WHAT = "node";
 
     private final Capabilities cluster;
@@ -41,7 +43,11 @@ final class DiskSymptoms {
      * @param write asks the node for a write, and returns its refusal
      * @param overlapped whether another fault may explain a refusal that does not name the disk
      */
-    DiskSymptoms(Capabilities cluster, String node, Sign error, Supplier<Optional<String>> write,
+    DiskSymptoms(
+            Capabilities cluster,
+            String node,
+            Sign error,
+            Supplier<Optional<String>> write,
             BooleanSupplier overlapped) {
         this.overlapped = overlapped;
         this.cluster = cluster;
@@ -69,8 +75,11 @@ final class DiskSymptoms {
     }
 
     private Optional<String> symptom() {
-        return log.look().map("logged: "::concat)
-                .or(() -> ranBefore && cluster.processes().hasCrashed(node) ? Optional.of("has crashed") : Optional.empty())
+        return log.look()
+                .map("logged: "::concat)
+                .or(() -> ranBefore && cluster.processes().hasCrashed(node)
+                        ? Optional.of("has crashed")
+                        : Optional.empty())
                 .or(this::refusal);
     }
 
@@ -89,8 +98,11 @@ final class DiskSymptoms {
         } while (!reported && !deadline.hasPassed() && Deadline.pause(LOOK_MILLIS));
         if (!reported) {
             reported = true;
-            seen.accept(Evidence.against(WHAT, node + " did not notice its disk: it logged no such error, did not crash"
-                    + " and refused no write because of it; it must keep its data in the directory that Minos gives it"));
+            seen.accept(
+                    Evidence.against(
+                            WHAT,
+                            node + " did not notice its disk: it logged no such error, did not crash"
+                                    + " and refused no write because of it; it must keep its data in the directory that Minos gives it"));
         }
     }
 }

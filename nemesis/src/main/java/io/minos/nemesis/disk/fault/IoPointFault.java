@@ -25,10 +25,15 @@ import java.util.function.Consumer;
 
 /** A crash, an error or a delay at one system call of each target, one target after the other. */
 public final class IoPointFault implements Fault {
-    public static final FaultDefinition DEFINITION = FaultDefinition.breaking(Part.PROCESS, IoPointFault::new, IoPointSpec.parameters())
+    public static final FaultDefinition DEFINITION = FaultDefinition.breaking(
+                    Part.PROCESS, IoPointFault::new, IoPointSpec.parameters())
             .needs(Capability.PROCESSES, Capability.DISKS)
-            .traits(FaultTrait.CONDITIONAL).traitsBy(IoPointFault::facts).by(Mechanism.TRACER).by(Mechanism.IO_POINTS)
-            .says("At one system call a node is killed or loses power, or the call is torn, fails or is delayed.",
+            .traits(FaultTrait.CONDITIONAL)
+            .traitsBy(IoPointFault::facts)
+            .by(Mechanism.TRACER)
+            .by(Mechanism.IO_POINTS)
+            .says(
+                    "At one system call a node is killed or loses power, or the call is torn, fails or is delayed.",
                     """
                     call and file select the calls. A call includes its variants, such as renameat2. The file is a \
                     path in the data directory, or its last components; "." is the directory itself, and a rename \
@@ -64,15 +69,19 @@ public final class IoPointFault implements Fault {
     private static FaultFacts facts(Map<String, String> parameters) {
         IoPointSpec spec = IoPointSpec.of(parameters);
         Map<String, FaultDefinition> kinds = new LinkedHashMap<>();
-        spec.calls().forEach(call -> kinds.putAll(switch (spec.action()) {
-            case KILL -> Map.of("kill", Kill.DEFINITION);
-            case POWER_CUT, TORN_WRITE -> Map.of("power-cut", PowerCut.DEFINITION);
-            case EIO -> Map.of("disk-error", BadSyncs.FAILING);
-            case ENOSPC -> Map.of("disk-full", DiskFull.DEFINITION);
-            case DELAY -> IoPointSpec.SOCKET_CALLS.contains(call) ? Map.of("stall-thread", ThreadStall.DEFINITION)
-                    : Map.of("slow-disk", BadSyncs.SLOW);
-            case RECORD -> Map.<String, FaultDefinition>of();
-        }));
+        spec.calls()
+                .forEach(call -> kinds.putAll(
+                        switch (spec.action()) {
+                            case KILL -> Map.of("kill", Kill.DEFINITION);
+                            case POWER_CUT, TORN_WRITE -> Map.of("power-cut", PowerCut.DEFINITION);
+                            case EIO -> Map.of("disk-error", BadSyncs.FAILING);
+                            case ENOSPC -> Map.of("disk-full", DiskFull.DEFINITION);
+                            case DELAY ->
+                                IoPointSpec.SOCKET_CALLS.contains(call)
+                                        ? Map.of("stall-thread", ThreadStall.DEFINITION)
+                                        : Map.of("slow-disk", BadSyncs.SLOW);
+                            case RECORD -> Map.<String, FaultDefinition>of();
+                        }));
         if (spec.activity() == IoActivity.START || spec.action().failsCall()) {
             kinds.put("kill", Kill.DEFINITION); // The node is killed for its start, and to heal a failed call.
         }

@@ -43,9 +43,11 @@ final class IoTrap {
     private static final Duration AFTERMATH = Duration.ofMillis(300);
     /** Longer than a start or an operator's request can take. */
     private static final Duration ACTIVITY_WITHIN = Duration.ofSeconds(150);
+
     private static final Duration ENDS_WITHIN = Duration.ofSeconds(3);
     /** Short, because another fault may keep the node from its peers, and cannot be healed meanwhile. */
     private static final Duration CATCH_UP_WITHIN = Duration.ofSeconds(4);
+
     private static final Duration RECORDED_CATCH_UP_WITHIN = Duration.ofSeconds(15);
     private static final Duration LAUNCHED_WITHIN = Duration.ofSeconds(20);
 
@@ -59,6 +61,7 @@ final class IoTrap {
     private @Nullable Fault crash;
     /** Whether the hit, or the lack of one, has been reported. */
     private boolean decided;
+
     private boolean callFailed;
 
     IoTrap(Injection injection, IoPointSpec spec, String node) {
@@ -77,12 +80,16 @@ final class IoTrap {
         Path top = paths.data(node);
         Stream<Path> real = paths.volumes(node).stream()
                 .map(volume -> volume.equals(top) ? top : top.resolve(".").resolve(top.relativize(volume)));
-        IoRule rule = spec.rule(Stream.concat(Stream.of(data), real).distinct().toList(), injection.random().nextDouble());
-        Path output = cluster.nodes().commandOutputs().resolve(IoPoints.traceName(injection.id(), node, spec.activity()));
+        IoRule rule = spec.rule(
+                Stream.concat(Stream.of(data), real).distinct().toList(),
+                injection.random().nextDouble());
+        Path output =
+                cluster.nodes().commandOutputs().resolve(IoPoints.traceName(injection.id(), node, spec.activity()));
         if (spec.activity() == IoActivity.START) {
             traceStart(rule, output, seen);
         } else {
-            tracer = IoTracer.of(cluster.pid(node).orElseThrow(() -> new IOException(node + " does not run")), rule, output);
+            tracer = IoTracer.of(
+                    cluster.pid(node).orElseThrow(() -> new IOException(node + " does not run")), rule, output);
             provoke(seen);
         }
         if (spec.action() == IoAction.RECORD && spec.activity() != IoActivity.LOAD) {
@@ -103,7 +110,7 @@ final class IoTrap {
         Deadline.pause(spec.down().toMillis());
         crash = null;
         CompletableFuture<?> start = inBackground(() -> {
-            kill.heal(started -> { });
+            kill.heal(started -> {});
             awaitCatchUp(prepared);
         });
         Deadline deadline = Deadline.after(LAUNCHED_WITHIN);
@@ -120,9 +127,13 @@ final class IoTrap {
     /** Some stores, such as ZooKeeper, answer before they have recovered and joined the others. */
     private void awaitCatchUp(IoTracer started) {
         Duration within = spec.action() == IoAction.RECORD ? RECORDED_CATCH_UP_WITHIN : CATCH_UP_WITHIN;
-        cluster.find(Restarts.class).ifPresent(restarts -> Deadline.await(within,
-                () -> (spec.action() != IoAction.RECORD && started.trace().hit().isPresent())
-                        || cluster.pid(node).isEmpty() || restarts.serves(node)));
+        cluster.find(Restarts.class)
+                .ifPresent(restarts -> Deadline.await(
+                        within,
+                        () -> (spec.action() != IoAction.RECORD
+                                        && started.trace().hit().isPresent())
+                                || cluster.pid(node).isEmpty()
+                                || restarts.serves(node)));
     }
 
     /** Has the node do the activity, again and again while the point is not reached. */
@@ -144,7 +155,9 @@ final class IoTrap {
             case COMPACTION -> operators.compact(node, spec.keep());
             case DEFRAGMENTATION -> operators.defragment(node);
             case SNAPSHOT -> operators.snapshot(node);
-            case LOAD, START -> throw new IllegalStateException("no operator asks for " + spec.activity().text());
+            case LOAD, START ->
+                throw new IllegalStateException(
+                        "no operator asks for " + spec.activity().text());
         }
     }
 
@@ -173,7 +186,8 @@ final class IoTrap {
             killSurvivor(seen); // a start that has failed may hang instead of ending
         }
         Deadline.await(ACTIVITY_WITHIN, activity::isDone);
-        Optional<String> failure = activity.handle((result, e) -> Optional.ofNullable(e).map(Throwable::getMessage))
+        Optional<String> failure = activity.handle(
+                        (result, e) -> Optional.ofNullable(e).map(Throwable::getMessage))
                 .getNow(Optional.of("it did not end"));
         if (!decided) {
             failure.ifPresent(why -> seen.accept(Evidence.note(spec.activity().text(), node + ": " + why)));
@@ -188,7 +202,9 @@ final class IoTrap {
 
     private Optional<IoTrace.Hit> hit() {
         // A recording has no hit, and is too long to be read again and again.
-        return tracer == null || spec.action() == IoAction.RECORD ? Optional.empty() : tracer.trace().hit();
+        return tracer == null || spec.action() == IoAction.RECORD
+                ? Optional.empty()
+                : tracer.trace().hit();
     }
 
     void observe(Consumer<Evidence> seen) throws IOException {
@@ -198,11 +214,15 @@ final class IoTrap {
         }
         decided = true;
         callFailed = spec.action().failsCall();
-        EvidenceFacts facts = !callFailed ? aboutCall()
+        EvidenceFacts facts = !callFailed
+                ? aboutCall()
                 : aboutCall(spec.action() == IoAction.EIO ? FaultTrait.FAILS_DISK : FaultTrait.FILLS_DISK);
-        seen.accept(Evidence.proof("system-call", describe(hit.get())).stating(facts)
+        seen.accept(Evidence.proof("system-call", describe(hit.get()))
+                .stating(facts)
                 .hitAt(Objects.requireNonNull(tracer).hitNanos().orElseThrow()));
-        if (powerCut != null && spec.action() == IoAction.TORN_WRITE && !hit.get().name().equals("msync")) {
+        if (powerCut != null
+                && spec.action() == IoAction.TORN_WRITE
+                && !hit.get().name().equals("msync")) {
             powerCut.keep(hit.get().file());
         }
         if (powerCut != null || spec.action() == IoAction.KILL) {
@@ -249,16 +269,20 @@ final class IoTrap {
     }
 
     private Evidence withoutHit(IoTrace trace) {
-        String counted = trace.calls().size() + " of " + spec.selection() + " during " + spec.activity().text();
+        String counted = trace.calls().size() + " of " + spec.selection() + " during "
+                + spec.activity().text();
         if (!trace.errors().isEmpty()) {
             return Evidence.malfunction("system-call", node + ": " + String.join("; ", trace.errors()))
                     .stating(aboutCall());
         }
         if (spec.action() == IoAction.RECORD) {
-            return Evidence.note("system-call", node + ": calls were only recorded, " + counted).stating(aboutCall());
+            return Evidence.note("system-call", node + ": calls were only recorded, " + counted)
+                    .stating(aboutCall());
         }
-        return Evidence.against("system-call", node + " did not reach call " + spec.count() + ": it made " + counted
-                + (spec.action() == IoAction.TORN_WRITE ? " that span sectors" : ""))
+        return Evidence.against(
+                        "system-call",
+                        node + " did not reach call " + spec.count() + ": it made " + counted
+                                + (spec.action() == IoAction.TORN_WRITE ? " that span sectors" : ""))
                 .stating(EvidenceFacts.of(EvidenceKind.SYSTEM_CALL));
     }
 

@@ -53,17 +53,18 @@ import java.util.stream.Stream;
 public final class LostFiles implements Fault {
     /** Of a thousand, from the oldest on. */
     private static final int OLD_RECORDS = 600;
-    private static final Parameter<Duration> BY = Parameters.duration("by", "5s")
-            .means("The copy that replaces the node's files is this old.");
-    private static final Parameter<Long> BYTES = Parameters.bytes("bytes", "64")
-            .means("The file loses this many bytes at its end.");
-    private static final Parameter<Optional<Long>> REMAINS =
-            new Parameter<>("remains", "", BYTES.form(), LostFiles::remains)
+
+    private static final Parameter<Duration> BY =
+            Parameters.duration("by", "5s").means("The copy that replaces the node's files is this old.");
+    private static final Parameter<Long> BYTES =
+            Parameters.bytes("bytes", "64").means("The file loses this many bytes at its end.");
+    private static final Parameter<Optional<Long>> REMAINS = new Parameter<>(
+                    "remains", "", BYTES.form(), LostFiles::remains)
             .means("This many bytes of the file are left. This parameter takes the place of `bytes`.");
     private static final int PATTERN_CHARACTERS_MAX = 200;
     private static final int CHOICES = 1 << 20;
-    public static final Parameter<String> FILES = new Parameter<>("files", "",
-            "be a pattern below the data directory, such as snap/*.snap", LostFiles::pattern)
+    public static final Parameter<String> FILES = new Parameter<>(
+                    "files", "", "be a pattern below the data directory, such as snap/*.snap", LostFiles::pattern)
             .means("`wipe` deletes all files that match, and the other faults damage one of them.");
     private static final Parameter<Boolean> STAYS = Parameters.flag("stays", "false")
             .means("With `true`, a node that still responds keeps its damaged files, and is not replaced.");
@@ -73,43 +74,65 @@ public final class LostFiles implements Fault {
             .needs(Capability.PROCESSES, Capability.FILES)
             .traits(FaultTrait.CORRUPTS_FILES)
             .drawn(Role.EXCLUSIVE.of(1.5, LEADER, FOLLOWER).ifNodeCanBeLost())
-            .says("The targets restart with a flipped bit in an old log record, and are later replaced.",
-                    SharedHelp.DAMAGE, EtcdHelp.DAMAGED_FILES, """
+            .says(
+                    "The targets restart with a flipped bit in an old log record, and are later replaced.",
+                    SharedHelp.DAMAGE,
+                    EtcdHelp.DAMAGED_FILES,
+                    """
                     With stays: true, add the workload set. Minos then flips a bit in one of the set's recent \
                     elements, so that the final reads show whether the node serves the damaged value.
                     """,
-                    SharedHelp.REPLACEMENT, SharedHelp.DAMAGE_EVIDENCE);
-    public static final FaultDefinition WIPE = kind((it, files) -> pattern(it.parameters()).isEmpty() ? files.wipe() : files.deleteMatching(),
-            FILES, STAYS, MemberChange.LEARNER)
+                    SharedHelp.REPLACEMENT,
+                    SharedHelp.DAMAGE_EVIDENCE);
+    public static final FaultDefinition WIPE = kind(
+                    (it, files) -> pattern(it.parameters()).isEmpty() ? files.wipe() : files.deleteMatching(),
+                    FILES,
+                    STAYS,
+                    MemberChange.LEARNER)
             .needing(HostNeed.programs("find"))
             .needs(Capability.PROCESSES, Capability.FILES)
             .traits(FaultTrait.ERASES_FILES)
             .drawn(Role.EXCLUSIVE.of(2, LEADER, FOLLOWER).ifNodeCanBeLost())
-            .says("The targets stop, their disks are wiped, and new members replace them.",
-                    SharedHelp.DAMAGE, EtcdHelp.DAMAGED_FILES, SharedHelp.REPLACEMENT,
+            .says(
+                    "The targets stop, their disks are wiped, and new members replace them.",
+                    SharedHelp.DAMAGE,
+                    EtcdHelp.DAMAGED_FILES,
+                    SharedHelp.REPLACEMENT,
                     SharedHelp.DAMAGE_EVIDENCE);
-    public static final FaultDefinition TORN_END = kind(LostFiles::cut, BYTES, REMAINS, FILES, STAYS, MemberChange.LEARNER)
+    public static final FaultDefinition TORN_END = kind(
+                    LostFiles::cut, BYTES, REMAINS, FILES, STAYS, MemberChange.LEARNER)
             .needing(HostNeed.programs("find", "od", "awk", "dd"))
             .needs(Capability.PROCESSES, Capability.FILES)
-            .drawn(Role.EXCLUSIVE.of(1, LEADER, FOLLOWER).with(LostFiles::drawCut).ifNodeCanBeLost())
-            .says("The targets stop, their logs lose the last bytes, and new members replace them.",
-                    SharedHelp.DAMAGE, """
+            .drawn(Role.EXCLUSIVE
+                    .of(1, LEADER, FOLLOWER)
+                    .with(LostFiles::drawCut)
+                    .ifNodeCanBeLost())
+            .says(
+                    "The targets stop, their logs lose the last bytes, and new members replace them.",
+                    SharedHelp.DAMAGE,
+                    """
                     The parameter bytes says how much the file loses. Or give remains, which says how much of it is \
                     left, such as 1 byte.
                     """,
-                    EtcdHelp.DAMAGED_FILES, SharedHelp.REPLACEMENT, SharedHelp.DAMAGE_EVIDENCE);
+                    EtcdHelp.DAMAGED_FILES,
+                    SharedHelp.REPLACEMENT,
+                    SharedHelp.DAMAGE_EVIDENCE);
     public static final FaultDefinition ROLL_BACK = kind((it, files) -> files.rollBack(), BY, MemberChange.LEARNER)
             .needing(HostNeed.programs("find", "tar", "gzip", "cksum"))
             .needs(Capability.PROCESSES, Capability.FILES)
             .drawn(Role.EXCLUSIVE.of(0.5, LEADER, FOLLOWER).with("by", "1s").ifNodeCanBeLost())
-            .says("The targets stop, their files are replaced by an older copy, and new members replace them.",
-                    SharedHelp.DAMAGE, """
+            .says(
+                    "The targets stop, their files are replaced by an older copy, and new members replace them.",
+                    SharedHelp.DAMAGE,
+                    """
                     The parameter by is the age of the copy.
                     """,
-                    SharedHelp.REPLACEMENT, SharedHelp.DAMAGE_EVIDENCE);
+                    SharedHelp.REPLACEMENT,
+                    SharedHelp.DAMAGE_EVIDENCE);
 
     /** A node that has just started may need a leader before it answers. */
     private static final Duration STAYING_ANSWERS_WITHIN = Duration.ofSeconds(5);
+
     private static final Duration OTHERS_WRITE_WITHIN = Duration.ofSeconds(20);
 
     /** What becomes of the files, in words; empty: nothing. */
@@ -134,7 +157,8 @@ public final class LostFiles implements Fault {
     private static FaultDefinition.Builder kind(Change change, Parameter<?>... parameters) {
         boolean ages = List.of(parameters).contains(BY);
         return FaultDefinition.breaking(Part.PROCESS, it -> new LostFiles(it, change, ages), parameters)
-                .traits(FaultTrait.ENDS_PROCESS, FaultTrait.DAMAGES_FILES).traitsBy(LostFiles::facts);
+                .traits(FaultTrait.ENDS_PROCESS, FaultTrait.DAMAGES_FILES)
+                .traitsBy(LostFiles::facts);
     }
 
     private static FaultFacts facts(Map<String, String> given) {
@@ -169,15 +193,23 @@ public final class LostFiles implements Fault {
     private static Optional<String> flipBit(Injection it, StoppedFiles files) throws IOException {
         int where = it.random().nextInt(OLD_RECORDS);
         Optional<String> inKey = STAYS.in(it.parameters())
-                ? files.flipBitOfKey(it.cluster().find(LastingKeys.class).map(LastingKeys::newest).orElse(List.of()), where)
+                ? files.flipBitOfKey(
+                        it.cluster()
+                                .find(LastingKeys.class)
+                                .map(LastingKeys::newest)
+                                .orElse(List.of()),
+                        where)
                 : Optional.empty();
         return inKey.isPresent() ? inKey : files.flipBit(where);
     }
 
     private static String pattern(Map<String, String> given) {
         String pattern = given.getOrDefault("files", "");
-        if (given.containsKey("files") && (pattern.isBlank() || pattern.length() > PATTERN_CHARACTERS_MAX
-                || pattern.startsWith("/") || Stream.of(pattern.split("/")).anyMatch(part -> part.matches("\\.\\.?")))) {
+        if (given.containsKey("files")
+                && (pattern.isBlank()
+                        || pattern.length() > PATTERN_CHARACTERS_MAX
+                        || pattern.startsWith("/")
+                        || Stream.of(pattern.split("/")).anyMatch(part -> part.matches("\\.\\.?")))) {
             throw new IllegalArgumentException("files must be a pattern below the data directory, such as"
                     + " snap/*.snap, of at most " + PATTERN_CHARACTERS_MAX + " characters, not: " + pattern);
         }
@@ -192,11 +224,17 @@ public final class LostFiles implements Fault {
             if (ages) {
                 age(node, kill);
             }
-            kill.inject(one -> Stream.of(one).filter(against -> against.weight() == Evidence.Weight.AGAINST).forEach(seen));
+            kill.inject(one -> Stream.of(one)
+                    .filter(against -> against.weight() == Evidence.Weight.AGAINST)
+                    .forEach(seen));
             if (canSpare(node)) {
                 damage(node, seen);
             } else {
-                seen.accept(Evidence.against("files", node + "'s files stay as they are: the others accept no write without it, so they may lack its entries"));
+                seen.accept(
+                        Evidence.against(
+                                "files",
+                                node
+                                        + "'s files stay as they are: the others accept no write without it, so they may lack its entries"));
             }
             start(node, kill, seen);
         }
@@ -204,27 +242,33 @@ public final class LostFiles implements Fault {
 
     /** What is saved is whole, since the node does not run meanwhile. */
     private void age(String node, Kill kill) throws IOException {
-        kill.inject(ignored -> { });
+        kill.inject(ignored -> {});
         cluster.get(DataFiles.class).files(node).save();
-        kill.heal(ignored -> { });
+        kill.heal(ignored -> {});
         Deadline.pause(BY.in(it.parameters()).toMillis());
     }
 
     /** Whether the others take a write without it. They may have to elect a leader first. */
     private boolean canSpare(String node) {
-        List<String> others = cluster.names().stream().filter(other -> !other.equals(node) && cluster.pid(other).isPresent()).toList();
-        return others.size() > cluster.names().size() / 2 && Deadline.await(OTHERS_WRITE_WITHIN, () -> others.stream().anyMatch(cluster.writes()::takesWrites));
+        List<String> others = cluster.names().stream()
+                .filter(other -> !other.equals(node) && cluster.pid(other).isPresent())
+                .toList();
+        return others.size() > cluster.names().size() / 2
+                && Deadline.await(OTHERS_WRITE_WITHIN, () -> others.stream().anyMatch(cluster.writes()::takesWrites));
     }
 
     private void damage(String node, Consumer<Evidence> seen) throws IOException {
         lost.add(node);
         String pattern = pattern(it.parameters());
         StoppedFiles files = cluster.get(DataFiles.class).files(node);
-        Optional<String> changed = change.of(it, pattern.isEmpty() ? files : files.matching(pattern, it.random().nextInt(CHOICES)));
+        Optional<String> changed = change.of(
+                it,
+                pattern.isEmpty() ? files : files.matching(pattern, it.random().nextInt(CHOICES)));
         if (changed.isEmpty()) {
             lost.remove(node);
         }
-        seen.accept(changed.map(what -> Evidence.proof("files", node + ": " + what)).orElseGet(() -> Evidence.against("files", node + " has no files that this fault could change")));
+        seen.accept(changed.map(what -> Evidence.proof("files", node + ": " + what))
+                .orElseGet(() -> Evidence.against("files", node + " has no files that this fault could change")));
     }
 
     private void start(String node, Kill kill, Consumer<Evidence> seen) throws IOException {
@@ -245,14 +289,21 @@ public final class LostFiles implements Fault {
     }
 
     private void heal(String node, Kill kill, Consumer<Evidence> seen) throws IOException {
-        if (lost.contains(node) && STAYS.in(it.parameters()) && cluster.pid(node).isPresent()
+        if (lost.contains(node)
+                && STAYS.in(it.parameters())
+                && cluster.pid(node).isPresent()
                 && cluster.nodes().answers(node, STAYING_ANSWERS_WITHIN)) {
             Kill.acceptClients(it.network(), node);
             lost.remove(node);
             seen.accept(Evidence.note("damage-stays", node + " stays a member, with its damaged files")
                     .stating(EvidenceFacts.of(EvidenceKind.DAMAGE_STAYS, node)));
         } else if (lost.contains(node)) {
-            seen.accept(Evidence.note("process", node + (cluster.pid(node).isPresent() ? " runs on what is left" : " does not run on what is left")));
+            seen.accept(Evidence.note(
+                    "process",
+                    node
+                            + (cluster.pid(node).isPresent()
+                                    ? " runs on what is left"
+                                    : " does not run on what is left")));
             Succession succession = new Succession(cluster);
             succession.leave(node);
             succession.join(node, MemberChange.LEARNER.in(it.parameters()));

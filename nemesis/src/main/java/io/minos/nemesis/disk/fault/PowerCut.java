@@ -49,14 +49,13 @@ import java.util.stream.Stream;
  * the system still writes it. Healing starts the nodes on what they have.
  */
 public final class PowerCut implements Fault {
-    public static final FaultDefinition DEFINITION = FaultDefinition.breaking(Part.PROCESS, PowerCut::new,
-                    CrashParameters.STATE, CrashParameters.POSIX)
+    public static final FaultDefinition DEFINITION = FaultDefinition.breaking(
+                    Part.PROCESS, PowerCut::new, CrashParameters.STATE, CrashParameters.POSIX)
             .needs(Capability.PROCESSES, Capability.DISKS)
             .traits(FaultTrait.ENDS_PROCESS, FaultTrait.CRASHES, FaultTrait.LOSES_UNSYNCED_DATA)
             .by(Mechanism.RECORDER)
             .drawn(Role.OUTAGE.of(4, LEADER, FOLLOWER, ALL, ALL, ALL))
-            .says("The targets lose power: they are killed, and some or all unsynced data is lost.",
-                    """
+            .says("The targets lose power: they are killed, and some or all unsynced data is lost.", """
                     The targets die at the same time. Healing restarts them, the leader last.
                     The state says which unsynced changes survive, from nothing to everything. With posix: true, only \
                     what POSIX guarantees counts as durable. docs/reference/crash-states.md describes each state.
@@ -99,7 +98,9 @@ public final class PowerCut implements Fault {
 
     /** So it is also started last, and the others begin without what only it has: that must be nothing which the store has acknowledged. */
     static List<String> leaderLast(List<String> targets, Optional<String> leader) {
-        return targets.stream().sorted(Comparator.comparing(node -> leader.equals(Optional.of(node)))).toList();
+        return targets.stream()
+                .sorted(Comparator.comparing(node -> leader.equals(Optional.of(node))))
+                .toList();
     }
 
     @Override
@@ -119,11 +120,11 @@ public final class PowerCut implements Fault {
             recorded.ifPresent(all -> all.all().forEach(RecordedDisk::writeBackSetUp));
         }
         // Nodes that lose power together must all lack a write before the cluster loses it.
-        CrashState state = CrashParameters.state(injection.parameters())
-                .orElseGet(() -> CrashState.draw(injection.random()));
+        CrashState state =
+                CrashParameters.state(injection.parameters()).orElseGet(() -> CrashState.draw(injection.random()));
         for (String node : targets) {
-            attempts.attempt(() ->
-                    seen.accept(recorded.isPresent() ? drop(recorded.get().of(node), node, state) : look(node)));
+            attempts.attempt(
+                    () -> seen.accept(recorded.isPresent() ? drop(recorded.get().of(node), node, state) : look(node)));
         }
         ended.forEach(seen); // what the disk lost says more
         attempts.finish();
@@ -150,8 +151,8 @@ public final class PowerCut implements Fault {
         if (cluster.pid(node).isPresent()) {
             return Evidence.malfunction("disk", node + " still runs, so its files were left as they are");
         }
-        CrashedDisk crashed = disk.cutPower(state, CrashParameters.POSIX.in(injection.parameters()), synced,
-                injection.random());
+        CrashedDisk crashed =
+                disk.cutPower(state, CrashParameters.POSIX.in(injection.parameters()), synced, injection.random());
         String lost = crashed.describe(injection.id(), node, cluster.nodes().commandOutputs());
         if (!disk.unseen().isEmpty()) {
             return unseen(node, disk.unseen()).stating(crashed.facts(node));
@@ -159,28 +160,40 @@ public final class PowerCut implements Fault {
             return Evidence.against("disk", "Minos has not seen " + node + " write to its data directory");
         }
         disk.outside().watchReads();
-        lost += disk.outside().changed().map(file -> ". Its files elsewhere, such as " + file + ", did not lose power")
+        lost += disk.outside()
+                .changed()
+                .map(file -> ". Its files elsewhere, such as " + file + ", did not lose power")
                 .orElse("");
-        return Evidence.proof("disk", lost).stating(crashed.facts(node))
-                .with(CrashParameters.DRAWN, List.of(JsonNodeFactory.instance.objectNode().put("state", state.text())));
+        return Evidence.proof("disk", lost)
+                .stating(crashed.facts(node))
+                .with(
+                        CrashParameters.DRAWN,
+                        List.of(JsonNodeFactory.instance.objectNode().put("state", state.text())));
     }
 
     /** Such changes survive whether or not they were synced, so a store that never syncs would pass. */
     private static Evidence unseen(String node, List<String> paths) {
         String first = paths.get(0).isEmpty() ? "the data directory" : paths.get(0);
-        return Evidence.malfunction("disk", "Minos could not see how " + first
-                + (paths.size() > 1 ? " and " + Quantity.of(paths.size() - 1, "other file") : "") + " of " + node
-                + " changed, so the power cut kept those changes; let only the node's own processes write there, and"
-                + " move no files in or out, or cut the power with state: ext4");
+        return Evidence.malfunction(
+                "disk",
+                "Minos could not see how " + first
+                        + (paths.size() > 1 ? " and " + Quantity.of(paths.size() - 1, "other file") : "") + " of "
+                        + node
+                        + " changed, so the power cut kept those changes; let only the node's own processes write there, and"
+                        + " move no files in or out, or cut the power with state: ext4");
     }
 
     /** A node that keeps its files elsewhere is only killed, and loses nothing of what it has not synced. */
     private void requireData(String node, Consumer<Evidence> seen) throws IOException {
-        Optional<Path> outside = cluster.find(RecordedDisks.class).flatMap(all -> all.of(node).outside().changed());
+        Optional<Path> outside = cluster.find(RecordedDisks.class)
+                .flatMap(all -> all.of(node).outside().changed());
         try (Stream<Path> files = Files.walk(disks.dataDirFromHere(node))) {
             if (files.noneMatch(Files::isRegularFile)) {
-                seen.accept(Evidence.against("disk", node + " has no file on the disk that lost power; it must keep its data in the directory that Minos gives it"
-                        + outside.map(file -> ", and not in " + file).orElse("")));
+                seen.accept(Evidence.against(
+                        "disk",
+                        node
+                                + " has no file on the disk that lost power; it must keep its data in the directory that Minos gives it"
+                                + outside.map(file -> ", and not in " + file).orElse("")));
             }
         }
     }
@@ -198,15 +211,19 @@ public final class PowerCut implements Fault {
         dark.remove(node);
         Path disk = disks.diskFromHere(node);
         if (CrashParameters.needRecorder(injection.parameters())) {
-            return Evidence.malfunction("disk", node + " is on ext4, which chooses the crash state itself, because"
-                    + " another fault needs ext4, or the recorder does not work here; see 'minos doctor'");
+            return Evidence.malfunction(
+                    "disk",
+                    node + " is on ext4, which chooses the crash state itself, because"
+                            + " another fault needs ext4, or the recorder does not work here; see 'minos doctor'");
         }
         boolean kept = Files.exists(disk.resolve(Devices.SYNCED));
         boolean lost = Files.notExists(disk.resolve(WRITTEN)) || Files.size(disk.resolve(WRITTEN)) == 0;
         Files.deleteIfExists(disk.resolve(WRITTEN));
-        String detail = node + ": what was synced before is " + (kept ? "there" : "gone") + ", and what was only written is " + (lost ? "gone" : "there");
+        String detail = node + ": what was synced before is " + (kept ? "there" : "gone")
+                + ", and what was only written is " + (lost ? "gone" : "there");
         if (!kept || !lost) return Evidence.malfunction("disk", detail);
-        return Evidence.proof("disk", detail).stating(EvidenceFacts.dropped(node, List.of(DroppedChange.unknown(node))));
+        return Evidence.proof("disk", detail)
+                .stating(EvidenceFacts.dropped(node, List.of(DroppedChange.unknown(node))));
     }
 
     @Override
@@ -218,14 +235,23 @@ public final class PowerCut implements Fault {
 
     /** The power cut has missed a node that recovers from a file outside its data directory. */
     private void requireRecoveryFromData(RecordedDisks recorded, Consumer<Evidence> seen) {
-        List<String> watched = targets.stream().filter(node -> recorded.of(node).outside().changed().isPresent())
+        List<String> watched = targets.stream()
+                .filter(node -> recorded.of(node).outside().changed().isPresent())
                 .toList();
-        Deadline.await(RECOVERS_WITHIN, () -> watched.stream().allMatch(node -> cluster.pid(node).isEmpty()
-                || cluster.nodes().answers(node, Duration.ofSeconds(1))));
+        Deadline.await(
+                RECOVERS_WITHIN,
+                () -> watched.stream()
+                        .allMatch(node ->
+                                cluster.pid(node).isEmpty() || cluster.nodes().answers(node, Duration.ofSeconds(1))));
         for (String node : watched) {
-            recorded.of(node).outside().neededForRecovery().ifPresent(file -> seen.accept(Evidence.against("disk",
-                    node + " keeps " + file + " outside its data directory, where it does not lose power; move it"
-                            + " into {data}")));
+            recorded.of(node)
+                    .outside()
+                    .neededForRecovery()
+                    .ifPresent(file -> seen.accept(Evidence.against(
+                            "disk",
+                            node + " keeps " + file
+                                    + " outside its data directory, where it does not lose power; move it"
+                                    + " into {data}")));
         }
     }
 }

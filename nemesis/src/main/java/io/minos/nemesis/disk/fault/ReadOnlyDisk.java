@@ -38,9 +38,11 @@ import java.util.regex.Pattern;
 public final class ReadOnlyDisk implements Fault {
     public static final FaultDefinition DEFINITION = FaultDefinition.breaking(Part.DISK, ReadOnlyDisk::new)
             .needs(Capability.DISKS)
-            .traits(FaultTrait.WRITE_PROTECTS_DISK).by(Mechanism.DEVICES)
+            .traits(FaultTrait.WRITE_PROTECTS_DISK)
+            .by(Mechanism.DEVICES)
             .drawn(Role.PROCEDURE.of(0.5, LEADER, FOLLOWER))
-            .says("The targets' file systems turn read-only and lose what was not synced, until a repair and a restart.",
+            .says(
+                    "The targets' file systems turn read-only and lose what was not synced, until a repair and a restart.",
                     """
                     Each node gets ext4 on a loop device, which needs root, mkfs.ext4 and xfs_io. Writes fail with \
                     EROFS or EIO.
@@ -48,7 +50,8 @@ public final class ReadOnlyDisk implements Fault {
                     SharedHelp.REFUSED_WRITES);
 
     /** Some kernels, such as Linux 6.12, shut such a file system down, and its writes then fail with EIO. */
-    private static final Pattern READ_ONLY = Pattern.compile("(?i)read-only file ?system|EROFS|input/output error|\\bEIO\\b");
+    private static final Pattern READ_ONLY =
+            Pattern.compile("(?i)read-only file ?system|EROFS|input/output error|\\bEIO\\b");
 
     private final NodeDisks disks;
     private final Capabilities cluster;
@@ -73,16 +76,26 @@ public final class ReadOnlyDisk implements Fault {
     private Evidence turn(String node) throws IOException {
         Path probe = disks.diskFromHere(node).resolve("read-only-probe");
         Files.writeString(probe, node);
-        symptoms.put(node, new DiskSymptoms(cluster, node, Sign.of(READ_ONLY),
-                () -> cluster.writes().takesWrites(node) ? Optional.empty() : Optional.of("none was acknowledged"), overlapped));
+        symptoms.put(
+                node,
+                new DiskSymptoms(
+                        cluster,
+                        node,
+                        Sign.of(READ_ONLY),
+                        () -> cluster.writes().takesWrites(node)
+                                ? Optional.empty()
+                                : Optional.of("none was acknowledged"),
+                        overlapped));
         broken.add(node);
         disks.failing().turnReadOnly(node);
         try {
             Files.writeString(probe, node);
             return Evidence.against("disk", node + ": a write still succeeds");
         } catch (IOException e) {
-            return Evidence.proof("disk", node + ": a write succeeded before and fails now: "
-                    + (e instanceof FileSystemException failure ? failure.getReason() : e.getMessage()));
+            return Evidence.proof(
+                    "disk",
+                    node + ": a write succeeded before and fails now: "
+                            + (e instanceof FileSystemException failure ? failure.getReason() : e.getMessage()));
         }
     }
 

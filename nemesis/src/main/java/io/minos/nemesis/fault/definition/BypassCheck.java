@@ -30,6 +30,7 @@ public final class BypassCheck implements Fault {
 
         /** What samples have seen, and no fault has reported yet. */
         private final Queue<Evidence> unreported = new ConcurrentLinkedQueue<>();
+
         private volatile boolean hasSample;
 
         /** Returns whether one of the ways is due to be watched, and then counts them all as watched. */
@@ -52,6 +53,7 @@ public final class BypassCheck implements Fault {
      * do not wait for it. One bypass makes the whole run UNKNOWN, so not every fault has to see it.
      */
     private final boolean isSampled;
+
     private final boolean inStorm;
     private final Coverage coverage;
     private Optional<BypassWatch> watch = Optional.empty();
@@ -62,7 +64,8 @@ public final class BypassCheck implements Fault {
         this.injection = injection;
         coverage = injection.cluster().find(Coverage.class).orElseGet(Coverage::new);
         inStorm = injection.trigger() instanceof Trigger.Storm;
-        isSampled = inStorm || ((injection.probed() || injection.optional()) && Injection.isBrief(injection.duration()));
+        isSampled =
+                inStorm || ((injection.probed() || injection.optional()) && Injection.isBrief(injection.duration()));
     }
 
     @Override
@@ -131,7 +134,9 @@ public final class BypassCheck implements Fault {
         } finally {
             // A storm waits only for its first sample. Its next fault reports what a later sample has seen.
             if (!(coverage.hasSample && inStorm)) sample.join();
-            Stream.generate(coverage.unreported::poll).takeWhile(Objects::nonNull).forEach(seen);
+            Stream.generate(coverage.unreported::poll)
+                    .takeWhile(Objects::nonNull)
+                    .forEach(seen);
         }
     }
 }

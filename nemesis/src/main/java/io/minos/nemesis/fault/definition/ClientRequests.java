@@ -48,7 +48,8 @@ public final class ClientRequests {
     private record Request(Event invocation, long sentNanos) {
         /** A watch or a lock waits by its nature. */
         boolean blocks() {
-            return invocation.said() instanceof Action action && action.effects().blocks();
+            return invocation.said() instanceof Action action
+                    && action.effects().blocks();
         }
 
         String kind() {
@@ -61,6 +62,7 @@ public final class ClientRequests {
     private final List<Tally> counting = new ArrayList<>();
     /** What the store itself takes at least, outside these faults, so that a slow store does not look delayed. */
     private final Map<String, Long> fastestNanosByKind = new HashMap<>();
+
     private boolean isRecorded;
 
     /** @param clock returns nanoseconds */
@@ -151,8 +153,10 @@ public final class ClientRequests {
             boolean beganBefore = request.sentNanos() - sinceNanos < 0;
             long waitedNanos = clock.getAsLong() - (beganBefore ? sinceNanos : request.sentNanos());
             boolean failed = outcome == Event.Type.FAIL || outcome == Event.Type.INFO;
-            if (waitedNanos >= (failed ? symptom.delayOfFailure().toNanos()
-                    : symptom.delay().toNanos() + fastestNanosByKind.getOrDefault(request.kind(), 0L))) {
+            if (waitedNanos
+                    >= (failed
+                            ? symptom.delayOfFailure().toNanos()
+                            : symptom.delay().toNanos() + fastestNanosByKind.getOrDefault(request.kind(), 0L))) {
                 return new Count(1, 0, outcome != Event.Type.OK && waitedNanos >= TIMED_OUT_NANOS ? 1 : 0);
             }
             return beganBefore || outcome == Event.Type.INVOKE ? Count.NONE : new Count(0, 1, 0);

@@ -10,12 +10,15 @@ import java.util.stream.Stream;
 public final class CrashParameters {
     /** The event that says which {@code state} a power cut has left. */
     public static final String DRAWN = "crash-state";
+
     private static final String RANDOM = "random";
     private static final String EXT4 = "ext4";
 
-    public static final Parameter<String> STATE = Parameters.oneOf("state", RANDOM,
-            Stream.concat(Stream.of(CrashState.values()).map(CrashState::text), Stream.of(RANDOM, EXT4))
-                    .toArray(String[]::new))
+    public static final Parameter<String> STATE = Parameters.oneOf(
+                    "state",
+                    RANDOM,
+                    Stream.concat(Stream.of(CrashState.values()).map(CrashState::text), Stream.of(RANDOM, EXT4))
+                            .toArray(String[]::new))
             .means("This [crash state](crash-states.md) says which unsynced changes survive a power cut.");
     public static final Parameter<Boolean> POSIX = Parameters.flag("posix", "false")
             .means("With `true`, only what POSIX guarantees counts as durable at a power cut.");
@@ -24,7 +27,9 @@ public final class CrashParameters {
 
     /** Returns the state that the parameters fix. */
     public static Optional<CrashState> state(Map<String, String> given) {
-        return Stream.of(CrashState.values()).filter(state -> state.text().equals(STATE.in(given))).findFirst();
+        return Stream.of(CrashState.values())
+                .filter(state -> state.text().equals(STATE.in(given)))
+                .findFirst();
     }
 
     /** Returns whether the parameters ask for a real file system on a device that loses power. */

@@ -14,8 +14,14 @@ import java.util.function.Function;
  * @param withLargeValues whether it is also drawn for a load that writes large values
  * @param needsDeclaration whether it is drawn only for a store that lists it under {@code survives}
  */
-public record DrawRule(Role role, double weight, List<Aim> aims, Function<Choices, Map<String, String>> parameters,
-        int nodesMin, boolean withLargeValues, boolean needsDeclaration) {
+public record DrawRule(
+        Role role,
+        double weight,
+        List<Aim> aims,
+        Function<Choices, Map<String, String>> parameters,
+        int nodesMin,
+        boolean withLargeValues,
+        boolean needsDeclaration) {
 
     /** What a fault does for a run, which decides how it is placed among the others. */
     public enum Role {

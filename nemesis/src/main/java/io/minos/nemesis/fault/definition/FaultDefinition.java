@@ -181,7 +181,8 @@ public final class FaultDefinition {
          * @param help what {@code minos faults KIND} adds, with a paragraph on each line; one names the evidence
          */
         public FaultDefinition says(String deed, String... help) {
-            return new FaultDefinition(this, deed, Stream.of(help).flatMap(String::lines).toList());
+            return new FaultDefinition(
+                    this, deed, Stream.of(help).flatMap(String::lines).toList());
         }
     }
 

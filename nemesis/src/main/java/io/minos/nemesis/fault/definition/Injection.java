@@ -26,9 +26,19 @@ import java.util.random.RandomGenerator;
  * @param probed whether the probes of an earlier fault of this kind have shown in this run that the mechanism works.
  *     This fault then needs only the evidence that it hit the store.
  */
-public record Injection(String id, Map<String, String> parameters, Trigger trigger, Duration duration, boolean optional,
-        List<String> targets, List<Way> ways, Capabilities cluster, RandomGenerator random, BooleanSupplier overlapped,
-        Supplier<List<Way>> cutByOthers, boolean probed) {
+public record Injection(
+        String id,
+        Map<String, String> parameters,
+        Trigger trigger,
+        Duration duration,
+        boolean optional,
+        List<String> targets,
+        List<Way> ways,
+        Capabilities cluster,
+        RandomGenerator random,
+        BooleanSupplier overlapped,
+        Supplier<List<Way>> cutByOthers,
+        boolean probed) {
     private static final Duration BRIEF = Duration.ofSeconds(1);
 
     /** Returns whether a fault is to end so soon that looking at the cluster meanwhile would stretch it. */
@@ -50,7 +60,8 @@ public record Injection(String id, Map<String, String> parameters, Trigger trigg
 
     /** Returns whether the fault is on the links between clients and nodes. */
     public boolean isOfClients() {
-        return ways.stream().anyMatch(way -> way.from().equals(Way.CLIENTS) || way.to().equals(Way.CLIENTS));
+        return ways.stream()
+                .anyMatch(way -> way.from().equals(Way.CLIENTS) || way.to().equals(Way.CLIENTS));
     }
 
     public Fabric fabric() {

@@ -12,8 +12,16 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The parameters of the fault {@code io-point}, which docs/reference/faults.md describes. */
-public record IoPointSpec(List<String> calls, String file, int count, boolean after, IoAction action, Duration delay,
-        IoActivity activity, int keep, Duration down) {
+public record IoPointSpec(
+        List<String> calls,
+        String file,
+        int count,
+        boolean after,
+        IoAction action,
+        Duration delay,
+        IoActivity activity,
+        int keep,
+        Duration down) {
 
     /**
      * Matches a word of a file's name that looks drawn: a letter follows a digit, or small letters and capitals mix in
@@ -25,8 +33,10 @@ public record IoPointSpec(List<String> calls, String file, int count, boolean af
     /** The calls on sockets, which have no file. They include {@code read} and {@code write} on a socket. */
     public static final List<String> SOCKET_CALLS = List.of("accept", "receive", "send");
     /** All calls that a point can name. The word {@code any} means only those that change files. */
-    public static final List<String> ALL_CALLS =
-            Stream.of(IoRule.CALLS, List.of("read"), SOCKET_CALLS).flatMap(List::stream).toList();
+    public static final List<String> ALL_CALLS = Stream.of(IoRule.CALLS, List.of("read"), SOCKET_CALLS)
+            .flatMap(List::stream)
+            .toList();
+
     private static final String ANY = "any";
     private static final Duration WAIT_MAX = Duration.ofSeconds(60);
     private static final Parameter<IoAction> ACTION = choice("action", IoAction.values(), IoAction::text)
@@ -34,34 +44,46 @@ public record IoPointSpec(List<String> calls, String file, int count, boolean af
     private static final Parameter<IoActivity> DURING = choice("during", IoActivity.values(), IoActivity::text)
             .means("With `load`, the fault waits for the call. Otherwise Minos causes this activity to provoke the"
                     + " call.");
-    private static final Parameter<List<String>> CALL = new Parameter<>("call", ANY,
-            "be any, or some of " + String.join(", ", ALL_CALLS), "fdatasync", IoPointSpec::calls)
+    private static final Parameter<List<String>> CALL = new Parameter<>(
+                    "call", ANY, "be any, or some of " + String.join(", ", ALL_CALLS), "fdatasync", IoPointSpec::calls)
             .means("Only these system calls match. `any` means all calls that change files.");
-    private static final Parameter<String> FILE = new Parameter<>("file", "*",
-            "be a path below the data directory, in which * matches any text", IoPointSpec::file)
+    private static final Parameter<String> FILE = new Parameter<>(
+                    "file", "*", "be a path below the data directory, in which * matches any text", IoPointSpec::file)
             .means("Only calls on this file match. It may be given by the last components of its path.");
     private static final Parameter<Integer> COUNT = Parameters.whole("count", "1", 1, 1_000_000)
             .means("The fault hits the matching call with this number, counted from the start of the fault.");
-    private static final Parameter<Boolean> POSITION = new Parameter<>("position", "before", "be before or after",
-            IoPointSpec::isAfter)
+    private static final Parameter<Boolean> POSITION = new Parameter<>(
+                    "position", "before", "be before or after", IoPointSpec::isAfter)
             .means("The action comes before the call has taken effect, or after.");
-    private static final Parameter<Duration> DELAY = new Parameter<>("delay", "",
-            "look like 200ms or 2s; it is 1s for the action delay, and else none", IoPointSpec::delay)
+    private static final Parameter<Duration> DELAY = new Parameter<>(
+                    "delay",
+                    "",
+                    "look like 200ms or 2s; it is 1s for the action delay, and else none",
+                    IoPointSpec::delay)
             .means("The calling thread is held for this long before the action, at most 60 s.");
     private static final Parameter<Integer> KEEP = Parameters.whole("keep", "0", 0, 1_000_000)
             .means("With `during: compaction`, the compaction retains this many revisions.");
-    private static final Parameter<Duration> DOWN = new Parameter<>("down", "0s", "look like 200ms or 2s",
-            given -> bounded("down", "0s", given))
+    private static final Parameter<Duration> DOWN = new Parameter<>(
+                    "down", "0s", "look like 200ms or 2s", given -> bounded("down", "0s", given))
             .means("With `during: start`, the node stays down for this long before its restart, at most 60 s.");
 
     public static Parameter<?>[] parameters() {
-        return new Parameter<?>[] {CALL, FILE, COUNT, POSITION, ACTION, DELAY, DURING, KEEP, DOWN,
-            CrashParameters.STATE, CrashParameters.POSIX};
+        return new Parameter<?>[] {
+            CALL, FILE, COUNT, POSITION, ACTION, DELAY, DURING, KEEP, DOWN, CrashParameters.STATE, CrashParameters.POSIX
+        };
     }
 
     public static IoPointSpec of(Map<String, String> given) {
-        return new IoPointSpec(CALL.in(given), FILE.in(given), COUNT.in(given), POSITION.in(given), ACTION.in(given),
-                DELAY.in(given), DURING.in(given), KEEP.in(given), DOWN.in(given));
+        return new IoPointSpec(
+                CALL.in(given),
+                FILE.in(given),
+                COUNT.in(given),
+                POSITION.in(given),
+                ACTION.in(given),
+                DELAY.in(given),
+                DURING.in(given),
+                KEEP.in(given),
+                DOWN.in(given));
     }
 
     /** The first value is the default. */
@@ -77,7 +99,9 @@ public record IoPointSpec(List<String> calls, String file, int count, boolean af
         List<String> any = torn ? IoRule.TEARABLE : IoRule.CALLS;
         List<String> possible = torn || action.failsCall() ? any : ALL_CALLS;
         String text = given.getOrDefault("call", ANY);
-        List<String> calls = text.equals(ANY) ? any : Stream.of(text.split(",", -1)).map(String::strip).toList();
+        List<String> calls = text.equals(ANY)
+                ? any
+                : Stream.of(text.split(",", -1)).map(String::strip).toList();
         if (!possible.containsAll(calls)) {
             throw new IllegalArgumentException("call must be any, or some of " + String.join(", ", possible)
                     + (torn ? " for a torn write" : action.failsCall() ? " for the action " + action.text() : "")
@@ -99,7 +123,9 @@ public record IoPointSpec(List<String> calls, String file, int count, boolean af
     }
 
     private static boolean isAfter(Map<String, String> given) {
-        boolean after = Parameters.oneOf("position", "before", "before", "after").in(given).equals("after");
+        boolean after = Parameters.oneOf("position", "before", "before", "after")
+                .in(given)
+                .equals("after");
         if (after && ACTION.in(given) == IoAction.TORN_WRITE) {
             throw new IllegalArgumentException("position cannot be after for a torn write, which is inside the call");
         }
@@ -129,8 +155,8 @@ public record IoPointSpec(List<String> calls, String file, int count, boolean af
 
     /** @param share how much of a torn write reaches the disk */
     public IoRule rule(List<Path> directories, double share) {
-        return new IoRule(calls, directories, file, action == IoAction.RECORD ? 0 : count, after, delay,
-                action.effect(), share);
+        return new IoRule(
+                calls, directories, file, action == IoAction.RECORD ? 0 : count, after, delay, action.effect(), share);
     }
 
     /** Returns the selected calls in words: {@code fdatasync on *.wal}. */

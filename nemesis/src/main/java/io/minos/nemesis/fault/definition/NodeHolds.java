@@ -24,6 +24,7 @@ public final class NodeHolds {
     private final List<Hold> holds = new ArrayList<>();
     /** The nodes that start as soon as no fault holds them. */
     private final Set<String> waiting = new HashSet<>();
+
     private final List<String> starting = new CopyOnWriteArrayList<>();
 
     public NodeHolds(Capabilities cluster) {
@@ -60,7 +61,8 @@ public final class NodeHolds {
 
         /** Returns the capabilities that the fault must use. */
         public Capabilities cluster() {
-            return cluster.find(Processes.class).isEmpty() ? cluster
+            return cluster.find(Processes.class).isEmpty()
+                    ? cluster
                     : cluster.with(Processes.class, this).with(Hold.class, this);
         }
 
@@ -69,8 +71,11 @@ public final class NodeHolds {
             synchronized (holds) {
                 holds.add(this);
             }
-            Deadline.await(LAUNCHED_WITHIN,
-                    () -> nodes.stream().noneMatch(node -> starting.contains(node) && pid(node).isEmpty()));
+            Deadline.await(
+                    LAUNCHED_WITHIN,
+                    () -> nodes.stream()
+                            .noneMatch(
+                                    node -> starting.contains(node) && pid(node).isEmpty()));
         }
 
         /** Gives the nodes up once the fault is healed, and starts those that have waited for this. */

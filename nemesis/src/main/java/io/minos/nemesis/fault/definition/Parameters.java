@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 public final class Parameters {
     /** Sums of durations must not overflow a count of nanoseconds. */
     private static final long MILLIS_MAX = 1_000_000_000_000L;
+
     private static final Pattern RATE = Pattern.compile("\\d(\\.\\d{1,9})?");
     private static final Pattern PERCENT = Pattern.compile("-?\\d{1,4}%");
     private static final Pattern WHOLE = Pattern.compile("\\d{1,9}");
@@ -23,17 +24,19 @@ public final class Parameters {
     public static final Parameter<String> WHERE = oneOf("where", "here", "here", "host")
             .means("The commands run on Minos's machine (`here`), or on the target's host.");
     public static final String AS_WRITTEN = "as-written";
-    public static final Parameter<String> REHEARSAL =
-            oneOf("rehearsal", "pause", "pause", "kill", "partition", AS_WRITTEN)
+    public static final Parameter<String> REHEARSAL = oneOf(
+                    "rehearsal", "pause", "pause", "kill", "partition", AS_WRITTEN)
             .means("When an experiment is rehearsed on nodes that Minos starts, this fault stands in for the"
                     + " commands. With `as-written`, the commands run.");
 
     private Parameters() {}
 
-    private static <T> Parameter<T> of(String name, String otherwise, String form, Function<String, Optional<T>> reading) {
+    private static <T> Parameter<T> of(
+            String name, String otherwise, String form, Function<String, Optional<T>> reading) {
         return new Parameter<>(name, otherwise, form, given -> {
             String text = given.getOrDefault(name, otherwise);
-            return reading.apply(text).orElseThrow(() -> new IllegalArgumentException(name + " must " + form + ", not: " + text));
+            return reading.apply(text)
+                    .orElseThrow(() -> new IllegalArgumentException(name + " must " + form + ", not: " + text));
         });
     }
 
@@ -43,12 +46,19 @@ public final class Parameters {
 
     /** Not zero. */
     public static Parameter<Duration> period(String name, String otherwise) {
-        return of(name, otherwise, "be at least 1ms, such as 200ms or 2s", text -> duration(text).filter(period -> !period.isZero()));
+        return of(
+                name,
+                otherwise,
+                "be at least 1ms, such as 200ms or 2s",
+                text -> duration(text).filter(period -> !period.isZero()));
     }
 
     /** With a minus in front it is negative. */
     public static Parameter<Duration> signedDuration(String name, String otherwise) {
-        return of(name, otherwise, "look like 200ms, 2s or -2s",
+        return of(
+                name,
+                otherwise,
+                "look like 200ms, 2s or -2s",
                 text -> text.startsWith("-") ? duration(text.substring(1)).map(Duration::negated) : duration(text));
     }
 
@@ -71,28 +81,51 @@ public final class Parameters {
     }
 
     public static Parameter<Double> rate(String name, String otherwise) {
-        return of(name, otherwise, "be more than 0 and at most 1, such as 0.2",
-                text -> Optional.of(text).filter(RATE.asMatchPredicate()).map(Double::valueOf).filter(rate -> rate > 0 && rate <= 1));
+        return of(
+                name,
+                otherwise,
+                "be more than 0 and at most 1, such as 0.2",
+                text -> Optional.of(text)
+                        .filter(RATE.asMatchPredicate())
+                        .map(Double::valueOf)
+                        .filter(rate -> rate > 0 && rate <= 1));
     }
 
     /** In millionths. */
     public static Parameter<Long> percent(String name, String otherwise, int min, int max) {
-        return of(name, otherwise, "be a percentage from " + min + "% to " + max + "%, of at least 1%, such as 10% or -10%",
-                text -> Optional.of(text).filter(PERCENT.asMatchPredicate()).map(percentage -> Long.parseLong(percentage.replace("%", "")))
-                        .filter(number -> number != 0 && number >= min && number <= max).map(number -> number * 10_000));
+        return of(
+                name,
+                otherwise,
+                "be a percentage from " + min + "% to " + max + "%, of at least 1%, such as 10% or -10%",
+                text -> Optional.of(text)
+                        .filter(PERCENT.asMatchPredicate())
+                        .map(percentage -> Long.parseLong(percentage.replace("%", "")))
+                        .filter(number -> number != 0 && number >= min && number <= max)
+                        .map(number -> number * 10_000));
     }
 
     public static Parameter<Integer> whole(String name, String otherwise, int min, int max) {
-        return of(name, otherwise, "be a whole number from " + min + " to " + max,
-                text -> Optional.of(text).filter(WHOLE.asMatchPredicate()).map(Integer::valueOf).filter(number -> number >= min && number <= max));
+        return of(
+                name,
+                otherwise,
+                "be a whole number from " + min + " to " + max,
+                text -> Optional.of(text)
+                        .filter(WHOLE.asMatchPredicate())
+                        .map(Integer::valueOf)
+                        .filter(number -> number >= min && number <= max));
     }
 
     public static Parameter<String> oneOf(String name, String otherwise, String... allowed) {
-        return of(name, otherwise, "be one of " + String.join(", ", allowed), text -> Optional.of(text).filter(List.of(allowed)::contains));
+        return of(
+                name,
+                otherwise,
+                "be one of " + String.join(", ", allowed),
+                text -> Optional.of(text).filter(List.of(allowed)::contains));
     }
 
     public static Parameter<Boolean> flag(String name, String otherwise) {
         Parameter<String> word = oneOf(name, otherwise, "false", "true");
-        return new Parameter<>(name, otherwise, word.form(), given -> word.in(given).equals("true"));
+        return new Parameter<>(
+                name, otherwise, word.form(), given -> word.in(given).equals("true"));
     }
 }

@@ -73,6 +73,10 @@ public final class Turns {
             Thread.currentThread().interrupt();
         }
         IOException why = failure;
-        seen.accept(why == null ? Evidence.note("turns", times + " more times") : Evidence.against("exception", "after " + times + " more times it went on no more: " + why.getMessage()));
+        seen.accept(
+                why == null
+                        ? Evidence.note("turns", times + " more times")
+                        : Evidence.against(
+                                "exception", "after " + times + " more times it went on no more: " + why.getMessage()));
     }
 }

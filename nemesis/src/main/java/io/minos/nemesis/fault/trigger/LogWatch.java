@@ -69,7 +69,8 @@ public final class LogWatch {
                 if (found.isPresent()) {
                     int start = found.get().start();
                     int to = Math.min(found.get().end(), start + CHARS_SHOWN) + CHARS_SHOWN;
-                    return Optional.of(text.substring(Math.max(0, start - CHARS_SHOWN), Math.min(text.length(), to)).strip());
+                    return Optional.of(text.substring(Math.max(0, start - CHARS_SHOWN), Math.min(text.length(), to))
+                            .strip());
                 }
                 if (bytesRead + line.length() >= end) {
                     break; // the rest of this line may be yet to come

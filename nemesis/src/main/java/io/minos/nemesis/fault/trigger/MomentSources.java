@@ -85,7 +85,9 @@ public final class MomentSources {
 
     /** Describes the event that has woken this thread, for a fault whose injection began at this time. */
     public Optional<Evidence> evidence(long injectedNanos) {
-        return sensors.stream().filter(sensor -> sensor.isAwaitedBy(Thread.currentThread())).findFirst()
+        return sensors.stream()
+                .filter(sensor -> sensor.isAwaitedBy(Thread.currentThread()))
+                .findFirst()
                 .flatMap(sensor -> sensor.evidence(injectedNanos));
     }
 
@@ -112,9 +114,11 @@ public final class MomentSources {
      * @param node gets the request
      * @param subject the node that those faults hit by default
      */
-    public static String send(Capabilities cluster, Moment.Work work, String name, String node, String subject,
-            Unrecorded request) throws IOException {
-        Optional<Request> sent = cluster.find(MomentSources.class).map(sources -> sources.begin(work, name, node, subject));
+    public static String send(
+            Capabilities cluster, Moment.Work work, String name, String node, String subject, Unrecorded request)
+            throws IOException {
+        Optional<Request> sent =
+                cluster.find(MomentSources.class).map(sources -> sources.begin(work, name, node, subject));
         boolean succeeded = false;
         try {
             String result = request.send();
@@ -132,8 +136,11 @@ public final class MomentSources {
         Request request = new Request(work, name, node, subject);
         for (TriggerQueue sensor : sensors) {
             if (sensor.moment() instanceof Moment.During during && during.work() == work) {
-                sensor.report(subject, "the request " + name + " was sent to " + node,
-                        () -> request.inFlight, () -> "; it " + request.outcome);
+                sensor.report(
+                        subject,
+                        "the request " + name + " was sent to " + node,
+                        () -> request.inFlight,
+                        () -> "; it " + request.outcome);
             }
         }
         return request;

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class TriggerQueue implements AutoCloseable {
     /** An older event is not acted on: the fault would not come right after it. */
     private static final long AGE_NANOS_MAX = Duration.ofMillis(250).toNanos();
+
     private static final int EVENTS_MAX = 64;
 
     /**
@@ -90,8 +91,15 @@ public final class TriggerQueue implements AutoCloseable {
 
     /** Returns how the event that was taken last relates to a fault whose injection began at this time. */
     Optional<Evidence> evidence(long injectedNanos) {
-        return Optional.ofNullable(taken).map(event -> Evidence.note("moment", String.format(Locale.ROOT,
-                "%.1f ms after %s%s", (injectedNanos - event.nanos()) / 1e6, event.what(), event.sequel().get())));
+        return Optional.ofNullable(taken)
+                .map(event -> Evidence.note(
+                        "moment",
+                        String.format(
+                                Locale.ROOT,
+                                "%.1f ms after %s%s",
+                                (injectedNanos - event.nanos()) / 1e6,
+                                event.what(),
+                                event.sequel().get())));
     }
 
     boolean isAwaitedBy(Thread thread) {

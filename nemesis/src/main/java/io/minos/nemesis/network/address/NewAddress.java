@@ -41,9 +41,11 @@ public final class NewAddress implements Fault {
             .needs(Capability.PROCESSES, Capability.ADDRESSES, Capability.NAMES)
             .traits(FaultTrait.ENDS_PROCESS, FaultTrait.CRASHES)
             .traitsBy(given -> new FaultFacts(Set.of(), List.of("kill")))
-            .drawn(Role.OUTAGE.of(4, LEADER, FOLLOWER, ALL, ALL).with(SWAP.name(), "false", "true").ifDeclared())
-            .says("The targets are killed, and started again on the same data at other IP addresses.",
-                    """
+            .drawn(Role.OUTAGE
+                    .of(4, LEADER, FOLLOWER, ALL, ALL)
+                    .with(SWAP.name(), "false", "true")
+                    .ifDeclared())
+            .says("The targets are killed, and started again on the same data at other IP addresses.", """
                     It needs --hosts namespaces, and dnsmasq. The old address drops every packet, and the node's name \
                     leads to the new one. With swap: true, several targets take each other's addresses, and a single \
                     one takes the address that another node has left last, if there is one. A hunt draws it only for \
@@ -75,10 +77,11 @@ public final class NewAddress implements Fault {
         List<Evidence> ofKill = new ArrayList<>();
         try {
             kill.inject(ofKill::add);
-            moves.addAll(addresses.move(targets.stream().filter(node -> cluster.pid(node).isEmpty()).toList(), swap));
+            moves.addAll(addresses.move(
+                    targets.stream().filter(node -> cluster.pid(node).isEmpty()).toList(), swap));
             if (!moves.isEmpty()) {
-                seen.accept(Evidence.proof("address",
-                        moves.stream().map(NewAddress::describe).collect(Collectors.joining("; "))));
+                seen.accept(Evidence.proof(
+                        "address", moves.stream().map(NewAddress::describe).collect(Collectors.joining("; "))));
             }
         } finally {
             ofKill.forEach(seen); // A summary shows the first proof, which should name the addresses.

@@ -27,6 +27,7 @@ public final class NodeAddresses {
     private final Deque<Move> vacated = new ArrayDeque<>();
     /** The addresses that nodes are to have, and that the network may not have yet. */
     private final Map<String, String> pending = new LinkedHashMap<>();
+
     private int lastHost;
 
     /** @param formerOwner the node that has had the new address before, if there is one */
@@ -60,9 +61,13 @@ public final class NodeAddresses {
      */
     synchronized List<Move> move(List<String> movers, boolean swap) throws IOException {
         settle();
-        List<Move> moves = IntStream.range(0, movers.size()).mapToObj(i -> !swap ? toUnused(movers.get(i))
-                : movers.size() == 1 ? toVacated(movers.get(i))
-                : toAddressOf(movers.get(i), movers.get((i + 1) % movers.size()))).toList();
+        List<Move> moves = IntStream.range(0, movers.size())
+                .mapToObj(i -> !swap
+                        ? toUnused(movers.get(i))
+                        : movers.size() == 1
+                                ? toVacated(movers.get(i))
+                                : toAddressOf(movers.get(i), movers.get((i + 1) % movers.size())))
+                .toList();
         moves.forEach(move -> pending.put(move.node(), move.to()));
         moves.forEach(vacated::push);
         vacated.removeIf(move -> pending.containsValue(move.from()));
@@ -75,7 +80,9 @@ public final class NodeAddresses {
     }
 
     private Move toVacated(String node) {
-        return vacated.stream().filter(left -> !left.node().equals(node)).findFirst()
+        return vacated.stream()
+                .filter(left -> !left.node().equals(node))
+                .findFirst()
                 .map(left -> new Move(node, of(node), left.from(), Optional.of(left.node())))
                 .orElseGet(() -> toUnused(node));
     }
@@ -110,6 +117,7 @@ public final class NodeAddresses {
         var sockets = namespaces.listeners(names.indexOf(node));
         return Stream.concat(ports.peers().stream(), Stream.of(ports.client()))
                 .map(port -> new InetSocketAddress(of(node), port.getPort()))
-                .filter(wanted -> sockets.stream().anyMatch(socket -> socket.isBoundTo(wanted))).findFirst();
+                .filter(wanted -> sockets.stream().anyMatch(socket -> socket.isBoundTo(wanted)))
+                .findFirst();
     }
 }

@@ -27,54 +27,71 @@ import java.util.function.Consumer;
 
 /** The hosts' packet filters lose, repeat, hold back or refuse packets. What the kernels count is the evidence. */
 public final class BadPackets implements Fault {
-    private static final Parameter<Double> RATE = Parameters.rate("rate", "0.2")
-            .means("The fault hits this fraction of the packets.");
+    private static final Parameter<Double> RATE =
+            Parameters.rate("rate", "0.2").means("The fault hits this fraction of the packets.");
     public static final FaultDefinition LOSS = betweenNodes("packets-lost", "packets were dropped", (packets, it) -> {
-        packets.lose(rate(it));
-        return packets::hit;
-    })
-            .needs(Capability.PACKETS).by(Mechanism.RANDOM_PACKETS)
+                packets.lose(rate(it));
+                return packets::hit;
+            })
+            .needs(Capability.PACKETS)
+            .by(Mechanism.RANDOM_PACKETS)
             .traits(FaultTrait.CUTS_LINKS)
             .drawn(Role.CONDITION.of(1, LEADER, RANDOM, ALL).with("rate", "0.02", "0.1"))
-            .says("Some messages between the targets and the other nodes are dropped.",
-                    SharedHelp.NAMED_LINKS, SharedHelp.PACKETS, SharedHelp.PACKET_EVIDENCE);
-    public static final FaultDefinition DUPLICATE = betweenNodes("packets-duplicated", "packets were sent twice", (packets, it) -> {
-        packets.duplicate(rate(it));
-        return packets::hit;
-    })
-            .needs(Capability.PACKETS).by(Mechanism.RANDOM_PACKETS).by(Mechanism.COPIED_PACKETS)
-            .drawn(Role.CONDITION.of(0.3, RANDOM, ALL))
-            .says("Some messages between the targets and the other nodes are duplicated.",
-                    SharedHelp.NAMED_LINKS, SharedHelp.PACKETS, SharedHelp.PACKET_EVIDENCE);
-    public static final FaultDefinition REORDER = betweenNodes("packets-reordered", "packets arrived out of order", (packets, it) -> {
-        long before = packets.outOfOrder();
-        packets.reorder(rate(it));
-        return () -> packets.hit() == 0 ? 0 : packets.outOfOrder() - before;
-    })
+            .says(
+                    "Some messages between the targets and the other nodes are dropped.",
+                    SharedHelp.NAMED_LINKS,
+                    SharedHelp.PACKETS,
+                    SharedHelp.PACKET_EVIDENCE);
+    public static final FaultDefinition DUPLICATE = betweenNodes(
+                    "packets-duplicated", "packets were sent twice", (packets, it) -> {
+                        packets.duplicate(rate(it));
+                        return packets::hit;
+                    })
             .needs(Capability.PACKETS)
-            .by(Mechanism.RANDOM_PACKETS).by(Mechanism.TRAFFIC_CONTROL)
+            .by(Mechanism.RANDOM_PACKETS)
+            .by(Mechanism.COPIED_PACKETS)
             .drawn(Role.CONDITION.of(0.3, RANDOM, ALL))
-            .says("Some packets between the targets and the other nodes are reordered.",
-                    SharedHelp.NAMED_LINKS, SharedHelp.PACKETS, """
+            .says(
+                    "Some messages between the targets and the other nodes are duplicated.",
+                    SharedHelp.NAMED_LINKS,
+                    SharedHelp.PACKETS,
+                    SharedHelp.PACKET_EVIDENCE);
+    public static final FaultDefinition REORDER = betweenNodes(
+                    "packets-reordered", "packets arrived out of order", (packets, it) -> {
+                        long before = packets.outOfOrder();
+                        packets.reorder(rate(it));
+                        return () -> packets.hit() == 0 ? 0 : packets.outOfOrder() - before;
+                    })
+            .needs(Capability.PACKETS)
+            .by(Mechanism.RANDOM_PACKETS)
+            .by(Mechanism.TRAFFIC_CONTROL)
+            .drawn(Role.CONDITION.of(0.3, RANDOM, ALL))
+            .says(
+                    "Some packets between the targets and the other nodes are reordered.",
+                    SharedHelp.NAMED_LINKS,
+                    SharedHelp.PACKETS,
+                    """
                     Up to 45 packets per second and node are delayed, by up to 0.1 s.
                     """,
                     SharedHelp.PACKET_EVIDENCE);
-    public static final FaultDefinition DNS_FAILURE = FaultDefinition.breaking(Part.NAMES, making("lookups-refused", "DNS queries were refused", (packets, it) -> {
-        packets.refuseLookups(it.targets());
-        return packets::hit;
-    })).on((given, nodes, targets) -> List.of())
-            .needs(Capability.PACKETS, Capability.NAMES).by(Mechanism.REJECTED_PACKETS)
+    public static final FaultDefinition DNS_FAILURE = FaultDefinition.breaking(
+                    Part.NAMES, making("lookups-refused", "DNS queries were refused", (packets, it) -> {
+                        packets.refuseLookups(it.targets());
+                        return packets::hit;
+                    }))
+            .on((given, nodes, targets) -> List.of())
+            .needs(Capability.PACKETS, Capability.NAMES)
+            .by(Mechanism.REJECTED_PACKETS)
             .traits(FaultTrait.CUTS_LINKS)
             .notDrawn("is not drawn, since it hits only a node that dials at that moment")
-            .says("DNS lookups fail on the targets' hosts.",
-                    """
+            .says("DNS lookups fail on the targets' hosts.", """
                     The hosts reject all IPv4 traffic to port 53. Nodes resolve names when they dial, so overlap this \
                     fault with a restart.
-                    """,
-                    SharedHelp.PACKET_EVIDENCE);
+                    """, SharedHelp.PACKET_EVIDENCE);
 
     /** Later ones are looked for while it is in force. */
     private static final Duration FIRST_WITHIN = Duration.ofSeconds(2);
+
     private static final long LOOK_MILLIS = 100;
 
     private interface Harm {
@@ -141,7 +158,10 @@ public final class BadPackets implements Fault {
             counted = true; // the counters go with the rules
             attempts.attempt(() -> {
                 long packets = harmed.now();
-                seen.accept(packets > 0 ? Evidence.proof(what, packets + " " + fate + " in all") : Evidence.against(what, "no " + fate));
+                seen.accept(
+                        packets > 0
+                                ? Evidence.proof(what, packets + " " + fate + " in all")
+                                : Evidence.against(what, "no " + fate));
             });
         }
         attempts.attempt(filter::lift);

@@ -36,20 +36,27 @@ import java.util.function.Consumer;
 public final class Clog implements Fault {
     private static final Parameter<String> DIRECTION = Parameters.oneOf("direction", "both", "both", "out", "in")
             .means("`out` holds only what the targets send, and `in` only what they receive.");
-    public static final FaultDefinition DEFINITION = FaultDefinition.breaking(Part.LINKS, Clog::new, DIRECTION, NamedWays.LINKS)
-            .on((given, nodes, targets) -> DIRECTION.in(given).equals("both") ? FaultDefinition.links(given, nodes, targets)
+    public static final FaultDefinition DEFINITION = FaultDefinition.breaking(
+                    Part.LINKS, Clog::new, DIRECTION, NamedWays.LINKS)
+            .on((given, nodes, targets) -> DIRECTION.in(given).equals("both")
+                    ? FaultDefinition.links(given, nodes, targets)
                     : Cut.oneWay(given, nodes, targets))
             .needs(Capability.PROXIES)
-            .traits(FaultTrait.CUTS_LINKS).by(Mechanism.BLOCKED_LINKS)
+            .traits(FaultTrait.CUTS_LINKS)
+            .by(Mechanism.BLOCKED_LINKS)
             .drawn(Role.OUTAGE.of(2, LEADER, LEADER, FOLLOWER, ALL))
-            .says("Traffic between the targets and the other nodes is buffered, and delivered when the fault ends.",
-                    SharedHelp.NAMED_LINKS, SharedHelp.CUT_EVIDENCE, """
+            .says(
+                    "Traffic between the targets and the other nodes is buffered, and delivered when the fault ends.",
+                    SharedHelp.NAMED_LINKS,
+                    SharedHelp.CUT_EVIDENCE,
+                    """
                     With direction: out, only what the targets send is held, and with direction: in, only what they \
                     receive. A named link is then held from its first node to its second.
                     """);
 
     /** Longer than any load. */
     private static final Duration WAITING_MAX = Duration.ofDays(1);
+
     private static final long ARRIVES_WITHIN_SECONDS = 10;
 
     private final Fabric fabric;
@@ -99,12 +106,16 @@ public final class Clog implements Fault {
 
     private Evidence arrival() {
         try {
-            List<Passage> arrived = waiting.completeOnTimeout(List.of(), ARRIVES_WITHIN_SECONDS, TimeUnit.SECONDS).join();
+            List<Passage> arrived = waiting.completeOnTimeout(List.of(), ARRIVES_WITHIN_SECONDS, TimeUnit.SECONDS)
+                    .join();
             return !arrived.isEmpty() && arrived.stream().allMatch(Passage::returned)
                     ? Evidence.note("probe", "the buffered traffic has arrived")
                     : Evidence.against("probe", "the buffered traffic has not arrived");
         } catch (CompletionException e) {
-            return Evidence.against("probe", "cannot tell whether the buffered traffic has arrived: " + e.getCause().getMessage());
+            return Evidence.against(
+                    "probe",
+                    "cannot tell whether the buffered traffic has arrived: "
+                            + e.getCause().getMessage());
         }
     }
 }

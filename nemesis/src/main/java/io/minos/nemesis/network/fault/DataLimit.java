@@ -31,13 +31,15 @@ public final class DataLimit implements Fault {
 
     private static final Parameter<Integer> BYTES = Parameters.whole("bytes", "16384", 1024, 1 << 20)
             .means("A connection is closed once it has carried this many bytes in one direction.");
-    public static final FaultDefinition DEFINITION =
-            FaultDefinition.straining(Part.LINKS, DataLimit::new, BYTES, NamedWays.LINKS)
-                    .needs(Capability.PROXIES)
-                    .traits(FaultTrait.CUTS_LINKS)
-                    .drawn(Role.CONDITION.of(2, Aim.FOLLOWER, Aim.FOLLOWER, Aim.ALL).with("bytes", "8192", "16384"))
-                    .says("Each connection between the targets and other nodes is closed after some bytes.",
-                    SharedHelp.NAMED_LINKS, """
+    public static final FaultDefinition DEFINITION = FaultDefinition.straining(
+                    Part.LINKS, DataLimit::new, BYTES, NamedWays.LINKS)
+            .needs(Capability.PROXIES)
+            .traits(FaultTrait.CUTS_LINKS)
+            .drawn(Role.CONDITION.of(2, Aim.FOLLOWER, Aim.FOLLOWER, Aim.ALL).with("bytes", "8192", "16384"))
+            .says(
+                    "Each connection between the targets and other nodes is closed after some bytes.",
+                    SharedHelp.NAMED_LINKS,
+                    """
                     The bytes count in each direction. Heartbeats get through, while snapshots and large batches \
                     break off.
                     Evidence: a probe of twice the limit fails, and traffic of the nodes is cut off.
@@ -71,25 +73,31 @@ public final class DataLimit implements Fault {
         for (int i = 0; i < during.size(); i++) {
             Passage now = during.get(i);
             String probe = new Way(now.dialer(), now.dialed()) + ": a probe of " + 2 * bytes + " bytes ";
-            seen.accept(now.returned() ? Evidence.malfunction("probe", probe + "passes")
-                    : before.get(i).returned() ? Evidence.proof("probe", probe + "passed before, and breaks off now")
-                    : Evidence.note("probe", probe + "did not pass before either"));
+            seen.accept(
+                    now.returned()
+                            ? Evidence.malfunction("probe", probe + "passes")
+                            : before.get(i).returned()
+                                    ? Evidence.proof("probe", probe + "passed before, and breaks off now")
+                                    : Evidence.note("probe", probe + "did not pass before either"));
         }
     }
 
     @Override
     public void heal(Consumer<Evidence> seen) throws IOException {
         if (!atStart.isEmpty()) {
-            seen.accept(Deadline.await(HIT_WITHIN, this::hasCutTraffic)
-                    ? Evidence.note("own-traffic", "the fault has cut off some of the nodes' own traffic")
-                    : Evidence.against("own-traffic", "no connection reached " + bytes + " bytes; lower the limit"));
+            seen.accept(
+                    Deadline.await(HIT_WITHIN, this::hasCutTraffic)
+                            ? Evidence.note("own-traffic", "the fault has cut off some of the nodes' own traffic")
+                            : Evidence.against(
+                                    "own-traffic", "no connection reached " + bytes + " bytes; lower the limit"));
             atStart.clear();
         }
         interference.lift();
     }
 
     private boolean hasCutTraffic() {
-        return atStart.entrySet().stream().map(way -> fabric.traffic(way.getKey()).since(way.getValue()))
+        return atStart.entrySet().stream()
+                .map(way -> fabric.traffic(way.getKey()).since(way.getValue()))
                 .anyMatch(traffic -> traffic.offered() > bytes && traffic.offered() > traffic.delivered());
     }
 }

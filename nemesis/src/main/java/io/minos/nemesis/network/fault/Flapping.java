@@ -29,17 +29,21 @@ import java.util.function.Consumer;
 
 /** A cut that comes and goes. The first time it is looked at closely, when the links are down and when they are up again. */
 public final class Flapping implements Fault {
-    private static final Parameter<Duration> DOWN = Parameters.period("down", "500ms")
-            .means("The links stay cut for this long in each turn.");
-    private static final Parameter<Duration> UP = Parameters.period("up", "500ms")
-            .means("The links work for this long between two cuts.");
-    public static final FaultDefinition DEFINITION = FaultDefinition.breaking(Part.LINKS, Flapping::new, DOWN, UP, NamedWays.LINKS)
+    private static final Parameter<Duration> DOWN =
+            Parameters.period("down", "500ms").means("The links stay cut for this long in each turn.");
+    private static final Parameter<Duration> UP =
+            Parameters.period("up", "500ms").means("The links work for this long between two cuts.");
+    public static final FaultDefinition DEFINITION = FaultDefinition.breaking(
+                    Part.LINKS, Flapping::new, DOWN, UP, NamedWays.LINKS)
             .needs(Capability.LINKS)
             .traits(FaultTrait.CUTS_LINKS)
-            .drawn(Role.OUTAGE.of(1, LEADER, RANDOM).with(dice ->
-                    Map.of("down", dice.ofElection(30, 150), "up", dice.ofElection(20, 100))))
-            .says("Links between the targets and other nodes are cut and restored in turns.",
-                    SharedHelp.NAMED_LINKS, SharedHelp.CUT_EVIDENCE);
+            .drawn(Role.OUTAGE
+                    .of(1, LEADER, RANDOM)
+                    .with(dice -> Map.of("down", dice.ofElection(30, 150), "up", dice.ofElection(20, 100))))
+            .says(
+                    "Links between the targets and other nodes are cut and restored in turns.",
+                    SharedHelp.NAMED_LINKS,
+                    SharedHelp.CUT_EVIDENCE);
     private static final Duration UP_WITHIN = Duration.ofSeconds(5);
 
     private final Network network;
@@ -66,10 +70,15 @@ public final class Flapping implements Fault {
             turns = Optional.of(Turns.beginBroken(up, down, this::goDown, this::goUp));
             return;
         }
-        first.lift(mended -> { });
-        List<Passage> blocked = network.probe(ways, UP_WITHIN).stream().filter(passage -> !passage.returned()).toList();
-        seen.accept(blocked.isEmpty() ? Evidence.note("probe", "when the links are up probes pass again")
-                : Evidence.against("probe", "when the links should be up no probe passes on " + blocked.size()));
+        first.lift(mended -> {});
+        List<Passage> blocked = network.probe(ways, UP_WITHIN).stream()
+                .filter(passage -> !passage.returned())
+                .toList();
+        seen.accept(
+                blocked.isEmpty()
+                        ? Evidence.note("probe", "when the links are up probes pass again")
+                        : Evidence.against(
+                                "probe", "when the links should be up no probe passes on " + blocked.size()));
         turns = Optional.of(Turns.begin(up, down, this::goDown, this::goUp));
     }
 

@@ -17,7 +17,9 @@ record Lateness(Duration latency, Duration jitter) {
 
     /** All but a third are; also by comparison, since on a very busy machine every probe takes long. */
     boolean isLate(long[] before, long[] during) {
-        return before.length > 0 && during.length > 0 && during[during.length / 3] >= Math.max(leastNanos(), before[0] + leastNanos() / 2);
+        return before.length > 0
+                && during.length > 0
+                && during[during.length / 3] >= Math.max(leastNanos(), before[0] + leastNanos() / 2);
     }
 
     /** What is late takes this long, all of it, or nearly all where the jitter is as large as the latency. */

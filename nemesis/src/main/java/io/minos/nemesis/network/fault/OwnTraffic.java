@@ -22,9 +22,11 @@ import java.util.function.Consumer;
 final class OwnTraffic {
     /** How much longer a fault stays if nothing has run into it. Idle peers of etcd greet each other every 1.7 s. */
     private static final Duration FIRST_WITHIN = Duration.ofSeconds(3);
+
     private static final long LOOK_MILLIS = 50;
     /** A request that has waited so long under a fault which lets nothing pass is taken to be stuck in it. */
     private static final Duration STUCK_AFTER = Duration.ofMillis(50);
+
     private static final String WHAT = "own-traffic";
 
     private record Count(long bytes, long dials) {}
@@ -95,7 +97,9 @@ final class OwnTraffic {
     }
 
     private Count count() throws IOException {
-        long bytes = network.traffic(ways).values().stream().mapToLong(Traffic::offered).sum();
+        long bytes = network.traffic(ways).values().stream()
+                .mapToLong(Traffic::offered)
+                .sum();
         return new Count(bytes, stopsDials ? network.dials(ways) : 0);
     }
 
@@ -132,8 +136,8 @@ final class OwnTraffic {
 
     private void report(Consumer<Evidence> seen, String traffic) {
         reported = true;
-        seen.accept(new Evidence(WHAT, "the fault has hit " + traffic,
-                isProof ? Evidence.Weight.FOR : Evidence.Weight.NOTE));
+        seen.accept(new Evidence(
+                WHAT, "the fault has hit " + traffic, isProof ? Evidence.Weight.FOR : Evidence.Weight.NOTE));
     }
 
     private synchronized String whyNotHit() {
@@ -142,10 +146,12 @@ final class OwnTraffic {
                     + " their TCP bypasses the proxies, run with --hosts namespaces";
         }
         ClientRequests.Count count = tally.count();
-        String what = hit.isEmpty() ? "no traffic of a client passed the proxy on " + ways
-                : count.requests() == 0 ? "the history has no request during the fault on " + ways
-                : count.missed() + " of " + Quantity.of(count.requests(), "request") + " in the history went past the"
-                        + " fault on " + ways;
+        String what = hit.isEmpty()
+                ? "no traffic of a client passed the proxy on " + ways
+                : count.requests() == 0
+                        ? "the history has no request during the fault on " + ways
+                        : count.missed() + " of " + Quantity.of(count.requests(), "request")
+                                + " in the history went past the" + " fault on " + ways;
         return what + "; aim the fault at a node that clients use, such as the leader, and let them use only the"
                 + " address that Minos gives them";
     }

@@ -29,20 +29,24 @@ import java.util.function.Consumer;
 
 /** Connections on these ways are reset again and again, each when something is sent on it, and work in between. The first time probes are there to be reset too. */
 public final class Reset implements Fault {
-    private static final Parameter<Duration> INTERVAL = Parameters.period("interval", "1s")
-            .means("The connections are reset at this interval.");
-    public static final FaultDefinition DEFINITION = FaultDefinition.breaking(Part.LINKS, Reset::new, INTERVAL, NamedWays.LINKS)
+    private static final Parameter<Duration> INTERVAL =
+            Parameters.period("interval", "1s").means("The connections are reset at this interval.");
+    public static final FaultDefinition DEFINITION = FaultDefinition.breaking(
+                    Part.LINKS, Reset::new, INTERVAL, NamedWays.LINKS)
             .needs(Capability.PROXIES)
             .traits(FaultTrait.CUTS_LINKS)
             .drawn(Role.CONDITION.of(1, LEADER, RANDOM, ALL).scaled("interval", 100, 2_000, "ms"))
-            .says("Connections between the targets and other nodes are reset, again and again.",
-                    SharedHelp.NAMED_LINKS, SharedHelp.RESET_EVIDENCE);
+            .says(
+                    "Connections between the targets and other nodes are reset, again and again.",
+                    SharedHelp.NAMED_LINKS,
+                    SharedHelp.RESET_EVIDENCE);
     /** Only the way back is hit, so that the node has begun the requests whose clients it loses. */
     public static final FaultDefinition OF_CLIENTS = FaultDefinition.breaking(Part.CLIENTS, Reset::new, INTERVAL)
             .on((given, nodes, targets) -> Way.fromTo(targets, List.of(Way.CLIENTS)))
             .needs(Capability.CLIENT_LINKS, Capability.PROXIES)
             .drawn(Role.CONDITION.of(2, LEADER, RANDOM, ALL).with("interval", "300ms", "1s"))
-            .says("The clients' connections to the targets are reset in mid-request, again and again.",
+            .says(
+                    "The clients' connections to the targets are reset in mid-request, again and again.",
                     """
                     A connection is reset as soon as the node sends on it, which cancels the requests and streams \
                     that it has begun.
@@ -51,6 +55,7 @@ public final class Reset implements Fault {
 
     /** Nodes that lead or follow say something in that time. */
     private static final Duration LASTS = Duration.ofMillis(100);
+
     private static final Duration PROBE_WITHIN = Duration.ofSeconds(5);
 
     private final Fabric fabric;
@@ -98,9 +103,13 @@ public final class Reset implements Fault {
     private static Evidence judge(Passage before, Passage during) {
         String link = new Way(during.dialer(), during.dialed()) + ": ";
         if (!during.reset()) {
-            return Evidence.against("probe", link + "the connection of a probe " + (during.returned() ? "is not reset" : "ends, or is silent, without a reset"));
+            return Evidence.against(
+                    "probe",
+                    link + "the connection of a probe "
+                            + (during.returned() ? "is not reset" : "ends, or is silent, without a reset"));
         }
-        return before.returned() ? Evidence.proof("probe", link + "the connection of a probe is reset, and was not before")
+        return before.returned()
+                ? Evidence.proof("probe", link + "the connection of a probe is reset, and was not before")
                 : Evidence.note("probe", link + "no probe passed before either");
     }
 

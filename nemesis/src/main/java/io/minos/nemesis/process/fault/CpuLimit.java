@@ -20,14 +20,18 @@ public record CpuLimit(NodeThreads threads, Held held, long sinceNanos, Duration
 
     /** The kernel's default period of a quota, and that of the signals. */
     private static final int PERIOD_MILLIS = 100;
+
     private static final String LIMIT = ShellScripts.read(CpuLimit.class, "throttle.sh");
     private static final String LIFT = ShellScripts.read(CpuLimit.class, "unthrottle.sh");
     private static final String THROTTLED_PERIODS = "sed -n 's/^nr_throttled //p' \"$1/cpu.stat\"";
 
     public static CpuLimit on(NodeThreads threads, int percent, boolean triesCgroup) throws IOException {
         int runMillis = PERIOD_MILLIS * percent / 100;
-        List<String> arguments = new ArrayList<>(List.of(Boolean.toString(triesCgroup),
-                Integer.toString(runMillis * 1000), seconds(runMillis), seconds(PERIOD_MILLIS - runMillis)));
+        List<String> arguments = new ArrayList<>(List.of(
+                Boolean.toString(triesCgroup),
+                Integer.toString(runMillis * 1000),
+                seconds(runMillis),
+                seconds(PERIOD_MILLIS - runMillis)));
         threads.pids().forEach(each -> arguments.add(each.toString()));
         Held held = Held.on(threads.host(), LIMIT, LIFT, arguments.toArray(String[]::new));
         try {
@@ -67,7 +71,8 @@ public record CpuLimit(NodeThreads threads, Held held, long sinceNanos, Duration
                     ? Evidence.proof(WHAT, detail + ", and was seen stopped")
                     : Evidence.against(WHAT, detail + ", and was not seen stopped");
         }
-        String periods = threads.host().run(THROTTLED_PERIODS, held.said().get(0)).strip();
+        String periods =
+                threads.host().run(THROTTLED_PERIODS, held.said().get(0)).strip();
         return periods.matches("[1-9]\\d*")
                 ? Evidence.proof(WHAT, detail + ", and ran into its quota in " + periods + " periods")
                 : Evidence.against(WHAT, detail + ", and never ran into its quota; lower percent, or raise the load");

@@ -24,14 +24,15 @@ import java.util.function.Consumer;
 
 /** Puts each target under a {@link CpuLimit}. */
 public final class CpuThrottle implements Fault {
-    private static final Parameter<Integer> PERCENT = Parameters.whole("percent", "5", 1, 90)
-            .means("The node gets this percentage of one processor.");
-    public static final FaultDefinition DEFINITION = FaultDefinition.breaking(Part.PROCESS, it -> new CpuThrottle(it, true), PERCENT)
+    private static final Parameter<Integer> PERCENT =
+            Parameters.whole("percent", "5", 1, 90).means("The node gets this percentage of one processor.");
+    public static final FaultDefinition DEFINITION = FaultDefinition.breaking(
+                    Part.PROCESS, it -> new CpuThrottle(it, true), PERCENT)
             .needs(Capability.PROCESSES)
-            .traits(FaultTrait.STALLS).by(Mechanism.CPU_LIMIT)
+            .traits(FaultTrait.STALLS)
+            .by(Mechanism.CPU_LIMIT)
             .drawn(Role.CONDITION.of(2, LEADER, FOLLOWER, FOLLOWER).scaled("percent", 2, 20, ""))
-            .says("The targets get only a small share of one processor.",
-                    """
+            .says("The targets get only a small share of one processor.", """
                     It uses a cgroup below the node's own, which needs root or a delegated cpu controller. Under \
                     cgroup v2 it enables that controller in the cgroups above for as long as it lasts. Otherwise it \
                     alternates SIGSTOP and SIGCONT.
@@ -63,9 +64,12 @@ public final class CpuThrottle implements Fault {
         NodeThreads threads = NodeThreads.of(injection.cluster().nodes().machine(node), pid.getAsLong());
         CpuLimit limit = CpuLimit.on(threads, percent, triesCgroup);
         limits.put(node, limit);
-        seen.accept(Evidence.note("limit", node + (limit.usesCgroup()
-                ? " gets " + percent + "% of a processor from a cgroup"
-                : " runs " + percent + "% of the time, between SIGCONT and SIGSTOP")));
+        seen.accept(Evidence.note(
+                "limit",
+                node
+                        + (limit.usesCgroup()
+                                ? " gets " + percent + "% of a processor from a cgroup"
+                                : " runs " + percent + "% of the time, between SIGCONT and SIGSTOP")));
     }
 
     @Override
@@ -75,8 +79,10 @@ public final class CpuThrottle implements Fault {
             CpuLimit limit = each.getValue();
             attempts.attempt(() -> seen.accept(limit.measure(each.getKey())));
             limit.held().letGo();
-            limit.held().lapse().ifPresent(why ->
-                    seen.accept(Evidence.malfunction("heartbeat", "the limit on " + each.getKey() + " " + why)));
+            limit.held()
+                    .lapse()
+                    .ifPresent(why -> seen.accept(
+                            Evidence.malfunction("heartbeat", "the limit on " + each.getKey() + " " + why)));
         }
         limits.clear();
         attempts.finish();

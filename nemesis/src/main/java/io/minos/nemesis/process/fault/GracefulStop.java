@@ -24,18 +24,21 @@ record GracefulStop(Capabilities cluster, List<String> targets) implements Fault
         Attempts.each(targets, node -> {
             long pid = cluster.pid(node).orElseThrow(() -> new IOException(node + " was not running"));
             stop(node);
-            seen.accept(cluster.pid(node).isEmpty()
-                    ? Evidence.proof("process", node + ": pid " + pid + " was asked to stop, and has ended")
-                    : Evidence.against("process", node + " still runs"));
+            seen.accept(
+                    cluster.pid(node).isEmpty()
+                            ? Evidence.proof("process", node + ": pid " + pid + " was asked to stop, and has ended")
+                            : Evidence.against("process", node + " still runs"));
         });
     }
 
     /** A store may wait for its clients' streams to end, so the clients soon leave, as behind a load balancer. */
     private void stop(String node) throws IOException {
         var ended = new AtomicBoolean();
-        Thread drain = Daemons.start("drain-" + node, () -> cluster.find(Network.class)
-                .filter(any -> !Deadline.await(DRAINED_AFTER, ended::get))
-                .ifPresent(network -> new Attempts().attempt(() -> network.refuseClients(node))));
+        Thread drain = Daemons.start(
+                "drain-" + node,
+                () -> cluster.find(Network.class)
+                        .filter(any -> !Deadline.await(DRAINED_AFTER, ended::get))
+                        .ifPresent(network -> new Attempts().attempt(() -> network.refuseClients(node))));
         try {
             cluster.get(Restarts.class).stop(node);
         } finally {

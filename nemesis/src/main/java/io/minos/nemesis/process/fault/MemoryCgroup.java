@@ -30,23 +30,29 @@ public record MemoryCgroup(Host host, Held held) {
 
     /** @param bytes how much more memory the processes may take, apart from files in a tmpfs */
     public static MemoryCgroup around(NodeThreads node, long bytes) throws IOException {
-        String[] arguments = Stream.concat(Stream.of(bytes), node.pids().stream()).map(String::valueOf)
+        String[] arguments = Stream.concat(Stream.of(bytes), node.pids().stream())
+                .map(String::valueOf)
                 .toArray(String[]::new);
-        return new MemoryCgroup(node.host(),
+        return new MemoryCgroup(
+                node.host(),
                 Held.on(node.host().equals(Host.HERE) ? DETACHED : node.host(), LIMIT, "leave", arguments));
     }
 
     /** Returns why the host allows no such cgroup, and what to do. */
     public static Optional<String> missing(Host host) throws IOException {
-        String refusal = host.run("(\n" + LIMIT + "\nleave\n) 2>&1 >/dev/null; exit 0", "0").strip();
-        return refusal.isEmpty() ? Optional.empty() : Optional.of(
-                "needs root or a delegated memory controller, to make a cgroup for the node: " + refusal);
+        String refusal = host.run("(\n" + LIMIT + "\nleave\n) 2>&1 >/dev/null; exit 0", "0")
+                .strip();
+        return refusal.isEmpty()
+                ? Optional.empty()
+                : Optional.of("needs root or a delegated memory controller, to make a cgroup for the node: " + refusal);
     }
 
     /** Lifts the limit, removes the cgroup, and returns its counts. */
     public Counts lift() throws IOException {
         try {
-            List<String> counts = host.run(LIFT, held.said().get(0), held.said().get(1)).lines().toList();
+            List<String> counts = host.run(LIFT, held.said().get(0), held.said().get(1))
+                    .lines()
+                    .toList();
             if (counts.size() != 2 || !counts.stream().allMatch(count -> count.matches("\\d{1,18}"))) {
                 throw new IOException("the kernel does not count the OOM kills of a cgroup; Linux 4.13 and later do");
             }

@@ -43,8 +43,12 @@ public final class MemoryLimit implements Fault {
             .traits(FaultTrait.CONDITIONAL, FaultTrait.STALLS, FaultTrait.ENDS_PROCESS)
             .traitsBy(parameters -> new FaultFacts(Set.of(), List.of("kill")))
             .by(Mechanism.MEMORY_LIMIT)
-            .drawn(Role.OUTAGE.of(3, LEADER, LEADER, FOLLOWER).scaled("leave", 16, 2048, "KiB").ifDeclared())
-            .says("The targets may take only a little more memory; a node that the kernel kills is started again.",
+            .drawn(Role.OUTAGE
+                    .of(3, LEADER, LEADER, FOLLOWER)
+                    .scaled("leave", 16, 2048, "KiB")
+                    .ifDeclared())
+            .says(
+                    "The targets may take only a little more memory; a node that the kernel kills is started again.",
                     """
                     The node moves into a cgroup of its own. It keeps the memory that it has, and may take as much \
                     more as leave says, without swap. Files in a tmpfs do not count. At the limit the kernel reclaims \
@@ -103,10 +107,12 @@ public final class MemoryLimit implements Fault {
     private void lift(String node, MemoryCgroup cgroup, Consumer<Evidence> seen) throws IOException {
         MemoryCgroup.Counts counts = cgroup.lift();
         seen.accept(evidence(node, counts));
-        cgroup.held().lapse().ifPresent(why ->
-                seen.accept(Evidence.malfunction("heartbeat", "the limit on " + node + " " + why)));
+        cgroup.held()
+                .lapse()
+                .ifPresent(why -> seen.accept(Evidence.malfunction("heartbeat", "the limit on " + node + " " + why)));
         // The kernel kills one process. Kubernetes and systemd then end the others, so no store has to do without it.
-        if (counts.oomKills() > 0 && !Deadline.await(EXIT_WITHIN, () -> cluster.pid(node).isEmpty())) {
+        if (counts.oomKills() > 0
+                && !Deadline.await(EXIT_WITHIN, () -> cluster.pid(node).isEmpty())) {
             cluster.processes().kill(node);
         }
     }
@@ -114,13 +120,17 @@ public final class MemoryLimit implements Fault {
     private Evidence evidence(String node, MemoryCgroup.Counts counts) {
         String limit = "its limit of " + (leaveBytes >> 10) + " KiB more";
         if (counts.oomKills() > 0) {
-            return Evidence.proof(WHAT, node + " met " + limit + ", and its cgroup had "
-                    + Quantity.of(counts.oomKills(), "OOM kill"))
+            return Evidence.proof(
+                            WHAT,
+                            node + " met " + limit + ", and its cgroup had "
+                                    + Quantity.of(counts.oomKills(), "OOM kill"))
                     .stating(EvidenceFacts.of(EvidenceKind.OOM_KILL, node, FaultTrait.STALLS, FaultTrait.ENDS_PROCESS));
         }
         if (counts.reclaims() > 0) {
-            return Evidence.proof(WHAT, node + " met " + limit + " " + Quantity.of(counts.reclaims(), "time")
-                    + ", and the kernel reclaimed its memory")
+            return Evidence.proof(
+                            WHAT,
+                            node + " met " + limit + " " + Quantity.of(counts.reclaims(), "time")
+                                    + ", and the kernel reclaimed its memory")
                     .stating(EvidenceFacts.of(EvidenceKind.MEMORY_RECLAIM, node, FaultTrait.STALLS));
         }
         return Evidence.against(WHAT, node + " never met " + limit + "; lower leave, or raise the load");

@@ -32,13 +32,17 @@ import java.util.function.Consumer;
  * when it is called again.
  */
 public final class RollingRestart implements Fault {
-    public static final FaultDefinition DEFINITION = FaultDefinition.straining(Part.PROCESS,
-                    it -> !Parameters.WAITS.in(it.parameters()) ? new GracefulStop(it.cluster(), it.targets())
-                            : new RollingRestart(it.cluster(), it.targets()), Parameters.WAITS)
+    public static final FaultDefinition DEFINITION = FaultDefinition.straining(
+                    Part.PROCESS,
+                    it -> !Parameters.WAITS.in(it.parameters())
+                            ? new GracefulStop(it.cluster(), it.targets())
+                            : new RollingRestart(it.cluster(), it.targets()),
+                    Parameters.WAITS)
             .needs(Capability.RESTARTS)
             .traits(FaultTrait.ENDS_PROCESS)
             .drawn(Role.PROCEDURE.of(1.5, ALL, LEADER))
-            .says("Each target in turn is stopped gracefully, started again, and serves before the next.",
+            .says(
+                    "Each target in turn is stopped gracefully, started again, and serves before the next.",
                     SharedHelp.RESTART_EVIDENCE);
 
     /** All others served when the node was restarted, so that it is seldom in vain to wait for it. */
@@ -105,7 +109,10 @@ public final class RollingRestart implements Fault {
     private boolean lastServes(Consumer<Evidence> seen) {
         if (starting.isPresent()) {
             Starting last = starting.get();
-            Deadline.await(patience, () -> restarts.serves(last.node()) || cluster.pid(last.node()).isEmpty());
+            Deadline.await(
+                    patience,
+                    () -> restarts.serves(last.node())
+                            || cluster.pid(last.node()).isEmpty());
             if (!restarts.serves(last.node())) {
                 obstacle = last.node() + " was restarted, and "
                         + (cluster.pid(last.node()).isEmpty() ? "ended" : "does not serve");
@@ -120,8 +127,8 @@ public final class RollingRestart implements Fault {
 
     private Evidence served(Starting last) {
         OptionalLong pid = cluster.pid(last.node());
-        String detail = last.node() + ": " + state(last.pidBefore(), last.versionBefore())
-                + " → " + state(pid, restarts.version(last.node()));
+        String detail = last.node() + ": " + state(last.pidBefore(), last.versionBefore()) + " → "
+                + state(pid, restarts.version(last.node()));
         return pid.equals(last.pidBefore()) ? Evidence.against("restart", detail) : Evidence.proof("restart", detail);
     }
 

@@ -36,15 +36,16 @@ import java.util.stream.Collectors;
  * thread alone and delays the call. The kernel lets the thread go when strace ends, however it ends.
  */
 public final class ThreadStall implements Fault {
-    private static final Parameter<String> THREAD =
-            new Parameter<>("thread", "", "be the start of a thread's name", given -> given.getOrDefault("thread", ""))
+    private static final Parameter<String> THREAD = new Parameter<>(
+                    "thread", "", "be the start of a thread's name", given -> given.getOrDefault("thread", ""))
             .means("Only a thread whose name begins with this text is stalled. Otherwise Minos prefers busy threads.");
     public static final FaultDefinition DEFINITION = FaultDefinition.breaking(Part.PROCESS, ThreadStall::new, THREAD)
             .needs(Capability.PROCESSES)
-            .traits(FaultTrait.STALLS).by(Mechanism.TRACER).by(Mechanism.STRACE)
+            .traits(FaultTrait.STALLS)
+            .by(Mechanism.TRACER)
+            .by(Mechanism.STRACE)
             .drawn(Role.OUTAGE.of(2.5, LEADER, LEADER, FOLLOWER))
-            .says("One busy thread of each target is stalled, while its other threads keep running.",
-                    """
+            .says("One busy thread of each target is stalled, while its other threads keep running.", """
                     The thread stops at its next system call and keeps its locks. Busy threads are chosen more often. \
                     To choose one, set thread to a prefix of its name in /proc. A Go or Java process may stop \
                     entirely when its garbage collector waits.
@@ -55,11 +56,13 @@ public final class ThreadStall implements Fault {
     private static final String WHAT = "thread-state";
     /** HotSpot's compilers are the busiest threads of a young JVM, and no request waits for them. */
     private static final Pattern COMPILER = Pattern.compile("C[12] Compiler.*");
+
     private static final long SAMPLE_MILLIS = 200;
     private static final int SAMPLES_MAX = 10;
     private static final Duration STATE_WITHIN = Duration.ofSeconds(10);
     /** Attaching stops a thread too, but only briefly. */
     private static final long CONFIRM_MILLIS = 50;
+
     private static final String ATTACH = ShellScripts.read(ThreadStall.class, "stall-thread.sh");
     private static final String DETACH = "kill -s KILL \"$watcher\" \"$tracer\" 2>/dev/null || true";
 
@@ -100,37 +103,49 @@ public final class ThreadStall implements Fault {
             return Evidence.against(WHAT, node + " has only one thread; use pause");
         }
         if (candidates(all).isEmpty()) {
-            return Evidence.against(WHAT, node + " has no thread whose name starts with "
-                    + THREAD.in(injection.parameters()) + "; it has "
-                    + all.stream().map(Task::name).distinct().limit(30).collect(Collectors.joining(", ")));
+            return Evidence.against(
+                    WHAT,
+                    node + " has no thread whose name starts with "
+                            + THREAD.in(injection.parameters()) + "; it has "
+                            + all.stream().map(Task::name).distinct().limit(30).collect(Collectors.joining(", ")));
         }
-        Optional<Task> chosen = injection.trigger().event().isPresent()
-                ? chooseAtOnce(all) : chooseRunning(threads, all);
+        Optional<Task> chosen =
+                injection.trigger().event().isPresent() ? chooseAtOnce(all) : chooseRunning(threads, all);
         if (chosen.isEmpty()) {
-            return Evidence.against(WHAT, node + ": no thread that could be stalled ran within "
-                    + SAMPLES_MAX * SAMPLE_MILLIS + " ms");
+            return Evidence.against(
+                    WHAT, node + ": no thread that could be stalled ran within " + SAMPLES_MAX * SAMPLE_MILLIS + " ms");
         }
-        Stall stall = new Stall(threads, chosen.get(), hold(threads, chosen.get().id()));
+        Stall stall =
+                new Stall(threads, chosen.get(), hold(threads, chosen.get().id()));
         stalls.put(node, stall);
-        if (!Deadline.await(STATE_WITHIN,
-                () -> stall.isStopped() && Deadline.pause(CONFIRM_MILLIS) && stall.isStopped())) {
+        if (!Deadline.await(
+                STATE_WITHIN, () -> stall.isStopped() && Deadline.pause(CONFIRM_MILLIS) && stall.isStopped())) {
             return Evidence.against(WHAT, node + ": " + stall.describe() + " has ended, or makes no system call");
         }
-        long free = threads.tasks().stream().filter(task -> Character.toLowerCase(task.state()) != 't').count();
+        long free = threads.tasks().stream()
+                .filter(task -> Character.toLowerCase(task.state()) != 't')
+                .count();
         String detail = node + ": " + stall.describe() + " is in state t, and " + free + " others are not stopped";
         return free > 0 ? Evidence.proof(WHAT, detail) : Evidence.against(WHAT, detail);
     }
 
     /** Holds one of the threads from its next system call on. */
     public static Held hold(NodeThreads threads, long id) throws IOException {
-        return Held.on(threads.host(), ATTACH, DETACH, Long.toString(id),
+        return Held.on(
+                threads.host(),
+                ATTACH,
+                DETACH,
+                Long.toString(id),
                 threads.pids().stream().map(String::valueOf).collect(Collectors.joining(" ")));
     }
 
     private List<Task> candidates(List<Task> tasks) {
         String name = THREAD.in(injection.parameters());
-        return tasks.stream().filter(task ->
-                name.isEmpty() ? !COMPILER.matcher(task.name()).matches() : task.name().startsWith(name)).toList();
+        return tasks.stream()
+                .filter(task -> name.isEmpty()
+                        ? !COMPILER.matcher(task.name()).matches()
+                        : task.name().startsWith(name))
+                .toList();
     }
 
     /** A fault that waits for an event has no time for a sample, so it goes by all the processor time so far. */
@@ -149,11 +164,18 @@ public final class ThreadStall implements Fault {
         Optional<Task> chosen = Optional.empty();
         for (int sample = 0; chosen.isEmpty() && sample < SAMPLES_MAX && Deadline.pause(SAMPLE_MILLIS); sample++) {
             List<Task> now = candidates(threads.tasks());
-            chosen = draw(now, task -> task.cpu().minus(cpuBefore.getOrDefault(task.id(), task.cpu())).toMillis());
+            chosen = draw(
+                    now,
+                    task -> task.cpu()
+                            .minus(cpuBefore.getOrDefault(task.id(), task.cpu()))
+                            .toMillis());
             if (chosen.isEmpty()) {
                 Map<Long, Long> switches = threads.contextSwitches();
-                chosen = draw(now, task -> switches.containsKey(task.id()) && switchesBefore.containsKey(task.id())
-                        ? switches.get(task.id()) - switchesBefore.get(task.id()) : 0);
+                chosen = draw(
+                        now,
+                        task -> switches.containsKey(task.id()) && switchesBefore.containsKey(task.id())
+                                ? switches.get(task.id()) - switchesBefore.get(task.id())
+                                : 0);
             }
         }
         return chosen;
@@ -182,8 +204,10 @@ public final class ThreadStall implements Fault {
     private static void release(String node, Stall stall, Consumer<Evidence> seen) throws IOException {
         if (!stall.tracer().isRemoved()) {
             stall.tracer().letGo();
-            stall.tracer().lapse().ifPresent(why ->
-                    seen.accept(Evidence.malfunction("heartbeat", "the stall on " + node + " " + why)));
+            stall.tracer()
+                    .lapse()
+                    .ifPresent(
+                            why -> seen.accept(Evidence.malfunction("heartbeat", "the stall on " + node + " " + why)));
         }
         if (!Deadline.await(STATE_WITHIN, () -> !stall.isStopped())) {
             throw new IOException(node + ": " + stall.describe() + " stays stopped");

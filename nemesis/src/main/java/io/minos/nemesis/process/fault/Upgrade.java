@@ -22,20 +22,30 @@ import java.util.function.Consumer;
 
 /** Each target in turn is stopped gently, started with another program on the same data, and serves before the next. Healing is the way back, where there is one. */
 public final class Upgrade implements Fault {
-    private static final Parameter<String> TO = new Parameter<>("to", "", "name the program that takes over, as --target does", "STORE:/opt/new/PROGRAM",
-            given -> Optional.ofNullable(given.get("to")).filter(target -> !target.isBlank())
-                    .orElseThrow(() -> new IllegalArgumentException("upgrade needs to, the program that takes over, such as STORE:/opt/new/PROGRAM")))
+    private static final Parameter<String> TO = new Parameter<>(
+                    "to",
+                    "",
+                    "name the program that takes over, as --target does",
+                    "STORE:/opt/new/PROGRAM",
+                    given -> Optional.ofNullable(given.get("to"))
+                            .filter(target -> !target.isBlank())
+                            .orElseThrow(() -> new IllegalArgumentException(
+                                    "upgrade needs to, the program that takes over, such as STORE:/opt/new/PROGRAM")))
             .means("The nodes restart with this program, or with `image:NAME:TAG` if they are containers of a Compose"
                     + " file.");
     private static final Parameter<Boolean> BACK = Parameters.flag("back", "true")
             .means("With `true`, the heal restarts the nodes with their old program. With `false`, they stay"
                     + " upgraded.");
-    public static final FaultDefinition DEFINITION = FaultDefinition.straining(Part.PROCESS,
-            it -> new Upgrade(it.cluster(), it.targets(), TO.in(it.parameters()), BACK.in(it.parameters())), TO, BACK)
+    public static final FaultDefinition DEFINITION = FaultDefinition.straining(
+                    Part.PROCESS,
+                    it -> new Upgrade(it.cluster(), it.targets(), TO.in(it.parameters()), BACK.in(it.parameters())),
+                    TO,
+                    BACK)
             .needs(Capability.RESTARTS)
             .traits(FaultTrait.ENDS_PROCESS, FaultTrait.CHANGES_VERSION)
             .notDrawn("needs several versions in --target")
-            .says("Each target in turn is restarted with another program on the same data; healing rolls it back.",
+            .says(
+                    "Each target in turn is restarted with another program on the same data; healing rolls it back.",
                     """
                     The parameter to names the other program as --target does. With back: false, the nodes stay \
                     upgraded.
@@ -46,6 +56,7 @@ public final class Upgrade implements Fault {
 
     /** Before data can go back, the store may have to write them in their old form. */
     private static final Duration BACK_WITHIN = Duration.ofSeconds(60);
+
     private static final long LOOK_MILLIS = 500;
 
     private final Capabilities cluster;
@@ -55,7 +66,8 @@ public final class Upgrade implements Fault {
 
     public Upgrade(Capabilities cluster, List<String> targets, String to, boolean goesBack) {
         this.cluster = cluster;
-        this.forth = new RollingRestart(cluster, targets, node -> cluster.get(Restarts.class).upgrade(node, to));
+        this.forth = new RollingRestart(
+                cluster, targets, node -> cluster.get(Restarts.class).upgrade(node, to));
         this.goesBack = goesBack;
     }
 
@@ -73,8 +85,8 @@ public final class Upgrade implements Fault {
     public void heal(Consumer<Evidence> seen) throws IOException {
         forth.heal(seen);
         if (back.isEmpty()) {
-            back = Optional.of(new RollingRestart(cluster, goesBack ? returning(seen) : List.of(),
-                    cluster.get(Restarts.class)::goBack));
+            back = Optional.of(new RollingRestart(
+                    cluster, goesBack ? returning(seen) : List.of(), cluster.get(Restarts.class)::goBack));
         }
         goBack(back.get(), seen);
     }

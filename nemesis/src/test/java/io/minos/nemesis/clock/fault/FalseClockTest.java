@@ -48,7 +48,10 @@ final class FalseClockTest {
                 seen.clear();
                 Fault jump = new FalseClock(cluster.capabilities(), List.of("n1"), by, 0);
                 jump.inject(seen::add);
-                assertThat(seen).extracting(Evidence::weight).as(seen.toString()).containsExactly(Weight.FOR);
+                assertThat(seen)
+                        .extracting(Evidence::weight)
+                        .as(seen.toString())
+                        .containsExactly(Weight.FOR);
                 assertThat(secondsAhead(cluster)).isBetween(by.toSeconds() - 1, by.toSeconds() + 1);
                 jump.heal(seen::add);
                 assertThat(secondsAhead(cluster)).isBetween(-1L, 1L);
@@ -59,8 +62,9 @@ final class FalseClockTest {
     @Test
     void a_process_that_was_forked_under_the_fault_is_set_right_too() throws Exception {
         assumeClocksCanChange();
-        Process parent = new ProcessBuilder("bash", "-c",
-                "now() { printf '%(%s)T\\n' -1; read -r; }; now; (now; now); true").start();
+        Process parent = new ProcessBuilder(
+                        "bash", "-c", "now() { printf '%(%s)T\\n' -1; read -r; }; now; (now; now); true")
+                .start();
         try (var input = new PrintStream(parent.getOutputStream(), true, StandardCharsets.UTF_8);
                 var times = parent.inputReader(StandardCharsets.UTF_8)) {
             long skewed = Long.parseLong(times.readLine()) + MINUTES.toSeconds() - 1;

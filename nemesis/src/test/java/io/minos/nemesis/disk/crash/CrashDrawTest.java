@@ -31,12 +31,18 @@ final class CrashDrawTest {
     private void apply(DiskEvent.Kind kind, String path, String other, long offset, long length, byte[] data) {
         nanos++;
         long inode = kind == DiskEvent.Kind.CREATE ? ++inodes : 0;
-        cache.apply(new DiskEvent(kind, nanos, Math.min(nanos, beganNanos), inode, offset, length, path, other,
-                ByteBuffer.wrap(data)));
+        cache.apply(new DiskEvent(
+                kind, nanos, Math.min(nanos, beganNanos), inode, offset, length, path, other, ByteBuffer.wrap(data)));
     }
 
     private void create(String path, int type) {
-        apply(DiskEvent.Kind.CREATE, path, "", 0, 0, ByteBuffer.allocate(12).putInt(type).array());
+        apply(
+                DiskEvent.Kind.CREATE,
+                path,
+                "",
+                0,
+                0,
+                ByteBuffer.allocate(12).putInt(type).array());
     }
 
     private void write(String path, int offset, String text) {
@@ -53,8 +59,14 @@ final class CrashDrawTest {
                 case "mkdir" -> create(words[1], FileAttributes.DIRECTORY);
                 case "write" -> write(words[1], 0, words[2]);
                 case "truncate" -> apply(DiskEvent.Kind.RESIZE, words[1], "", 0, 0, new byte[0]);
-                default -> apply(DiskEvent.Kind.valueOf(words[0].toUpperCase(Locale.ROOT)), words[1],
-                        words.length > 2 ? words[2] : "", 0, SIZE, new byte[0]);
+                default ->
+                    apply(
+                            DiskEvent.Kind.valueOf(words[0].toUpperCase(Locale.ROOT)),
+                            words[1],
+                            words.length > 2 ? words[2] : "",
+                            0,
+                            SIZE,
+                            new byte[0]);
             }
         }
     }
@@ -66,7 +78,9 @@ final class CrashDrawTest {
     private static String text(Sectors content) {
         return IntStream.range(0, SIZE / Sectors.BYTES)
                 .mapToObj(sector -> new String(content.get(sector), StandardCharsets.US_ASCII))
-                .collect(Collectors.joining()).substring(0, (int) content.size()).replace('\0', '0');
+                .collect(Collectors.joining())
+                .substring(0, (int) content.size())
+                .replace('\0', '0');
     }
 
     @ParameterizedTest
@@ -99,10 +113,17 @@ final class CrashDrawTest {
 
         Set<String> seen = new TreeSet<>();
         for (int seed = 0; seed < 400; seed++) {
-            seen.add(crash(CrashState.values()[seed % CrashState.values().length], posix, seed).image().files()
-                    .entrySet().stream().filter(file -> file.getValue().is(FileAttributes.REGULAR))
-                    .map(file -> file.getKey() + "=" + text(file.getValue().content()))
-                    .reduce((one, other) -> one + " " + other).orElse("none"));
+            seen.add(
+                    crash(CrashState.values()[seed % CrashState.values().length], posix, seed)
+                            .image()
+                            .files()
+                            .entrySet()
+                            .stream()
+                            .filter(file -> file.getValue().is(FileAttributes.REGULAR))
+                            .map(file ->
+                                    file.getKey() + "=" + text(file.getValue().content()))
+                            .reduce((one, other) -> one + " " + other)
+                            .orElse("none"));
         }
 
         assertThat(seen).containsExactlyInAnyOrder(expected.split(", "));
@@ -114,7 +135,8 @@ final class CrashDrawTest {
         var random = new SplittableRandom(7);
         var file = new StringBuilder("0".repeat(SIZE));
         List<Set<String>> versions = Stream.<Set<String>>generate(() -> new HashSet<>(Set.of("0".repeat(512))))
-                .limit(SIZE / 512).toList();
+                .limit(SIZE / 512)
+                .toList();
         for (int step = 0; step < 1_500; step++) {
             int from = random.nextInt(SIZE);
             int to = Math.min(SIZE, from + random.nextInt(1, 3_000));
@@ -137,9 +159,12 @@ final class CrashDrawTest {
             for (int at = 0; at < SIZE; at += 512) {
                 versions.get(at / 512).add(file.substring(at, at + 512));
                 assertThat(versions.get(at / 512).contains(found.substring(at, at + 512)))
-                        .as("step %d, byte %d", step, at).isTrue();
+                        .as("step %d, byte %d", step, at)
+                        .isTrue();
             }
-            assertThat(found.contentEquals(file) || !crashed.dropped().isEmpty()).as("step %d", step).isTrue();
+            assertThat(found.contentEquals(file) || !crashed.dropped().isEmpty())
+                    .as("step %d", step)
+                    .isTrue();
         }
     }
 
@@ -148,16 +173,18 @@ final class CrashDrawTest {
         play("create log; create a; sync_all .; rename a b");
         IntStream.range(2, 22).forEach(sector -> write("log", sector * 512, "x"));
 
-        assertThat(crash(CrashState.NOTHING, false, 1).facts("n2").dropped()).containsExactly(
-                new DroppedChange("n2", DroppedChange.Kind.WRITE, "log", "", 1024, 20),
-                new DroppedChange("n2", DroppedChange.Kind.RENAME, "a", "b", 0, 1));
+        assertThat(crash(CrashState.NOTHING, false, 1).facts("n2").dropped())
+                .containsExactly(
+                        new DroppedChange("n2", DroppedChange.Kind.WRITE, "log", "", 1024, 20),
+                        new DroppedChange("n2", DroppedChange.Kind.RENAME, "a", "b", 0, 1));
     }
 
     @Test
     void beyond_the_bound_dropped_changes_are_only_counted() {
         IntStream.range(0, DroppedChange.LISTED_MAX + 7).forEach(number -> play("create f" + number));
 
-        assertThat(crash(CrashState.NOTHING, false, 1).facts("n2").dropped()).hasSize(DroppedChange.LISTED_MAX + 1)
+        assertThat(crash(CrashState.NOTHING, false, 1).facts("n2").dropped())
+                .hasSize(DroppedChange.LISTED_MAX + 1)
                 .endsWith(new DroppedChange("n2", DroppedChange.Kind.CREATION, DroppedChange.OTHER_FILES, "", 0, 7));
     }
 
@@ -166,8 +193,10 @@ final class CrashDrawTest {
         play("create a; fsync .; create t; remove t");
         write("a", 500, "x".repeat(100));
 
-        assertThat(IntStream.range(0, 30).mapToObj(seed -> crash(CrashState.TORN, false, seed).dropped()))
-                .containsOnly(List.of("a part of the write to a (bytes 500-511), 0 ms old"),
+        assertThat(IntStream.range(0, 30)
+                        .mapToObj(seed -> crash(CrashState.TORN, false, seed).dropped()))
+                .containsOnly(
+                        List.of("a part of the write to a (bytes 500-511), 0 ms old"),
                         List.of("a part of the write to a (bytes 512-599), 0 ms old"));
         assertThat(crash(CrashState.NOTHING, false, 1).dropped())
                 .containsExactly("the write to a (bytes 500-599), 0 ms old");
@@ -189,7 +218,8 @@ final class CrashDrawTest {
         CrashedDisk crashed = crash(state, false, 1);
 
         assertThat(crashed.keptByExt4()).hasSize(remark == null ? 0 : 1);
-        assertThat(crashed.dropped()).isNotEmpty()
+        assertThat(crashed.dropped())
+                .isNotEmpty()
                 .allMatch(line -> remark == null ? !line.contains("ext4") : line.contains(remark));
     }
 
@@ -208,7 +238,10 @@ final class CrashDrawTest {
 
         assertThat(crashed.facts("n1").dropped())
                 .containsExactly(new DroppedChange("n1", DroppedChange.Kind.WRITE, "tmp", "state", 0, 1));
-        assertThat(crashed.dropped()).singleElement().asString().startsWith("the write to tmp ")
+        assertThat(crashed.dropped())
+                .singleElement()
+                .asString()
+                .startsWith("the write to tmp ")
                 .endsWith(", in the file that is now state");
     }
 }

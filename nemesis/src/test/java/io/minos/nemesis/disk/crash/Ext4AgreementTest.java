@@ -35,15 +35,17 @@ final class Ext4AgreementTest {
     private static final int DRAWS_MIN = 32;
     /** A listed difference is accepted only if this many draws do not have it. */
     private static final int DRAWS_BEFORE_EXCUSE = 2_000;
+
     private static final int DRAWS_MAX = 20_000;
     /** These programs sync after a move or a resize, or leave a size that no call has set. */
-    private static final int[] RARE =
-            {123, 711, 731, 858, 882, 155_433_703, 1_000_037_661, 1_000_038_019, 1_000_038_768};
+    private static final int[] RARE = {123, 711, 731, 858, 882, 155_433_703, 1_000_037_661, 1_000_038_019, 1_000_038_768
+    };
     /** ext4 can differ in these programs, in the ways that {@code docs/reference/crash-states.md} lists. */
     private static final int[] RARE_LISTED = {1008, 1118, 1124, 1362, 1438, 1659, 1701, 1_053_498_602};
 
     @TempDir
     Path directory;
+
     private int programsWithLoss;
 
     @Test
@@ -53,7 +55,8 @@ final class Ext4AgreementTest {
         int programs = Integer.getInteger("minos.programs", Boolean.getBoolean("minos.deep") ? 1_000 : 20);
         int first = Integer.getInteger("minos.seed", 1);
         int[] seeds = Stream.of(IntStream.range(first, first + programs), IntStream.of(RARE), IntStream.of(RARE_LISTED))
-                .flatMapToInt(some -> some).toArray();
+                .flatMapToInt(some -> some)
+                .toArray();
         List<String> disagreements = new ArrayList<>();
         List<Integer> listed = new ArrayList<>();
         try (NodeDisks memory = NodeDisks.open(directory.resolve("memory"), List.of(NODE), 16 << 20);
@@ -87,21 +90,29 @@ final class Ext4AgreementTest {
         programsWithLoss += left.equals(written) ? 0 : 1;
 
         assertThat(journal.unseen()).as("changes that the recorder missed").isEmpty();
-        assertHas("the state without a loss", written,
+        assertHas(
+                "the state without a loss",
+                written,
                 facts(journal.crash(nanos, CrashState.EVERYTHING, false, random).image()));
         Map<String, Object> durable = program.durable();
         Map<String, Object> durableOnExt4 = new HashMap<>(durable);
-        boolean stranded = durableOnExt4.entrySet().removeIf(fact -> program.isStranded(fact.getKey())
-                && !fact.getValue().equals(0) && left.getOrDefault(fact.getKey(), 0).equals(0));
+        boolean stranded = durableOnExt4
+                .entrySet()
+                .removeIf(fact -> program.isStranded(fact.getKey())
+                        && !fact.getValue().equals(0)
+                        && left.getOrDefault(fact.getKey(), 0).equals(0));
         assertHas("ext4", durableOnExt4, left);
         Map<String, Object> unexplained = new TreeMap<>(left);
         boolean excused = false;
         for (int draw = 0; draw < (unexplained.isEmpty() ? DRAWS_MIN : DRAWS_MAX); draw++) {
-            CrashState state = draw < DRAWS_MIN ? CrashState.values()[draw % CrashState.values().length]
-                    : CrashState.SUBSET;
+            CrashState state =
+                    draw < DRAWS_MIN ? CrashState.values()[draw % CrashState.values().length] : CrashState.SUBSET;
             DiskImage drawn = journal.crash(nanos, state, false, random).image();
             if (draw < DRAWS_MIN) {
-                assertHas(state + " by POSIX", durable, facts(journal.crash(nanos, state, true, random).image()));
+                assertHas(
+                        state + " by POSIX",
+                        durable,
+                        facts(journal.crash(nanos, state, true, random).image()));
                 assertHas(state.text(), durable, facts(drawn));
             }
             if (drawn.files().keySet().toString().equals(left.get("names"))) {
@@ -117,21 +128,25 @@ final class Ext4AgreementTest {
 
     /** A sync of a hole need not save the file's size, so an absent cell counts as zeros. */
     private static void assertHas(String what, Map<String, Object> expected, Map<String, Object> found) {
-        assertThat(expected.entrySet().stream().filter(fact -> !Objects.equals(fact.getValue(),
-                found.getOrDefault(fact.getKey(), fact.getKey().contains(" cell ") ? 0 : null))))
-                .as("%s lacks", what).isEmpty();
+        assertThat(expected.entrySet().stream()
+                        .filter(fact -> !Objects.equals(
+                                fact.getValue(),
+                                found.getOrDefault(fact.getKey(), fact.getKey().contains(" cell ") ? 0 : null))))
+                .as("%s lacks", what)
+                .isEmpty();
     }
 
     /** Returns the list of all names, and each file's size, cells and attribute. */
     static Map<String, Object> facts(DiskImage image) {
-        Map<String, Object> facts = new TreeMap<>(Map.of("names", image.files().keySet().toString()));
+        Map<String, Object> facts =
+                new TreeMap<>(Map.of("names", image.files().keySet().toString()));
         image.files().forEach((path, file) -> {
             facts.put(path, "exists");
             facts.put(path + " cells", (int) file.content().size() / FileProgram.CELL);
             facts.put(path + " attribute", file.extended().getOrDefault("k", "0"));
             for (int at = 0; at < file.content().size(); at += FileProgram.CELL) {
-                facts.put(path + " cell " + at / FileProgram.CELL,
-                        (int) file.content().get(at / Sectors.BYTES)[at % Sectors.BYTES]);
+                facts.put(path + " cell " + at / FileProgram.CELL, (int)
+                        file.content().get(at / Sectors.BYTES)[at % Sectors.BYTES]);
             }
         });
         return facts;
@@ -142,7 +157,12 @@ final class Ext4AgreementTest {
     }
 
     private static List<String> command(FileProgram program, NodeDisks disks) {
-        return List.of("python3", "-S", "-c", FileProgram.PRELUDE + program.text(), disks.dataDir(NODE).toString());
+        return List.of(
+                "python3",
+                "-S",
+                "-c",
+                FileProgram.PRELUDE + program.text(),
+                disks.dataDir(NODE).toString());
     }
 
     private DiskJournal record(FileProgram program, NodeDisks disks) throws IOException, InterruptedException {
@@ -152,10 +172,13 @@ final class Ext4AgreementTest {
         disk.beforeStart();
         Path log = directory.resolve("log");
         Process process = new ProcessBuilder(disks.wrap(disk.command(command(program, disks))))
-                .redirectErrorStream(true).redirectOutput(log.toFile()).start();
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile())
+                .start();
         try {
             disk.started(process.pid());
-            assertThat(process.waitFor(1, TimeUnit.MINUTES) && process.exitValue() == 0).as(Files.readString(log))
+            assertThat(process.waitFor(1, TimeUnit.MINUTES) && process.exitValue() == 0)
+                    .as(Files.readString(log))
                     .isTrue();
             return disk.endJournal();
         } finally {

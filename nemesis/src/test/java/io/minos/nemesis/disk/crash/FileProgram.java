@@ -20,6 +20,7 @@ import java.util.function.Predicate;
 final class FileProgram {
     /** Files change in cells of this many bytes, and each write fills its cells with a number of its own. */
     static final int CELL = 256;
+
     static final String PRELUDE = """
             import ctypes, mmap, os, sys
             os.chdir(sys.argv[1]); libc = ctypes.CDLL(None); L = ctypes.c_long
@@ -128,8 +129,11 @@ final class FileProgram {
         String[] words = fact.split(" ");
         if (!(value instanceof Integer number)) return false;
         if (words[1].equals("cells")) {
-            return anyFile(words[0], file -> file.allocatedSizes.contains(number)
-                    || number >= file.syncedEnd && file.strandedCells.stream().anyMatch(cell -> cell >= number));
+            return anyFile(
+                    words[0],
+                    file -> file.allocatedSizes.contains(number)
+                            || number >= file.syncedEnd
+                                    && file.strandedCells.stream().anyMatch(cell -> cell >= number));
         }
         if (number > 0) return lines.get(number - 1).startsWith("mapped");
         return isStranded(fact) || anyFile(words[0], file -> file.truncatedCells.contains(Integer.valueOf(words[2])));
@@ -203,11 +207,17 @@ final class FileProgram {
         int from = random.nextBoolean() ? file.cells.length : random.nextInt(CELLS_MAX);
         int cells = random.nextInt(1, 20);
         String flags = pick("0", "0", "0", "0", "0", "0", "os.O_DSYNC", "os.O_SYNC");
-        emit(pick("os.pwrite(%s, %s, %d)", "os.writev(at(%1$s, %3$d), [%2$s])",
-                "os.sendfile(at(%1$s, %3$d), source(%2$s), 0, %4$d)",
-                "assert libc.copy_file_range(source(%2$s), None, %1$s, ctypes.byref(L(%3$d)), L(%4$d), 0) == %4$d",
-                "os.splice(pipe(%2$s), %1$s, %4$d, None, %3$d)"),
-                "f('" + path + "', " + flags + ")", data(cells), from * CELL, cells * CELL);
+        emit(
+                pick(
+                        "os.pwrite(%s, %s, %d)",
+                        "os.writev(at(%1$s, %3$d), [%2$s])",
+                        "os.sendfile(at(%1$s, %3$d), source(%2$s), 0, %4$d)",
+                        "assert libc.copy_file_range(source(%2$s), None, %1$s, ctypes.byref(L(%3$d)), L(%4$d), 0) == %4$d",
+                        "os.splice(pipe(%2$s), %1$s, %4$d, None, %3$d)"),
+                "f('" + path + "', " + flags + ")",
+                data(cells),
+                from * CELL,
+                cells * CELL);
         file.fill(from, from + cells, lines.size());
         if (!flags.equals("0")) {
             file.syncCells(from, from + cells);
@@ -236,8 +246,13 @@ final class FileProgram {
             case 3 -> {
                 file.attribute = file.attribute > 0 && random.nextBoolean() ? 0 : lines.size();
                 file.attributeIsSynced = false;
-                emit(file.attribute > 0 ? "os.setxattr(%s('%s'), 'user.k', b'%d')"
-                        : "os.removexattr(%s('%s'), 'user.k')", pick("f", "str"), path, file.attribute);
+                emit(
+                        file.attribute > 0
+                                ? "os.setxattr(%s('%s'), 'user.k', b'%d')"
+                                : "os.removexattr(%s('%s'), 'user.k')",
+                        pick("f", "str"),
+                        path,
+                        file.attribute);
             }
             case 4 -> {
                 emit("libc.fallocate(f('%s'), 3, L(%d), L(%d))", path, from * CELL, (to - from) * CELL);
@@ -287,10 +302,18 @@ final class FileProgram {
             }
             case 8 -> syncAll();
             // These calls save nothing.
-            case 9, 10 -> emit(pick("libc.fsync(os.open('%s', os.O_PATH))", "libc.syncfs(d('/proc'))",
-                    "libc.syncfs(os.open('%s', os.O_PATH))", "libc.sync_file_range(f('%s'), L(0), L(0), 7)"), path);
-            case 11 -> emit("m = mapped('%s'); libc.msync(%s)", path,
-                    pick("address(m), 1, 1", "address(m), 1, 5", "L(address(m).value + 8), 1, 4"));
+            case 9, 10 ->
+                emit(
+                        pick(
+                                "libc.fsync(os.open('%s', os.O_PATH))",
+                                "libc.syncfs(d('/proc'))",
+                                "libc.syncfs(os.open('%s', os.O_PATH))",
+                                "libc.sync_file_range(f('%s'), L(0), L(0), 7)"),
+                        path);
+            case 11 ->
+                emit(
+                        "m = mapped('%s'); libc.msync(%s)",
+                        path, pick("address(m), 1, 1", "address(m), 1, 5", "L(address(m).value + 8), 1, 4"));
             default -> {
                 int from = random.nextInt(file.cells.length) / PAGE * PAGE;
                 emit("mapped('%s').flush(%d, 1)", path, from * CELL);

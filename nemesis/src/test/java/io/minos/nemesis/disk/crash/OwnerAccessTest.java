@@ -34,17 +34,25 @@ final class OwnerAccessTest {
     @Test
     void files_that_their_owner_may_not_read_keep_their_content_and_permissions() throws Exception {
         Path locked = Files.createDirectories(directory.resolve("data/locked"));
-        Files.setPosixFilePermissions(Files.writeString(locked.resolve("secret"), "x"),
-                PosixFilePermissions.fromString("---------"));
+        Files.setPosixFilePermissions(
+                Files.writeString(locked.resolve("secret"), "x"), PosixFilePermissions.fromString("---------"));
         Files.setPosixFilePermissions(locked, PosixFilePermissions.fromString("--x------"));
-        List<String> command = new ArrayList<>(Files.isReadable(locked)
-                ? List.of("setpriv", "--bounding-set=-dac_override,-dac_read_search", "--inh-caps=-all") : List.of());
-        command.addAll(JavaCommand.of("-cp",
-                System.getProperty("java.class.path"), Unprivileged.class.getName(),
-                directory.resolve("data").toString(), directory.resolve("copy").toString()));
+        List<String> command = new ArrayList<>(
+                Files.isReadable(locked)
+                        ? List.of("setpriv", "--bounding-set=-dac_override,-dac_read_search", "--inh-caps=-all")
+                        : List.of());
+        command.addAll(JavaCommand.of(
+                "-cp",
+                System.getProperty("java.class.path"),
+                Unprivileged.class.getName(),
+                directory.resolve("data").toString(),
+                directory.resolve("copy").toString()));
         Path log = directory.resolve("log");
 
-        Process process = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();
+        Process process = new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile())
+                .start();
 
         try {
             assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();

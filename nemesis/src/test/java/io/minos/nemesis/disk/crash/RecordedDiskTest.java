@@ -30,6 +30,7 @@ final class RecordedDiskTest {
 
     @TempDir
     Path directory;
+
     private NodeDisks disks;
     private RecordedDisk disk;
 
@@ -55,14 +56,18 @@ final class RecordedDiskTest {
     /** The script's input ends when {@code meanwhile} has returned. */
     private void live(String script, Runnable meanwhile) throws Exception {
         disk.beforeStart();
-        Process node = new ProcessBuilder(disks.wrap(disk.command(
-                List.of("python3", "-c", PRELUDE + script, disks.dataDir("n1").toString()))))
-                .redirectErrorStream(true).redirectOutput(directory.resolve("log").toFile()).start();
+        Process node = new ProcessBuilder(disks.wrap(disk.command(List.of(
+                        "python3", "-c", PRELUDE + script, disks.dataDir("n1").toString()))))
+                .redirectErrorStream(true)
+                .redirectOutput(directory.resolve("log").toFile())
+                .start();
         try {
             disk.started(node.pid());
             meanwhile.run();
             node.getOutputStream().close();
-            assertThat(node.waitFor()).as(Files.readString(directory.resolve("log"))).isZero();
+            assertThat(node.waitFor())
+                    .as(Files.readString(directory.resolve("log")))
+                    .isZero();
         } finally {
             node.destroyForcibly();
         }
@@ -211,10 +216,14 @@ final class RecordedDiskTest {
         assertThat(journal.calls()).hasSizeGreaterThan(300);
         assertThat(journal.unseen()).isEmpty();
         DiskImage real = DiskImage.read(disk.directory());
-        assertSame(journal.crash(endNanos, CrashState.EVERYTHING, true, new SplittableRandom(1)).image(), real);
+        assertSame(
+                journal.crash(endNanos, CrashState.EVERYTHING, true, new SplittableRandom(1))
+                        .image(),
+                real);
         for (int call = 0; call < 300; call += 15) {
-            DiskImage state = journal.crash(journal.calls().get(call).nanos(), CrashState.SUBSET, true,
-                    new SplittableRandom(call)).image();
+            DiskImage state = journal.crash(
+                            journal.calls().get(call).nanos(), CrashState.SUBSET, true, new SplittableRandom(call))
+                    .image();
             state.writeOver(real, disk.directory());
             real = DiskImage.read(disk.directory());
             assertSame(state, real);
@@ -223,8 +232,11 @@ final class RecordedDiskTest {
 
     private static void assertSame(DiskImage expected, DiskImage found) {
         assertThat(found.files().keySet()).isEqualTo(expected.files().keySet());
-        expected.files().forEach((path, file) ->
-                assertThat(file.content().isSameAs(found.files().get(path).content())).as(path).isTrue());
+        expected.files()
+                .forEach((path, file) -> assertThat(
+                                file.content().isSameAs(found.files().get(path).content()))
+                        .as(path)
+                        .isTrue());
     }
 
     @Test
@@ -263,9 +275,12 @@ final class RecordedDiskTest {
                 """);
         long nanos = System.nanoTime();
 
-        disk.endJournal().crash(nanos, CrashState.NOTHING, false, new SplittableRandom(1)).write(disk.directory());
+        disk.endJournal()
+                .crash(nanos, CrashState.NOTHING, false, new SplittableRandom(1))
+                .write(disk.directory());
 
-        assertThat(Files.readAttributes(disk.directory().resolve("f"), "user:*")).hasSize(1)
+        assertThat(Files.readAttributes(disk.directory().resolve("f"), "user:*"))
+                .hasSize(1)
                 .containsEntry("synced", new byte[] {0, -1});
     }
 

@@ -64,15 +64,21 @@ final class DiskFaultsTest {
     @BeforeEach
     void open() throws Exception {
         cluster = new Cluster();
-        fabric = Fabric.embedded(List.of(new NodeAddress("n1", cluster.address("n1"), cluster.address("n1"))), cluster::pids, new SplittableRandom(7));
+        fabric = Fabric.embedded(
+                List.of(new NodeAddress("n1", cluster.address("n1"), cluster.address("n1"))),
+                cluster::pids,
+                new SplittableRandom(7));
     }
 
     /** For a fault of this kind. */
     private FaultSpec use(FaultKind kind, boolean failing) throws Exception {
-        assumeTrue(kind.missing().isEmpty(), () -> "skipped: " + kind.text() + " " + kind.missing().orElseThrow());
+        assumeTrue(
+                kind.missing().isEmpty(),
+                () -> "skipped: " + kind.text() + " " + kind.missing().orElseThrow());
         disks = NodeDisks.open(directory.resolve("disks"), List.of("n1"), 16 << 20, failing);
         cluster.putDisk("n1", disks.dataDirFromHere("n1"));
-        nemesis = new Nemesis(cluster.capabilities(fabric).with(NodeDisks.class, disks), new ListRecorder(), new SplittableRandom(7));
+        nemesis = new Nemesis(
+                cluster.capabilities(fabric).with(NodeDisks.class, disks), new ListRecorder(), new SplittableRandom(7));
         return FaultSpec.of(kind, new Target.All());
     }
 
@@ -95,7 +101,10 @@ final class DiskFaultsTest {
     }
 
     private static List<String> details(ActiveFault fault, Weight weight) {
-        return fault.evidence().stream().filter(one -> one.weight() == weight).map(Evidence::detail).toList();
+        return fault.evidence().stream()
+                .filter(one -> one.weight() == weight)
+                .map(Evidence::detail)
+                .toList();
     }
 
     @Test
@@ -103,14 +112,21 @@ final class DiskFaultsTest {
         FaultSpec cut = use(FaultKind.POWER_CUT, true);
         ActiveFault withoutData = nemesis.inject(cut);
         nemesis.heal(withoutData);
-        assertThat(details(withoutData, Weight.AGAINST)).singleElement().asString().startsWith("n1 has no file on the disk");
+        assertThat(details(withoutData, Weight.AGAINST))
+                .singleElement()
+                .asString()
+                .startsWith("n1 has no file on the disk");
 
         cluster.put("n1", "key", new byte[1]);
         Path unsynced = Files.createFile(disks.dataDirFromHere("n1").resolve("created-and-not-synced"));
         ActiveFault fault = nemesis.inject(cut);
         assertThat(cluster.pids()).isEmpty();
-        assertThat(unsynced).as("the proof of the cut must not commit the journal").doesNotExist();
-        assertThat(details(fault, Weight.FOR)).first().isEqualTo("n1: what was synced before is there, and what was only written is gone");
+        assertThat(unsynced)
+                .as("the proof of the cut must not commit the journal")
+                .doesNotExist();
+        assertThat(details(fault, Weight.FOR))
+                .first()
+                .isEqualTo("n1: what was synced before is there, and what was only written is gone");
         nemesis.heal(fault);
         assertThat(cluster.pid("n1")).isPresent();
         assertThat(fault.effective()).as(fault.evidence().toString()).isTrue();
@@ -118,7 +134,8 @@ final class DiskFaultsTest {
 
     @Test
     void the_leader_is_the_last_to_have_power_again() {
-        assertThat(PowerCut.leaderLast(List.of("n1", "n2", "n3"), Optional.of("n1"))).containsExactly("n2", "n3", "n1");
+        assertThat(PowerCut.leaderLast(List.of("n1", "n2", "n3"), Optional.of("n1")))
+                .containsExactly("n2", "n3", "n1");
     }
 
     @Test
@@ -133,10 +150,13 @@ final class DiskFaultsTest {
     @Test
     void a_read_only_disk_refuses_writes_until_it_is_healed() throws Exception {
         ActiveFault fault = inject(FaultKind.READ_ONLY_DISK, true);
-        assertThat(details(fault, Weight.FOR)).singleElement().asString()
+        assertThat(details(fault, Weight.FOR))
+                .singleElement()
+                .asString()
                 .matches("n1: a write succeeded before and fails now: (Read-only file system|Input/output error)");
         nemesis.heal(fault);
-        assertThat(Files.writeString(disks.dataDirFromHere("n1").resolve("file"), "written")).exists();
+        assertThat(Files.writeString(disks.dataDirFromHere("n1").resolve("file"), "written"))
+                .exists();
         assertThat(cluster.pid("n1")).isPresent();
         assertThat(fault.effective()).isTrue();
     }
@@ -150,7 +170,10 @@ final class DiskFaultsTest {
         FaultSpec slow = use(FaultKind.SLOW_DISK, false).with("factor", "50");
         sync();
         ActiveFault fault = nemesis.inject(slow);
-        assertThat(details(fault, Weight.FOR)).first().asString().matches("n1: \\d+ took \\d+\\.\\d+ ms, the typical one; \\d+\\.\\d+ ms before");
+        assertThat(details(fault, Weight.FOR))
+                .first()
+                .asString()
+                .matches("n1: \\d+ took \\d+\\.\\d+ ms, the typical one; \\d+\\.\\d+ ms before");
         nemesis.heal(fault);
         assertThat(fault.effective()).as(fault.evidence().toString()).isTrue();
         assertThat(Tracers.isTraced(syncing.pid())).isFalse();

@@ -51,18 +51,24 @@ final class DiskSymptomsTest {
     @Test
     void a_node_that_goes_on_as_before_has_not_felt_its_disk() {
         assertThat(isFelt(symptoms())).isFalse();
-        assertThat(seen).singleElement().extracting(Evidence::detail).asString().startsWith("n1 did not notice its disk");
+        assertThat(seen)
+                .singleElement()
+                .extracting(Evidence::detail)
+                .asString()
+                .startsWith("n1 did not notice its disk");
     }
 
     @Test
     void the_profile_says_how_a_store_names_a_full_disk(@TempDir Path directory) throws IOException {
         Path file = Files.writeString(directory.resolve("profile.yaml"), "logs: {noSpace: [E4711]}");
-        Capabilities profiled = cluster.capabilities().with(LogFormat.class, StoreProfile.read(file.toUri().toURL()).logs());
+        Capabilities profiled = cluster.capabilities()
+                .with(LogFormat.class, StoreProfile.read(file.toUri().toURL()).logs());
 
         assertThat(DiskFull.noSpace(profiled).in("error E4711")).isPresent();
         assertThat(DiskFull.noSpace(profiled).in("No space left on device")).isPresent();
         assertThat(DiskFull.noSpace(cluster.capabilities()).in("error E4711")).isEmpty();
-        assertThat(DiskFull.noSpace(cluster.capabilities()).in("MISCONF Errors writing to the AOF file")).isPresent();
+        assertThat(DiskFull.noSpace(cluster.capabilities()).in("MISCONF Errors writing to the AOF file"))
+                .isPresent();
     }
 
     @Test
@@ -85,8 +91,14 @@ final class DiskSymptomsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"false, No space, 1, true", "false, timeout, 2, false", "false, timeout, 3, true", "true, timeout, 5, false"})
-    void refusals_count_if_they_are_new_and_name_the_cause_or_persist(boolean before, String why, int times, boolean felt) {
+    @CsvSource({
+        "false, No space, 1, true",
+        "false, timeout, 2, false",
+        "false, timeout, 3, true",
+        "true, timeout, 5, false"
+    })
+    void refusals_count_if_they_are_new_and_name_the_cause_or_persist(
+            boolean before, String why, int times, boolean felt) {
         refusal = Optional.of(why).filter(any -> before);
         DiskSymptoms symptoms = symptoms();
         refusal = Optional.of(why);

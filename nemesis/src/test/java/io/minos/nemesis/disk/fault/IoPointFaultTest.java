@@ -86,8 +86,9 @@ final class IoPointFaultTest {
         @Override
         public void start(String node) throws IOException {
             String data = disks.dataDir(node).toString();
-            process = new ProcessBuilder(disks.wrap(catchesUp ? List.of("sh", "-c", CATCHING_UP, data)
-                    : List.of("perl", "-e", STORE, data))).start();
+            process = new ProcessBuilder(disks.wrap(
+                            catchesUp ? List.of("sh", "-c", CATCHING_UP, data) : List.of("perl", "-e", STORE, data)))
+                    .start();
             process.inputReader().readLine();
         }
 
@@ -104,21 +105,34 @@ final class IoPointFaultTest {
 
     @TempDir
     Path directory;
+
     private final Store store = new Store();
     private NodeDisks disks;
     private Nemesis nemesis;
 
     private FaultSpec point(String action) throws IOException {
-        FaultSpec spec = FaultSpec.of(FaultKind.IO_POINT, new Target.All()).with("action", action).with("during", "defragmentation");
+        FaultSpec spec = FaultSpec.of(FaultKind.IO_POINT, new Target.All())
+                .with("action", action)
+                .with("during", "defragmentation");
         boolean devices = spec.includedKinds().contains(FaultKind.POWER_CUT);
-        assumeTrue(FaultKind.IO_POINT.missing().isEmpty() && (!devices || Devices.missing().isEmpty()),
+        assumeTrue(
+                FaultKind.IO_POINT.missing().isEmpty()
+                        && (!devices || Devices.missing().isEmpty()),
                 "skipped: this machine cannot trace processes, or cannot make disks that lose power");
         disks = NodeDisks.open(directory.resolve("disks"), List.of("n1"), 16 << 20, devices);
         store.start("n1");
-        Restarts servesWithLog = (Restarts) Proxy.newProxyInstance(Restarts.class.getClassLoader(),
-                new Class<?>[] {Restarts.class}, (self, method, arguments) -> Files.exists(log()));
-        nemesis = new Nemesis(Capabilities.of(store).with(Processes.class, store).with(Operators.class, store)
-                .with(Restarts.class, servesWithLog).with(NodeDisks.class, disks), new ListRecorder(), new SplittableRandom(7));
+        Restarts servesWithLog = (Restarts) Proxy.newProxyInstance(
+                Restarts.class.getClassLoader(),
+                new Class<?>[] {Restarts.class},
+                (self, method, arguments) -> Files.exists(log()));
+        nemesis = new Nemesis(
+                Capabilities.of(store)
+                        .with(Processes.class, store)
+                        .with(Operators.class, store)
+                        .with(Restarts.class, servesWithLog)
+                        .with(NodeDisks.class, disks),
+                new ListRecorder(),
+                new SplittableRandom(7));
         return spec;
     }
 
@@ -161,14 +175,16 @@ final class IoPointFaultTest {
     @Test
     @Tag("programs")
     void a_torn_write_leaves_its_first_sectors_and_what_was_synced() throws IOException {
-        assertThat(run(point("torn-write").with("count", "2"), true)).startsWith("n1: lost power in write on log, when ");
+        assertThat(run(point("torn-write").with("count", "2"), true))
+                .startsWith("n1: lost power in write on log, when ");
         assertThat(Files.readString(log())).matches("a{1000}(b{24}|b{536})");
     }
 
     @Test
     void a_node_that_ends_of_an_error_is_started_again() throws IOException {
         assertThat(run(point("eio").with("call", "write"), true)).startsWith("n1: write on log failed with EIO (");
-        assertThat(nemesis.faults().get(0).evidence()).extracting(Evidence::facts)
+        assertThat(nemesis.faults().get(0).evidence())
+                .extracting(Evidence::facts)
                 .contains(EvidenceFacts.of(EvidenceKind.SYSTEM_CALL, "n1", FaultTrait.FAILS_DISK));
     }
 
@@ -195,12 +211,14 @@ final class IoPointFaultTest {
         FaultSpec spec = point("kill").with("call", "msync").with("during", "load");
         long pid = store.pid("n1").orElseThrow();
         ActiveFault fault = nemesis.inject(spec);
-        assertThat(nemesis.hasTarget(FaultSpec.of(FaultKind.SLOW_DISK, new Target.Any()))).isFalse();
+        assertThat(nemesis.hasTarget(FaultSpec.of(FaultKind.SLOW_DISK, new Target.Any())))
+                .isFalse();
         nemesis.heal(fault);
 
-        assertThat(fault.evidence()).containsExactly(
-                Evidence.against("system-call", "n1 did not reach call 1: it made 0 of msync on * during load")
-                        .stating(EvidenceFacts.of(EvidenceKind.SYSTEM_CALL)));
+        assertThat(fault.evidence())
+                .containsExactly(
+                        Evidence.against("system-call", "n1 did not reach call 1: it made 0 of msync on * during load")
+                                .stating(EvidenceFacts.of(EvidenceKind.SYSTEM_CALL)));
         assertThat(store.pid("n1")).hasValue(pid);
     }
 }

@@ -24,8 +24,8 @@ final class ClientRequestsTest {
     private final ClientRequests requests = new ClientRequests(() -> millis * 1_000_000);
 
     private ClientRequests.Tally started(boolean resets) {
-        ClientRequests.Tally tally = requests.new Tally(List.of("n1"),
-                new Symptom(Duration.ofMillis(50), Duration.ofMillis(resets ? 0 : 50)));
+        ClientRequests.Tally tally = requests
+        .new Tally(List.of("n1"), new Symptom(Duration.ofMillis(50), Duration.ofMillis(resets ? 0 : 50)));
         tally.start();
         return tally;
     }
@@ -53,8 +53,8 @@ final class ClientRequestsTest {
             a client fails over after its timeout  | 40 | 1  | 300  | INFO | true
             a third goes through the proxy, late   | 20 | 10 | 60   | OK   | true
             """)
-    void requests_show_a_cut_by_their_waiting(String name, int quick, int others, long takesMillis, Event.Type outcome,
-            boolean shows) {
+    void requests_show_a_cut_by_their_waiting(
+            String name, int quick, int others, long takesMillis, Event.Type outcome, boolean shows) {
         ClientRequests.Tally tally = started(false);
         send(others, "n1", takesMillis, outcome);
         send(quick, "n1", 1, OK);

@@ -53,6 +53,7 @@ class NodeAddressesTest {
                     name = sys.argv[1].encode()
                     udp.sendto(name, sender) if ready is udp else (link.send(name), link.close())
             """;
+
     private static final String CLIENT = """
             import socket, sys
             protocol, host, seconds = sys.argv[1:]
@@ -81,16 +82,22 @@ class NodeAddressesTest {
         Prerequisites.assumePrograms("python3", "dnsmasq");
         namespaces = Namespaces.withNames(3);
         opened.push(namespaces);
-        List<NodeAddress> nodes = IntStream.range(0, 3).mapToObj(node -> {
-            var fixed = new InetSocketAddress(NodeAddresses.fixed(namespaces, node), PORT);
-            return new NodeAddress("n" + (node + 1), fixed, fixed);
-        }).toList();
+        List<NodeAddress> nodes = IntStream.range(0, 3)
+                .mapToObj(node -> {
+                    var fixed = new InetSocketAddress(NodeAddresses.fixed(namespaces, node), PORT);
+                    return new NodeAddress("n" + (node + 1), fixed, fixed);
+                })
+                .toList();
         network = new NamespaceNetwork(namespaces, nodes, Optional.empty(), new SplittableRandom(1));
         opened.push(network);
         addresses = new NodeAddresses(namespaces, network, nodes);
         for (int node = 0; node < 2; node++) {
-            Held server = Held.on(namespaces.host(node), "pid=$(python3 -c \"$@\") || exit 1", "kill -KILL $pid",
-                    SERVER, "n" + (node + 1));
+            Held server = Held.on(
+                    namespaces.host(node),
+                    "pid=$(python3 -c \"$@\") || exit 1",
+                    "kill -KILL $pid",
+                    SERVER,
+                    "n" + (node + 1));
             opened.push(server::letGo);
         }
     }
@@ -169,7 +176,8 @@ class NodeAddressesTest {
             assertThat(ask("udp", N1, SOON)).isEqualTo("silence");
             assertThat(ask("tcp", N1, SOON)).isEqualTo("silence");
             assertThat(ask("udp", NameServer.name("n2"), SOON)).isEqualTo("silence");
-            assertThat(Deadline.await(Duration.ofSeconds(30), () -> hit(loss) >= 2)).isTrue();
+            assertThat(Deadline.await(Duration.ofSeconds(30), () -> hit(loss) >= 2))
+                    .isTrue();
         } finally {
             cut.lift();
             loss.lift();

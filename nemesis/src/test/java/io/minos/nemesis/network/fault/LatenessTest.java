@@ -18,7 +18,10 @@ final class LatenessTest {
 
     /** Milliseconds in, sorted nanoseconds out. */
     private static long[] samples(int count, DoubleSupplier millis) {
-        return LongStream.generate(() -> Math.round(millis.getAsDouble() * 1e6)).limit(count).sorted().toArray();
+        return LongStream.generate(() -> Math.round(millis.getAsDouble() * 1e6))
+                .limit(count)
+                .sorted()
+                .toArray();
     }
 
     /**
@@ -27,14 +30,19 @@ final class LatenessTest {
      */
     @ParameterizedTest
     @CsvSource({"100,0, 0.1,0.5", "80,40, 0.1,0.5", "40,40, 0.1,0.5", "40,40, 1,6", "80,40, 90,110", "100,0, 90,140"})
-    void a_link_is_known_as_late_when_it_is_and_not_when_it_is_not(int latency, int jitter, double busyMin, double busyMax) {
+    void a_link_is_known_as_late_when_it_is_and_not_when_it_is_not(
+            int latency, int jitter, double busyMin, double busyMax) {
         var lateness = new Lateness(Duration.ofMillis(latency), Duration.ofMillis(jitter));
         DoubleSupplier machine = () -> busyMin + random.nextDouble() * (busyMax - busyMin);
         DoubleSupplier link = () -> latency - jitter + random.nextDouble() * 2 * jitter + machine.getAsDouble();
         for (int i = 0; i < 10_000; i++) {
             long[] before = samples(10, machine);
-            assertThat(lateness.isLate(before, samples(SAMPLES, link))).as("late").isTrue();
-            assertThat(lateness.isLate(before, samples(SAMPLES, machine))).as("not late").isFalse();
+            assertThat(lateness.isLate(before, samples(SAMPLES, link)))
+                    .as("late")
+                    .isTrue();
+            assertThat(lateness.isLate(before, samples(SAMPLES, machine)))
+                    .as("not late")
+                    .isFalse();
         }
     }
 
@@ -45,6 +53,7 @@ final class LatenessTest {
 
         assertThat(lateness.isEarly(samples(1, () -> 37))).isFalse();
         assertThat(lateness.isEarly(samples(1, () -> 30))).isTrue();
-        assertThat(lateness.isLate(samples(1, () -> 30), samples(SAMPLES, () -> 60))).isTrue();
+        assertThat(lateness.isLate(samples(1, () -> 30), samples(SAMPLES, () -> 60)))
+                .isTrue();
     }
 }

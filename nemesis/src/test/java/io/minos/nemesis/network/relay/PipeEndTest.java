@@ -22,7 +22,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** A connection in memory must behave as one through the kernel does, so each test runs against both. */
 @Timeout(60)
 final class PipeEndTest {
-    enum Kind { MEMORY, SOCKET }
+    enum Kind {
+        MEMORY,
+        SOCKET
+    }
 
     private final EventLoop loop = new EventLoop("dialer");
     private final EventLoop otherLoop = new EventLoop("listener");
@@ -95,10 +98,11 @@ final class PipeEndTest {
         var dialer = new CompletableFuture<End>();
         var dialed = new CompletableFuture<End>();
         var any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-        InetSocketAddress address = listening
-                .call(() -> listening.listen(any, wire -> dialed.complete(new End(listening, wire))).address());
-        loop.run(() -> loop.connect(address, wire -> dialer.complete(new End(loop, wire)),
-                dialer::completeExceptionally));
+        InetSocketAddress address = listening.call(() -> listening
+                .listen(any, wire -> dialed.complete(new End(listening, wire)))
+                .address());
+        loop.run(() ->
+                loop.connect(address, wire -> dialer.complete(new End(loop, wire)), dialer::completeExceptionally));
         Ends ends = new Ends(dialer.get(30, TimeUnit.SECONDS), dialed.get(30, TimeUnit.SECONDS));
         assertThat(ends.dialer.wire.local().equals(address)).as("in memory").isEqualTo(kind == Kind.MEMORY);
         return ends;

@@ -37,8 +37,8 @@ import org.junit.jupiter.api.io.TempDirFactory;
 /** Limits the memory of a shell, which runs the commands that it is sent. */
 @Tag("programs")
 final class MemoryLimitTest {
-    private static final String ALLOCATE = "text=x; while [ ${#text} -lt 64000000 ]; do text=$text$text; done;"
-            + " read -r _";
+    private static final String ALLOCATE =
+            "text=x; while [ ${#text} -lt 64000000 ]; do text=$text$text; done;" + " read -r _";
 
     private static final String LIMIT_FILES = "$(for path in $(grep -o '/.*minos-memory-.*' /proc/$$/cgroup); do echo"
             + " /sys/fs/cgroup/memory$path/memory.limit_in_bytes /sys/fs/cgroup$path/memory.max; done)";
@@ -75,7 +75,9 @@ final class MemoryLimitTest {
 
         @Override
         public void start(String node) throws IOException {
-            shells.add(new ProcessBuilder("sh").redirectError(ProcessBuilder.Redirect.DISCARD).start());
+            shells.add(new ProcessBuilder("sh")
+                    .redirectError(ProcessBuilder.Redirect.DISCARD)
+                    .start());
         }
     }
 
@@ -105,13 +107,26 @@ final class MemoryLimitTest {
     /** Runs the command under the fault, until it or the shell ends. */
     private void underLimit(String command) throws IOException {
         String before = cgroups();
-        var fault = new MemoryLimit(new Injection("f1", Map.of("leave", "4MiB"), new Trigger.After(Duration.ZERO),
-                Duration.ZERO, false, node.nodes(), List.of(), Capabilities.of(node).with(Processes.class, node),
-                new SplittableRandom(1), () -> false, List::of, false));
+        var fault = new MemoryLimit(new Injection(
+                "f1",
+                Map.of("leave", "4MiB"),
+                new Trigger.After(Duration.ZERO),
+                Duration.ZERO,
+                false,
+                node.nodes(),
+                List.of(),
+                Capabilities.of(node).with(Processes.class, node),
+                new SplittableRandom(1),
+                () -> false,
+                List::of,
+                false));
         fault.inject(seen::add);
         try {
             assertThat(cgroups()).contains("minos-memory-");
-            shell().outputWriter(StandardCharsets.UTF_8).append(command).append("; echo\n").flush();
+            shell().outputWriter(StandardCharsets.UTF_8)
+                    .append(command)
+                    .append("; echo\n")
+                    .flush();
             await().until(() -> !shell().isAlive() || shell().getInputStream().available() > 0);
         } finally {
             fault.heal(seen::add);
@@ -174,7 +189,8 @@ final class MemoryLimitTest {
     static final class InTarget implements TempDirFactory {
         @Override
         public Path createTempDirectory(AnnotatedElementContext element, ExtensionContext context) throws IOException {
-            return Files.createTempDirectory(Files.createDirectories(Path.of("target").toAbsolutePath()), "memory");
+            return Files.createTempDirectory(
+                    Files.createDirectories(Path.of("target").toAbsolutePath()), "memory");
         }
     }
 
@@ -189,12 +205,19 @@ final class MemoryLimitTest {
     @Test
     void the_cgroup_is_removed_when_minos_is_killed() throws IOException {
         String before = cgroups();
-        Process minos = new ProcessBuilder(JavaCommand.of("-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), Injector.class.getName(),
-                Long.toString(shell().pid()))).redirectError(ProcessBuilder.Redirect.DISCARD).start();
+        Process minos = new ProcessBuilder(JavaCommand.of(
+                        "-XX:TieredStopAtLevel=1",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        Injector.class.getName(),
+                        Long.toString(shell().pid())))
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start();
         Path cgroup;
         try {
             await().until(() -> minos.getInputStream().available() > 0 || !minos.isAlive());
-            cgroup = Path.of(String.valueOf(minos.inputReader(StandardCharsets.UTF_8).readLine()));
+            cgroup = Path.of(
+                    String.valueOf(minos.inputReader(StandardCharsets.UTF_8).readLine()));
             assertThat(cgroup).isDirectory();
         } finally {
             minos.destroyForcibly();
@@ -210,6 +233,7 @@ final class MemoryLimitTest {
         var unprivileged = new Host(List.of("setpriv", "--reuid=65534", "--regid=65534", "--clear-groups"), false);
 
         assertThat(MemoryCgroup.missing(unprivileged).orElseThrow())
-                .startsWith("needs root or a delegated memory controller").contains("may not create a cgroup in /sys");
+                .startsWith("needs root or a delegated memory controller")
+                .contains("may not create a cgroup in /sys");
     }
 }

@@ -46,15 +46,18 @@ final class SlowProcessFaultsTest {
     static final class TwoWriters {
         public static void main(String[] arguments) {
             for (String name : List.of("first", "second")) {
-                new Thread(() -> {
-                    try (var file = Files.newOutputStream(Path.of(arguments[0], name))) {
-                        do {
-                            file.write('.');
-                        } while (Deadline.pause(2));
-                    } catch (IOException e) {
-                        throw new UncheckedIOException(e);
-                    }
-                }, name).start();
+                new Thread(
+                                () -> {
+                                    try (var file = Files.newOutputStream(Path.of(arguments[0], name))) {
+                                        do {
+                                            file.write('.');
+                                        } while (Deadline.pause(2));
+                                    } catch (IOException e) {
+                                        throw new UncheckedIOException(e);
+                                    }
+                                },
+                                name)
+                        .start();
             }
         }
     }
@@ -62,11 +65,14 @@ final class SlowProcessFaultsTest {
     /** A process whose only busy thread has the name of a HotSpot compiler. */
     static final class BusyCompiler {
         public static void main(String[] arguments) {
-            new Thread(() -> {
-                while (!Thread.interrupted()) {
-                    Thread.yield();
-                }
-            }, "C2 CompilerThread9").start();
+            new Thread(
+                            () -> {
+                                while (!Thread.interrupted()) {
+                                    Thread.yield();
+                                }
+                            },
+                            "C2 CompilerThread9")
+                    .start();
             TwoWriters.main(arguments);
         }
     }
@@ -74,8 +80,8 @@ final class SlowProcessFaultsTest {
     /** Stands for Minos: it injects a fault into a process, says so, and waits to be killed. */
     static final class Injector {
         public static void main(String[] arguments) throws IOException {
-            Injection injection = injection(FaultSpec.of(FaultKind.parse(arguments[0]), new Target.Any()),
-                    Long.parseLong(arguments[1]));
+            Injection injection = injection(
+                    FaultSpec.of(FaultKind.parse(arguments[0]), new Target.Any()), Long.parseLong(arguments[1]));
             (arguments[0].equals("cpu-throttle") ? new CpuThrottle(injection, false) : stall(injection))
                     .inject(seen -> {});
             System.out.println("injected");
@@ -123,8 +129,19 @@ final class SlowProcessFaultsTest {
 
     private static Injection injection(FaultSpec spec, long pid) {
         OneNode node = new OneNode(pid);
-        return new Injection("f1", spec.parameters(), spec.trigger(), spec.duration(), false, node.nodes(), List.of(),
-                Capabilities.of(node).with(Processes.class, node), new SplittableRandom(1), () -> false, List::of, false);
+        return new Injection(
+                "f1",
+                spec.parameters(),
+                spec.trigger(),
+                spec.duration(),
+                false,
+                node.nodes(),
+                List.of(),
+                Capabilities.of(node).with(Processes.class, node),
+                new SplittableRandom(1),
+                () -> false,
+                List::of,
+                false);
     }
 
     private static Fault stall(Injection injection) {
@@ -132,14 +149,19 @@ final class SlowProcessFaultsTest {
     }
 
     private Process start(String... command) throws IOException {
-        Process process = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD).start();
+        Process process = new ProcessBuilder(command)
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start();
         processes.add(process);
         return process;
     }
 
     private Process java(Class<?> main, String... arguments) throws IOException {
         List<String> command = new ArrayList<>(JavaCommand.of(
-                "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", System.getProperty("java.class.path"),
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "-cp",
+                System.getProperty("java.class.path"),
                 main.getName()));
         command.addAll(List.of(arguments));
         return start(command.toArray(String[]::new));
@@ -162,7 +184,9 @@ final class SlowProcessFaultsTest {
     }
 
     private static void assumeStalls() {
-        assumeTrue(FaultKind.STALL_THREAD.missing().isEmpty(), () -> FaultKind.STALL_THREAD.missing().orElseThrow());
+        assumeTrue(
+                FaultKind.STALL_THREAD.missing().isEmpty(),
+                () -> FaultKind.STALL_THREAD.missing().orElseThrow());
     }
 
     @Test
@@ -184,11 +208,14 @@ final class SlowProcessFaultsTest {
 
     /** Starts a process whose busy child has left the session, as a backend of PostgreSQL does. */
     private ProcessHandle forkedChild() throws IOException {
-        Process parent = new ProcessBuilder("sh", "-c", "setsid setpriv --pdeathsig KILL yes >/dev/null & wait").start();
+        Process parent =
+                new ProcessBuilder("sh", "-c", "setsid setpriv --pdeathsig KILL yes >/dev/null & wait").start();
         processes.add(parent);
-        Supplier<Optional<ProcessHandle>> child =
-                () -> parent.children().filter(one -> ProcFs.describe(one.pid()).startsWith("yes")).findAny();
-        assertThat(Deadline.await(Duration.ofSeconds(30), () -> child.get().isPresent())).isTrue();
+        Supplier<Optional<ProcessHandle>> child = () -> parent.children()
+                .filter(one -> ProcFs.describe(one.pid()).startsWith("yes"))
+                .findAny();
+        assertThat(Deadline.await(Duration.ofSeconds(30), () -> child.get().isPresent()))
+                .isTrue();
         return child.get().orElseThrow();
     }
 
@@ -196,7 +223,9 @@ final class SlowProcessFaultsTest {
     @Tag("programs")
     void a_child_process_with_one_thread_stays_stalled() throws IOException {
         assumeStalls();
-        Fault stall = stall(injection(STALL.with("thread", "yes"), forkedChild().parent().orElseThrow().pid()));
+        Fault stall = stall(injection(
+                STALL.with("thread", "yes"),
+                forkedChild().parent().orElseThrow().pid()));
 
         stall.inject(seen::add);
         stall.heal(seen::add);
@@ -208,9 +237,12 @@ final class SlowProcessFaultsTest {
     void a_signal_on_another_host_reaches_a_child_that_has_left_the_session() throws IOException {
         ProcessHandle child = forkedChild();
 
-        Signal.STOP.send(new Host(List.of("env"), false), child.parent().orElseThrow().pid());
+        Signal.STOP.send(
+                new Host(List.of("env"), false), child.parent().orElseThrow().pid());
 
-        assertThat(Deadline.await(Duration.ofSeconds(30), () -> ProcFs.state(child.pid()).orElseThrow() == 'T')).isTrue();
+        assertThat(Deadline.await(
+                        Duration.ofSeconds(30), () -> ProcFs.state(child.pid()).orElseThrow() == 'T'))
+                .isTrue();
     }
 
     @Test
@@ -226,7 +258,9 @@ final class SlowProcessFaultsTest {
             stall.inject(evidence::add);
             stall.heal(seen::add);
 
-            assertThat(evidence.get(0).detail().contains("Compiler")).as("%s", evidence).isEqualTo(!spec.equals(STALL));
+            assertThat(evidence.get(0).detail().contains("Compiler"))
+                    .as("%s", evidence)
+                    .isEqualTo(!spec.equals(STALL));
         }
     }
 
@@ -234,13 +268,18 @@ final class SlowProcessFaultsTest {
     @Tag("programs")
     void a_thread_that_only_sleeps_is_not_stalled() throws IOException {
         assumeStalls();
-        Fault stall = stall(injection(STALL.with("thread", "Signal Dispatch"), writers().pid()));
+        Fault stall = stall(
+                injection(STALL.with("thread", "Signal Dispatch"), writers().pid()));
 
         stall.inject(seen::add);
         stall.heal(seen::add);
 
         assertThat(Evidence.prove(seen)).isFalse();
-        assertThat(seen).singleElement().extracting(Evidence::detail).asString().contains("no thread that could be stalled ran");
+        assertThat(seen)
+                .singleElement()
+                .extracting(Evidence::detail)
+                .asString()
+                .contains("no thread that could be stalled ran");
     }
 
     @Test
@@ -295,7 +334,8 @@ final class SlowProcessFaultsTest {
     @ValueSource(booleans = {true, false})
     void a_throttle_has_no_effect_on_an_idle_process(boolean triesCgroup) throws IOException {
         long pid = start("sleep", "600").pid();
-        await().until(() -> ProcFs.describe(pid).startsWith("sleep") && ProcFs.state(pid).orElseThrow() == 'S');
+        await().until(() ->
+                ProcFs.describe(pid).startsWith("sleep") && ProcFs.state(pid).orElseThrow() == 'S');
         Fault throttle = new CpuThrottle(injection(THROTTLE, pid), triesCgroup);
 
         throttle.inject(seen::add);

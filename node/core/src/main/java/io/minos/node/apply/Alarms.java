@@ -15,8 +15,8 @@ import java.util.TreeSet;
  * refuses an entry, since all must refuse alike.
  */
 final class Alarms {
-    private final TreeSet<AlarmMember> raised =
-            new TreeSet<>(Comparator.comparingInt(AlarmMember::getAlarmValue).thenComparing(AlarmMember::getMemberID, Long::compareUnsigned));
+    private final TreeSet<AlarmMember> raised = new TreeSet<>(Comparator.comparingInt(AlarmMember::getAlarmValue)
+            .thenComparing(AlarmMember::getMemberID, Long::compareUnsigned));
 
     /** As it is now; asked much more often than changed. */
     private List<AlarmMember> copy = List.of();
@@ -36,12 +36,17 @@ final class Alarms {
 
     /** Without header: etcd 3.4 sends none. */
     AlarmResponse apply(AlarmRequest request) {
-        AlarmMember alarm = AlarmMember.newBuilder().setMemberID(request.getMemberID()).setAlarmValue(request.getAlarmValue()).build();
+        AlarmMember alarm = AlarmMember.newBuilder()
+                .setMemberID(request.getMemberID())
+                .setAlarmValue(request.getAlarmValue())
+                .build();
         AlarmResponse.Builder response = AlarmResponse.newBuilder();
         switch (request.getAction()) {
-            case GET -> raised.stream()
-                    .filter(one -> request.getAlarm() == AlarmType.NONE || one.getAlarmValue() == request.getAlarmValue())
-                    .forEach(response::addAlarms);
+            case GET ->
+                raised.stream()
+                        .filter(one ->
+                                request.getAlarm() == AlarmType.NONE || one.getAlarmValue() == request.getAlarmValue())
+                        .forEach(response::addAlarms);
             case ACTIVATE -> {
                 raise(alarm);
                 response.addAlarms(alarm);
@@ -52,7 +57,7 @@ final class Alarms {
                     response.addAlarms(alarm);
                 }
             }
-            case UNRECOGNIZED -> { }
+            case UNRECOGNIZED -> {}
         }
         return response.build();
     }
@@ -65,7 +70,9 @@ final class Alarms {
         if (isRaised(AlarmType.CORRUPT) && isRefusedWhileCorrupt(command)) {
             return Optional.of(EtcdError.CORRUPT);
         }
-        return isRaised(AlarmType.NOSPACE) && isRefusedWithoutSpace(command) ? Optional.of(EtcdError.NO_SPACE) : Optional.empty();
+        return isRaised(AlarmType.NOSPACE) && isRefusedWithoutSpace(command)
+                ? Optional.of(EtcdError.NO_SPACE)
+                : Optional.empty();
     }
 
     private static boolean isRefusedWithoutSpace(Command command) {

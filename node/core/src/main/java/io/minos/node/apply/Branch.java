@@ -40,7 +40,8 @@ record Branch(boolean succeeded, List<RequestOp> operations, List<Branch> nested
     Optional<EtcdError> refusal(Check check) {
         int txns = 0;
         for (RequestOp operation : operations) {
-            Optional<EtcdError> refusal = operation.hasRequestTxn() ? nested.get(txns++).refusal(check) : check.refusal(operation);
+            Optional<EtcdError> refusal =
+                    operation.hasRequestTxn() ? nested.get(txns++).refusal(check) : check.refusal(operation);
             if (refusal.isPresent()) {
                 return refusal;
             }

@@ -35,8 +35,19 @@ public final class Capture {
     private final long appliedIndex;
     private final long appliedTerm;
 
-    Capture(View view, long sizeBytes, List<LeaseTerms> leases, List<AlarmMember> alarms, List<Member> members, List<Long> removedMembers,
-            AuthState auth, Image v2, V2Auth v2Auth, String clusterVersion, long appliedIndex, long appliedTerm) {
+    Capture(
+            View view,
+            long sizeBytes,
+            List<LeaseTerms> leases,
+            List<AlarmMember> alarms,
+            List<Member> members,
+            List<Long> removedMembers,
+            AuthState auth,
+            Image v2,
+            V2Auth v2Auth,
+            String clusterVersion,
+            long appliedIndex,
+            long appliedTerm) {
         this.view = view;
         this.sizeBytes = sizeBytes;
         this.leases = leases;
@@ -86,13 +97,19 @@ public final class Capture {
         Frames frames = new Frames(new DataOutputStream(new BufferedOutputStream(out, 1 << 16)));
         frames.write(head().build());
         try {
-            view.forEachRetained(change -> frames.add(SnapshotChange.newBuilder().setKv(change.kv()).setSub(change.sub()).build()));
+            view.forEachRetained(change -> frames.add(SnapshotChange.newBuilder()
+                    .setKv(change.kv())
+                    .setSub(change.sub())
+                    .build()));
         } catch (UncheckedIOException failed) {
             throw failed.getCause();
         }
         for (LeaseTerms lease : leases) {
             frames.add(SnapshotLease.newBuilder()
-                    .setId(lease.id()).setGrantedTtlSeconds(lease.grantedTtlSeconds()).setRemainingTtlSeconds(lease.remainingTtlSeconds()).build());
+                    .setId(lease.id())
+                    .setGrantedTtlSeconds(lease.grantedTtlSeconds())
+                    .setRemainingTtlSeconds(lease.remainingTtlSeconds())
+                    .build());
         }
         try {
             v2.forEachNode(frames::add);

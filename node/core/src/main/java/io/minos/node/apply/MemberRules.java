@@ -25,9 +25,14 @@ public final class MemberRules {
         return switch (change.getRequestCase()) {
             case MEMBER_ADD -> ofAdd(state, change.getMemberAdd());
             case MEMBER_REMOVE -> ofMissing(members, change.getMemberRemove().getId());
-            case MEMBER_UPDATE -> ofMissing(members, change.getMemberUpdate().getId())
-                    .or(() -> ofUrls(members, change.getMemberUpdate().getId(), change.getMemberUpdate().getPeerUrlsList()));
-            case MEMBER_PROMOTE -> ofPromotion(members, change.getMemberPromote().getId());
+            case MEMBER_UPDATE ->
+                ofMissing(members, change.getMemberUpdate().getId())
+                        .or(() -> ofUrls(
+                                members,
+                                change.getMemberUpdate().getId(),
+                                change.getMemberUpdate().getPeerUrlsList()));
+            case MEMBER_PROMOTE ->
+                ofPromotion(members, change.getMemberPromote().getId());
             default -> throw new IllegalArgumentException("no change of members: " + change.getRequestCase());
         };
     }
@@ -43,7 +48,8 @@ public final class MemberRules {
         if (urls.isPresent() || !add.getIsLearner()) {
             return urls;
         }
-        long learners = state.members().values().stream().filter(Member::getIsLearner).count();
+        long learners =
+                state.members().values().stream().filter(Member::getIsLearner).count();
         return learners + 1 > LEARNERS_MAX ? Optional.of(EtcdError.TOO_MANY_LEARNERS) : Optional.empty();
     }
 
@@ -63,8 +69,10 @@ public final class MemberRules {
         if (urls.isEmpty()) {
             return Optional.of(EtcdError.MEMBER_BAD_URLS);
         }
-        boolean taken = members.values().stream().filter(member -> member.getID() != id)
-                .flatMap(member -> member.getPeerURLsList().stream()).anyMatch(urls::contains);
+        boolean taken = members.values().stream()
+                .filter(member -> member.getID() != id)
+                .flatMap(member -> member.getPeerURLsList().stream())
+                .anyMatch(urls::contains);
         return taken ? Optional.of(EtcdError.PEER_URL_EXISTS) : Optional.empty();
     }
 
@@ -74,7 +82,9 @@ public final class MemberRules {
      */
     public static boolean isMajorityStartedAfter(StateMachine state, Command change) {
         TreeMap<Long, Member> voters = new TreeMap<>();
-        state.members().values().stream().filter(member -> !member.getIsLearner()).forEach(member -> voters.put(member.getID(), member));
+        state.members().values().stream()
+                .filter(member -> !member.getIsLearner())
+                .forEach(member -> voters.put(member.getID(), member));
         int promoted = 0;
         switch (change.getRequestCase()) {
             case MEMBER_ADD -> {
@@ -85,12 +95,13 @@ public final class MemberRules {
             }
             case MEMBER_REMOVE -> voters.remove(change.getMemberRemove().getId());
             case MEMBER_PROMOTE -> promoted = 1;
-            default -> { }
+            default -> {}
         }
         return started(voters.values()) + promoted >= (voters.size() + promoted) / 2 + 1;
     }
 
     private static int started(Collection<Member> members) {
-        return (int) members.stream().filter(member -> !member.getName().isEmpty()).count();
+        return (int)
+                members.stream().filter(member -> !member.getName().isEmpty()).count();
     }
 }

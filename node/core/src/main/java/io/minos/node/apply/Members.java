@@ -24,6 +24,7 @@ final class Members {
     private SortedMap<Long, Member> present = Collections.unmodifiableSortedMap(new TreeMap<>(Long::compareUnsigned));
     /** Likewise. */
     private SortedSet<Long> removed = Collections.unmodifiableSortedSet(new TreeSet<>(Long::compareUnsigned));
+
     private String clusterVersion = "";
 
     String clusterVersion() {
@@ -56,15 +57,29 @@ final class Members {
     void publish(PublishMember published) {
         Member member = present.get(published.getMemberId());
         if (member != null) {
-            put(member.toBuilder().setName(published.getName()).clearClientURLs().addAllClientURLs(published.getClientUrlsList()).build());
+            put(member.toBuilder()
+                    .setName(published.getName())
+                    .clearClientURLs()
+                    .addAllClientURLs(published.getClientUrlsList())
+                    .build());
         }
     }
 
     MemberAddResponse add(MemberAdd add, ResponseHeader header) {
-        Invariants.check(!present.containsKey(add.getId()) && !isRemoved(add.getId()), "the id of a member that is added was never used: " + Long.toHexString(add.getId()));
-        Member member = Member.newBuilder().setID(add.getId()).addAllPeerURLs(add.getPeerUrlsList()).setIsLearner(add.getIsLearner()).build();
+        Invariants.check(
+                !present.containsKey(add.getId()) && !isRemoved(add.getId()),
+                "the id of a member that is added was never used: " + Long.toHexString(add.getId()));
+        Member member = Member.newBuilder()
+                .setID(add.getId())
+                .addAllPeerURLs(add.getPeerUrlsList())
+                .setIsLearner(add.getIsLearner())
+                .build();
         put(member);
-        return MemberAddResponse.newBuilder().setHeader(header).setMember(member).addAllMembers(present.values()).build();
+        return MemberAddResponse.newBuilder()
+                .setHeader(header)
+                .setMember(member)
+                .addAllMembers(present.values())
+                .build();
     }
 
     MemberRemoveResponse remove(MemberRemove remove, ResponseHeader header) {
@@ -73,19 +88,32 @@ final class Members {
         next.remove(remove.getId());
         present = Collections.unmodifiableSortedMap(next);
         forget(List.of(remove.getId()));
-        return MemberRemoveResponse.newBuilder().setHeader(header).addAllMembers(present.values()).build();
+        return MemberRemoveResponse.newBuilder()
+                .setHeader(header)
+                .addAllMembers(present.values())
+                .build();
     }
 
     MemberUpdateResponse update(MemberUpdate update, ResponseHeader header) {
-        put(existing(update.getId()).toBuilder().clearPeerURLs().addAllPeerURLs(update.getPeerUrlsList()).build());
-        return MemberUpdateResponse.newBuilder().setHeader(header).addAllMembers(present.values()).build();
+        put(existing(update.getId()).toBuilder()
+                .clearPeerURLs()
+                .addAllPeerURLs(update.getPeerUrlsList())
+                .build());
+        return MemberUpdateResponse.newBuilder()
+                .setHeader(header)
+                .addAllMembers(present.values())
+                .build();
     }
 
     MemberPromoteResponse promote(MemberPromote promote, ResponseHeader header) {
         Member learner = existing(promote.getId());
-        Invariants.check(learner.getIsLearner(), "a member that is promoted is a learner: " + Long.toHexString(promote.getId()));
+        Invariants.check(
+                learner.getIsLearner(), "a member that is promoted is a learner: " + Long.toHexString(promote.getId()));
         put(learner.toBuilder().setIsLearner(false).build());
-        return MemberPromoteResponse.newBuilder().setHeader(header).addAllMembers(present.values()).build();
+        return MemberPromoteResponse.newBuilder()
+                .setHeader(header)
+                .addAllMembers(present.values())
+                .build();
     }
 
     private void forget(Collection<Long> ids) {

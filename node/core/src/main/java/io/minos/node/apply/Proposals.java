@@ -66,6 +66,9 @@ public final class Proposals {
         while (id == 0) {
             id = random.nextLong() & Long.MAX_VALUE;
         }
-        return request.toBuilder().setID(id).setTTL(Math.max(request.getTTL(), minTtlSeconds)).build();
+        return request.toBuilder()
+                .setID(id)
+                .setTTL(Math.max(request.getTTL(), minTtlSeconds))
+                .build();
     }
 }

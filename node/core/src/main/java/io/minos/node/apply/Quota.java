@@ -24,7 +24,10 @@ public final class Quota {
             case TXN -> cost(command.getTxn());
             case LEASE_GRANT -> cost(command.getLeaseGrant());
             case V2 -> cost(command.getV2());
-            case V2_AUTH -> command.getV2Auth().hasPutUser() || command.getV2Auth().hasPutRole() ? KEY_OVERHEAD + command.getV2Auth().getSerializedSize() : 0;
+            case V2_AUTH ->
+                command.getV2Auth().hasPutUser() || command.getV2Auth().hasPutRole()
+                        ? KEY_OVERHEAD + command.getV2Auth().getSerializedSize()
+                        : 0;
             default -> 0;
         };
     }
@@ -44,12 +47,18 @@ public final class Quota {
 
     /** etcd does not charge v2 requests: here they would fill a disk on which the log has no room. */
     private static long cost(V2Request request) {
-        boolean takesSpace = request.getMethod() == V2Request.Method.PUT || request.getMethod() == V2Request.Method.POST;
-        return takesSpace ? KEY_OVERHEAD + request.getPath().length() + request.getValue().length() : 0;
+        boolean takesSpace =
+                request.getMethod() == V2Request.Method.PUT || request.getMethod() == V2Request.Method.POST;
+        return takesSpace
+                ? KEY_OVERHEAD + request.getPath().length() + request.getValue().length()
+                : 0;
     }
 
     private static long cost(List<RequestOp> operations) {
-        return operations.stream().mapToLong(operation -> operation.hasRequestPut() ? cost(operation.getRequestPut())
-                : operation.hasRequestTxn() ? cost(operation.getRequestTxn()) : 0).sum();
+        return operations.stream()
+                .mapToLong(operation -> operation.hasRequestPut()
+                        ? cost(operation.getRequestPut())
+                        : operation.hasRequestTxn() ? cost(operation.getRequestTxn()) : 0)
+                .sum();
     }
 }

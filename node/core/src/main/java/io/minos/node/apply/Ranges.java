@@ -30,7 +30,9 @@ final class Ranges {
     static RangeResponse.Builder evaluate(View view, RangeRequest request) {
         boolean truncatesLater = request.getSortOrder() != SortOrder.NONE || hasFilter(request);
         // one more than asked for tells whether there are more
-        long fetched = truncatesLater || request.getLimit() <= 0 || request.getLimit() == Long.MAX_VALUE ? 0 : request.getLimit() + 1;
+        long fetched = truncatesLater || request.getLimit() <= 0 || request.getLimit() == Long.MAX_VALUE
+                ? 0
+                : request.getLimit() + 1;
         View.Found found = fetch(view, request, fetched);
 
         List<KeyValue> kvs = hasFilter(request) ? filtered(found.kvs(), request) : found.kvs();
@@ -59,14 +61,17 @@ final class Ranges {
     }
 
     private static boolean hasFilter(RangeRequest request) {
-        return request.getMinModRevision() != 0 || request.getMaxModRevision() != 0
-                || request.getMinCreateRevision() != 0 || request.getMaxCreateRevision() != 0;
+        return request.getMinModRevision() != 0
+                || request.getMaxModRevision() != 0
+                || request.getMinCreateRevision() != 0
+                || request.getMaxCreateRevision() != 0;
     }
 
     private static List<KeyValue> filtered(List<KeyValue> kvs, RangeRequest request) {
         return kvs.stream()
                 .filter(kv -> isWithin(kv.getModRevision(), request.getMinModRevision(), request.getMaxModRevision()))
-                .filter(kv -> isWithin(kv.getCreateRevision(), request.getMinCreateRevision(), request.getMaxCreateRevision()))
+                .filter(kv -> isWithin(
+                        kv.getCreateRevision(), request.getMinCreateRevision(), request.getMaxCreateRevision()))
                 .toList();
     }
 
@@ -78,7 +83,8 @@ final class Ranges {
     /** Absent if keys are in order already. Equals stay in the order of their keys. */
     private static Optional<Comparator<KeyValue>> order(RangeRequest request) {
         boolean descends = request.getSortOrder() == SortOrder.DESCEND;
-        boolean isNone = request.getSortOrder() == SortOrder.UNRECOGNIZED; // etcd takes it for an order, and sorts by none
+        boolean isNone =
+                request.getSortOrder() == SortOrder.UNRECOGNIZED; // etcd takes it for an order, and sorts by none
         if (isNone || request.getSortTarget() == SortTarget.KEY && !descends) {
             return Optional.empty();
         }

@@ -29,7 +29,9 @@ public final class Reads {
         if (refusal.isPresent()) {
             return Outcome.refused(refusal.get());
         }
-        return Outcome.done(Ranges.evaluate(view, request).setHeader(stamp.header(view.revision())).build());
+        return Outcome.done(Ranges.evaluate(view, request)
+                .setHeader(stamp.header(view.revision()))
+                .build());
     }
 
     /** @param request one that {@link #isReadOnly} */
@@ -40,10 +42,14 @@ public final class Reads {
         if (refusal.isPresent()) {
             return Outcome.refused(refusal.get());
         }
-        TxnResponse.Builder response = TxnResponse.newBuilder().setHeader(stamp.header(view.revision())).setSucceeded(branch.succeeded());
-        ResponseHeader inner = ResponseHeader.newBuilder().setRevision(view.revision()).build();
+        TxnResponse.Builder response = TxnResponse.newBuilder()
+                .setHeader(stamp.header(view.revision()))
+                .setSucceeded(branch.succeeded());
+        ResponseHeader inner =
+                ResponseHeader.newBuilder().setRevision(view.revision()).build();
         for (RequestOp operation : branch.operations()) {
-            RangeResponse.Builder range = Ranges.evaluate(view, operation.getRequestRange()).setHeader(inner);
+            RangeResponse.Builder range =
+                    Ranges.evaluate(view, operation.getRequestRange()).setHeader(inner);
             response.addResponses(ResponseOp.newBuilder().setResponseRange(range));
         }
         return Outcome.done(response.build());
@@ -72,10 +78,14 @@ public final class Reads {
 
     /** Whether any member may answer it from what it has. */
     public static boolean isSerializable(TxnRequest request) {
-        return all(request, operation -> operation.hasRequestRange() && operation.getRequestRange().getSerializable());
+        return all(
+                request,
+                operation -> operation.hasRequestRange()
+                        && operation.getRequestRange().getSerializable());
     }
 
     private static boolean all(TxnRequest request, Predicate<RequestOp> what) {
-        return request.getSuccessList().stream().allMatch(what) && request.getFailureList().stream().allMatch(what);
+        return request.getSuccessList().stream().allMatch(what)
+                && request.getFailureList().stream().allMatch(what);
     }
 }

@@ -39,7 +39,8 @@ final class SnapshotReader {
     private StateMachine read() throws IOException {
         SnapshotHead head = SnapshotHead.parseFrom(frame());
         if (head.getVersion() != Capture.VERSION) {
-            throw new IOException("the snapshot has format " + head.getVersion() + ", this node reads " + Capture.VERSION);
+            throw new IOException(
+                    "the snapshot has format " + head.getVersion() + ", this node reads " + Capture.VERSION);
         }
         List<Revision> changes = new ArrayList<>();
         List<SnapshotLease> leases = new ArrayList<>();
@@ -53,7 +54,9 @@ final class SnapshotReader {
             v2Nodes.addAll(part.getV2NodesList());
             part = SnapshotPart.parseFrom(frame());
         }
-        if (part.getTail().getChanges() != changes.size() || part.getTail().getLeases() != leases.size() || part.getTail().getV2Nodes() != v2Nodes.size()) {
+        if (part.getTail().getChanges() != changes.size()
+                || part.getTail().getLeases() != leases.size()
+                || part.getTail().getV2Nodes() != v2Nodes.size()) {
             throw new IOException("the snapshot is damaged: it lacks changes, leases or v2 nodes");
         }
         return stateMachine(head, changes, leases, Tree.restore(head.getV2(), v2Nodes));
@@ -72,11 +75,15 @@ final class SnapshotReader {
         return bytes;
     }
 
-    private static StateMachine stateMachine(SnapshotHead head, List<Revision> changes, List<SnapshotLease> leases, Tree v2) {
+    private static StateMachine stateMachine(
+            SnapshotHead head, List<Revision> changes, List<SnapshotLease> leases, Tree v2) {
         Store store = store(head, changes);
         List<LeaseTerms> terms = leases.stream()
-                .map(lease -> new LeaseTerms(lease.getId(), lease.getGrantedTtlSeconds(), lease.getRemainingTtlSeconds())).toList();
-        StateMachine machine = StateMachine.of(store, terms, head.getAlarmsList(), auth(head), v2, head.getAppliedIndex(), head.getAppliedTerm());
+                .map(lease ->
+                        new LeaseTerms(lease.getId(), lease.getGrantedTtlSeconds(), lease.getRemainingTtlSeconds()))
+                .toList();
+        StateMachine machine = StateMachine.of(
+                store, terms, head.getAlarmsList(), auth(head), v2, head.getAppliedIndex(), head.getAppliedTerm());
         machine.restoredMembers().restore(head.getMembersList(), head.getRemovedMembersList());
         machine.restoredMembers().setClusterVersion(head.getClusterVersion());
         machine.restoreV2Auth(V2Auth.restore(head.getV2Auth()));
@@ -88,7 +95,12 @@ final class SnapshotReader {
     }
 
     private static AuthState auth(SnapshotHead head) {
-        return !head.hasAuth() ? AuthState.INITIAL
-                : AuthState.restore(head.getAuth().getEnabled(), head.getAuth().getRevision(), head.getAuth().getUsersList(), head.getAuth().getRolesList());
+        return !head.hasAuth()
+                ? AuthState.INITIAL
+                : AuthState.restore(
+                        head.getAuth().getEnabled(),
+                        head.getAuth().getRevision(),
+                        head.getAuth().getUsersList(),
+                        head.getAuth().getRolesList());
     }
 }

@@ -49,6 +49,7 @@ import java.util.SortedSet;
 public final class StateMachine {
     /** What compaction hides is removed this many revisions a command, and this many at once when it compacts. */
     private static final int TRIM_PER_COMMAND = 256;
+
     private static final int TRIM_PER_COMPACTION = 10_000;
     /** What a lease takes, as the quota counts. */
     private static final long LEASE_BYTES = 128;
@@ -84,7 +85,8 @@ public final class StateMachine {
      * them stands for these entries.
      */
     public static StateMachine ofNewCluster(Collection<Member> members) {
-        StateMachine state = new StateMachine(new Store(), new Lessor(), new Alarms(), Tree.ofNewCluster(members.size()), members.size(), 1);
+        StateMachine state = new StateMachine(
+                new Store(), new Lessor(), new Alarms(), Tree.ofNewCluster(members.size()), members.size(), 1);
         state.found(members);
         return state;
     }
@@ -96,8 +98,11 @@ public final class StateMachine {
      * @param contents is used up
      */
     public static StateMachine ofNewCluster(Collection<Member> members, StateMachine contents) {
-        Tree v2 = contents.v2.index() == 0 ? Tree.ofNewCluster(members.size()) : contents.v2; // etcd's snapshots have none
-        StateMachine state = new StateMachine(contents.store, contents.lessor, contents.alarms, v2, members.size() + 1L, 1);
+        Tree v2 = contents.v2.index() == 0
+                ? Tree.ofNewCluster(members.size())
+                : contents.v2; // etcd's snapshots have none
+        StateMachine state =
+                new StateMachine(contents.store, contents.lessor, contents.alarms, v2, members.size() + 1L, 1);
         state.users.restore(contents.auth());
         state.v2Auth = contents.v2Auth;
         state.found(members);
@@ -108,7 +113,14 @@ public final class StateMachine {
      * A state without members. Which keys hang on a lease is written with the keys; one that is not there is no lease to hang
      * on, as in etcd.
      */
-    public static StateMachine of(Store store, Collection<LeaseTerms> leases, Collection<AlarmMember> alarms, AuthState auth, Tree v2, long appliedIndex, long appliedTerm) {
+    public static StateMachine of(
+            Store store,
+            Collection<LeaseTerms> leases,
+            Collection<AlarmMember> alarms,
+            AuthState auth,
+            Tree v2,
+            long appliedIndex,
+            long appliedTerm) {
         StateMachine state = new StateMachine(store, new Lessor(), new Alarms(), v2, appliedIndex, appliedTerm);
         alarms.forEach(state.alarms::raise);
         state.users.restore(auth);
@@ -178,8 +190,18 @@ public final class StateMachine {
             case MEMBER_PROMOTE -> Outcome.done(members.promote(command.getMemberPromote(), stamp.header(0)));
             case V2 -> Outcome.done(v2.apply(command.getV2()));
             case V2_AUTH -> v2Auth(command.getV2Auth());
-            case AUTHENTICATE, AUTH_ENABLE, AUTH_DISABLE, USER_ADD, USER_DELETE, USER_CHANGE_PASSWORD, USER_GRANT_ROLE, USER_REVOKE_ROLE,
-                    ROLE_ADD, ROLE_DELETE, ROLE_GRANT_PERMISSION, ROLE_REVOKE_PERMISSION -> users.apply(appliedIndex, command, header(stamp));
+            case AUTHENTICATE,
+                    AUTH_ENABLE,
+                    AUTH_DISABLE,
+                    USER_ADD,
+                    USER_DELETE,
+                    USER_CHANGE_PASSWORD,
+                    USER_GRANT_ROLE,
+                    USER_REVOKE_ROLE,
+                    ROLE_ADD,
+                    ROLE_DELETE,
+                    ROLE_GRANT_PERMISSION,
+                    ROLE_REVOKE_PERMISSION -> users.apply(appliedIndex, command, header(stamp));
             case REQUEST_NOT_SET -> Outcome.done(command);
         };
     }
@@ -231,7 +253,8 @@ public final class StateMachine {
         }
         store.compact(request.getRevision());
         store.trim(TRIM_PER_COMPACTION);
-        return Outcome.done(CompactionResponse.newBuilder().setHeader(header(stamp)).build());
+        return Outcome.done(
+                CompactionResponse.newBuilder().setHeader(header(stamp)).build());
     }
 
     private Outcome<Message> grant(LeaseGrantRequest request, Stamp stamp) {
@@ -247,7 +270,10 @@ public final class StateMachine {
         LeaseTerms terms = new LeaseTerms(request.getID(), Math.max(1, request.getTTL()), 0);
         lessor.grant(terms);
         return Outcome.done(LeaseGrantResponse.newBuilder()
-                .setHeader(header(stamp)).setID(terms.id()).setTTL(terms.grantedTtlSeconds()).build());
+                .setHeader(header(stamp))
+                .setID(terms.id())
+                .setTTL(terms.grantedTtlSeconds())
+                .build());
     }
 
     private Outcome<Message> revoke(LeaseRevokeRequest request, Stamp stamp) {
@@ -255,7 +281,8 @@ public final class StateMachine {
             return Outcome.refused(EtcdError.LEASE_NOT_FOUND);
         }
         revoke(request.getID());
-        return Outcome.done(LeaseRevokeResponse.newBuilder().setHeader(header(stamp)).build());
+        return Outcome.done(
+                LeaseRevokeResponse.newBuilder().setHeader(header(stamp)).build());
     }
 
     private void revoke(long leaseId) {
@@ -266,7 +293,9 @@ public final class StateMachine {
 
     private Outcome<Message> expire(Command command, long term) {
         if (mayExpire(command.getLeaseExpire(), term)) {
-            command.getLeaseExpire().getIdsList().stream().filter(lessor::exists).forEach(this::revoke);
+            command.getLeaseExpire().getIdsList().stream()
+                    .filter(lessor::exists)
+                    .forEach(this::revoke);
         }
         return Outcome.done(command);
     }
@@ -277,7 +306,9 @@ public final class StateMachine {
     }
 
     private Outcome<Message> checkpoint(Command command) {
-        lessor.checkpoint(command.getLeaseCheckpoint().getId(), command.getLeaseCheckpoint().getRemainingTtlSeconds());
+        lessor.checkpoint(
+                command.getLeaseCheckpoint().getId(),
+                command.getLeaseCheckpoint().getRemainingTtlSeconds());
         return Outcome.done(command);
     }
 
@@ -403,7 +434,8 @@ public final class StateMachine {
 
     /** As {@link #overQuota}, for the memory: all data is in it. */
     public boolean overHeap(long cost, long heapBytes) {
-        return cost > 0 && store.heapBytes() + HEAP_FACTOR * (v2.bytes() + LEASE_BYTES * lessor.count()) + cost >= heapBytes;
+        return cost > 0
+                && store.heapBytes() + HEAP_FACTOR * (v2.bytes() + LEASE_BYTES * lessor.count()) + cost >= heapBytes;
     }
 
     /** Gives back what compaction has freed. Stops the world for as long as that takes, as in etcd. */
@@ -418,28 +450,43 @@ public final class StateMachine {
 
     /** The leader's answer; elsewhere the remaining time is not known. A lease that is not there has a TTL of -1. */
     public LeaseTimeToLiveResponse leaseTimeToLive(LeaseTimeToLiveRequest request, long nowNanos, Stamp stamp) {
-        LeaseTimeToLiveResponse.Builder response = LeaseTimeToLiveResponse.newBuilder().setHeader(header(stamp)).setID(request.getID());
+        LeaseTimeToLiveResponse.Builder response =
+                LeaseTimeToLiveResponse.newBuilder().setHeader(header(stamp)).setID(request.getID());
         Optional<LeaseTerms> terms = lessor.terms(request.getID());
         if (terms.isEmpty()) {
             return response.setTTL(-1).build();
         }
         long remaining = lessor.remainingNanos(request.getID(), nowNanos);
         response.setTTL(remaining / 1_000_000_000L).setGrantedTTL(terms.get().grantedTtlSeconds());
-        return request.getKeys() ? response.addAllKeys(lessor.keys(request.getID())).build() : response.build();
+        return request.getKeys()
+                ? response.addAllKeys(lessor.keys(request.getID())).build()
+                : response.build();
     }
 
     /** The leader's: the first to run out comes first. Elsewhere, and among equals, by id. */
     public LeaseLeasesResponse leaseLeases(long nowNanos, Stamp stamp) {
         LeaseLeasesResponse.Builder response = LeaseLeasesResponse.newBuilder().setHeader(header(stamp));
         lessor.all().stream()
-                .sorted(Comparator.comparingLong((LeaseTerms terms) -> lessor.remainingNanos(terms.id(), nowNanos)).thenComparingLong(LeaseTerms::id))
+                .sorted(Comparator.comparingLong((LeaseTerms terms) -> lessor.remainingNanos(terms.id(), nowNanos))
+                        .thenComparingLong(LeaseTerms::id))
                 .forEach(terms -> response.addLeases(LeaseStatus.newBuilder().setID(terms.id())));
         return response.build();
     }
 
     /** The whole state at this moment, for a snapshot or a hash: immutable, for any thread. O(1) but for one record a lease. */
     public Capture capture() {
-        return new Capture(store.view(), store.bytes(), lessor.all(), alarms.raised(), List.copyOf(members.present().values()), List.copyOf(members.removed()), users.state(),
-                v2.image(), v2Auth, members.clusterVersion(), appliedIndex, appliedTerm);
+        return new Capture(
+                store.view(),
+                store.bytes(),
+                lessor.all(),
+                alarms.raised(),
+                List.copyOf(members.present().values()),
+                List.copyOf(members.removed()),
+                users.state(),
+                v2.image(),
+                v2Auth,
+                members.clusterVersion(),
+                appliedIndex,
+                appliedTerm);
     }
 }

@@ -47,11 +47,30 @@ final class Users {
             case PUT -> caller.put(command.getPut(), lessor::keys);
             case DELETE_RANGE -> caller.deleteRange(command.getDeleteRange());
             case TXN -> caller.txn(command.getTxn(), lessor::keys);
-            case LEASE_REVOKE -> caller.leaseRevoke(lessor.keys(command.getLeaseRevoke().getID()));
-            case AUTH_ENABLE, AUTH_DISABLE, USER_ADD, USER_DELETE, USER_CHANGE_PASSWORD, USER_GRANT_ROLE, USER_REVOKE_ROLE,
-                    ROLE_ADD, ROLE_DELETE, ROLE_GRANT_PERMISSION, ROLE_REVOKE_PERMISSION -> caller.admin();
+            case LEASE_REVOKE ->
+                caller.leaseRevoke(lessor.keys(command.getLeaseRevoke().getID()));
+            case AUTH_ENABLE,
+                    AUTH_DISABLE,
+                    USER_ADD,
+                    USER_DELETE,
+                    USER_CHANGE_PASSWORD,
+                    USER_GRANT_ROLE,
+                    USER_REVOKE_ROLE,
+                    ROLE_ADD,
+                    ROLE_DELETE,
+                    ROLE_GRANT_PERMISSION,
+                    ROLE_REVOKE_PERMISSION -> caller.admin();
             // etcd 3.4 lets anybody do these; members change only after their proposer has asked
-            case COMPACTION, LEASE_GRANT, ALARM, AUTHENTICATE, MEMBER_ADD, MEMBER_REMOVE, MEMBER_UPDATE, MEMBER_PROMOTE, V2, V2_AUTH -> Optional.empty();
+            case COMPACTION,
+                    LEASE_GRANT,
+                    ALARM,
+                    AUTHENTICATE,
+                    MEMBER_ADD,
+                    MEMBER_REMOVE,
+                    MEMBER_UPDATE,
+                    MEMBER_PROMOTE,
+                    V2,
+                    V2_AUTH -> Optional.empty();
             // the members' own
             case LEASE_EXPIRE, LEASE_CHECKPOINT, PUBLISH_MEMBER, CLUSTER_VERSION, REQUEST_NOT_SET -> Optional.empty();
         };
@@ -61,21 +80,65 @@ final class Users {
     Outcome<Message> apply(long index, Command command, ResponseHeader header) {
         return switch (command.getRequestCase()) {
             case AUTHENTICATE -> authenticate(index, command.getAuthenticate(), header);
-            case AUTH_ENABLE -> become(AuthChanges.enable(state), AuthEnableResponse.newBuilder().setHeader(header).build());
-            case AUTH_DISABLE -> become(AuthChanges.disable(state), AuthDisableResponse.newBuilder().setHeader(header).build());
-            case USER_ADD -> become(AuthChanges.addUser(state, command.getUserAdd().getName(), command.getUserAdd().getPasswordHash(), command.getUserAdd().getOptions()),
-                    AuthUserAddResponse.newBuilder().setHeader(header).build());
-            case USER_DELETE -> become(AuthChanges.deleteUser(state, command.getUserDelete()), AuthUserDeleteResponse.newBuilder().setHeader(header).build());
-            case USER_CHANGE_PASSWORD -> become(AuthChanges.changePassword(state, command.getUserChangePassword().getName(), command.getUserChangePassword().getPasswordHash()),
-                    AuthUserChangePasswordResponse.newBuilder().setHeader(header).build());
-            case USER_GRANT_ROLE -> become(AuthChanges.grantRole(state, command.getUserGrantRole()), AuthUserGrantRoleResponse.newBuilder().setHeader(header).build());
-            case USER_REVOKE_ROLE -> become(AuthChanges.revokeRole(state, command.getUserRevokeRole()), AuthUserRevokeRoleResponse.newBuilder().setHeader(header).build());
-            case ROLE_ADD -> become(AuthChanges.addRole(state, command.getRoleAdd()), AuthRoleAddResponse.newBuilder().setHeader(header).build());
-            case ROLE_DELETE -> become(AuthChanges.deleteRole(state, command.getRoleDelete()), AuthRoleDeleteResponse.newBuilder().setHeader(header).build());
-            case ROLE_GRANT_PERMISSION -> become(AuthChanges.grantPermission(state, command.getRoleGrantPermission()),
-                    AuthRoleGrantPermissionResponse.newBuilder().setHeader(header).build());
-            case ROLE_REVOKE_PERMISSION -> become(AuthChanges.revokePermission(state, command.getRoleRevokePermission()),
-                    AuthRoleRevokePermissionResponse.newBuilder().setHeader(header).build());
+            case AUTH_ENABLE ->
+                become(
+                        AuthChanges.enable(state),
+                        AuthEnableResponse.newBuilder().setHeader(header).build());
+            case AUTH_DISABLE ->
+                become(
+                        AuthChanges.disable(state),
+                        AuthDisableResponse.newBuilder().setHeader(header).build());
+            case USER_ADD ->
+                become(
+                        AuthChanges.addUser(
+                                state,
+                                command.getUserAdd().getName(),
+                                command.getUserAdd().getPasswordHash(),
+                                command.getUserAdd().getOptions()),
+                        AuthUserAddResponse.newBuilder().setHeader(header).build());
+            case USER_DELETE ->
+                become(
+                        AuthChanges.deleteUser(state, command.getUserDelete()),
+                        AuthUserDeleteResponse.newBuilder().setHeader(header).build());
+            case USER_CHANGE_PASSWORD ->
+                become(
+                        AuthChanges.changePassword(
+                                state,
+                                command.getUserChangePassword().getName(),
+                                command.getUserChangePassword().getPasswordHash()),
+                        AuthUserChangePasswordResponse.newBuilder()
+                                .setHeader(header)
+                                .build());
+            case USER_GRANT_ROLE ->
+                become(
+                        AuthChanges.grantRole(state, command.getUserGrantRole()),
+                        AuthUserGrantRoleResponse.newBuilder().setHeader(header).build());
+            case USER_REVOKE_ROLE ->
+                become(
+                        AuthChanges.revokeRole(state, command.getUserRevokeRole()),
+                        AuthUserRevokeRoleResponse.newBuilder()
+                                .setHeader(header)
+                                .build());
+            case ROLE_ADD ->
+                become(
+                        AuthChanges.addRole(state, command.getRoleAdd()),
+                        AuthRoleAddResponse.newBuilder().setHeader(header).build());
+            case ROLE_DELETE ->
+                become(
+                        AuthChanges.deleteRole(state, command.getRoleDelete()),
+                        AuthRoleDeleteResponse.newBuilder().setHeader(header).build());
+            case ROLE_GRANT_PERMISSION ->
+                become(
+                        AuthChanges.grantPermission(state, command.getRoleGrantPermission()),
+                        AuthRoleGrantPermissionResponse.newBuilder()
+                                .setHeader(header)
+                                .build());
+            case ROLE_REVOKE_PERMISSION ->
+                become(
+                        AuthChanges.revokePermission(state, command.getRoleRevokePermission()),
+                        AuthRoleRevokePermissionResponse.newBuilder()
+                                .setHeader(header)
+                                .build());
             default -> throw new IllegalArgumentException("not about users: " + command.getRequestCase());
         };
     }
@@ -100,6 +163,9 @@ final class Users {
         if (user.isEmpty() || user.get().getOptions().getNoPassword()) {
             return Outcome.refused(EtcdError.AUTH_FAILED);
         }
-        return Outcome.done(AuthenticateResponse.newBuilder().setHeader(header).setToken(SimpleTokens.token(request.getTokenPrefix(), index)).build());
+        return Outcome.done(AuthenticateResponse.newBuilder()
+                .setHeader(header)
+                .setToken(SimpleTokens.token(request.getTokenPrefix(), index))
+                .build());
     }
 }

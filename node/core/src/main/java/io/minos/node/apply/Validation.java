@@ -36,7 +36,9 @@ public final class Validation {
         if (request.getIgnoreValue() && !request.getValue().isEmpty()) {
             return Optional.of(EtcdError.VALUE_PROVIDED);
         }
-        return request.getIgnoreLease() && request.getLease() != 0 ? Optional.of(EtcdError.LEASE_PROVIDED) : Optional.empty();
+        return request.getIgnoreLease() && request.getLease() != 0
+                ? Optional.of(EtcdError.LEASE_PROVIDED)
+                : Optional.empty();
     }
 
     public static Optional<EtcdError> deleteRange(DeleteRangeRequest request) {
@@ -51,7 +53,9 @@ public final class Validation {
 
     /** The command as it would stand in the log. */
     public static Optional<EtcdError> size(Command command, int maxRequestBytes) {
-        return command.getSerializedSize() > maxRequestBytes ? Optional.of(EtcdError.REQUEST_TOO_LARGE) : Optional.empty();
+        return command.getSerializedSize() > maxRequestBytes
+                ? Optional.of(EtcdError.REQUEST_TOO_LARGE)
+                : Optional.empty();
     }
 
     private static Optional<EtcdError> key(ByteString key) {
@@ -59,7 +63,8 @@ public final class Validation {
     }
 
     private static Optional<EtcdError> shape(TxnRequest request, int maxTxnOps, int depth) {
-        int longest = Math.max(request.getCompareCount(), Math.max(request.getSuccessCount(), request.getFailureCount()));
+        int longest =
+                Math.max(request.getCompareCount(), Math.max(request.getSuccessCount(), request.getFailureCount()));
         if (longest > maxTxnOps || depth > NESTING_MAX) {
             return Optional.of(EtcdError.TOO_MANY_OPS);
         }
@@ -89,7 +94,8 @@ public final class Validation {
     }
 
     private static Optional<EtcdError> overlap(TxnRequest request) {
-        boolean overlaps = new Writes().collect(request.getSuccessList()) || new Writes().collect(request.getFailureList());
+        boolean overlaps =
+                new Writes().collect(request.getSuccessList()) || new Writes().collect(request.getFailureList());
         return overlaps ? Optional.of(EtcdError.DUPLICATE_KEY) : Optional.empty();
     }
 
@@ -118,7 +124,8 @@ public final class Validation {
                 }
             }
             for (RequestOp operation : operations) {
-                if (operation.hasRequestPut() && !addPut(operation.getRequestPut().getKey())) {
+                if (operation.hasRequestPut()
+                        && !addPut(operation.getRequestPut().getKey())) {
                     return true;
                 }
             }

@@ -53,7 +53,8 @@ final class Writer {
             if (put.getPrevKv()) {
                 previous.ifPresent(response::setPrevKv);
             }
-            // Gone only if a deletion of all keys from one on came before it in this very transaction; etcd 3.4 panics then.
+            // Gone only if a deletion of all keys from one on came before it in this very transaction; etcd 3.4 panics
+            // then.
             KeyValue kept = previous.orElse(KeyValue.getDefaultInstance());
             value = put.getIgnoreValue() ? kept.getValue() : value;
             leaseId = put.getIgnoreLease() ? kept.getLease() : leaseId;
@@ -109,8 +110,10 @@ final class Writer {
                 case REQUEST_RANGE -> answer.setResponseRange(range(write, operation.getRequestRange()));
                 case REQUEST_PUT -> answer.setResponsePut(put(operation.getRequestPut()));
                 case REQUEST_DELETE_RANGE -> answer.setResponseDeleteRange(delete(operation.getRequestDeleteRange()));
-                case REQUEST_TXN -> answer.setResponseTxn(txn(branch.nested().get(txns++)).setHeader(ResponseHeader.getDefaultInstance()));
-                case REQUEST_NOT_SET -> { }
+                case REQUEST_TXN ->
+                    answer.setResponseTxn(
+                            txn(branch.nested().get(txns++)).setHeader(ResponseHeader.getDefaultInstance()));
+                case REQUEST_NOT_SET -> {}
             }
         }
         return response;

@@ -87,12 +87,18 @@ public record Access(AuthState auth, Identity who) {
 
     /** @param keys all that hang on the lease: they go with it */
     public Optional<EtcdError> leaseRevoke(List<ByteString> keys) {
-        return keys.stream().map(key -> write(KeyRange.one(key))).flatMap(Optional::stream).findFirst();
+        return keys.stream()
+                .map(key -> write(KeyRange.one(key)))
+                .flatMap(Optional::stream)
+                .findFirst();
     }
 
     /** @param keys those that the answer names */
     public Optional<EtcdError> leaseTimeToLive(List<ByteString> keys) {
-        return keys.stream().map(key -> read(KeyRange.one(key))).flatMap(Optional::stream).findFirst();
+        return keys.stream()
+                .map(key -> read(KeyRange.one(key)))
+                .flatMap(Optional::stream)
+                .findFirst();
     }
 
     /** Users, roles, members, upkeep. As in etcd, an old revision does no harm here. */
@@ -115,7 +121,9 @@ public record Access(AuthState auth, Identity who) {
 
     /** And at the roles they have. */
     public Optional<EtcdError> roleGet(String role) {
-        boolean held = auth.user(who.user()).map(user -> user.getRolesList().contains(role)).orElse(false);
+        boolean held = auth.user(who.user())
+                .map(user -> user.getRolesList().contains(role))
+                .orElse(false);
         return held ? Optional.empty() : admin();
     }
 
@@ -137,7 +145,8 @@ public record Access(AuthState auth, Identity who) {
         if (isOutdated()) {
             return Optional.of(EtcdError.AUTH_OLD_REVISION);
         }
-        boolean may = auth.rights(who.user()).map(rights -> right.of(rights, range)).orElse(false);
+        boolean may =
+                auth.rights(who.user()).map(rights -> right.of(rights, range)).orElse(false);
         return may ? Optional.empty() : Optional.of(EtcdError.PERMISSION_DENIED);
     }
 

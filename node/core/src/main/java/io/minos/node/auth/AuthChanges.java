@@ -35,33 +35,43 @@ public final class AuthChanges {
         if (root.isEmpty()) {
             return Outcome.refused(EtcdError.ROOT_USER_NOT_EXIST);
         }
-        return root.get().getRolesList().contains(AuthState.ROOT) ? Outcome.done(state.switched(true)) : Outcome.refused(EtcdError.ROOT_ROLE_NOT_EXIST);
+        return root.get().getRolesList().contains(AuthState.ROOT)
+                ? Outcome.done(state.switched(true))
+                : Outcome.refused(EtcdError.ROOT_ROLE_NOT_EXIST);
     }
 
     public static Outcome<AuthState> disable(AuthState state) {
         return Outcome.done(state.isEnabled() ? state.switched(false) : state);
     }
 
-    public static Outcome<AuthState> addUser(AuthState state, String name, ByteString passwordHash, UserAddOptions options) {
+    public static Outcome<AuthState> addUser(
+            AuthState state, String name, ByteString passwordHash, UserAddOptions options) {
         if (name.isEmpty()) {
             return Outcome.refused(EtcdError.USER_EMPTY);
         }
         if (state.user(name).isPresent()) {
             return Outcome.refused(EtcdError.USER_EXISTS);
         }
-        return Outcome.done(state.with(User.newBuilder().setName(ByteString.copyFromUtf8(name)).setPassword(passwordHash).setOptions(options).build()));
+        return Outcome.done(state.with(User.newBuilder()
+                .setName(ByteString.copyFromUtf8(name))
+                .setPassword(passwordHash)
+                .setOptions(options)
+                .build()));
     }
 
     public static Outcome<AuthState> deleteUser(AuthState state, AuthUserDeleteRequest request) {
         if (state.isEnabled() && request.getName().equals(AuthState.ROOT)) {
             return Outcome.refused(EtcdError.INVALID_AUTH_MGMT);
         }
-        return state.user(request.getName()).isEmpty() ? Outcome.refused(EtcdError.USER_NOT_FOUND) : Outcome.done(state.withoutUser(request.getName()));
+        return state.user(request.getName()).isEmpty()
+                ? Outcome.refused(EtcdError.USER_NOT_FOUND)
+                : Outcome.done(state.withoutUser(request.getName()));
     }
 
     public static Outcome<AuthState> changePassword(AuthState state, String name, ByteString passwordHash) {
         return state.user(name)
-                .map(user -> Outcome.done(state.with(user.toBuilder().setPassword(passwordHash).build())))
+                .map(user -> Outcome.done(
+                        state.with(user.toBuilder().setPassword(passwordHash).build())))
                 .orElseGet(() -> Outcome.refused(EtcdError.USER_NOT_FOUND));
     }
 
@@ -71,7 +81,8 @@ public final class AuthChanges {
         if (user.isEmpty()) {
             return Outcome.refused(EtcdError.USER_NOT_FOUND);
         }
-        if (!request.getRole().equals(AuthState.ROOT) && state.role(request.getRole()).isEmpty()) {
+        if (!request.getRole().equals(AuthState.ROOT)
+                && state.role(request.getRole()).isEmpty()) {
             return Outcome.refused(EtcdError.ROLE_NOT_FOUND);
         }
         if (user.get().getRolesList().contains(request.getRole())) {
@@ -80,11 +91,14 @@ public final class AuthChanges {
         List<String> roles = new ArrayList<>(user.get().getRolesList());
         roles.add(request.getRole());
         roles.sort((left, right) -> KeyRange.compare(ByteString.copyFromUtf8(left), ByteString.copyFromUtf8(right)));
-        return Outcome.done(state.with(user.get().toBuilder().clearRoles().addAllRoles(roles).build()));
+        return Outcome.done(state.with(
+                user.get().toBuilder().clearRoles().addAllRoles(roles).build()));
     }
 
     public static Outcome<AuthState> revokeRole(AuthState state, AuthUserRevokeRoleRequest request) {
-        if (state.isEnabled() && request.getName().equals(AuthState.ROOT) && request.getRole().equals(AuthState.ROOT)) {
+        if (state.isEnabled()
+                && request.getName().equals(AuthState.ROOT)
+                && request.getRole().equals(AuthState.ROOT)) {
             return Outcome.refused(EtcdError.INVALID_AUTH_MGMT);
         }
         Optional<User> user = state.user(request.getName());
@@ -104,14 +118,17 @@ public final class AuthChanges {
         if (state.role(request.getName()).isPresent()) {
             return Outcome.refused(EtcdError.ROLE_EXISTS);
         }
-        return Outcome.done(state.with(Role.newBuilder().setName(request.getNameBytes()).build()));
+        return Outcome.done(
+                state.with(Role.newBuilder().setName(request.getNameBytes()).build()));
     }
 
     public static Outcome<AuthState> deleteRole(AuthState state, AuthRoleDeleteRequest request) {
         if (state.isEnabled() && request.getRole().equals(AuthState.ROOT)) {
             return Outcome.refused(EtcdError.INVALID_AUTH_MGMT);
         }
-        return state.role(request.getRole()).isEmpty() ? Outcome.refused(EtcdError.ROLE_NOT_FOUND) : Outcome.done(state.withoutRole(request.getRole()));
+        return state.role(request.getRole()).isEmpty()
+                ? Outcome.refused(EtcdError.ROLE_NOT_FOUND)
+                : Outcome.done(state.withoutRole(request.getRole()));
     }
 
     /**
@@ -139,7 +156,10 @@ public final class AuthChanges {
             permissions.add(granted);
             permissions.sort((left, right) -> KeyRange.compare(left.getKey(), right.getKey()));
         }
-        return Outcome.done(state.with(role.get().toBuilder().clearKeyPermission().addAllKeyPermission(permissions).build()));
+        return Outcome.done(state.with(role.get().toBuilder()
+                .clearKeyPermission()
+                .addAllKeyPermission(permissions)
+                .build()));
     }
 
     public static Outcome<AuthState> revokePermission(AuthState state, AuthRoleRevokePermissionRequest request) {
@@ -148,11 +168,15 @@ public final class AuthChanges {
             return Outcome.refused(EtcdError.ROLE_NOT_FOUND);
         }
         List<Permission> kept = role.get().getKeyPermissionList().stream()
-                .filter(permission -> !isOn(permission, request.getKey(), request.getRangeEnd())).toList();
+                .filter(permission -> !isOn(permission, request.getKey(), request.getRangeEnd()))
+                .toList();
         if (kept.size() == role.get().getKeyPermissionCount()) {
             return Outcome.refused(EtcdError.PERMISSION_NOT_GRANTED);
         }
-        return Outcome.done(state.with(role.get().toBuilder().clearKeyPermission().addAllKeyPermission(kept).build()));
+        return Outcome.done(state.with(role.get().toBuilder()
+                .clearKeyPermission()
+                .addAllKeyPermission(kept)
+                .build()));
     }
 
     private static boolean isOn(Permission permission, ByteString key, ByteString rangeEnd) {

@@ -17,9 +17,11 @@ import java.util.TreeMap;
 public final class AuthState {
     /** A user's name, and a role's: that it holds this role makes a user an administrator. */
     static final String ROOT = "root";
+
     private static final long FIRST_REVISION = 1;
     /** As etcd's database has them: by their bytes. */
-    private static final Comparator<String> BY_BYTES = (left, right) -> KeyRange.compare(ByteString.copyFromUtf8(left), ByteString.copyFromUtf8(right));
+    private static final Comparator<String> BY_BYTES =
+            (left, right) -> KeyRange.compare(ByteString.copyFromUtf8(left), ByteString.copyFromUtf8(right));
 
     /** A new cluster's. */
     public static final AuthState INITIAL = new AuthState(false, FIRST_REVISION, named(), named());
@@ -34,7 +36,12 @@ public final class AuthState {
         this(enabled, revision, users, roles, rightsOf(users, roles));
     }
 
-    private AuthState(boolean enabled, long revision, SortedMap<String, User> users, SortedMap<String, Role> roles, Map<String, Rights> rights) {
+    private AuthState(
+            boolean enabled,
+            long revision,
+            SortedMap<String, User> users,
+            SortedMap<String, Role> roles,
+            Map<String, Rights> rights) {
         this.enabled = enabled;
         this.revision = revision;
         this.users = Collections.unmodifiableSortedMap(users);
@@ -59,7 +66,12 @@ public final class AuthState {
         SortedMap<String, Role> rolesByName = named();
         users.forEach(user -> usersByName.put(user.getName().toStringUtf8(), user));
         roles.forEach(role -> rolesByName.put(role.getName().toStringUtf8(), role));
-        return new AuthState(enabled, Math.max(revision, FIRST_REVISION), usersByName, rolesByName, restoredRights(usersByName, rolesByName));
+        return new AuthState(
+                enabled,
+                Math.max(revision, FIRST_REVISION),
+                usersByName,
+                rolesByName,
+                restoredRights(usersByName, rolesByName));
     }
 
     private static <T> SortedMap<String, T> named() {
@@ -129,7 +141,12 @@ public final class AuthState {
     }
 
     static User without(User user, String role) {
-        return user.toBuilder().clearRoles().addAllRoles(user.getRolesList().stream().filter(held -> !held.equals(role)).toList()).build();
+        return user.toBuilder()
+                .clearRoles()
+                .addAllRoles(user.getRolesList().stream()
+                        .filter(held -> !held.equals(role))
+                        .toList())
+                .build();
     }
 
     private AuthState changed(SortedMap<String, User> changedUsers, SortedMap<String, Role> changedRoles) {

@@ -14,13 +14,16 @@ record Rights(boolean root, KeySet readable, KeySet writable) {
                 .filter(roles::containsKey)
                 .flatMap(role -> roles.get(role).getKeyPermissionList().stream())
                 .toList();
-        return new Rights(user.getRolesList().contains(AuthState.ROOT),
-                keys(permissions, Permission.Type.READ), keys(permissions, Permission.Type.WRITE));
+        return new Rights(
+                user.getRolesList().contains(AuthState.ROOT),
+                keys(permissions, Permission.Type.READ),
+                keys(permissions, Permission.Type.WRITE));
     }
 
     private static KeySet keys(List<Permission> permissions, Permission.Type type) {
         return new KeySet(permissions.stream()
-                .filter(permission -> permission.getPermType() == type || permission.getPermType() == Permission.Type.READWRITE)
+                .filter(permission ->
+                        permission.getPermType() == type || permission.getPermType() == Permission.Type.READWRITE)
                 .map(permission -> KeyRange.of(permission.getKey(), permission.getRangeEnd()))
                 .toList());
     }

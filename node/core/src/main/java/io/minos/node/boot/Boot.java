@@ -27,20 +27,27 @@ public record Boot(HardState hardState, SnapshotMark snapshot, StateMachine stat
      * 1: as if each had been added by an entry, as etcd does it.
      */
     public static Boot ofNewCluster(Collection<Member> members) {
-        SnapshotMark mark = new SnapshotMark(members.size(), 1, Membership.ofVoters(members.stream().map(Member::getID).toList()));
+        SnapshotMark mark = new SnapshotMark(
+                members.size(),
+                1,
+                Membership.ofVoters(members.stream().map(Member::getID).toList()));
         return new Boot(new HardState(1, 0, members.size()), mark, StateMachine.ofNewCluster(members), List.of());
     }
 
     /** As of a new cluster, but with keys, leases and alarms that were another's; see {@link StateMachine#ofNewCluster}. */
     public static Boot ofNewCluster(Collection<Member> members, StateMachine contents) {
         StateMachine state = StateMachine.ofNewCluster(members, contents);
-        SnapshotMark mark = new SnapshotMark(state.appliedIndex(), state.appliedTerm(), Membership.ofVoters(members.stream().map(Member::getID).toList()));
+        SnapshotMark mark = new SnapshotMark(
+                state.appliedIndex(),
+                state.appliedTerm(),
+                Membership.ofVoters(members.stream().map(Member::getID).toList()));
         return new Boot(new HardState(mark.term(), 0, mark.index()), mark, state, List.of());
     }
 
     /** A member that joins a running cluster knows nothing, not even the members: the leader tells it all. */
     public static Boot joining() {
-        return new Boot(HardState.NONE, new SnapshotMark(0, 0, Membership.ofVoters(List.of())), new StateMachine(), List.of());
+        return new Boot(
+                HardState.NONE, new SnapshotMark(0, 0, Membership.ofVoters(List.of())), new StateMachine(), List.of());
     }
 
     /** Makes it the first content of an empty disk: durable at return. */
@@ -56,8 +63,12 @@ public record Boot(HardState hardState, SnapshotMark snapshot, StateMachine stat
      * @param founders for a state from the time when a cluster's members were not part of it
      * @param damaged told of each snapshot that would fit but is damaged, and how
      */
-    public static Optional<Boot> recover(Recovered recovered, SnapshotStore snapshots, Collection<Member> founders,
-            BiConsumer<SnapshotMark, String> damaged) throws IOException {
+    public static Optional<Boot> recover(
+            Recovered recovered,
+            SnapshotStore snapshots,
+            Collection<Member> founders,
+            BiConsumer<SnapshotMark, String> damaged)
+            throws IOException {
         for (SnapshotMark mark : snapshots.list()) {
             if (!isPartOf(recovered, mark)) {
                 continue;
@@ -67,7 +78,9 @@ public record Boot(HardState hardState, SnapshotMark snapshot, StateMachine stat
                 if (mark.index() > 0 && state.members().isEmpty()) {
                     state.found(founders);
                 }
-                List<Entry> log = recovered.log().stream().filter(entry -> entry.index() > mark.index()).toList();
+                List<Entry> log = recovered.log().stream()
+                        .filter(entry -> entry.index() > mark.index())
+                        .toList();
                 return Optional.of(new Boot(recovered.hardState(), mark, state, log));
             } catch (IOException unreadable) {
                 damaged.accept(mark, unreadable.getMessage());
@@ -87,7 +100,11 @@ public record Boot(HardState hardState, SnapshotMark snapshot, StateMachine stat
             if (command.isEmpty()) { // Raft's own
                 state.pass(entry.index(), entry.term());
             } else {
-                state.apply(entry.index(), entry.term(), Proposals.committed(entry.index(), command), new Stamp(0, 0, entry.term()));
+                state.apply(
+                        entry.index(),
+                        entry.term(),
+                        Proposals.committed(entry.index(), command),
+                        new Stamp(0, 0, entry.term()));
             }
         }
         return state;
@@ -95,7 +112,12 @@ public record Boot(HardState hardState, SnapshotMark snapshot, StateMachine stat
 
     /** One newer than the log was received but never became part of it: the leader will send it again. */
     private static boolean isPartOf(Recovered recovered, SnapshotMark mark) {
-        boolean begins = recovered.snapshot().map(base -> base.index() == mark.index() && base.term() == mark.term()).orElse(false);
-        return begins || recovered.log().stream().anyMatch(entry -> entry.index() == mark.index() && entry.term() == mark.term());
+        boolean begins = recovered
+                .snapshot()
+                .map(base -> base.index() == mark.index() && base.term() == mark.term())
+                .orElse(false);
+        return begins
+                || recovered.log().stream()
+                        .anyMatch(entry -> entry.index() == mark.index() && entry.term() == mark.term());
     }
 }

@@ -41,7 +41,12 @@ public final class FirstStart {
         NOTHING_YET
     }
 
-    public enum Decision { BEGIN, REFUSE_KNOWN, REFUSE_NO_MEMBER, ASK_AGAIN }
+    public enum Decision {
+        BEGIN,
+        REFUSE_KNOWN,
+        REFUSE_NO_MEMBER,
+        ASK_AGAIN
+    }
 
     private FirstStart() {}
 

@@ -34,11 +34,16 @@ public final class ForcedCluster {
     private ForcedCluster(Boot boot, long self) {
         this.self = self;
         this.log = new ArrayList<>(boot.log());
-        this.last = log.isEmpty() ? boot.snapshot().index() : log.get(log.size() - 1).index();
-        long lastTerm = log.isEmpty() ? boot.snapshot().term() : log.get(log.size() - 1).term();
+        this.last = log.isEmpty()
+                ? boot.snapshot().index()
+                : log.get(log.size() - 1).index();
+        long lastTerm =
+                log.isEmpty() ? boot.snapshot().term() : log.get(log.size() - 1).term();
         this.term = Math.max(boot.hardState().term(), lastTerm) + 1; // of which nobody was a leader
         this.membership = boot.snapshot().membership();
-        log.stream().filter(entry -> entry.kind() == Entry.Kind.MEMBERSHIP).forEach(entry -> membership = entry.membership());
+        log.stream()
+                .filter(entry -> entry.kind() == Entry.Kind.MEMBERSHIP)
+                .forEach(entry -> membership = entry.membership());
     }
 
     /**
@@ -60,11 +65,21 @@ public final class ForcedCluster {
 
     private void shrink() {
         if (membership.learners().contains(self)) {
-            add(Command.newBuilder().setMemberPromote(MemberPromote.newBuilder().setId(self)).build(), without(membership.learners(), self), with(membership.voters()));
+            add(
+                    Command.newBuilder()
+                            .setMemberPromote(MemberPromote.newBuilder().setId(self))
+                            .build(),
+                    without(membership.learners(), self),
+                    with(membership.voters()));
         }
         for (long other : membership.members()) {
             if (other != self) {
-                add(Command.newBuilder().setMemberRemove(MemberRemove.newBuilder().setId(other)).build(), without(membership.learners(), other), without(membership.voters(), other));
+                add(
+                        Command.newBuilder()
+                                .setMemberRemove(MemberRemove.newBuilder().setId(other))
+                                .build(),
+                        without(membership.learners(), other),
+                        without(membership.voters(), other));
             }
         }
     }

@@ -9,7 +9,8 @@ import io.minos.node.Invariants;
  */
 public record LeaseTerms(long id, long grantedTtlSeconds, long remainingTtlSeconds) {
     public LeaseTerms {
-        Invariants.check(id != 0 && grantedTtlSeconds > 0 && remainingTtlSeconds >= 0, "lease terms", id, grantedTtlSeconds);
+        Invariants.check(
+                id != 0 && grantedTtlSeconds > 0 && remainingTtlSeconds >= 0, "lease terms", id, grantedTtlSeconds);
     }
 
     long startingTtlSeconds() {

@@ -31,9 +31,11 @@ public final class Lessor {
     static final long RETRY_NANOS = 3_000_000_000L;
     /** A new leader lets no more than this run out in one second, if there are many. */
     static final int EXPIRIES_PER_SECOND = 750;
+
     private static final int MANY = 1000;
     private static final long SECOND = 1_000_000_000L;
-    private static final Comparator<Deadline> SOONEST_FIRST = Comparator.comparingLong(Deadline::atNanos).thenComparingLong(Deadline::leaseId);
+    private static final Comparator<Deadline> SOONEST_FIRST =
+            Comparator.comparingLong(Deadline::atNanos).thenComparingLong(Deadline::leaseId);
 
     private record Deadline(long atNanos, long leaseId) {}
 
@@ -56,6 +58,7 @@ public final class Lessor {
     private final TreeMap<Long, Deadline> checkpoints = new TreeMap<>();
     /** Granted or checkpointed since time was last told: applying knows no time. */
     private final TreeSet<Long> granted = new TreeSet<>();
+
     private final TreeSet<Long> checkpointed = new TreeSet<>();
 
     // Replicated.
@@ -179,7 +182,9 @@ public final class Lessor {
     public List<Long> expired(long nowNanos) {
         settle(nowNanos);
         List<Long> due = new ArrayList<>();
-        while (due.size() < EXPIRED_MAX && !toExpire.isEmpty() && toExpire.first().atNanos() <= nowNanos) {
+        while (due.size() < EXPIRED_MAX
+                && !toExpire.isEmpty()
+                && toExpire.first().atNanos() <= nowNanos) {
             Deadline deadline = toExpire.first();
             toExpire.remove(deadline);
             if (!leases.containsKey(deadline.leaseId())) {
@@ -197,7 +202,9 @@ public final class Lessor {
     public List<DueCheckpoint> checkpointsDue(long nowNanos) {
         settle(nowNanos);
         List<DueCheckpoint> due = new ArrayList<>();
-        while (due.size() < CHECKPOINTS_MAX && !toCheckpoint.isEmpty() && toCheckpoint.first().atNanos() <= nowNanos) {
+        while (due.size() < CHECKPOINTS_MAX
+                && !toCheckpoint.isEmpty()
+                && toCheckpoint.first().atNanos() <= nowNanos) {
             Deadline deadline = toCheckpoint.first();
             toCheckpoint.remove(deadline);
             checkpoints.remove(deadline.leaseId());
@@ -209,7 +216,8 @@ public final class Lessor {
             if (remaining < lease.terms.grantedTtlSeconds()) {
                 due.add(new DueCheckpoint(deadline.leaseId(), remaining));
             }
-            // Also when the proposal should be lost, or when none is due because it was renewed a moment ago: etcd forgets
+            // Also when the proposal should be lost, or when none is due because it was renewed a moment ago: etcd
+            // forgets
             // such a lease until it is checkpointed again, that is, for good.
             scheduleCheckpoint(lease.terms, nowNanos);
         }

@@ -8,6 +8,7 @@ import java.util.List;
 final class Backlog {
     /** No more revisions with events than this, as in etcd; and about so many bytes. */
     private static final int REVISIONS_MAX = 1000;
+
     private static final int BYTES_MAX = 1 << 20;
 
     private final Watcher watcher;

@@ -19,7 +19,8 @@ final class Fragments {
         }
         List<WatchResponse> fragments = new ArrayList<>();
         WatchResponse.Builder fragment = whole.toBuilder().clearEvents();
-        int emptyBytes = whole.toBuilder().clearEvents().setFragment(true).build().getSerializedSize();
+        int emptyBytes =
+                whole.toBuilder().clearEvents().setFragment(true).build().getSerializedSize();
         int bytes = emptyBytes;
         for (Event event : whole.getEventsList()) {
             int eventBytes = event.getSerializedSize() + EVENT_OVERHEAD_BYTES;

@@ -55,7 +55,8 @@ final class KeyHistory {
     }
 
     /** The key as it was at a main revision, the last of its sub revisions; null if it did not exist. */
-    @Nullable Revision at(long revision) {
+    @Nullable
+    Revision at(long revision) {
         int index = lastUpTo(revision);
         if (index < 0 || change(index).isTombstone()) {
             return null;

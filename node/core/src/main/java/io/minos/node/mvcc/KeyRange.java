@@ -8,7 +8,11 @@ import com.google.protobuf.ByteString;
  */
 public record KeyRange(ByteString from, Extent extent, ByteString end) {
     /** How far the range goes. */
-    public enum Extent { ONE_KEY, BELOW_END, ALL_FROM }
+    public enum Extent {
+        ONE_KEY,
+        BELOW_END,
+        ALL_FROM
+    }
 
     private static final ByteString ZERO = ByteString.copyFrom(new byte[] {0});
 
@@ -16,7 +20,9 @@ public record KeyRange(ByteString from, Extent extent, ByteString end) {
         if (rangeEnd.isEmpty()) {
             return one(key);
         }
-        return rangeEnd.equals(ZERO) ? new KeyRange(key, Extent.ALL_FROM, ByteString.EMPTY) : new KeyRange(key, Extent.BELOW_END, rangeEnd);
+        return rangeEnd.equals(ZERO)
+                ? new KeyRange(key, Extent.ALL_FROM, ByteString.EMPTY)
+                : new KeyRange(key, Extent.BELOW_END, rangeEnd);
     }
 
     public static KeyRange one(ByteString key) {

@@ -177,7 +177,8 @@ public final class OrderedMap<V> {
         }
 
         @Override
-        @Nullable V find(byte[] key) {
+        @Nullable
+        V find(byte[] key) {
             int at = floor(key, 0);
             return at >= 0 && Arrays.equals(keys[at], key) ? value(at) : null;
         }
@@ -199,7 +200,8 @@ public final class OrderedMap<V> {
         }
 
         @Override
-        @Nullable Node<V> put(byte[] key, V value) {
+        @Nullable
+        Node<V> put(byte[] key, V value) {
             int at = floor(key, 0);
             if (at >= 0 && Arrays.equals(keys[at], key)) {
                 slots[at] = value;
@@ -259,7 +261,8 @@ public final class OrderedMap<V> {
         }
 
         @Override
-        @Nullable V find(byte[] key) {
+        @Nullable
+        V find(byte[] key) {
             return child(floor(key, 1)).find(key);
         }
 
@@ -275,7 +278,8 @@ public final class OrderedMap<V> {
         }
 
         @Override
-        @Nullable Node<V> put(byte[] key, V value) {
+        @Nullable
+        Node<V> put(byte[] key, V value) {
             int at = floor(key, 1);
             Node<V> added = ownedChild(at, owner).put(key, value);
             if (added == null) {

@@ -11,7 +11,8 @@ import java.util.Comparator;
  */
 public record Revision(KeyValue kv, int sub) {
     /** As they were made. */
-    static final Comparator<Revision> ORDER = Comparator.comparingLong(Revision::main).thenComparingInt(Revision::sub);
+    static final Comparator<Revision> ORDER =
+            Comparator.comparingLong(Revision::main).thenComparingInt(Revision::sub);
 
     /** What a revision takes beside its bytes: its key in the log of revisions, and its share of pages. As etcd's quota estimates. */
     private static final int OVERHEAD_BYTES = 17 + 64;

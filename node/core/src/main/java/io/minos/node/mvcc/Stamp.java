@@ -10,6 +10,11 @@ import io.minos.etcd.api.ResponseHeader;
  */
 public record Stamp(long clusterId, long memberId, long raftTerm) {
     public ResponseHeader header(long revision) {
-        return ResponseHeader.newBuilder().setClusterId(clusterId).setMemberId(memberId).setRevision(revision).setRaftTerm(raftTerm).build();
+        return ResponseHeader.newBuilder()
+                .setClusterId(clusterId)
+                .setMemberId(memberId)
+                .setRevision(revision)
+                .setRaftTerm(raftTerm)
+                .build();
     }
 }

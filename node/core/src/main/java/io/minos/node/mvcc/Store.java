@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class Store {
     /** What an empty database takes, as in etcd. */
     private static final long EMPTY_BYTES = 20 * 1024;
+
     private static final long FIRST_REVISION = 1;
     private static final long NEVER_COMPACTED = -1;
 
@@ -27,6 +28,7 @@ public final class Store {
     private long trimNext = Long.MAX_VALUE;
     /** Watchers that are up to date still have to be told of the revisions from here on, compacted or not. */
     private long untold = Long.MAX_VALUE;
+
     private long bytes = EMPTY_BYTES;
     private long bytesInUse = EMPTY_BYTES;
     private long heapBytes;
@@ -91,13 +93,17 @@ public final class Store {
             byte[] bytes = key.toByteArray();
             KeyHistory history = keys.find(bytes);
             Revision before = history == null ? null : history.at(revision());
-            KeyValue.Builder kv = KeyValue.newBuilder().setModRevision(revision()).setValue(value).setLease(leaseId);
+            KeyValue.Builder kv = KeyValue.newBuilder()
+                    .setModRevision(revision())
+                    .setValue(value)
+                    .setLease(leaseId);
             // one copy of the key is enough for all its revisions
             kv.setKey(history == null ? key : history.key());
             if (before == null) {
                 kv.setCreateRevision(revision()).setVersion(1);
             } else {
-                kv.setCreateRevision(before.kv().getCreateRevision()).setVersion(before.kv().getVersion() + 1);
+                kv.setCreateRevision(before.kv().getCreateRevision())
+                        .setVersion(before.kv().getVersion() + 1);
             }
             change(bytes, history, kv.build());
             return before == null ? 0 : before.kv().getLease();
@@ -105,10 +111,17 @@ public final class Store {
 
         /** @return what was deleted, ascending */
         public List<KeyValue> delete(KeyRange range) {
-            List<KeyValue> deleted = glance().range(range, glance().revision(), 0, false).kvs();
+            List<KeyValue> deleted =
+                    glance().range(range, glance().revision(), 0, false).kvs();
             for (KeyValue kv : deleted) {
                 byte[] bytes = kv.getKey().toByteArray();
-                change(bytes, keys.find(bytes), KeyValue.newBuilder().setKey(kv.getKey()).setModRevision(revision()).build());
+                change(
+                        bytes,
+                        keys.find(bytes),
+                        KeyValue.newBuilder()
+                                .setKey(kv.getKey())
+                                .setModRevision(revision())
+                                .build());
             }
             return deleted;
         }
@@ -226,7 +239,8 @@ public final class Store {
         untold = fromRevision;
     }
 
-    @Nullable KeyHistory history(ByteString key) {
+    @Nullable
+    KeyHistory history(ByteString key) {
         return keys.find(key.toByteArray());
     }
 
@@ -268,7 +282,8 @@ public final class Store {
         }
         int from = 0;
         for (int to = 1; to <= changes.size(); to++) {
-            if (to == changes.size() || changes.get(to).main() != changes.get(from).main()) {
+            if (to == changes.size()
+                    || changes.get(to).main() != changes.get(from).main()) {
                 if (changes.get(from).main() != log.next()) {
                     throw new IllegalArgumentException("revision " + log.next() + " is missing");
                 }

@@ -21,11 +21,17 @@ public final class StoredForm {
 
     /** A revision alone, as of a compaction. */
     public static byte[] revision(long main) {
-        return ByteBuffer.allocate(REVISION_BYTES).putLong(main).put((byte) '_').putLong(0).array();
+        return ByteBuffer.allocate(REVISION_BYTES)
+                .putLong(main)
+                .put((byte) '_')
+                .putLong(0)
+                .array();
     }
 
     public static KeyValue value(Revision change) {
-        return change.isTombstone() ? KeyValue.newBuilder().setKey(change.kv().getKey()).build() : change.kv();
+        return change.isTombstone()
+                ? KeyValue.newBuilder().setKey(change.kv().getKey()).build()
+                : change.kv();
     }
 
     /** The main revision that a stored key, or a {@link #revision}, begins with; throws if it is neither. */
@@ -47,7 +53,14 @@ public final class StoredForm {
         if (!isTombstone && (stored.getModRevision() != main || stored.getVersion() <= 0)) {
             throw new IllegalArgumentException("revision " + main + " is stored with that of another");
         }
-        return new Revision(isTombstone ? KeyValue.newBuilder().setKey(stored.getKey()).setModRevision(main).build() : stored, sub);
+        return new Revision(
+                isTombstone
+                        ? KeyValue.newBuilder()
+                                .setKey(stored.getKey())
+                                .setModRevision(main)
+                                .build()
+                        : stored,
+                sub);
     }
 
     static void update(Checksum checksum, Revision change) {

@@ -67,16 +67,19 @@ public final class View {
             return new Found(kvs, one.isPresent() ? 1 : 0);
         }
         long[] count = {0};
-        keys.scan(range.from().toByteArray(), range.extent() == KeyRange.Extent.ALL_FROM ? null : range.end().toByteArray(), history -> {
-            Revision visible = history.at(atRevision);
-            if (visible != null) {
-                count[0]++;
-                if (!countOnly && (limit <= 0 || kvs.size() < limit)) {
-                    kvs.add(visible.kv());
-                }
-            }
-            return true;
-        });
+        keys.scan(
+                range.from().toByteArray(),
+                range.extent() == KeyRange.Extent.ALL_FROM ? null : range.end().toByteArray(),
+                history -> {
+                    Revision visible = history.at(atRevision);
+                    if (visible != null) {
+                        count[0]++;
+                        if (!countOnly && (limit <= 0 || kvs.size() < limit)) {
+                            kvs.add(visible.kv());
+                        }
+                    }
+                    return true;
+                });
         return new Found(kvs, count[0]);
     }
 
@@ -115,14 +118,18 @@ public final class View {
      */
     public int hashKv(long atRevision) {
         checkReadable(atRevision);
-        boolean anythingLives = range(KeyRange.of(ByteString.EMPTY, ByteString.copyFrom(new byte[1])), atRevision, 1, true).count() > 0;
+        boolean anythingLives =
+                range(KeyRange.of(ByteString.EMPTY, ByteString.copyFrom(new byte[1])), atRevision, 1, true)
+                                .count()
+                        > 0;
         List<Revision> hashed = new ArrayList<>();
         keys.scanAll(history -> {
             Revision atCompaction = history.at(compactRevision);
             Revision atHash = history.at(atRevision);
             for (int i = 0; i < history.size() && history.change(i).main() <= atRevision; i++) {
                 Revision change = history.change(i);
-                // Of what is older than the compaction only what was still alive at the hashed revision counts; but all of
+                // Of what is older than the compaction only what was still alive at the hashed revision counts; but all
+                // of
                 // it when nothing was (HashByRev looks at its set of keys to keep only if there are any).
                 boolean old = change.main() <= compactRevision;
                 if (!old || change == atCompaction && (change == atHash || !anythingLives)) {
@@ -141,6 +148,10 @@ public final class View {
     }
 
     private void checkReadable(long atRevision) {
-        Invariants.check(atRevision <= revision && atRevision >= compactRevision, "the revision can be read", atRevision, revision);
+        Invariants.check(
+                atRevision <= revision && atRevision >= compactRevision,
+                "the revision can be read",
+                atRevision,
+                revision);
     }
 }

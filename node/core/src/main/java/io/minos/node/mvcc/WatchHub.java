@@ -26,6 +26,7 @@ import java.util.TreeSet;
 public final class WatchHub {
     /** As etcd: what is not any watcher's. */
     private static final long NO_WATCH_ID = -1;
+
     private static final int UNSENT_ANSWERS_MAX = 4096;
     private static final ByteString LEAST_KEY = ByteString.copyFrom(new byte[1]);
 
@@ -36,6 +37,7 @@ public final class WatchHub {
     private final WatcherGroup upToDate = new WatcherGroup();
     /** Up to here those have been told. */
     private long told;
+
     private final TreeSet<Long> streamsWithAnswers = new TreeSet<>();
     private final TreeSet<Long> streamsWithProgress = new TreeSet<>();
     private final TreeSet<Long> streamsBehind = new TreeSet<>();
@@ -76,7 +78,7 @@ public final class WatchHub {
                 stream.progressAsked++;
                 streamsWithProgress.add(streamId);
             }
-            case REQUESTUNION_NOT_SET -> { }
+            case REQUESTUNION_NOT_SET -> {}
         }
         endIfOverflowing(stream);
     }
@@ -151,7 +153,14 @@ public final class WatchHub {
     }
 
     private void refuse(WatchStream stream, String reason) {
-        answer(stream, WatchResponse.newBuilder().setWatchId(NO_WATCH_ID).setCreated(true).setCanceled(true).setCancelReason(reason), store.revision());
+        answer(
+                stream,
+                WatchResponse.newBuilder()
+                        .setWatchId(NO_WATCH_ID)
+                        .setCreated(true)
+                        .setCanceled(true)
+                        .setCancelReason(reason),
+                store.revision());
     }
 
     private void cancel(WatchStream stream, long watchId) {
@@ -257,7 +266,11 @@ public final class WatchHub {
             WatchStream stream = streams.get(id);
             while (!stream.answers.isEmpty() && out.isReady(id)) {
                 WatchStream.Answer answer = stream.answers.remove();
-                out.send(id, answer.response().setHeader(stamp.header(answer.revision())).build());
+                out.send(
+                        id,
+                        answer.response()
+                                .setHeader(stamp.header(answer.revision()))
+                                .build());
             }
             if (stream.answers.isEmpty()) {
                 streamsWithAnswers.remove(id);
@@ -323,7 +336,9 @@ public final class WatchHub {
             watcher.stream.compacted.add(watcher.id);
             // etcd gives this response no revision
             WatchResponse.Builder response = WatchResponse.newBuilder()
-                    .setWatchId(watcher.id).setCanceled(true).setCompactRevision(store.compactRevision());
+                    .setWatchId(watcher.id)
+                    .setCanceled(true)
+                    .setCompactRevision(store.compactRevision());
             out.send(watcher.stream.id, response.setHeader(stamp.header(0)).build());
             return;
         }
@@ -347,7 +362,10 @@ public final class WatchHub {
     private void send(Watcher watcher, List<Event> events, long revision, Stamp stamp, WatchOutlet out) {
         watcher.quiet = false;
         WatchResponse whole = WatchResponse.newBuilder()
-                .setHeader(stamp.header(revision)).setWatchId(watcher.id).addAllEvents(events).build();
+                .setHeader(stamp.header(revision))
+                .setWatchId(watcher.id)
+                .addAllEvents(events)
+                .build();
         if (watcher.wantsFragments) {
             Fragments.of(whole, fragmentBytes).forEach(fragment -> out.send(watcher.stream.id, fragment));
         } else {
@@ -359,14 +377,28 @@ public final class WatchHub {
         for (long id : List.copyOf(streamsWithProgress)) {
             WatchStream stream = streams.get(id);
             for (Watcher watcher : stream.watchers.values()) {
-                if (watcher.progressDue && !watcher.behind && hasBegun(watcher) && told == store.revision() && canTakeEvents(stream, out)) {
-                    out.send(id, WatchResponse.newBuilder().setHeader(stamp.header(told)).setWatchId(watcher.id).build());
+                if (watcher.progressDue
+                        && !watcher.behind
+                        && hasBegun(watcher)
+                        && told == store.revision()
+                        && canTakeEvents(stream, out)) {
+                    out.send(
+                            id,
+                            WatchResponse.newBuilder()
+                                    .setHeader(stamp.header(told))
+                                    .setWatchId(watcher.id)
+                                    .build());
                 }
                 // not sent, it is missed: events are on their way, and say more
                 watcher.progressDue = false;
             }
             while (stream.progressAsked > 0 && mayTellProgress(stream) && canTakeEvents(stream, out)) {
-                out.send(id, WatchResponse.newBuilder().setHeader(stamp.header(told)).setWatchId(NO_WATCH_ID).build());
+                out.send(
+                        id,
+                        WatchResponse.newBuilder()
+                                .setHeader(stamp.header(told))
+                                .setWatchId(NO_WATCH_ID)
+                                .build());
                 stream.progressAsked--;
             }
             if (stream.progressAsked == 0) {
@@ -377,7 +409,9 @@ public final class WatchHub {
 
     /** Telling it promises that all events up to it have been sent, to every watcher of the stream. */
     private boolean mayTellProgress(WatchStream stream) {
-        return stream.behind.isEmpty() && told == store.revision() && stream.watchers.values().stream().allMatch(this::hasBegun);
+        return stream.behind.isEmpty()
+                && told == store.revision()
+                && stream.watchers.values().stream().allMatch(this::hasBegun);
     }
 
     /** One that starts at a revision of the future is not told of progress below its start (etcd issue 20221). */

@@ -20,9 +20,11 @@ final class WatchStream {
     final TreeMap<Long, Watcher> behind = new TreeMap<>();
     /** Watches that are over since what they need is compacted: as in etcd, their ids stay taken until the client cancels them. */
     final TreeSet<Long> compacted = new TreeSet<>();
+
     final ArrayDeque<Answer> answers = new ArrayDeque<>();
     /** How many times the client asked how far it is, and was not told yet. */
     int progressAsked;
+
     private long nextWatchId;
 
     WatchStream(long id) {

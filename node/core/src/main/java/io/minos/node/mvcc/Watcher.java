@@ -9,7 +9,8 @@ import java.util.List;
 
 /** One watch. It is either up to date, and told of each revision as it comes, or behind, and reads the history. */
 final class Watcher {
-    static final Comparator<Watcher> ORDER = Comparator.comparingLong((Watcher watcher) -> watcher.stream.id).thenComparingLong(watcher -> watcher.id);
+    static final Comparator<Watcher> ORDER =
+            Comparator.comparingLong((Watcher watcher) -> watcher.stream.id).thenComparingLong(watcher -> watcher.id);
 
     final WatchStream stream;
     final long id;
@@ -22,9 +23,11 @@ final class Watcher {
 
     /** No event before this revision is wanted, or any more. */
     long next;
+
     boolean behind;
     /** No event was sent since the last progress interval. */
     boolean quiet = true;
+
     boolean progressDue;
     /** The events of the revision that is being told. */
     final List<Event> batch = new ArrayList<>();

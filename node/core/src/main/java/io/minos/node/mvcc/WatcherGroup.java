@@ -25,7 +25,8 @@ final class WatcherGroup {
             return;
         }
         if (watcher.range.isOneKey()) {
-            ofKey.computeIfAbsent(watcher.range.from(), key -> new TreeSet<>(Watcher.ORDER)).add(watcher);
+            ofKey.computeIfAbsent(watcher.range.from(), key -> new TreeSet<>(Watcher.ORDER))
+                    .add(watcher);
         } else {
             root = insert(root, watcher);
         }
@@ -56,8 +57,13 @@ final class WatcherGroup {
     private static final class Node {
         KeyRange range;
         TreeSet<Watcher> watchers = new TreeSet<>(Watcher.ORDER);
-        @Nullable Node left;
-        @Nullable Node right;
+
+        @Nullable
+        Node left;
+
+        @Nullable
+        Node right;
+
         int height = 1;
         /** Of the ranges in this subtree the one that ends last. */
         KeyRange furthest;

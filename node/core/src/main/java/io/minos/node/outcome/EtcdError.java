@@ -31,7 +31,8 @@ public enum EtcdError {
     MEMBER_BAD_URLS(Code.INVALID_ARGUMENT, "etcdserver: given member URLs are invalid"),
     MEMBER_NOT_FOUND(Code.NOT_FOUND, "etcdserver: member not found"),
     MEMBER_NOT_LEARNER(Code.FAILED_PRECONDITION, "etcdserver: can only promote a learner member"),
-    LEARNER_NOT_READY(Code.FAILED_PRECONDITION, "etcdserver: can only promote a learner member which is in sync with leader"),
+    LEARNER_NOT_READY(
+            Code.FAILED_PRECONDITION, "etcdserver: can only promote a learner member which is in sync with leader"),
     TOO_MANY_LEARNERS(Code.FAILED_PRECONDITION, "etcdserver: too many learner members in cluster"),
 
     REQUEST_TOO_LARGE(Code.INVALID_ARGUMENT, "etcdserver: request is too large"),
@@ -45,7 +46,8 @@ public enum EtcdError {
     TIMEOUT(Code.UNAVAILABLE, "etcdserver: request timed out"),
     TIMEOUT_LEADER_FAILED(Code.UNAVAILABLE, "etcdserver: request timed out, possibly due to previous leader failure"),
     TIMEOUT_CONNECTION_LOST(Code.UNAVAILABLE, "etcdserver: request timed out, possibly due to connection lost"),
-    TIMEOUT_WAIT_APPLIED(Code.UNAVAILABLE, "etcdserver: request timed out, waiting for the applied index took too long"),
+    TIMEOUT_WAIT_APPLIED(
+            Code.UNAVAILABLE, "etcdserver: request timed out, waiting for the applied index took too long"),
     /** Not in etcd's table, hence UNKNOWN on the wire. */
     TIMEOUT_LEADER_TRANSFER(Code.UNKNOWN, "etcdserver: request timed out, leader transfer took too long"),
     UNHEALTHY(Code.UNAVAILABLE, "etcdserver: unhealthy cluster"),
@@ -77,15 +79,32 @@ public enum EtcdError {
 
     /** gRPC's status codes, of which ordinal() is the number. */
     public enum Code {
-        OK, CANCELLED, UNKNOWN, INVALID_ARGUMENT, DEADLINE_EXCEEDED, NOT_FOUND, ALREADY_EXISTS, PERMISSION_DENIED,
-        RESOURCE_EXHAUSTED, FAILED_PRECONDITION, ABORTED, OUT_OF_RANGE, UNIMPLEMENTED, INTERNAL, UNAVAILABLE, DATA_LOSS,
+        OK,
+        CANCELLED,
+        UNKNOWN,
+        INVALID_ARGUMENT,
+        DEADLINE_EXCEEDED,
+        NOT_FOUND,
+        ALREADY_EXISTS,
+        PERMISSION_DENIED,
+        RESOURCE_EXHAUSTED,
+        FAILED_PRECONDITION,
+        ABORTED,
+        OUT_OF_RANGE,
+        UNIMPLEMENTED,
+        INTERNAL,
+        UNAVAILABLE,
+        DATA_LOSS,
         UNAUTHENTICATED;
 
         /** As Go's gRPC library names it: {@code InvalidArgument}. */
         public String goName() {
             StringBuilder name = new StringBuilder();
             for (String word : name().split("_")) {
-                name.append(word.equals("OK") ? word : word.charAt(0) + word.substring(1).toLowerCase(Locale.ROOT));
+                name.append(
+                        word.equals("OK")
+                                ? word
+                                : word.charAt(0) + word.substring(1).toLowerCase(Locale.ROOT));
             }
             return name.toString();
         }

@@ -5,7 +5,11 @@ import java.util.TreeMap;
 
 /** The votes of one election, or of the pre-vote before one (Raft thesis §9.6). */
 final class Ballot implements Standing {
-    enum Outcome { PENDING, WON, LOST }
+    enum Outcome {
+        PENDING,
+        WON,
+        LOST
+    }
 
     private final boolean preVote;
     private final long term;
@@ -37,7 +41,8 @@ final class Ballot implements Standing {
             if (voter == candidate) {
                 continue;
             }
-            Message request = new Message.RequestVote(candidate, voter, term, preVote, log.lastIndex(), log.lastTerm(), leaderTransfer);
+            Message request = new Message.RequestVote(
+                    candidate, voter, term, preVote, log.lastIndex(), log.lastTerm(), leaderTransfer);
             if (preVote) {
                 outbox.send(request);
             } else {

@@ -64,8 +64,12 @@ final class Durability {
     }
 
     void advance(long ticket) {
-        Invariants.check(ticket >= ticketsAdvanced && ticket <= ticketsHandedOut,
-                "ticket %d advanced; the last one was %d, the last handed out %d", ticket, ticketsAdvanced, ticketsHandedOut);
+        Invariants.check(
+                ticket >= ticketsAdvanced && ticket <= ticketsHandedOut,
+                "ticket %d advanced; the last one was %d, the last handed out %d",
+                ticket,
+                ticketsAdvanced,
+                ticketsHandedOut);
         ticketsAdvanced = ticket;
         while (!outstanding.isEmpty() && outstanding.peek().ticket() <= ticket) {
             Outstanding done = outstanding.poll();

@@ -42,8 +42,10 @@ final class ElectionLog {
     }
 
     private String line(String verb, String preposition, Message.RequestVote request, long term, long vote) {
-        return id + " [logterm: " + log.lastTerm() + ", index: " + log.lastIndex() + ", vote: " + toHexString(vote) + "] "
-                + verb + (request.preVote() ? " MsgPreVote " : " MsgVote ") + preposition + " " + toHexString(request.from())
+        return id + " [logterm: " + log.lastTerm() + ", index: " + log.lastIndex() + ", vote: " + toHexString(vote)
+                + "] "
+                + verb + (request.preVote() ? " MsgPreVote " : " MsgVote ") + preposition + " "
+                + toHexString(request.from())
                 + " [logterm: " + request.lastLogTerm() + ", index: " + request.lastLogIndex() + "] at term " + term;
     }
 }

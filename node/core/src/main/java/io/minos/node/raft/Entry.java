@@ -6,14 +6,18 @@ import java.util.Objects;
 /** One entry of the log (Raft, figure 2). A command without data is the entry a new leader appends. */
 public record Entry(long term, long index, Kind kind, ByteString data) {
     /** What the data is: a command for the state machine, or the cluster's next {@link Membership}. */
-    public enum Kind { COMMAND, MEMBERSHIP }
+    public enum Kind {
+        COMMAND,
+        MEMBERSHIP
+    }
 
     /** What an entry weighs beyond its data, so that many tiny entries are not free. */
     private static final int OVERHEAD_BYTES = 24;
 
     public Entry {
         if (term <= 0 || index <= 0) {
-            throw new IllegalArgumentException("an entry's term and index are positive: term=" + term + " index=" + index);
+            throw new IllegalArgumentException(
+                    "an entry's term and index are positive: term=" + term + " index=" + index);
         }
         Objects.requireNonNull(kind, "kind");
         Objects.requireNonNull(data, "data");

@@ -16,6 +16,7 @@ final class Followers {
     private final Outbox outbox;
     /** In order of id. They are few and walked through at every step, which a tree makes slow. */
     private Progress[] all = {};
+
     private Progress[] voters = {};
     private boolean selfVotes;
 
@@ -33,8 +34,12 @@ final class Followers {
         SortedSet<Long> others = membership.members();
         others.remove(config.id());
         // Raft figure 2: nextIndex starts behind the last entry
-        all = others.stream().map(id -> of(id).orElseGet(() -> new Progress(id, log.lastIndex() + 1, config.inflightMax()))).toArray(Progress[]::new);
-        voters = Arrays.stream(all).filter(other -> membership.voters().contains(other.id())).toArray(Progress[]::new);
+        all = others.stream()
+                .map(id -> of(id).orElseGet(() -> new Progress(id, log.lastIndex() + 1, config.inflightMax())))
+                .toArray(Progress[]::new);
+        voters = Arrays.stream(all)
+                .filter(other -> membership.voters().contains(other.id()))
+                .toArray(Progress[]::new);
         selfVotes = membership.voters().contains(config.id());
     }
 
@@ -77,7 +82,10 @@ final class Followers {
     /** Is there anything to send? @param read the number of the newest read that is not confirmed, or 0 */
     boolean isAnythingDue(long read) {
         for (Progress to : all) {
-            if (to.isHeartbeatDue() || to.readSent() < read || needsSnapshot(to) || isChunkDue(to)
+            if (to.isHeartbeatDue()
+                    || to.readSent() < read
+                    || needsSnapshot(to)
+                    || isChunkDue(to)
                     || to.isOpen() && hasNews(to)) {
                 return true;
             }
@@ -106,7 +114,9 @@ final class Followers {
 
     /** News of a follower being probed is the probe itself, be it empty. */
     private boolean hasNews(Progress to) {
-        return to.state() == Progress.State.PROBE || to.nextIndex() <= log.lastIndex() || to.commitSent() < log.commit();
+        return to.state() == Progress.State.PROBE
+                || to.nextIndex() <= log.lastIndex()
+                || to.commitSent() < log.commit();
     }
 
     /** @param bytesMax 0 for no entries */
@@ -117,7 +127,8 @@ final class Followers {
         long prevTerm = logUnknown ? 0 : log.termAt(prevIndex);
         var entries = bytesMax == 0 ? List.<Entry>of() : log.from(to.nextIndex(), bytesMax);
         long readContext = to.readAcked() < read ? read : 0;
-        outbox.send(new Message.Append(config.id(), to.id(), term, prevIndex, prevTerm, entries, logUnknown ? 0 : log.commit(), readContext));
+        outbox.send(new Message.Append(
+                config.id(), to.id(), term, prevIndex, prevTerm, entries, logUnknown ? 0 : log.commit(), readContext));
         to.sent(entries.size(), logUnknown ? to.commitSent() : log.commit(), read);
     }
 
@@ -149,8 +160,12 @@ final class Followers {
 
     /** Returns whether the follower's match index grew. */
     boolean answered(Progress from, Message.AppendReply reply) {
-        Invariants.check(!reply.success() || reply.matchIndex() <= log.lastIndex(),
-                "member %d acknowledges %d, the log ends at %d", from.id(), reply.matchIndex(), log.lastIndex());
+        Invariants.check(
+                !reply.success() || reply.matchIndex() <= log.lastIndex(),
+                "member %d acknowledges %d, the log ends at %d",
+                from.id(),
+                reply.matchIndex(),
+                log.lastIndex());
         if (reply.success()) {
             return from.accepted(reply, log.firstIndex() - 1);
         }
@@ -190,14 +205,18 @@ final class Followers {
     /** Heard of lately before silent, then by how much of the log it has, then by id. */
     Optional<Long> mostCurrentVoter() {
         return Arrays.stream(voters)
-                .max(Comparator.comparing(Progress::isRecentlyActive).thenComparingLong(Progress::matchIndex).thenComparingLong(Progress::id))
+                .max(Comparator.comparing(Progress::isRecentlyActive)
+                        .thenComparingLong(Progress::matchIndex)
+                        .thenComparingLong(Progress::id))
                 .map(Progress::id);
     }
 
     /** Was a majority heard from since the last call? */
     boolean wasMajorityActive() {
-        boolean active = Quorum.isQuorum(log.membership().voters(),
-                voter -> voter == config.id() || of(voter).filter(Progress::isRecentlyActive).isPresent());
+        boolean active = Quorum.isQuorum(
+                log.membership().voters(),
+                voter -> voter == config.id()
+                        || of(voter).filter(Progress::isRecentlyActive).isPresent());
         for (Progress one : all) {
             one.resetActivity();
         }

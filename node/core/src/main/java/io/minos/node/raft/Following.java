@@ -33,7 +33,8 @@ final class Following implements Standing {
         }
         // what is committed here is equal in every later leader's log (Raft §5.4, leader completeness)
         log.merge(above(log.commit(), append.entries()));
-        long matchIndex = Math.max(log.commit(), append.prevIndex() + append.entries().size());
+        long matchIndex =
+                Math.max(log.commit(), append.prevIndex() + append.entries().size());
         log.commitTo(Math.max(log.commit(), Math.min(append.commit(), matchIndex)));
         acceptAppend(append, matchIndex);
     }
@@ -53,7 +54,8 @@ final class Following implements Standing {
     /** Where logs may agree: at or below the end of ours, at an entry no newer than what the leader expected. */
     private void rejectAppend(Message.Append append) {
         long hint = log.lastIndexNotAbove(append.prevTerm(), append.prevIndex());
-        outbox.send(new Message.AppendReply(id, append.from(), term, false, append.prevIndex(), hint, log.termAt(hint), append.readContext()));
+        outbox.send(new Message.AppendReply(
+                id, append.from(), term, false, append.prevIndex(), hint, log.termAt(hint), append.readContext()));
     }
 
     /**
@@ -94,7 +96,7 @@ final class Following implements Standing {
         switch (incoming.arrived(part)) {
             case STORE -> outbox.store(new SnapshotPart(mark, part.offset(), part.data(), part.last()));
             case ASK -> askForPart(part.from(), mark);
-            case WAIT -> { }
+            case WAIT -> {}
         }
     }
 

@@ -8,7 +8,11 @@ import java.util.Optional;
  */
 final class IncomingSnapshot {
     /** What to do with a part that came. */
-    enum Step { STORE, ASK, WAIT }
+    enum Step {
+        STORE,
+        ASK,
+        WAIT
+    }
 
     private Optional<SnapshotMark> mark = Optional.empty();
     private long term;

@@ -88,7 +88,9 @@ final class Leadership implements Standing {
     }
 
     Optional<Raft.Refusal> membershipRefusal() {
-        return refusal().or(() -> mayChangeMembership() ? Optional.empty() : Optional.of(Raft.Refusal.MEMBERSHIP_CHANGE_PENDING));
+        return refusal()
+                .or(() ->
+                        mayChangeMembership() ? Optional.empty() : Optional.of(Raft.Refusal.MEMBERSHIP_CHANGE_PENDING));
     }
 
     private Optional<Raft.Refusal> refusal() {
@@ -122,8 +124,12 @@ final class Leadership implements Standing {
     void onAppendReply(Message.AppendReply reply) {
         followers.of(reply.from()).ifPresent(from -> {
             // A member that was removed and added again may answer a read that its new Progress has not sent.
-            Invariants.check(reply.readContext() <= reads.newest(), "member %d confirms read %d, the newest is %d",
-                    reply.from(), reply.readContext(), reads.newest());
+            Invariants.check(
+                    reply.readContext() <= reads.newest(),
+                    "member %d confirms read %d, the newest is %d",
+                    reply.from(),
+                    reply.readContext(),
+                    reads.newest());
             from.heardFrom(reply.readContext());
             answerReads();
             if (followers.answered(from, reply)) {
@@ -140,7 +146,9 @@ final class Leadership implements Standing {
                     matchGrew(from);
                 }
             } else {
-                from.transfer().filter(t -> t.mark().index() == reply.snapshotIndex()).ifPresent(t -> t.stored(reply.nextOffset()));
+                from.transfer()
+                        .filter(t -> t.mark().index() == reply.snapshotIndex())
+                        .ifPresent(t -> t.stored(reply.nextOffset()));
             }
         });
     }
@@ -223,7 +231,8 @@ final class Leadership implements Standing {
             if (asked.asker() == config.id()) {
                 outbox.read(new ReadState(asked.context(), answer.index()));
             } else {
-                outbox.send(new Message.ReadIndexReply(config.id(), asked.asker(), term, asked.context(), answer.index()));
+                outbox.send(
+                        new Message.ReadIndexReply(config.id(), asked.asker(), term, asked.context(), answer.index()));
             }
         }
     }
@@ -233,7 +242,9 @@ final class Leadership implements Standing {
     }
 
     List<PeerProgress> progress() {
-        return followers.all().stream().map(peer -> new PeerProgress(peer.id(), peer.matchIndex(), peer.isActive())).toList();
+        return followers.all().stream()
+                .map(peer -> new PeerProgress(peer.id(), peer.matchIndex(), peer.isActive()))
+                .toList();
     }
 
     Optional<Long> successor() {

@@ -17,7 +17,9 @@ public sealed interface Message {
         }
     }
 
-    record RequestVote(long from, long to, long term, boolean preVote, long lastLogIndex, long lastLogTerm, boolean leaderTransfer) implements Message {
+    record RequestVote(
+            long from, long to, long term, boolean preVote, long lastLogIndex, long lastLogTerm, boolean leaderTransfer)
+            implements Message {
         public RequestVote {
             Message.checkEnvelope(from, to, term);
         }
@@ -30,7 +32,16 @@ public sealed interface Message {
     }
 
     /** AppendEntries. {@code readContext}: a heartbeat carries the number of the newest read it confirms, 0 for none. */
-    record Append(long from, long to, long term, long prevIndex, long prevTerm, List<Entry> entries, long commit, long readContext) implements Message {
+    record Append(
+            long from,
+            long to,
+            long term,
+            long prevIndex,
+            long prevTerm,
+            List<Entry> entries,
+            long commit,
+            long readContext)
+            implements Message {
         public Append {
             Message.checkEnvelope(from, to, term);
             entries = List.copyOf(entries);
@@ -41,21 +52,32 @@ public sealed interface Message {
      * @param matchIndex on success: the last index known to equal the leader's; else a hint where the logs may agree
      * @param hintTerm on rejection: the term at the hint
      */
-    record AppendReply(long from, long to, long term, boolean success, long prevIndex, long matchIndex, long hintTerm, long readContext) implements Message {
+    record AppendReply(
+            long from,
+            long to,
+            long term,
+            boolean success,
+            long prevIndex,
+            long matchIndex,
+            long hintTerm,
+            long readContext)
+            implements Message {
         public AppendReply {
             Message.checkEnvelope(from, to, term);
         }
     }
 
     /** A part of a snapshot file, {@code data} filled in by the rim, see {@link SnapshotSend}. */
-    record InstallSnapshot(long from, long to, long term, SnapshotMark mark, long offset, ByteString data, boolean last) implements Message {
+    record InstallSnapshot(long from, long to, long term, SnapshotMark mark, long offset, ByteString data, boolean last)
+            implements Message {
         public InstallSnapshot {
             Message.checkEnvelope(from, to, term);
         }
     }
 
     /** {@code nextOffset}: how much of the file the follower has stored; {@code done}: it is installed and durable. */
-    record InstallSnapshotReply(long from, long to, long term, long snapshotIndex, long nextOffset, boolean done) implements Message {
+    record InstallSnapshotReply(long from, long to, long term, long snapshotIndex, long nextOffset, boolean done)
+            implements Message {
         public InstallSnapshotReply {
             Message.checkEnvelope(from, to, term);
         }

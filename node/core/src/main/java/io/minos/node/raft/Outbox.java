@@ -13,8 +13,12 @@ final class Outbox {
     private final List<Transition> transitions = new ArrayList<>();
 
     boolean isEmpty() {
-        return messages.isEmpty() && afterDurable.isEmpty() && reads.isEmpty() && snapshotSends.isEmpty()
-                && snapshotParts.isEmpty() && transitions.isEmpty();
+        return messages.isEmpty()
+                && afterDurable.isEmpty()
+                && reads.isEmpty()
+                && snapshotSends.isEmpty()
+                && snapshotParts.isEmpty()
+                && transitions.isEmpty();
     }
 
     /** Promises nothing that is not on disk already. */
@@ -49,8 +53,16 @@ final class Outbox {
             messages.addAll(afterDurable);
             afterDurable.clear();
         }
-        return new Ready(ticket, durable, taken(messages), taken(afterDurable), committed, taken(reads), taken(snapshotSends),
-                taken(snapshotParts), taken(transitions));
+        return new Ready(
+                ticket,
+                durable,
+                taken(messages),
+                taken(afterDurable),
+                committed,
+                taken(reads),
+                taken(snapshotSends),
+                taken(snapshotParts),
+                taken(transitions));
     }
 
     private static <T> List<T> taken(List<T> list) {

@@ -140,7 +140,8 @@ final class Progress {
 
     /** An answer to something long superseded: it has matched beyond, or was probed elsewhere since. */
     boolean isStaleRejection(Message.AppendReply reply) {
-        return reply.prevIndex() <= matchIndex || state == State.SNAPSHOT
+        return reply.prevIndex() <= matchIndex
+                || state == State.SNAPSHOT
                 || state == State.PROBE && reply.prevIndex() != nextIndex - 1;
     }
 

@@ -55,16 +55,24 @@ public final class Raft {
      * @param random of this member alone, for election timeouts
      * @param lines gets a line for the node's log at the start, and for each vote that is requested or received
      */
-    public Raft(RaftConfig config, HardState hardState, SnapshotMark snapshot, List<Entry> log, RandomGenerator random,
+    public Raft(
+            RaftConfig config,
+            HardState hardState,
+            SnapshotMark snapshot,
+            List<Entry> log,
+            RandomGenerator random,
             Consumer<String> lines) {
         this.config = config;
         this.timer = new ElectionTimer(config, random);
         this.durability = new Durability(hardState, snapshot.index() + log.size());
         this.log = new RaftLog(snapshot, log, hardState.commit(), durability);
-        this.log.commitTo(Math.max(this.log.commit(), this.log.secondVoterIndex(config.id()))); // it is on the disk: decided, if nobody knew yet
+        this.log.commitTo(Math.max(
+                this.log.commit(),
+                this.log.secondVoterIndex(config.id()))); // it is on the disk: decided, if nobody knew yet
         this.handedOut = hardState;
         this.applied = snapshot.index();
-        // Entries may have reached the disk without the term they came in, which was lost with the hard state behind them.
+        // Entries may have reached the disk without the term they came in, which was lost with the hard state behind
+        // them.
         // No vote of that term was lost: it would not have left before it was durable.
         this.term = Math.max(hardState.term(), this.log.lastTerm());
         this.vote = voteIn(this.term, hardState.term(), hardState.vote());
@@ -144,7 +152,7 @@ public final class Raft {
     private void vote(Ballot ballot, long voter, boolean granted) {
         ballot.record(voter, granted);
         switch (ballot.outcome(log.membership().voters())) {
-            case PENDING -> { }
+            case PENDING -> {}
             case LOST -> follow(term, 0, ballot.isPreVote() ? "pre-vote-lost" : "election-lost");
             case WON -> {
                 if (ballot.isPreVote()) {
@@ -242,7 +250,8 @@ public final class Raft {
 
     /** A message of this term that only a leader sends. */
     private Following heardFromLeader(long from) {
-        Invariants.check(!(standing instanceof Leadership), "members %d and %d both lead in term %d", config.id(), from, term);
+        Invariants.check(
+                !(standing instanceof Leadership), "members %d and %d both lead in term %d", config.id(), from, term);
         Invariants.check(leader == 0 || leader == from, "members %d and %d both lead in term %d", leader, from, term);
         if (leader != from || !(standing instanceof Following)) {
             follow(term, from, "leader-known");
@@ -278,7 +287,8 @@ public final class Raft {
             }
             // Raft figure 2: only a granted vote restarts the timer. Without pre-votes, a candidate whose log is too
             // short would otherwise keep the only member that can win from campaigning.
-            if (!config.preVote() && standing instanceof Following
+            if (!config.preVote()
+                    && standing instanceof Following
                     && !log.isUpToDate(request.lastLogIndex(), request.lastLogTerm())) {
                 becomeFollower(request.term(), 0, "higher-term");
                 return true;
@@ -423,7 +433,9 @@ public final class Raft {
      */
     public Optional<Refusal> readIndex(long context) {
         if (standing instanceof Leadership leading) {
-            return leading.read(new Reads.Asked(config.id(), context)) ? Optional.empty() : Optional.of(Refusal.TOO_MANY_READS);
+            return leading.read(new Reads.Asked(config.id(), context))
+                    ? Optional.empty()
+                    : Optional.of(Refusal.TOO_MANY_READS);
         }
         return toLeader(to -> new Message.ReadIndex(config.id(), to, term, context));
     }
@@ -453,7 +465,10 @@ public final class Raft {
 
     /** Cheap; true as long as {@link #ready} would have something to say. */
     public boolean hasReady() {
-        return !outbox.isEmpty() || log.hasUnsaved() || log.hasDeliverable() || hasNewTermOrVote()
+        return !outbox.isEmpty()
+                || log.hasUnsaved()
+                || log.hasDeliverable()
+                || hasNewTermOrVote()
                 || standing instanceof Leadership leading && (leading.isAnythingDue() || leading.isRemoved());
     }
 
@@ -564,12 +579,27 @@ public final class Raft {
     }
 
     private boolean isCurrent(RaftStatus last) {
-        return last.commit() == log.commit() && last.lastIndex() == log.lastIndex() && last.applied() == applied && last.firstIndex() == log.firstIndex()
-                && last.role() == standing.role() && last.term() == term && last.leader() == leader && last.membership() == log.membership();
+        return last.commit() == log.commit()
+                && last.lastIndex() == log.lastIndex()
+                && last.applied() == applied
+                && last.firstIndex() == log.firstIndex()
+                && last.role() == standing.role()
+                && last.term() == term
+                && last.leader() == leader
+                && last.membership() == log.membership();
     }
 
     private RaftStatus newStatus() {
-        return new RaftStatus(config.id(), standing.role(), term, leader, log.commit(), applied, log.lastIndex(), log.firstIndex(), log.membership());
+        return new RaftStatus(
+                config.id(),
+                standing.role(),
+                term,
+                leader,
+                log.commit(),
+                applied,
+                log.lastIndex(),
+                log.firstIndex(),
+                log.membership());
     }
 
     /** The members to whom this one, as their leader, has a snapshot on its way. */

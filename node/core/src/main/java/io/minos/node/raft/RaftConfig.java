@@ -13,17 +13,28 @@ package io.minos.node.raft;
  * @param inflightMax appends to one follower without an answer
  * @param uncommittedBytesMax proposals are dropped while the leader has more than this uncommitted, or not on its own disk
  */
-public record RaftConfig(long id, int electionTicks, int electionSpreadTicks, int heartbeatTicks, boolean preVote, boolean checkQuorum, int appendBytesMax, int inflightMax, long uncommittedBytesMax) {
+public record RaftConfig(
+        long id,
+        int electionTicks,
+        int electionSpreadTicks,
+        int heartbeatTicks,
+        boolean preVote,
+        boolean checkQuorum,
+        int appendBytesMax,
+        int inflightMax,
+        long uncommittedBytesMax) {
     public RaftConfig {
         if (id == 0) {
             throw new IllegalArgumentException("0 is no member's id");
         }
         if (heartbeatTicks < 1 || electionTicks <= heartbeatTicks) {
-            throw new IllegalArgumentException("an election must take more ticks than a heartbeat, and that at least one: electionTicks="
-                    + electionTicks + " heartbeatTicks=" + heartbeatTicks);
+            throw new IllegalArgumentException(
+                    "an election must take more ticks than a heartbeat, and that at least one: electionTicks="
+                            + electionTicks + " heartbeatTicks=" + heartbeatTicks);
         }
         if (electionSpreadTicks < 1) {
-            throw new IllegalArgumentException("without a spread all campaign at once: electionSpreadTicks=" + electionSpreadTicks);
+            throw new IllegalArgumentException(
+                    "without a spread all campaign at once: electionSpreadTicks=" + electionSpreadTicks);
         }
         if (appendBytesMax < 1 || inflightMax < 1 || uncommittedBytesMax < 1) {
             throw new IllegalArgumentException("limits are positive: appendBytesMax=" + appendBytesMax + " inflightMax="

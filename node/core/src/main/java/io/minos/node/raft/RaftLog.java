@@ -19,6 +19,7 @@ final class RaftLog {
     private final ArrayList<Entry> entries = new ArrayList<>();
     /** In order of index. The first is the one in force at {@code forgotten}. */
     private final ArrayList<Change> changes = new ArrayList<>();
+
     private final Durability durability;
     private long forgotten;
     private long forgottenTerm;
@@ -228,7 +229,8 @@ final class RaftLog {
     /** It votes, or did until a change that is not known to be committed here. */
     boolean isVoterUntilCommitted(long id) {
         return membership().voters().contains(id)
-                || membershipIndex() > commit && membershipAt(membershipIndex() - 1).voters().contains(id);
+                || membershipIndex() > commit
+                        && membershipAt(membershipIndex() - 1).voters().contains(id);
     }
 
     Membership membershipAt(long index) {
@@ -245,10 +247,18 @@ final class RaftLog {
 
     /** A snapshot of our own is durable. */
     void snapshotTaken(SnapshotMark mark, long forgetTo) {
-        Invariants.check(forgetTo <= mark.index() && mark.index() <= delivered,
-                "snapshot at %d, forgetting up to %d, with %d delivered", mark.index(), forgetTo, delivered);
-        Invariants.check(mark.index() < forgotten || matches(mark.index(), mark.term()),
-                "snapshot of term %d at %d, where the log has term %d", mark.term(), mark.index(), termAt(mark.index()));
+        Invariants.check(
+                forgetTo <= mark.index() && mark.index() <= delivered,
+                "snapshot at %d, forgetting up to %d, with %d delivered",
+                mark.index(),
+                forgetTo,
+                delivered);
+        Invariants.check(
+                mark.index() < forgotten || matches(mark.index(), mark.term()),
+                "snapshot of term %d at %d, where the log has term %d",
+                mark.term(),
+                mark.index(),
+                termAt(mark.index()));
         if (mark.index() > snapshot.index()) {
             snapshot = mark;
         }
@@ -298,7 +308,8 @@ final class RaftLog {
     private int position(long index) {
         // not Invariants.check: the hottest line
         if (index <= forgotten || index > lastIndex()) {
-            throw new InvariantViolation("entry " + index + " asked for in a log from " + firstIndex() + " to " + lastIndex());
+            throw new InvariantViolation(
+                    "entry " + index + " asked for in a log from " + firstIndex() + " to " + lastIndex());
         }
         return (int) (index - forgotten - 1);
     }

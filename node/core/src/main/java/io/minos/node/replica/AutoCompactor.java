@@ -59,7 +59,9 @@ final class AutoCompactor {
     }
 
     private OptionalLong target(long revision) {
-        return config.mode() == AutoCompaction.Mode.PERIODIC ? OptionalLong.of(noted.getFirst()) : OptionalLong.of(revision - config.retention());
+        return config.mode() == AutoCompaction.Mode.PERIODIC
+                ? OptionalLong.of(noted.getFirst())
+                : OptionalLong.of(revision - config.retention());
     }
 
     private OptionalLong take(long nowNanos, long compacted) {
@@ -76,7 +78,9 @@ final class AutoCompactor {
     }
 
     private long lookNanos() {
-        return config.mode() == AutoCompaction.Mode.REVISION ? REVISION_LOOK_NANOS : Math.max(1, compactionNanos() / LOOKS);
+        return config.mode() == AutoCompaction.Mode.REVISION
+                ? REVISION_LOOK_NANOS
+                : Math.max(1, compactionNanos() / LOOKS);
     }
 
     private long compactionNanos() {

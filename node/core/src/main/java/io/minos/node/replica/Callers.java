@@ -67,7 +67,9 @@ final class Callers {
         boolean isFull = held.size() >= HELD_MAX;
         for (Iterator<Held> oldest = held.iterator(); oldest.hasNext(); ) {
             Held next = oldest.next();
-            boolean opened = !(next.event() instanceof Event.OfWatch watch) || next.event() instanceof Event.WatchOpened || !isOpeningHeld(watch.stream());
+            boolean opened = !(next.event() instanceof Event.OfWatch watch)
+                    || next.event() instanceof Event.WatchOpened
+                    || !isOpeningHeld(watch.stream());
             if (opened && (isFull || next.untilIndex() <= appliedIndex || next.deadlineNanos() <= nowNanos)) {
                 oldest.remove();
                 released.add(next.event());
@@ -77,7 +79,8 @@ final class Callers {
     }
 
     private boolean isOpeningHeld(long stream) {
-        return held.stream().anyMatch(one -> one.event() instanceof Event.WatchOpened opened && opened.stream() == stream);
+        return held.stream()
+                .anyMatch(one -> one.event() instanceof Event.WatchOpened opened && opened.stream() == stream);
     }
 
     // Knowing.
@@ -96,7 +99,12 @@ final class Callers {
 
     /** The command as its entry will be judged. */
     static Command asOf(Identity caller, Command command) {
-        return caller.isNobody() ? command : command.toBuilder().setAuthUser(caller.user()).setAuthRevision(caller.revision()).build();
+        return caller.isNobody()
+                ? command
+                : command.toBuilder()
+                        .setAuthUser(caller.user())
+                        .setAuthRevision(caller.revision())
+                        .build();
     }
 
     // Watch streams.
@@ -114,7 +122,9 @@ final class Callers {
     /** Why the watch is refused, as etcd's cancel reason has it. Asked once, when it is created. */
     Optional<String> watchRefusal(long stream, WatchCreateRequest request, AuthState auth, long nowNanos) {
         Optional<Identity> caller = identify(streams.getOrDefault(stream, Claim.NOBODY), auth, nowNanos);
-        Optional<EtcdError> refusal = caller.isEmpty() ? Optional.of(EtcdError.INVALID_AUTH_TOKEN) : new Access(auth, caller.get()).watch(request);
+        Optional<EtcdError> refusal = caller.isEmpty()
+                ? Optional.of(EtcdError.INVALID_AUTH_TOKEN)
+                : new Access(auth, caller.get()).watch(request);
         return refusal.map(error -> "rpc error: code = " + error.code().goName() + " desc = " + error.text());
     }
 
@@ -125,11 +135,17 @@ final class Callers {
             return;
         }
         switch (command.getRequestCase()) {
-            case AUTHENTICATE -> tokens.assign(((AuthenticateResponse) done.response()).getToken(), command.getAuthenticate().getName(), index, nowNanos);
+            case AUTHENTICATE ->
+                tokens.assign(
+                        ((AuthenticateResponse) done.response()).getToken(),
+                        command.getAuthenticate().getName(),
+                        index,
+                        nowNanos);
             case USER_DELETE -> tokens.invalidate(command.getUserDelete().getName());
-            case USER_CHANGE_PASSWORD -> passwordChanged(command.getUserChangePassword().getName());
+            case USER_CHANGE_PASSWORD ->
+                passwordChanged(command.getUserChangePassword().getName());
             case AUTH_DISABLE -> tokens.clear();
-            default -> { }
+            default -> {}
         }
     }
 

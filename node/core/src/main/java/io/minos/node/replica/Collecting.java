@@ -73,13 +73,32 @@ final class Collecting {
     }
 
     Effects all() {
-        return new Effects(taken(sends), taken(persists), taken(replies), taken(watches), taken(v2Watches), taken(snapshots), taken(releases),
-                taken(snapshotSends), taken(snapshotParts), taken(applied), taken(trace));
+        return new Effects(
+                taken(sends),
+                taken(persists),
+                taken(replies),
+                taken(watches),
+                taken(v2Watches),
+                taken(snapshots),
+                taken(releases),
+                taken(snapshotSends),
+                taken(snapshotParts),
+                taken(applied),
+                taken(trace));
     }
 
     private boolean isEmpty() {
-        return sends.isEmpty() && persists.isEmpty() && applied.isEmpty() && replies.isEmpty() && watches.isEmpty() && trace.isEmpty()
-                && v2Watches.isEmpty() && snapshots.isEmpty() && releases.isEmpty() && snapshotSends.isEmpty() && snapshotParts.isEmpty();
+        return sends.isEmpty()
+                && persists.isEmpty()
+                && applied.isEmpty()
+                && replies.isEmpty()
+                && watches.isEmpty()
+                && trace.isEmpty()
+                && v2Watches.isEmpty()
+                && snapshots.isEmpty()
+                && releases.isEmpty()
+                && snapshotSends.isEmpty()
+                && snapshotParts.isEmpty();
     }
 
     private static <T> List<T> taken(ArrayList<T> list) {

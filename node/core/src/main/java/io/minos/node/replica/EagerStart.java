@@ -16,7 +16,8 @@ final class EagerStart {
 
     EagerStart(RaftConfig config, RandomGenerator random) {
         harmless = config.preVote();
-        ticksLeft = PATIENCE_HEARTBEATS * config.heartbeatTicks() + random.nextInt(PATIENCE_HEARTBEATS * config.heartbeatTicks());
+        ticksLeft = PATIENCE_HEARTBEATS * config.heartbeatTicks()
+                + random.nextInt(PATIENCE_HEARTBEATS * config.heartbeatTicks());
     }
 
     boolean isWaiting() {

@@ -20,7 +20,9 @@ final class LeaderMoves {
         if (status.role() != Role.LEADER) {
             return Optional.of(EtcdError.NOT_LEADER);
         }
-        return status.membership().voters().contains(to) ? Optional.empty() : Optional.of(EtcdError.BAD_LEADER_TRANSFEREE);
+        return status.membership().voters().contains(to)
+                ? Optional.empty()
+                : Optional.of(EtcdError.BAD_LEADER_TRANSFEREE);
     }
 
     void add(Event.MoveLeader move, long deadlineNanos) {

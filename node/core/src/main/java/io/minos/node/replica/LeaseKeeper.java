@@ -61,7 +61,9 @@ final class LeaseKeeper {
         } else if (renewal instanceof Renewal.NotFound) {
             return new Outcome.Answered(response(renewing.event(), header, 0));
         } else if (renewal instanceof Renewal.Renewed renewed) {
-            return renewed.clearsCheckpoint() ? waitForClear(renewing) : new Outcome.Answered(response(renewing.event(), header, renewed.ttlSeconds()));
+            return renewed.clearsCheckpoint()
+                    ? waitForClear(renewing)
+                    : new Outcome.Answered(response(renewing.event(), header, renewed.ttlSeconds()));
         }
         waiting.add(renewing);
         return new Outcome.Waits(Optional.empty());
@@ -69,12 +71,17 @@ final class LeaseKeeper {
 
     private Outcome waitForClear(Renewing renewing) {
         waiting.add(new Renewing(renewing.event(), renewing.deadlineNanos(), true));
-        LeaseCheckpoint clear = LeaseCheckpoint.newBuilder().setId(renewing.event().leaseId()).build();
+        LeaseCheckpoint clear =
+                LeaseCheckpoint.newBuilder().setId(renewing.event().leaseId()).build();
         return new Outcome.Waits(renewing.clearProposed() ? Optional.empty() : Optional.of(checkpoint(clear)));
     }
 
     private static LeaseKeepAliveResponse response(Event.RenewLease renew, ResponseHeader header, long ttlSeconds) {
-        return LeaseKeepAliveResponse.newBuilder().setHeader(header).setID(renew.leaseId()).setTTL(ttlSeconds).build();
+        return LeaseKeepAliveResponse.newBuilder()
+                .setHeader(header)
+                .setID(renew.leaseId())
+                .setTTL(ttlSeconds)
+                .build();
     }
 
     /** To be tried again whenever something may have changed. */
@@ -91,7 +98,9 @@ final class LeaseKeeper {
         if (waiting.isEmpty()) {
             return Collections.emptyList();
         }
-        List<Renewing> expired = waiting.stream().filter(renewing -> renewing.deadlineNanos() <= nowNanos).toList();
+        List<Renewing> expired = waiting.stream()
+                .filter(renewing -> renewing.deadlineNanos() <= nowNanos)
+                .toList();
         waiting.removeAll(expired);
         return expired;
     }
@@ -113,10 +122,15 @@ final class LeaseKeeper {
         List<Command> due = new ArrayList<>();
         List<Long> ids = lessor.expired(nowNanos);
         if (!ids.isEmpty()) {
-            due.add(Command.newBuilder().setLeaseExpire(LeaseExpire.newBuilder().setTerm(term).addAllIds(ids)).build());
+            due.add(Command.newBuilder()
+                    .setLeaseExpire(LeaseExpire.newBuilder().setTerm(term).addAllIds(ids))
+                    .build());
         }
-        lessor.checkpointsDue(nowNanos).forEach(lease -> due.add(checkpoint(
-                LeaseCheckpoint.newBuilder().setId(lease.leaseId()).setRemainingTtlSeconds(lease.remainingTtlSeconds()).build())));
+        lessor.checkpointsDue(nowNanos)
+                .forEach(lease -> due.add(checkpoint(LeaseCheckpoint.newBuilder()
+                        .setId(lease.leaseId())
+                        .setRemainingTtlSeconds(lease.remainingTtlSeconds())
+                        .build())));
         return due;
     }
 

@@ -43,7 +43,9 @@ final class LinearizableReads {
 
     /** Begins a round when none is under way. A read joins only a round asked for after the read arrived. */
     void ask(Raft raft, long nowNanos) {
-        if (round.isEmpty() && !gathering.isEmpty() && raft.readIndex(context + 1).isEmpty()) {
+        if (round.isEmpty()
+                && !gathering.isEmpty()
+                && raft.readIndex(context + 1).isEmpty()) {
             context++;
             askedNanos = nowNanos;
             round = gathering;
@@ -52,7 +54,9 @@ final class LinearizableReads {
     }
 
     void tick(Raft raft, long nowNanos) {
-        if (!round.isEmpty() && nowNanos - askedNanos >= ASK_AGAIN_NANOS && raft.readIndex(context + 1).isEmpty()) {
+        if (!round.isEmpty()
+                && nowNanos - askedNanos >= ASK_AGAIN_NANOS
+                && raft.readIndex(context + 1).isEmpty()) {
             context++;
             askedNanos = nowNanos;
         }

@@ -37,14 +37,18 @@ final class MemberChanges {
     /** Why the leader takes no change now, whatever it is. */
     Optional<EtcdError> pending(Raft raft, long appliedIndex) {
         boolean unapplied = raft.membershipIndex() > appliedIndex;
-        return unapplied || raft.membershipRefusal().isPresent() ? Optional.of(EtcdError.TOO_MANY_REQUESTS) : Optional.empty();
+        return unapplied || raft.membershipRefusal().isPresent()
+                ? Optional.of(EtcdError.TOO_MANY_REQUESTS)
+                : Optional.empty();
     }
 
     Optional<EtcdError> refusal(Raft raft, StateMachine state, Command change) {
         return unready(raft, change)
                 .or(() -> strict ? unsafe(raft, state, change) : Optional.empty())
                 .or(() -> MemberRules.refusal(state, change))
-                .or(() -> next(raft.status().membership(), change).voters().isEmpty() ? Optional.of(EtcdError.MEMBER_NOT_ENOUGH_STARTED) : Optional.empty());
+                .or(() -> next(raft.status().membership(), change).voters().isEmpty()
+                        ? Optional.of(EtcdError.MEMBER_NOT_ENOUGH_STARTED)
+                        : Optional.empty());
     }
 
     private static Optional<EtcdError> unready(Raft raft, Command change) {
@@ -52,17 +56,23 @@ final class MemberChanges {
             return Optional.empty();
         }
         long needed = (long) Math.ceil(raft.status().lastIndex() * READY);
-        boolean behind = raft.progress().stream().anyMatch(peer -> peer.id() == change.getMemberPromote().getId() && peer.matchIndex() < needed);
+        boolean behind = raft.progress().stream()
+                .anyMatch(peer -> peer.id() == change.getMemberPromote().getId() && peer.matchIndex() < needed);
         return behind ? Optional.of(EtcdError.LEARNER_NOT_READY) : Optional.empty();
     }
 
     private Optional<EtcdError> unsafe(Raft raft, StateMachine state, Command change) {
         return switch (change.getRequestCase()) {
-            case MEMBER_ADD -> !change.getMemberAdd().getIsLearner() && !MemberRules.isMajorityStartedAfter(state, change)
-                    ? Optional.of(EtcdError.MEMBER_NOT_ENOUGH_STARTED)
-                    : unhealthyIf(active(raft) < raft.status().membership().voters().size());
+            case MEMBER_ADD ->
+                !change.getMemberAdd().getIsLearner() && !MemberRules.isMajorityStartedAfter(state, change)
+                        ? Optional.of(EtcdError.MEMBER_NOT_ENOUGH_STARTED)
+                        : unhealthyIf(active(raft)
+                                < raft.status().membership().voters().size());
             case MEMBER_REMOVE -> unsafeRemoval(raft, state, change);
-            case MEMBER_PROMOTE -> MemberRules.isMajorityStartedAfter(state, change) ? Optional.empty() : Optional.of(EtcdError.MEMBER_NOT_ENOUGH_STARTED);
+            case MEMBER_PROMOTE ->
+                MemberRules.isMajorityStartedAfter(state, change)
+                        ? Optional.empty()
+                        : Optional.of(EtcdError.MEMBER_NOT_ENOUGH_STARTED);
             default -> Optional.empty();
         };
     }
@@ -87,7 +97,9 @@ final class MemberChanges {
     }
 
     private long active(Raft raft) {
-        return raft.status().membership().voters().stream().filter(voter -> isActive(raft, voter)).count();
+        return raft.status().membership().voters().stream()
+                .filter(voter -> isActive(raft, voter))
+                .count();
     }
 
     /** etcd asks whether there is a connection; here, whether it was heard of within about an election timeout. */
@@ -99,7 +111,9 @@ final class MemberChanges {
         TreeSet<Long> voters = new TreeSet<>(now.voters());
         TreeSet<Long> learners = new TreeSet<>(now.learners());
         switch (change.getRequestCase()) {
-            case MEMBER_ADD -> (change.getMemberAdd().getIsLearner() ? learners : voters).add(change.getMemberAdd().getId());
+            case MEMBER_ADD ->
+                (change.getMemberAdd().getIsLearner() ? learners : voters)
+                        .add(change.getMemberAdd().getId());
             case MEMBER_REMOVE -> {
                 voters.remove(change.getMemberRemove().getId());
                 learners.remove(change.getMemberRemove().getId());
@@ -108,7 +122,8 @@ final class MemberChanges {
                 learners.remove(change.getMemberPromote().getId());
                 voters.add(change.getMemberPromote().getId());
             }
-            case MEMBER_UPDATE -> { } // where a member is, is not Raft's affair; but one change at a time holds for it, too
+            case MEMBER_UPDATE -> {} // where a member is, is not Raft's affair; but one change at a time holds for it,
+            // too
             default -> throw new IllegalArgumentException("no change of members: " + change.getRequestCase());
         }
         return new Membership(voters, learners);
@@ -118,13 +133,17 @@ final class MemberChanges {
     static String applied(Entry entry, StateMachine state) {
         Membership membership = entry.membership();
         Membership members = new Membership(ids(state, false), ids(state, true));
-        Invariants.check(members.equals(membership), "the state has members " + members + ", Raft acts upon " + membership);
-        return "term=" + entry.term() + " index=" + entry.index() + " voters=" + hex(membership.voters()) + " learners=" + hex(membership.learners());
+        Invariants.check(
+                members.equals(membership), "the state has members " + members + ", Raft acts upon " + membership);
+        return "term=" + entry.term() + " index=" + entry.index() + " voters=" + hex(membership.voters()) + " learners="
+                + hex(membership.learners());
     }
 
     private static SortedSet<Long> ids(StateMachine state, boolean learners) {
         TreeSet<Long> ids = new TreeSet<>();
-        state.members().values().stream().filter(member -> member.getIsLearner() == learners).forEach(member -> ids.add(member.getID()));
+        state.members().values().stream()
+                .filter(member -> member.getIsLearner() == learners)
+                .forEach(member -> ids.add(member.getID()));
         return ids;
     }
 

@@ -24,7 +24,11 @@ final class NoSpace {
     private static final long GRACE_NANOS = 2_000_000_000L;
 
     /** What there is for a write: room; none for it here; none for anybody, as far as this member knows. */
-    enum Room { ENOUGH, NONE, ALARMED }
+    enum Room {
+        ENOUGH,
+        NONE,
+        ALARMED
+    }
 
     /** A call that was turned down and has not heard of it. */
     private record Waiting(long call, long deadlineNanos) {}
@@ -88,7 +92,10 @@ final class NoSpace {
         }
         noteOwn(alarms, nowNanos);
         boolean all = !quotaHit || stuck.isStuck();
-        List<Long> calls = waiting.stream().filter(call -> all || call.deadlineNanos() <= nowNanos).map(Waiting::call).toList();
+        List<Long> calls = waiting.stream()
+                .filter(call -> all || call.deadlineNanos() <= nowNanos)
+                .map(Waiting::call)
+                .toList();
         waiting.removeIf(call -> all || call.deadlineNanos() <= nowNanos);
         return calls;
     }
@@ -105,7 +112,8 @@ final class NoSpace {
 
     Optional<AlarmType> proposalDue(List<AlarmMember> alarms, long nowNanos) {
         boolean stands = noteOwn(alarms, nowNanos);
-        boolean tooSoon = proposed && nowNanos - proposedNanos < AGAIN_NANOS || stood && diskFull && nowNanos - stoodNanos < GRACE_NANOS;
+        boolean tooSoon = proposed && nowNanos - proposedNanos < AGAIN_NANOS
+                || stood && diskFull && nowNanos - stoodNanos < GRACE_NANOS;
         if (stands || tooSoon || !(diskFull || quotaHit)) {
             return Optional.empty();
         }
@@ -116,7 +124,9 @@ final class NoSpace {
 
     /** Whether this member's own alarm stands. Once it is disarmed, only a new refusal raises it again. */
     private boolean noteOwn(List<AlarmMember> alarms, long nowNanos) {
-        boolean stands = !alarms.isEmpty() && alarms.stream().anyMatch(alarm -> alarm.getAlarm() == AlarmType.NOSPACE && alarm.getMemberID() == memberId);
+        boolean stands = !alarms.isEmpty()
+                && alarms.stream()
+                        .anyMatch(alarm -> alarm.getAlarm() == AlarmType.NOSPACE && alarm.getMemberID() == memberId);
         if (stands) {
             quotaHit = false;
             proposed = false;

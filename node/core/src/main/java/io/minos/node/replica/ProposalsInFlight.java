@@ -20,7 +20,10 @@ final class ProposalsInFlight {
     private static final int QUEUED_MAX = 10_000;
 
     /** What became of handing over: nothing yet, or a refusal that proves that nothing remains of the command. */
-    enum Taken { YES, TOO_MANY }
+    enum Taken {
+        YES,
+        TOO_MANY
+    }
 
     private record Queued(long id, ByteString data) {}
 
@@ -97,7 +100,8 @@ final class ProposalsInFlight {
                 break;
             }
             calls.add(next.getValue().call());
-            if (!queued.isEmpty() && queued.peek().id() == next.getKey()) { // what was queued before it has expired before it
+            if (!queued.isEmpty()
+                    && queued.peek().id() == next.getKey()) { // what was queued before it has expired before it
                 queued.poll();
             }
             oldest.remove();

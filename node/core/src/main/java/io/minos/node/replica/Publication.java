@@ -17,7 +17,11 @@ public record Publication(long memberId, String name, List<String> clientUrls) {
         if (stands(now) || now.raft().leader() == 0) {
             return Optional.empty();
         }
-        PublishMember publish = PublishMember.newBuilder().setMemberId(memberId).setName(name).addAllClientUrls(clientUrls).build();
+        PublishMember publish = PublishMember.newBuilder()
+                .setMemberId(memberId)
+                .setName(name)
+                .addAllClientUrls(clientUrls)
+                .build();
         return Optional.of(Command.newBuilder().setPublishMember(publish).build());
     }
 

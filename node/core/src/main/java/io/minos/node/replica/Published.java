@@ -52,7 +52,8 @@ public record Published(
         if (raft().leader() == 0) {
             status.addErrors(EtcdError.NO_LEADER.text());
         }
-        alarms().forEach(alarm -> status.addErrors("memberID:" + Long.toUnsignedString(alarm.getMemberID()) + " alarm:" + alarm.getAlarm() + " "));
+        alarms().forEach(alarm -> status.addErrors(
+                "memberID:" + Long.toUnsignedString(alarm.getMemberID()) + " alarm:" + alarm.getAlarm() + " "));
         return status.build();
     }
 }

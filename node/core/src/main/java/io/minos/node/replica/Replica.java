@@ -77,7 +77,13 @@ public final class Replica {
      * @param log the entries after it
      * @param random of this life alone: among others, numbers that no other life may use come from it
      */
-    public Replica(ReplicaConfig config, HardState hardState, SnapshotMark snapshot, StateMachine state, List<Entry> log, RandomGenerator random) {
+    public Replica(
+            ReplicaConfig config,
+            HardState hardState,
+            SnapshotMark snapshot,
+            StateMachine state,
+            List<Entry> log,
+            RandomGenerator random) {
         this.config = config;
         this.raft = new Raft(config.raft(), hardState, snapshot, log, random, effects.trace()::add);
         this.state = state;
@@ -86,13 +92,16 @@ public final class Replica {
         this.reads = new LinearizableReads(random.nextLong());
         this.eagerStart = new EagerStart(config.raft(), random);
         this.leases = new LeaseKeeper(config.electionTimeoutNanos());
-        this.snapshots = new SnapshotPolicy(config.snapshotCount(), config.snapshotBytes(), config.catchUpEntries(), snapshot.index());
+        this.snapshots = new SnapshotPolicy(
+                config.snapshotCount(), config.snapshotBytes(), config.catchUpEntries(), snapshot.index());
         this.canSpare = raft::canSpare;
         this.compactor = new AutoCompactor(config.autoCompaction());
         this.noSpace = new NoSpace(config.memberId(), config.electionTimeoutNanos());
         this.memberChanges = new MemberChanges(config.memberId(), config.strictReconfigCheck());
         this.v2Watchers = new Watchers(state.v2(), effects.v2Watches()::add);
-        this.callers = new Callers(new SimpleTokens(config.tokenTtlNanos(), log.isEmpty() ? snapshot.index() : log.get(log.size() - 1).index()));
+        this.callers = new Callers(new SimpleTokens(
+                config.tokenTtlNanos(),
+                log.isEmpty() ? snapshot.index() : log.get(log.size() - 1).index()));
         this.stamp = new Stamp(config.clusterId(), config.memberId(), hardState.term());
     }
 
@@ -106,7 +115,9 @@ public final class Replica {
         for (Event event : callers.released(state.appliedIndex(), now)) {
             handle(event);
         }
-        for (int i = 0; i < events.size(); i++) { // no iterators here, nor below: nearly all of a step's lists are empty, or have one element
+        for (int i = 0;
+                i < events.size();
+                i++) { // no iterators here, nor below: nearly all of a step's lists are empty, or have one element
             Event event = events.get(i);
             if (!callers.holds(event, state.appliedIndex(), now + config.requestTimeoutNanos())) {
                 handle(event);
@@ -133,9 +144,24 @@ public final class Replica {
 
     /** A picture of this moment, for whoever may read it at any time. */
     public Published published() {
-        return new Published(status(), state.store().revision(), state.store().compactRevision(), state.auth().revision(), stamp, state.alarms(), state.members(), state.removedMembers(),
-                state.v2Auth(), state.sizeBytes(), state.sizeInUseBytes(),
-                proposals.pending(), watches.streamCount(), watches.watcherCount(), watches.watchersBehind(), isRemoved(), raft.snapshotReceivers());
+        return new Published(
+                status(),
+                state.store().revision(),
+                state.store().compactRevision(),
+                state.auth().revision(),
+                stamp,
+                state.alarms(),
+                state.members(),
+                state.removedMembers(),
+                state.v2Auth(),
+                state.sizeBytes(),
+                state.sizeInUseBytes(),
+                proposals.pending(),
+                watches.streamCount(),
+                watches.watcherCount(),
+                watches.watchersBehind(),
+                isRemoved(),
+                raft.snapshotReceivers());
     }
 
     /** Returns the cluster's version, which is empty until a leader has recorded it in the log. */
@@ -217,8 +243,14 @@ public final class Replica {
             v2Watchers.watch(opened.watch());
         } else if (event instanceof Event.V2WatchClosed closed) {
             v2Watchers.close(closed.watcher());
-        } else if (event instanceof Event.V2Clock clock && role == Role.LEADER && state.v2().hasExpired(clock.unixNanos())) {
-            proposeInternal(Command.newBuilder().setV2(V2Request.newBuilder().setMethod(V2Request.Method.SYNC).setTime(clock.unixNanos())).build());
+        } else if (event instanceof Event.V2Clock clock
+                && role == Role.LEADER
+                && state.v2().hasExpired(clock.unixNanos())) {
+            proposeInternal(Command.newBuilder()
+                    .setV2(V2Request.newBuilder()
+                            .setMethod(V2Request.Method.SYNC)
+                            .setTime(clock.unixNanos()))
+                    .build());
         }
     }
 
@@ -290,7 +322,8 @@ public final class Replica {
     }
 
     private void tellRemoved(long id) {
-        effects.sends().add(new Message.Removed(config.memberId(), id, raft.status().term()));
+        effects.sends()
+                .add(new Message.Removed(config.memberId(), id, raft.status().term()));
     }
 
     /** It is no member any more and never will be, see {@link Published#removed}. */
@@ -303,13 +336,16 @@ public final class Replica {
             askLeader(event.call());
             return;
         }
-        Optional<EtcdError> refusal = memberChanges.pending(raft, state.appliedIndex()).or(() -> memberChanges.refusal(raft, state, event.change()));
+        Optional<EtcdError> refusal = memberChanges
+                .pending(raft, state.appliedIndex())
+                .or(() -> memberChanges.refusal(raft, state, event.change()));
         if (refusal.isPresent()) {
             replies.refuse(event.call(), refusal.get());
             return;
         }
         Command change = proposals.await(event.call(), event.change(), now + config.requestTimeoutNanos());
-        Optional<Raft.Refusal> unexpected = raft.proposeMembership(MemberChanges.next(raft.status().membership(), change), change.toByteString());
+        Optional<Raft.Refusal> unexpected =
+                raft.proposeMembership(MemberChanges.next(raft.status().membership(), change), change.toByteString());
         Invariants.check(unexpected.isEmpty(), "Raft takes a change of members that was found allowed");
     }
 
@@ -363,13 +399,17 @@ public final class Replica {
         if (role == Role.LEADER) {
             leases.proposalsDue(state.lessor(), state.appliedTerm(), now).forEach(this::proposeInternal);
         }
-        compactor.due(now, state.store().revision(), state.store().compactRevision(), role == Role.LEADER)
-                .ifPresent(revision -> proposeInternal(Command.newBuilder().setCompaction(CompactionRequest.newBuilder().setRevision(revision)).build()));
+        compactor
+                .due(now, state.store().revision(), state.store().compactRevision(), role == Role.LEADER)
+                .ifPresent(revision -> proposeInternal(Command.newBuilder()
+                        .setCompaction(CompactionRequest.newBuilder().setRevision(revision))
+                        .build()));
         state.trim(TRIM_BUDGET);
     }
 
     private void foundCorrupt(long member) {
-        boolean stands = state.alarms().stream().anyMatch(alarm -> alarm.getAlarm() == AlarmType.CORRUPT && alarm.getMemberID() == member);
+        boolean stands = state.alarms().stream()
+                .anyMatch(alarm -> alarm.getAlarm() == AlarmType.CORRUPT && alarm.getMemberID() == member);
         if (!stands) {
             proposeAlarm(AlarmType.CORRUPT, member);
         }
@@ -377,7 +417,11 @@ public final class Replica {
 
     private void proposeAlarm(AlarmType alarm, long memberId) {
         proposeInternal(Command.newBuilder()
-                .setAlarm(AlarmRequest.newBuilder().setAction(AlarmRequest.AlarmAction.ACTIVATE).setMemberID(memberId).setAlarm(alarm)).build());
+                .setAlarm(AlarmRequest.newBuilder()
+                        .setAction(AlarmRequest.AlarmAction.ACTIVATE)
+                        .setMemberID(memberId)
+                        .setAlarm(alarm))
+                .build());
     }
 
     /** Nobody waits for it; should it be lost, it is found due again. */
@@ -390,7 +434,9 @@ public final class Replica {
     private void settle() {
         noSpace.proposalDue(state.alarms(), now).ifPresent(alarm -> proposeAlarm(alarm, config.memberId()));
         proposals.propose(raft);
-        for (long call : proposals.refusedCalls()) { // no lambdas here: each step would make them, for lists that are nearly all empty
+        for (long call :
+                proposals.refusedCalls()) { // no lambdas here: each step would make them, for lists that are nearly all
+            // empty
             replies.refuse(call, EtcdError.TOO_MANY_REQUESTS);
         }
         reads.ask(raft, now);
@@ -411,9 +457,12 @@ public final class Replica {
             replies.answer(call, MoveLeaderResponse.getDefaultInstance());
         }
         boolean more = true;
-        for (int round = 0; more && round < 4; round++) { // the rest at the next step: a long catch-up must not stop the loop
+        for (int round = 0;
+                more && round < 4;
+                round++) { // the rest at the next step: a long catch-up must not stop the loop
             // The delivery of a response brings about the next step.
-            more = watches.poll(WATCH_BUDGET, stamp, watchFlow) && effects.watches().isEmpty();
+            more = watches.poll(WATCH_BUDGET, stamp, watchFlow)
+                    && effects.watches().isEmpty();
         }
         snapshotIfDue();
     }
@@ -450,8 +499,9 @@ public final class Replica {
     }
 
     private void follow(Transition transition) {
-        effects.trace().add("term=" + transition.term() + " " + transition.from() + "→" + transition.to()
-                + " leader=" + Long.toHexString(transition.leader()) + " reason=" + transition.reason());
+        effects.trace()
+                .add("term=" + transition.term() + " " + transition.from() + "→" + transition.to() + " leader="
+                        + Long.toHexString(transition.leader()) + " reason=" + transition.reason());
         stamp = new Stamp(config.clusterId(), config.memberId(), transition.term());
         if (transition.to() == Role.LEADER && role != Role.LEADER) {
             leases.promoted(state.lessor(), transition.term(), now);
@@ -474,7 +524,13 @@ public final class Replica {
         ByteString command = entry.command();
         if (command.isEmpty()) { // Raft's own
             state.pass(entry.index(), entry.term());
-            effects.applied().add(new Effects.Done(entry, Command.getDefaultInstance(), false, Command.getDefaultInstance(), state.store().revision()));
+            effects.applied()
+                    .add(new Effects.Done(
+                            entry,
+                            Command.getDefaultInstance(),
+                            false,
+                            Command.getDefaultInstance(),
+                            state.store().revision()));
             return;
         }
         Command parsed = Proposals.committed(entry.index(), command);
@@ -527,7 +583,8 @@ public final class Replica {
      * the lease lives on would be worth nothing (etcd issue 15247).
      */
     private void renew(LeaseKeeper.Renewing renewing) {
-        LeaseKeeper.Outcome outcome = leases.renew(state.lessor(), renewing, now, stamp.header(state.store().revision()));
+        LeaseKeeper.Outcome outcome = leases.renew(
+                state.lessor(), renewing, now, stamp.header(state.store().revision()));
         if (outcome instanceof LeaseKeeper.Outcome.Answered answered) {
             replies.answer(renewing.call(), answered.response());
         } else if (outcome instanceof LeaseKeeper.Outcome.NotLeader) {
@@ -539,7 +596,15 @@ public final class Replica {
 
     private void timeToLive(Event.LeaseTimeToLive ask) {
         if (state.lessor().isLeading()) {
-            replies.answer(ask.call(), state.leaseTimeToLive(LeaseTimeToLiveRequest.newBuilder().setID(ask.leaseId()).setKeys(ask.keys()).build(), now, stamp));
+            replies.answer(
+                    ask.call(),
+                    state.leaseTimeToLive(
+                            LeaseTimeToLiveRequest.newBuilder()
+                                    .setID(ask.leaseId())
+                                    .setKeys(ask.keys())
+                                    .build(),
+                            now,
+                            stamp));
         } else {
             askLeader(ask.call());
         }

@@ -34,11 +34,15 @@ public record ReplicaConfig(
         boolean strictReconfigCheck) {
     /** etcd's. */
     public static final long WATCH_PROGRESS_NANOS = 10 * 60 * 1_000_000_000L;
+
     public static final long TOKEN_TTL_NANOS = 5 * 60 * 1_000_000_000L;
 
     /** etcd's {@code --auto-compaction-mode} and {@code -retention}. {@code retention} 0: off; revisions or nanoseconds. */
     public record AutoCompaction(Mode mode, long retention) {
-        public enum Mode { PERIODIC, REVISION }
+        public enum Mode {
+            PERIODIC,
+            REVISION
+        }
 
         public static final AutoCompaction OFF = new AutoCompaction(Mode.PERIODIC, 0);
     }

@@ -47,8 +47,12 @@ final class SnapshotPolicy {
     /** @param canSpare whether the log up to an index can be missed; entries wait for it, bytes do not */
     boolean isDue(long appliedIndex, long nowNanos, LongPredicate canSpare) {
         boolean waitsAfterFailure = failedBefore && nowNanos - failedNanos < RETRY_NANOS;
-        return !saving && !waitsAfterFailure && appliedIndex > takenIndex
-                && (wanted || bytesSince >= bytesMax || appliedIndex - takenIndex >= entriesMax && canSpare.test(forgetTo(appliedIndex)));
+        return !saving
+                && !waitsAfterFailure
+                && appliedIndex > takenIndex
+                && (wanted
+                        || bytesSince >= bytesMax
+                        || appliedIndex - takenIndex >= entriesMax && canSpare.test(forgetTo(appliedIndex)));
     }
 
     void begun() {
@@ -69,7 +73,8 @@ final class SnapshotPolicy {
 
     /** The snapshot that has become the log's beginning on disk, too: what lies before it may be deleted. */
     Optional<SnapshotMark> installedBy(long ticket) {
-        Optional<SnapshotMark> installed = installing.filter(one -> one.ticket() <= ticket).map(Installing::mark);
+        Optional<SnapshotMark> installed =
+                installing.filter(one -> one.ticket() <= ticket).map(Installing::mark);
         if (installed.isPresent()) {
             installing = Optional.empty();
         }

@@ -15,8 +15,9 @@ import java.util.zip.CRC32C;
 
 /** Snapshots on a disk that exists in memory; files have the same bytes as those of {@link FileSnapshotStore}. */
 public final class MemorySnapshotStore implements SnapshotStore {
-    private static final Comparator<SnapshotMark> NEWEST_FIRST =
-            Comparator.comparingLong(SnapshotMark::index).thenComparingLong(SnapshotMark::term).reversed();
+    private static final Comparator<SnapshotMark> NEWEST_FIRST = Comparator.comparingLong(SnapshotMark::index)
+            .thenComparingLong(SnapshotMark::term)
+            .reversed();
 
     private final TreeMap<SnapshotMark, ByteString> files = new TreeMap<>(NEWEST_FIRST);
     private final TreeMap<SnapshotMark, ByteString> receiving = new TreeMap<>(NEWEST_FIRST);
@@ -75,7 +76,8 @@ public final class MemorySnapshotStore implements SnapshotStore {
     }
 
     private static ByteString checkedBody(SnapshotMark mark, ByteString file) throws IOException {
-        SnapshotHeader header = header(file).orElseThrow(() -> new IOException("snapshot " + mark + ": the header is damaged"));
+        SnapshotHeader header =
+                header(file).orElseThrow(() -> new IOException("snapshot " + mark + ": the header is damaged"));
         ByteString body = file.substring(header.bytes());
         CRC32C crc = new CRC32C();
         body.asReadOnlyByteBufferList().forEach(crc::update);
@@ -87,12 +89,14 @@ public final class MemorySnapshotStore implements SnapshotStore {
 
     private static Optional<SnapshotHeader> header(ByteString file) {
         try {
-            byte[] prefix = file.substring(0, Math.min(file.size(), SnapshotHeader.PREFIX_BYTES)).toByteArray();
+            byte[] prefix = file.substring(0, Math.min(file.size(), SnapshotHeader.PREFIX_BYTES))
+                    .toByteArray();
             int bytes = SnapshotHeader.bytesOf(prefix);
             if (bytes > file.size()) {
                 return Optional.empty();
             }
-            SnapshotHeader header = SnapshotHeader.decode(file.substring(0, bytes).toByteArray());
+            SnapshotHeader header =
+                    SnapshotHeader.decode(file.substring(0, bytes).toByteArray());
             return header.fileBytes() == file.size() ? Optional.of(header) : Optional.empty();
         } catch (IOException damaged) {
             return Optional.empty();
@@ -113,11 +117,14 @@ public final class MemorySnapshotStore implements SnapshotStore {
 
     @Override
     public synchronized void receive(SnapshotMark mark, long offset, ByteString data, boolean last) throws IOException {
-        ByteString before = offset == 0 ? ByteString.EMPTY : Optional.ofNullable(receiving.get(mark)).orElse(ByteString.EMPTY);
+        ByteString before = offset == 0
+                ? ByteString.EMPTY
+                : Optional.ofNullable(receiving.get(mark)).orElse(ByteString.EMPTY);
         receiving.remove(mark);
         checkSpace();
         if (before.size() != offset) {
-            throw new IOException("a part at " + offset + " of a snapshot of which " + before.size() + " bytes are here");
+            throw new IOException(
+                    "a part at " + offset + " of a snapshot of which " + before.size() + " bytes are here");
         }
         ByteString file = before.concat(data);
         if (last) {
@@ -130,7 +137,10 @@ public final class MemorySnapshotStore implements SnapshotStore {
 
     @Override
     public synchronized void prune(SnapshotMark durable, int keep) {
-        List<SnapshotMark> kept = list().stream().filter(mark -> NEWEST_FIRST.compare(mark, durable) > 0).limit(keep).toList();
+        List<SnapshotMark> kept = list().stream()
+                .filter(mark -> NEWEST_FIRST.compare(mark, durable) > 0)
+                .limit(keep)
+                .toList();
         SnapshotMark oldestKept = kept.isEmpty() ? durable : kept.get(kept.size() - 1);
         files.tailMap(oldestKept, false).clear();
     }

@@ -23,17 +23,22 @@ record SnapshotHeader(SnapshotMark mark, long bodyBytes, int bodyCrc) {
     private static final int FORMAT = 1;
     /** Magic, format and header length. */
     static final int PREFIX_BYTES = 16;
+
     private static final int FIXED_BYTES = PREFIX_BYTES + 32 + 4;
     private static final int MEMBERS_MAX = 0xFFFF;
 
     SnapshotHeader {
-        if (mark.membership().voters().size() > MEMBERS_MAX || mark.membership().learners().size() > MEMBERS_MAX) {
+        if (mark.membership().voters().size() > MEMBERS_MAX
+                || mark.membership().learners().size() > MEMBERS_MAX) {
             throw new IllegalArgumentException("too many members");
         }
     }
 
     static int bytes(SnapshotMark mark) {
-        return FIXED_BYTES + 8 * (mark.membership().voters().size() + mark.membership().learners().size());
+        return FIXED_BYTES
+                + 8
+                        * (mark.membership().voters().size()
+                                + mark.membership().learners().size());
     }
 
     int bytes() {
@@ -49,7 +54,8 @@ record SnapshotHeader(SnapshotMark mark, long bodyBytes, int bodyCrc) {
         Membership membership = mark.membership();
         out.put(MAGIC).putInt(FORMAT).putInt(bytes());
         out.putLong(mark.index()).putLong(mark.term()).putLong(bodyBytes).putInt(bodyCrc);
-        out.putShort((short) membership.voters().size()).putShort((short) membership.learners().size());
+        out.putShort((short) membership.voters().size())
+                .putShort((short) membership.learners().size());
         membership.voters().forEach(out::putLong);
         membership.learners().forEach(out::putLong);
         out.putInt(crc(out.array(), out.position()));

@@ -33,12 +33,18 @@ public enum ErrorCode {
     }
 
     public static ErrorCode of(V2Error error) {
-        return Arrays.stream(values()).filter(code -> code.number == error.getCode()).findFirst()
+        return Arrays.stream(values())
+                .filter(code -> code.number == error.getCode())
+                .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("no error code " + error.getCode()));
     }
 
     public V2Error at(String cause, long index) {
-        return V2Error.newBuilder().setCode(number).setCause(cause).setIndex(index).build();
+        return V2Error.newBuilder()
+                .setCode(number)
+                .setCause(cause)
+                .setIndex(index)
+                .build();
     }
 
     public int number() {

@@ -40,15 +40,21 @@ final class History {
         if (events.isEmpty() || Long.compareUnsigned(index, index(events.getLast())) > 0) {
             return Optional.empty();
         }
-        return events.stream().filter(event -> index(event) >= index && !event.getRefresh() && concerns(event, path, recursive)).findFirst();
+        return events.stream()
+                .filter(event -> index(event) >= index && !event.getRefresh() && concerns(event, path, recursive))
+                .findFirst();
     }
 
     /** As etcd's scan of the past, which differs from its notifying: hidden nodes are found, and a directory gone by its name's letters. */
     private static boolean concerns(V2Event event, String path, boolean recursive) {
         String key = event.getNode().getKey();
-        boolean isRemoval = event.getAction().equals("delete") || event.getAction().equals("expire");
-        return key.equals(path) || recursive && key.startsWith(path + "/")
-                || isRemoval && event.getPrevNode().getDir() && path.startsWith(event.getPrevNode().getKey());
+        boolean isRemoval =
+                event.getAction().equals("delete") || event.getAction().equals("expire");
+        return key.equals(path)
+                || recursive && key.startsWith(path + "/")
+                || isRemoval
+                        && event.getPrevNode().getDir()
+                        && path.startsWith(event.getPrevNode().getKey());
     }
 
     static long index(V2Event event) {

@@ -81,14 +81,17 @@ final class Listing {
 
     /** A directory as a read shows it: with its children, and theirs if {@code recursive}, but for hidden ones. */
     V2Node shown(Node node, boolean recursive, long time) {
-        return node.dir() ? withChildren(node, recursive, time) : node.shown(time).build();
+        return node.dir()
+                ? withChildren(node, recursive, time)
+                : node.shown(time).build();
     }
 
     private V2Node withChildren(Node directory, boolean recursive, long time) {
         V2Node.Builder shown = directory.shown(time);
         for (Node child : children(directory.path())) {
             if (!Path.isHidden(child.path())) {
-                shown.addNodes(recursive ? shown(child, true, time) : child.shown(time).build());
+                shown.addNodes(
+                        recursive ? shown(child, true, time) : child.shown(time).build());
             }
         }
         return shown.build();

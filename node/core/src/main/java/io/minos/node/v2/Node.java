@@ -33,7 +33,8 @@ record Node(String path, boolean dir, String value, long createdIndex, long modi
 
     /** As clients see it, without what is in it. */
     V2Node.Builder shown(long time) {
-        V2Node.Builder shown = V2Node.newBuilder().setKey(path).setModifiedIndex(modifiedIndex).setCreatedIndex(createdIndex);
+        V2Node.Builder shown =
+                V2Node.newBuilder().setKey(path).setModifiedIndex(modifiedIndex).setCreatedIndex(createdIndex);
         if (dir) {
             shown.setDir(true);
         } else {
@@ -52,12 +53,23 @@ record Node(String path, boolean dir, String value, long createdIndex, long modi
     }
 
     V2Node stored() {
-        V2Node.Builder stored = V2Node.newBuilder().setKey(path).setDir(dir).setModifiedIndex(modifiedIndex).setCreatedIndex(createdIndex).setExpiration(expiration);
+        V2Node.Builder stored = V2Node.newBuilder()
+                .setKey(path)
+                .setDir(dir)
+                .setModifiedIndex(modifiedIndex)
+                .setCreatedIndex(createdIndex)
+                .setExpiration(expiration);
         return dir ? stored.build() : stored.setValue(value).build();
     }
 
     static Node of(V2Node stored) {
-        return new Node(stored.getKey(), stored.getDir(), stored.getValue(), stored.getCreatedIndex(), stored.getModifiedIndex(), stored.getExpiration());
+        return new Node(
+                stored.getKey(),
+                stored.getDir(),
+                stored.getValue(),
+                stored.getCreatedIndex(),
+                stored.getModifiedIndex(),
+                stored.getExpiration());
     }
 
     /** Why it is not the one that was expected, in etcd's words; an empty value or an index of 0 expects nothing. */

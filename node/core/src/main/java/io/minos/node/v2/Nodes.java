@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The nodes by their paths, and those that will expire by when. The root is always there, and never in the map. */
 final class Nodes {
-    private static final Comparator<Node> BY_EXPIRATION = Comparator.comparingLong(Node::expiration).thenComparing(Node::path);
+    private static final Comparator<Node> BY_EXPIRATION =
+            Comparator.comparingLong(Node::expiration).thenComparing(Node::path);
 
     private final OrderedMap<Node> byPath = new OrderedMap<>();
     private final TreeSet<Node> expiring = new TreeSet<>(BY_EXPIRATION);
@@ -31,7 +32,9 @@ final class Nodes {
 
     /** The first to expire, if its time has come. */
     Optional<Node> expired(long time) {
-        return expiring.isEmpty() || expiring.first().expiration() > time ? Optional.empty() : Optional.of(expiring.first());
+        return expiring.isEmpty() || expiring.first().expiration() > time
+                ? Optional.empty()
+                : Optional.of(expiring.first());
     }
 
     /** In the place of what may have been at its path. */

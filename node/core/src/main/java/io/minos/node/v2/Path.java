@@ -79,6 +79,8 @@ final class Path {
     }
 
     static boolean isBelow(String path, String directory) {
-        return path.length() > directory.length() && path.charAt(directory.length()) == '/' && path.startsWith(directory);
+        return path.length() > directory.length()
+                && path.charAt(directory.length()) == '/'
+                && path.startsWith(directory);
     }
 }

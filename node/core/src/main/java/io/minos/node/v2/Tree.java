@@ -33,7 +33,10 @@ public final class Tree {
     public static Tree ofNewCluster(int members) {
         Tree tree = startingAt(2L * members + 1);
         for (long note = 1; note <= tree.index; note++) {
-            tree.history.add(V2Event.newBuilder().setRefresh(true).setNode(V2Node.newBuilder().setModifiedIndex(note)).build()); // no watcher is told of a refresh
+            tree.history.add(V2Event.newBuilder()
+                    .setRefresh(true)
+                    .setNode(V2Node.newBuilder().setModifiedIndex(note))
+                    .build()); // no watcher is told of a refresh
         }
         return tree;
     }
@@ -77,7 +80,13 @@ public final class Tree {
 
     /** Likewise, with all that is not nodes. */
     public Image image() {
-        return new Image(view(), V2State.newBuilder().setIndex(index).addAllHistory(history.all()).addAllCounters(counters.all()).build());
+        return new Image(
+                view(),
+                V2State.newBuilder()
+                        .setIndex(index)
+                        .addAllHistory(history.all())
+                        .addAllCounters(counters.all())
+                        .build());
     }
 
     /** Of each {@link Counter} in order: how often it succeeded, how often it failed. */
@@ -89,10 +98,15 @@ public final class Tree {
         Invariants.check(Path.isCanonical(request.getPath()), "the path of a v2 request is canonical");
         return switch (request.getMethod()) {
             case PUT -> put(request);
-            case POST -> counted(Counter.CREATE, request, (tree, post) -> tree.create(post, post.getPath() + "/" + inOrder(tree.index + 1)));
-            case DELETE -> expectsPrevious(request)
-                    ? counted(Counter.COMPARE_AND_DELETE, request, Tree::compareAndDelete)
-                    : counted(Counter.DELETE, request, Tree::delete);
+            case POST ->
+                counted(
+                        Counter.CREATE,
+                        request,
+                        (tree, post) -> tree.create(post, post.getPath() + "/" + inOrder(tree.index + 1)));
+            case DELETE ->
+                expectsPrevious(request)
+                        ? counted(Counter.COMPARE_AND_DELETE, request, Tree::compareAndDelete)
+                        : counted(Counter.DELETE, request, Tree::delete);
             case SYNC -> expire(request.getTime());
             case NONE, UNRECOGNIZED -> throw new IllegalArgumentException("a v2 request without a method");
         };
@@ -105,7 +119,9 @@ public final class Tree {
         if (expectsPrevious(request)) {
             return counted(Counter.COMPARE_AND_SWAP, request, Tree::compareAndSwap);
         }
-        return request.hasPrevExist() ? counted(Counter.UPDATE, request, Tree::update) : counted(Counter.SETS, request, Tree::set);
+        return request.hasPrevExist()
+                ? counted(Counter.UPDATE, request, Tree::update)
+                : counted(Counter.SETS, request, Tree::set);
     }
 
     private static boolean expectsPrevious(V2Request request) {
@@ -123,7 +139,12 @@ public final class Tree {
     /** @param failed as etcd counts it, which forgets some failures */
     private record Outcome(V2Answer answer, boolean failed) {
         static Outcome refused(V2Error error) {
-            return new Outcome(V2Answer.newBuilder().setError(error).setEtcdIndex(error.getIndex()).build(), true);
+            return new Outcome(
+                    V2Answer.newBuilder()
+                            .setError(error)
+                            .setEtcdIndex(error.getIndex())
+                            .build(),
+                    true);
         }
 
         Outcome countedAsSuccess() {
@@ -153,21 +174,28 @@ public final class Tree {
         if (!refresh) {
             outlet.changed(event);
         }
-        return new Outcome(V2Answer.newBuilder().setEvent(event).setEtcdIndex(index).build(), false);
+        return new Outcome(
+                V2Answer.newBuilder().setEvent(event).setEtcdIndex(index).build(), false);
     }
 
     private V2Node.Builder shownNext(Node node) {
-        return V2Node.newBuilder().setKey(node.path()).setModifiedIndex(index + 1).setCreatedIndex(node.createdIndex());
+        return V2Node.newBuilder()
+                .setKey(node.path())
+                .setModifiedIndex(index + 1)
+                .setCreatedIndex(node.createdIndex());
     }
 
     // ------------------------------------------------------------------ operations
 
     private Outcome set(V2Request request) {
         Found before = nodes.now().find(request.getPath(), index);
-        if (before instanceof Found.Not not && (request.getRefresh() || not.error().getCode() != ErrorCode.KEY_NOT_FOUND.number())) {
+        if (before instanceof Found.Not not
+                && (request.getRefresh() || not.error().getCode() != ErrorCode.KEY_NOT_FOUND.number())) {
             return Outcome.refused(not.error());
         }
-        String value = before instanceof Found.At at && request.getRefresh() ? at.node().value() : request.getValue();
+        String value = before instanceof Found.At at && request.getRefresh()
+                ? at.node().value()
+                : request.getValue();
         if (before instanceof Found.At at && !at.node().path().equals(Path.ROOT)) {
             if (at.node().dir()) {
                 return refused(ErrorCode.NOT_FILE, request.getPath());
@@ -186,7 +214,9 @@ public final class Tree {
         if (noDirectory.isPresent()) {
             return noDirectory.get();
         }
-        return nodes.now().at(path).isPresent() ? refused(ErrorCode.NODE_EXIST, path) : add("create", request, path, request.getValue(), Optional.empty());
+        return nodes.now().at(path).isPresent()
+                ? refused(ErrorCode.NODE_EXIST, path)
+                : add("create", request, path, request.getValue(), Optional.empty());
     }
 
     /** In the place of whatever file is there, with the directories that it needs. */
@@ -272,7 +302,9 @@ public final class Tree {
         Node after = written.withExpiration(request.getExpiration());
         nodes.put(after);
         V2Node.Builder shown = after.shown(request.getTime()).setModifiedIndex(index + 1);
-        return changed(V2Event.newBuilder().setAction(action).setNode(shown).setPrevNode(before.shown(request.getTime())), request.getRefresh());
+        return changed(
+                V2Event.newBuilder().setAction(action).setNode(shown).setPrevNode(before.shown(request.getTime())),
+                request.getRefresh());
     }
 
     private Outcome delete(V2Request request) {
@@ -309,7 +341,8 @@ public final class Tree {
     }
 
     private Outcome remove(String action, Node node, V2Node.Builder shown, long time) {
-        V2Event.Builder event = V2Event.newBuilder().setAction(action).setNode(shown).setPrevNode(node.shown(time));
+        V2Event.Builder event =
+                V2Event.newBuilder().setAction(action).setNode(shown).setPrevNode(node.shown(time));
         List<String> gone = nodes.remove(node);
         gone.forEach(path -> outlet.removed(event.build(), path));
         return changed(event, false);

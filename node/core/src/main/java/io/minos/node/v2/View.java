@@ -17,7 +17,9 @@ public final class View {
         Found found = listing.find(path, index);
         V2Answer.Builder answer = V2Answer.newBuilder().setEtcdIndex(index);
         if (found instanceof Found.At at) {
-            return answer.setEvent(V2Event.newBuilder().setAction("get").setNode(listing.shown(at.node(), recursive, time))).build();
+            return answer.setEvent(
+                            V2Event.newBuilder().setAction("get").setNode(listing.shown(at.node(), recursive, time)))
+                    .build();
         }
         return answer.setError(((Found.Not) found).error()).build();
     }

@@ -55,7 +55,8 @@ public final class Watchers implements Outlet {
     public void watch(Watch watch) {
         long since = watch.since() == 0 ? tree.index() + 1 : watch.since();
         if (tree.history().hasForgotten(since)) {
-            String cause = "the requested history has been cleared [" + tree.history().startIndex() + "/" + Long.toUnsignedString(since) + "]";
+            String cause = "the requested history has been cleared ["
+                    + tree.history().startIndex() + "/" + Long.toUnsignedString(since) + "]";
             out.accept(new Told.Refused(watch.id(), ErrorCode.EVENT_INDEX_CLEARED.at(cause, tree.index())));
             return;
         }
@@ -123,11 +124,13 @@ public final class Watchers implements Outlet {
     private void tell(V2Event event, String path, boolean removed) {
         boolean itself = event.getNode().getKey().equals(path);
         Collection<Watch> there = byPath.getOrDefault(path, List.of());
-        if (there.isEmpty() || !itself && Path.isHiddenFrom(path, event.getNode().getKey())) {
+        if (there.isEmpty()
+                || !itself && Path.isHiddenFrom(path, event.getNode().getKey())) {
             return;
         }
         for (Watch watch : List.copyOf(there)) {
-            if ((watch.recursive() || itself || removed) && Long.compareUnsigned(History.index(event), watch.since()) >= 0) {
+            if ((watch.recursive() || itself || removed)
+                    && Long.compareUnsigned(History.index(event), watch.since()) >= 0) {
                 if (!watch.stream()) {
                     close(watch.id());
                 }

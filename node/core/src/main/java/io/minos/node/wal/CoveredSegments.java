@@ -11,6 +11,7 @@ public final class CoveredSegments {
     private final TreeMap<Long, Long> lastIndexes = new TreeMap<>();
     /** 0 before the first. */
     private long newest;
+
     private long newestLastIndex;
 
     public void begin(long segment) {

@@ -42,7 +42,8 @@ public record LogEnd(HardState hardState, Optional<SnapshotMark> snapshot, long 
             return afterReleased(released.mark());
         } else if (record instanceof WalRecord.SegmentHead head) {
             if (!head.before().equals(this)) {
-                throw new IllegalArgumentException("segment " + head.segment() + " follows another log: " + head.before() + " instead of " + this);
+                throw new IllegalArgumentException(
+                        "segment " + head.segment() + " follows another log: " + head.before() + " instead of " + this);
             }
         }
         return this;
@@ -52,13 +53,16 @@ public record LogEnd(HardState hardState, Optional<SnapshotMark> snapshot, long 
 
     private LogEnd afterEntry(Entry entry) {
         if (entry.index() > lastIndex + 1) {
-            throw new IllegalArgumentException("entry " + entry.index() + " leaves a gap: the log ends at " + lastIndex);
+            throw new IllegalArgumentException(
+                    "entry " + entry.index() + " leaves a gap: the log ends at " + lastIndex);
         }
         if (entry.index() <= snapshotIndex()) {
-            throw new IllegalArgumentException("entry " + entry.index() + " lies in the snapshot up to " + snapshotIndex());
+            throw new IllegalArgumentException(
+                    "entry " + entry.index() + " lies in the snapshot up to " + snapshotIndex());
         }
         if (entry.index() <= hardState.commit()) {
-            throw new IllegalArgumentException("entry " + entry.index() + " is committed and cannot be replaced: commit " + hardState.commit());
+            throw new IllegalArgumentException(
+                    "entry " + entry.index() + " is committed and cannot be replaced: commit " + hardState.commit());
         }
         return new LogEnd(hardState, snapshot, entry.index());
     }
@@ -81,14 +85,16 @@ public record LogEnd(HardState hardState, Optional<SnapshotMark> snapshot, long 
     private LogEnd afterReleased(SnapshotMark mark) {
         requireNewer(mark);
         if (mark.index() > lastIndex) {
-            throw new IllegalArgumentException("snapshot at " + mark.index() + " lies beyond the log's end " + lastIndex);
+            throw new IllegalArgumentException(
+                    "snapshot at " + mark.index() + " lies beyond the log's end " + lastIndex);
         }
         return new LogEnd(hardState, Optional.of(mark), lastIndex);
     }
 
     private void requireNewer(SnapshotMark mark) {
         if (mark.index() < snapshotIndex()) {
-            throw new IllegalArgumentException("snapshot at " + mark.index() + " is older than the one at " + snapshotIndex());
+            throw new IllegalArgumentException(
+                    "snapshot at " + mark.index() + " is older than the one at " + snapshotIndex());
         }
     }
 }

@@ -12,6 +12,7 @@ public final class LogFold {
     private LogEnd end;
     /** Entries {@code first, first + 1, …}: those of the log that were seen. */
     private final ArrayList<Entry> entries = new ArrayList<>();
+
     private long first;
 
     private LogFold(LogEnd end) {
@@ -57,7 +58,8 @@ public final class LogFold {
 
     private void forgetUpTo(long index) {
         if (index >= first) {
-            entries.subList(0, (int) Math.min(entries.size(), index + 1 - first)).clear();
+            entries.subList(0, (int) Math.min(entries.size(), index + 1 - first))
+                    .clear();
             first = index + 1;
         }
     }

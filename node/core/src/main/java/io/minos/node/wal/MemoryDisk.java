@@ -28,6 +28,7 @@ public final class MemoryDisk {
     private final TreeSet<Long> flipped = new TreeSet<>();
     /** The last of them; one without room when there is none. */
     private MemorySegment newest = new MemorySegment(0);
+
     private long sizeBytes;
     private LogEnd durable = LogEnd.EMPTY;
     private Optional<MemoryWal> log = Optional.empty();
@@ -43,7 +44,8 @@ public final class MemoryDisk {
     /** @param segmentBytes what a segment takes, unless a single record needs more; what is released goes by segments */
     public MemoryDisk(int segmentBytes) {
         if (segmentBytes < SEGMENT_BYTES_MIN) {
-            throw new IllegalArgumentException("a segment of " + segmentBytes + " bytes; at least " + SEGMENT_BYTES_MIN);
+            throw new IllegalArgumentException(
+                    "a segment of " + segmentBytes + " bytes; at least " + SEGMENT_BYTES_MIN);
         }
         this.segmentBytes = segmentBytes;
     }
@@ -145,7 +147,8 @@ public final class MemoryDisk {
         List<Place> places = new ArrayList<>();
         long proven = 0;
         for (long segment : segments.keySet()) {
-            for (SegmentScan.Located located : SegmentScan.scan(segments.get(segment).syncedBytes(), 0).records()) {
+            for (SegmentScan.Located located :
+                    SegmentScan.scan(segments.get(segment).syncedBytes(), 0).records()) {
                 int end = located.offset() + SegmentScan.HEADER_BYTES + RecordCodec.bytes(located.record());
                 places.add(new Place(segment, located.seq(), located.offset(), end));
                 proven = Math.max(proven, located.synced());
@@ -175,7 +178,8 @@ public final class MemoryDisk {
     /** How much the log may take, at least four segments and 4 KiB: a disk that really fills, and has space again after a release. */
     public void capacityBytes(long bytes) {
         if (bytes < 4L * segmentBytes + MARK_BYTES) {
-            throw new IllegalArgumentException("a disk of " + bytes + " bytes; at least " + (4L * segmentBytes + MARK_BYTES));
+            throw new IllegalArgumentException(
+                    "a disk of " + bytes + " bytes; at least " + (4L * segmentBytes + MARK_BYTES));
         }
         capacityBytes = bytes;
     }
@@ -206,7 +210,8 @@ public final class MemoryDisk {
 
     private void checkCapacity(long bytes) throws NoSpaceException {
         if (sizeBytes + bytes > capacityBytes) {
-            throw new NoSpaceException("the disk in memory is full: no room for " + bytes + " bytes beside " + sizeBytes + " of " + capacityBytes);
+            throw new NoSpaceException("the disk in memory is full: no room for " + bytes + " bytes beside " + sizeBytes
+                    + " of " + capacityBytes);
         }
     }
 
@@ -216,7 +221,8 @@ public final class MemoryDisk {
 
     /** The segment before is synced. */
     void beginSegment(long number, int headBytes, int recordBytes) {
-        newest = new MemorySegment(Math.max(segmentBytes, MemorySegment.cost(headBytes) + MemorySegment.cost(recordBytes)));
+        newest = new MemorySegment(
+                Math.max(segmentBytes, MemorySegment.cost(headBytes) + MemorySegment.cost(recordBytes)));
         segments.put(number, newest);
     }
 
@@ -238,7 +244,8 @@ public final class MemoryDisk {
 
     void delete(long segment) {
         sizeBytes -= segments.remove(segment).usedBytes();
-        newest = segments.isEmpty() ? new MemorySegment(0) : segments.lastEntry().getValue();
+        newest =
+                segments.isEmpty() ? new MemorySegment(0) : segments.lastEntry().getValue();
         flipped.remove(segment);
     }
 

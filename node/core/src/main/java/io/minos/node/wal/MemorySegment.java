@@ -73,7 +73,7 @@ final class MemorySegment {
         }
         switch (random.nextInt(4)) {
             case 0 -> Arrays.fill(bytes, synced, used, (byte) 0);
-            case 1 -> { }
+            case 1 -> {}
             case 2 -> Arrays.fill(bytes, random.nextInt(synced, used + 1), used, (byte) 0);
             default -> loseSectors(random);
         }

@@ -19,6 +19,7 @@ public final class MemoryWal implements Wal {
     private long syncedSeq;
     /** False until a segment is begun: those found at open are not written to. */
     private boolean begun;
+
     private Optional<String> unusable = Optional.empty();
 
     MemoryWal(MemoryDisk disk, WalContents contents) {

@@ -61,13 +61,18 @@ public final class RecordCodec {
         } else if (record instanceof WalRecord.SnapshotReleased released) {
             return FRAME_BYTES + markBytes(released.mark());
         } else if (record instanceof WalRecord.SegmentHead head) {
-            return FRAME_BYTES + 42 + head.before().snapshot().map(RecordCodec::markBytes).orElse(0);
+            return FRAME_BYTES
+                    + 42
+                    + head.before().snapshot().map(RecordCodec::markBytes).orElse(0);
         }
         return FRAME_BYTES;
     }
 
     static int markBytes(SnapshotMark mark) {
-        return 20 + 8 * (mark.membership().voters().size() + mark.membership().learners().size());
+        return 20
+                + 8
+                        * (mark.membership().voters().size()
+                                + mark.membership().learners().size());
     }
 
     /** Writes at the buffer's position, which must have room for {@link #bytes}. */
@@ -105,7 +110,8 @@ public final class RecordCodec {
     private static void putFields(WalRecord record, ByteBuffer out) {
         if (record instanceof WalRecord.EntryAppended appended) {
             Entry entry = appended.entry();
-            out.putLong(entry.term()).putLong(entry.index()).put((byte) entry.kind().ordinal());
+            out.putLong(entry.term()).putLong(entry.index()).put((byte)
+                    entry.kind().ordinal());
             entry.data().copyTo(out);
         } else if (record instanceof WalRecord.HardStateSaved saved) {
             putHardState(saved.state(), out);
@@ -116,7 +122,8 @@ public final class RecordCodec {
         } else if (record instanceof WalRecord.SegmentHead head) {
             out.put(FORMAT).putLong(head.segment());
             putHardState(head.before().hardState(), out);
-            out.putLong(head.before().lastIndex()).put((byte) (head.before().snapshot().isPresent() ? 1 : 0));
+            out.putLong(head.before().lastIndex())
+                    .put((byte) (head.before().snapshot().isPresent() ? 1 : 0));
             head.before().snapshot().ifPresent(mark -> putMark(mark, out));
         }
     }
@@ -128,7 +135,8 @@ public final class RecordCodec {
     private static void putMark(SnapshotMark mark, ByteBuffer out) {
         Membership membership = mark.membership();
         out.putLong(mark.index()).putLong(mark.term());
-        out.putShort((short) membership.voters().size()).putShort((short) membership.learners().size());
+        out.putShort((short) membership.voters().size())
+                .putShort((short) membership.learners().size());
         membership.voters().forEach(out::putLong);
         membership.learners().forEach(out::putLong);
     }

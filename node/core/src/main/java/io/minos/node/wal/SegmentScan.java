@@ -37,6 +37,7 @@ public final class SegmentScan {
     private final ByteBuffer buffer;
     /** The offset after the last byte that is not zero. */
     private final int used;
+
     private final List<Located> records = new ArrayList<>();
 
     private SegmentScan(byte[] bytes) {
@@ -56,13 +57,16 @@ public final class SegmentScan {
     public record Contents(int bytes, List<Located> records, int end, Optional<Damage> damage) {
         /** The seq after the last record's, or {@code otherwise} without records. */
         public long nextSeq(long otherwise) {
-            return records.isEmpty() ? otherwise : records.get(records.size() - 1).seq() + 1;
+            return records.isEmpty()
+                    ? otherwise
+                    : records.get(records.size() - 1).seq() + 1;
         }
 
         /** Nothing but what recovery or closing wrote. */
         boolean isWithoutContent() {
-            return records.stream().allMatch(located ->
-                    located.record() instanceof WalRecord.SegmentHead || located.record() instanceof WalRecord.Closed);
+            return records.stream()
+                    .allMatch(located -> located.record() instanceof WalRecord.SegmentHead
+                            || located.record() instanceof WalRecord.Closed);
         }
     }
 
@@ -95,10 +99,17 @@ public final class SegmentScan {
             if ((header & OWN_BIT) == 0) {
                 Optional<RecordCodec.Sequenced> record = RecordCodec.read(bytes, at + HEADER_BYTES, length);
                 if (record.isEmpty() || (expected > 0 && record.get().seq() != expected)) {
-                    bad = Optional.of(record.isEmpty() ? "checksum mismatch" : "record " + record.get().seq() + " instead of " + expected);
+                    bad = Optional.of(
+                            record.isEmpty()
+                                    ? "checksum mismatch"
+                                    : "record " + record.get().seq() + " instead of " + expected);
                     break;
                 }
-                records.add(new Located(at, record.get().seq(), record.get().synced(), record.get().record()));
+                records.add(new Located(
+                        at,
+                        record.get().seq(),
+                        record.get().synced(),
+                        record.get().record()));
                 expected = record.get().seq() + 1;
                 end = at + HEADER_BYTES + length;
             }
@@ -125,17 +136,22 @@ public final class SegmentScan {
         }
         String what = bad.orElse("a hole before later bytes");
         Optional<RecordCodec.Sequenced> witness = witness(at, missingSeq);
-        return Optional.of(witness
-                .map(later -> new Damage(at, what + "; record " + later.seq() + " proves that record " + missingSeq + " was durable", true))
+        return Optional.of(witness.map(later -> new Damage(
+                        at,
+                        what + "; record " + later.seq() + " proves that record " + missingSeq + " was durable",
+                        true))
                 .orElseGet(() -> new Damage(at, what, false)));
     }
 
     /** A whole record at or after {@code at} that was written when {@code missingSeq} was durable. */
     private Optional<RecordCodec.Sequenced> witness(int at, long missingSeq) {
-        int last = Math.min(used, bytes.length - HEADER_BYTES - RecordCodec.FRAME_BYTES + 1); // records may end in zeros
+        int last =
+                Math.min(used, bytes.length - HEADER_BYTES - RecordCodec.FRAME_BYTES + 1); // records may end in zeros
         for (int offset = at; offset < last; offset += HEADER_BYTES) {
             int header = buffer.getInt(offset);
-            if (header > 0 && (header & OWN_BIT) == 0 && header <= bytes.length - offset - HEADER_BYTES
+            if (header > 0
+                    && (header & OWN_BIT) == 0
+                    && header <= bytes.length - offset - HEADER_BYTES
                     && RecordCodec.mayProveDurable(buffer, offset + HEADER_BYTES, header, missingSeq)) {
                 Optional<RecordCodec.Sequenced> record = RecordCodec.read(bytes, offset + HEADER_BYTES, header);
                 if (record.isPresent()) {

@@ -32,12 +32,15 @@ public record WalContents(
 
     /** What is to be cut from the newest segment. */
     public Optional<SegmentScan.Damage> tornTail() {
-        return segments.isEmpty() ? Optional.empty() : segments.get(segments.lastKey()).damage();
+        return segments.isEmpty()
+                ? Optional.empty()
+                : segments.get(segments.lastKey()).damage();
     }
 
     /** Returns whether records that had been synced are missing from a segment, which a torn tail cannot explain. */
     private static boolean lacksDurableRecords(SegmentScan.Contents contents, boolean newest) {
-        boolean wasDurable = contents.damage().map(SegmentScan.Damage::wasDurable).orElse(false);
+        boolean wasDurable =
+                contents.damage().map(SegmentScan.Damage::wasDurable).orElse(false);
         boolean lacksAll = contents.records().isEmpty() && !newest;
         return wasDurable || lacksAll;
     }
@@ -88,7 +91,9 @@ public record WalContents(
             if (lacksDurableRecords(contents, newest)) {
                 Blamed blamed = doubtful.orElse(new Blamed(segment, contents));
                 Optional<SegmentScan.Damage> damage = blamed.contents().damage();
-                throw damaged(blamed.segment(), damage.map(SegmentScan.Damage::offset).orElse(0),
+                throw damaged(
+                        blamed.segment(),
+                        damage.map(SegmentScan.Damage::offset).orElse(0),
                         damage.map(SegmentScan.Damage::what).orElse("no record in it"));
             }
         }
@@ -123,9 +128,10 @@ public record WalContents(
         }
 
         private WalOpenException damaged(long segment, int offset, String what) {
-            return new WalOpenException("the WAL is damaged: " + stored.name(segment) + " at offset " + offset + ": " + what
-                    + "; acknowledged writes may be in the damaged part, so nothing is cut: restore the file from a copy,"
-                    + " or remove this member from its cluster and add it again with an empty data directory");
+            return new WalOpenException(
+                    "the WAL is damaged: " + stored.name(segment) + " at offset " + offset + ": " + what
+                            + "; acknowledged writes may be in the damaged part, so nothing is cut: restore the file from a copy,"
+                            + " or remove this member from its cluster and add it again with an empty data directory");
         }
     }
 }

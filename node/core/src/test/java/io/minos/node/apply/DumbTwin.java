@@ -69,7 +69,9 @@ final class DumbTwin {
     }
 
     private List<KeyValue> in(long atRevision, ByteString from, ByteString end) {
-        return at(atRevision).values().stream().filter(kv -> isIn(kv.getKey(), from, end)).toList();
+        return at(atRevision).values().stream()
+                .filter(kv -> isIn(kv.getKey(), from, end))
+                .toList();
     }
 
     /** The revision a transaction in progress sees. */
@@ -89,7 +91,9 @@ final class DumbTwin {
         try {
             Message.Builder response = answer(request);
             revision = seen();
-            return Outcome.done(response.setField(response.getDescriptorForType().findFieldByName("header"), header()).build());
+            return Outcome.done(
+                    response.setField(response.getDescriptorForType().findFieldByName("header"), header())
+                            .build());
         } catch (Refusal refusal) {
             return Outcome.refused(refusal.error);
         }
@@ -138,19 +142,24 @@ final class DumbTwin {
         }
         LeaseRevokeRequest revoke = (LeaseRevokeRequest) request;
         refuseIf(!leases.remove(revoke.getID()), EtcdError.LEASE_NOT_FOUND);
-        at(revision).values().stream().filter(kv -> kv.getLease() == revoke.getID())
+        at(revision).values().stream()
+                .filter(kv -> kv.getLease() == revoke.getID())
                 .forEach(kv -> changes.add(new Change(revision + 1, kv.getKey(), Optional.empty())));
         return LeaseRevokeResponse.newBuilder();
     }
 
     private void check(PutRequest put, TreeMap<ByteString, KeyValue> before) {
-        refuseIf((put.getIgnoreValue() || put.getIgnoreLease()) && !before.containsKey(put.getKey()), EtcdError.KEY_NOT_FOUND);
+        refuseIf(
+                (put.getIgnoreValue() || put.getIgnoreLease()) && !before.containsKey(put.getKey()),
+                EtcdError.KEY_NOT_FOUND);
         refuseIf(put.getLease() != 0 && !leases.contains(put.getLease()), EtcdError.LEASE_NOT_FOUND);
     }
 
     private PutResponse.Builder put(PutRequest put) {
         Optional<KeyValue> before = Optional.ofNullable(at(seen()).get(put.getKey()));
-        KeyValue.Builder kv = KeyValue.newBuilder().setKey(put.getKey()).setModRevision(revision + 1)
+        KeyValue.Builder kv = KeyValue.newBuilder()
+                .setKey(put.getKey())
+                .setModRevision(revision + 1)
                 .setCreateRevision(before.map(KeyValue::getCreateRevision).orElse(revision + 1))
                 .setVersion(before.map(KeyValue::getVersion).orElse(0L) + 1)
                 .setValue(put.getIgnoreValue() ? before.orElseThrow().getValue() : put.getValue())
@@ -166,19 +175,23 @@ final class DumbTwin {
     private DeleteRangeResponse.Builder delete(DeleteRangeRequest delete) {
         List<KeyValue> gone = in(seen(), delete.getKey(), delete.getRangeEnd());
         gone.forEach(kv -> changes.add(new Change(revision + 1, kv.getKey(), Optional.empty())));
-        DeleteRangeResponse.Builder response = DeleteRangeResponse.newBuilder().setDeleted(gone.size()).setHeader(inner(seen()));
+        DeleteRangeResponse.Builder response =
+                DeleteRangeResponse.newBuilder().setDeleted(gone.size()).setHeader(inner(seen()));
         return delete.getPrevKv() ? response.addAllPrevKvs(gone) : response;
     }
 
     private RangeResponse.Builder range(RangeRequest range) {
-        List<KeyValue> kvs = in(range.getRevision() > 0 ? range.getRevision() : seen(), range.getKey(), range.getRangeEnd());
-        RangeResponse.Builder response = RangeResponse.newBuilder().setCount(kvs.size()).setHeader(inner(seen()));
+        List<KeyValue> kvs =
+                in(range.getRevision() > 0 ? range.getRevision() : seen(), range.getKey(), range.getRangeEnd());
+        RangeResponse.Builder response =
+                RangeResponse.newBuilder().setCount(kvs.size()).setHeader(inner(seen()));
         if (range.getCountOnly()) {
             return response;
         }
         List<KeyValue> kept = new ArrayList<>();
         for (KeyValue kv : kvs) {
-            boolean tooOld = kv.getModRevision() < range.getMinModRevision() || kv.getCreateRevision() < range.getMinCreateRevision();
+            boolean tooOld = kv.getModRevision() < range.getMinModRevision()
+                    || kv.getCreateRevision() < range.getMinCreateRevision();
             boolean tooNew = range.getMaxModRevision() != 0 && kv.getModRevision() > range.getMaxModRevision()
                     || range.getMaxCreateRevision() != 0 && kv.getCreateRevision() > range.getMaxCreateRevision();
             if (!tooOld && !tooNew) {
@@ -186,9 +199,14 @@ final class DumbTwin {
             }
         }
         // Without an order and a filter, etcd fetches only one key more than the limit, and sorts those (rangeLimit).
-        if (range.getSortOrder() == RangeRequest.SortOrder.NONE && range.getLimit() > 0 && range.getMinModRevision() == 0
-                && range.getMaxModRevision() == 0 && range.getMinCreateRevision() == 0 && range.getMaxCreateRevision() == 0) {
-            kept.subList((int) Math.min(kept.size(), range.getLimit() + 1), kept.size()).clear();
+        if (range.getSortOrder() == RangeRequest.SortOrder.NONE
+                && range.getLimit() > 0
+                && range.getMinModRevision() == 0
+                && range.getMaxModRevision() == 0
+                && range.getMinCreateRevision() == 0
+                && range.getMaxCreateRevision() == 0) {
+            kept.subList((int) Math.min(kept.size(), range.getLimit() + 1), kept.size())
+                    .clear();
         }
         Comparator<KeyValue> order = switch (range.getSortTarget()) {
             case VERSION -> Comparator.comparing(KeyValue::getVersion);
@@ -212,11 +230,14 @@ final class DumbTwin {
     }
 
     private static boolean holds(Compare compare, TreeMap<ByteString, KeyValue> before) {
-        List<KeyValue> kvs = before.values().stream().filter(kv -> isIn(kv.getKey(), compare.getKey(), compare.getRangeEnd())).toList();
+        List<KeyValue> kvs = before.values().stream()
+                .filter(kv -> isIn(kv.getKey(), compare.getKey(), compare.getRangeEnd()))
+                .toList();
         if (kvs.isEmpty() && compare.getTarget() == Compare.CompareTarget.VALUE) {
             return false;
         }
-        return (kvs.isEmpty() ? List.of(KeyValue.getDefaultInstance()) : kvs).stream().allMatch(kv -> holds(compare, kv));
+        return (kvs.isEmpty() ? List.of(KeyValue.getDefaultInstance()) : kvs)
+                .stream().allMatch(kv -> holds(compare, kv));
     }
 
     private static boolean holds(Compare compare, KeyValue kv) {
@@ -265,7 +286,9 @@ final class DumbTwin {
                 case REQUEST_PUT -> answer.setResponsePut(put(operation.getRequestPut()));
                 case REQUEST_DELETE_RANGE -> answer.setResponseDeleteRange(delete(operation.getRequestDeleteRange()));
                 case REQUEST_RANGE -> answer.setResponseRange(range(operation.getRequestRange()));
-                default -> answer.setResponseTxn(txn(operation.getRequestTxn(), before).setHeader(ResponseHeader.getDefaultInstance()));
+                default ->
+                    answer.setResponseTxn(
+                            txn(operation.getRequestTxn(), before).setHeader(ResponseHeader.getDefaultInstance()));
             }
         }
         return response;

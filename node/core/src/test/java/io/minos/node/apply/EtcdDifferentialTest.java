@@ -58,7 +58,9 @@ class EtcdDifferentialTest {
         Optional<Path> binary = RealEtcd.binary();
         assumeTrue(binary.isPresent(), "skipped: there is no etcd on the PATH to compare with");
         String version = RealEtcd.version(binary.get());
-        assumeTrue(VERSION.equals(version), "skipped: the etcd on the PATH is " + version + ", its answers are known to differ from " + VERSION);
+        assumeTrue(
+                VERSION.equals(version),
+                "skipped: the etcd on the PATH is " + version + ", its answers are known to differ from " + VERSION);
         System.out.println("seed " + SEED + " (another: -Dminos.seed=N)");
         return binary.get();
     }
@@ -69,14 +71,23 @@ class EtcdDifferentialTest {
             RandomRequests requests = new RandomRequests(SEED);
             int refused = 0;
             for (int i = 0; i < REQUESTS; i++) {
-                Message request = requests.next(node.machine().store().revision(), node.machine().store().compactRevision());
+                Message request = requests.next(
+                        node.machine().store().revision(),
+                        node.machine().store().compactRevision());
                 if (request instanceof HashKVRequest hash) {
-                    assertThat(hashKv(hash)).as("request %d of seed %d, hash at %d", i, SEED, hash.getRevision()).isEqualTo(etcd.hashKv(hash.getRevision()));
+                    assertThat(hashKv(hash))
+                            .as("request %d of seed %d, hash at %d", i, SEED, hash.getRevision())
+                            .isEqualTo(etcd.hashKv(hash.getRevision()));
                     continue;
                 }
-                JsonNode expected = GatewayJson.withoutIdentity(etcd.post(PATHS.get(request.getClass()), GatewayJson.of(request).toString()));
+                JsonNode expected = GatewayJson.withoutIdentity(etcd.post(
+                        PATHS.get(request.getClass()), GatewayJson.of(request).toString()));
                 JsonNode actual = answer(request);
-                assertThat(actual).as("request %d of seed %d, %s: %s", i, SEED, request.getClass().getSimpleName(), request).isEqualTo(expected);
+                assertThat(actual)
+                        .as(
+                                "request %d of seed %d, %s: %s",
+                                i, SEED, request.getClass().getSimpleName(), request)
+                        .isEqualTo(expected);
                 refused += expected.has("error") ? 1 : 0;
                 if (i % 500 == 499) {
                     node.restart();
@@ -91,11 +102,15 @@ class EtcdDifferentialTest {
         try (RealEtcd etcd = new RealEtcd(etcdBinary())) {
             RandomRequests requests = new RandomRequests(SEED + 1);
             for (int i = 0; i < 600; i++) {
-                Message request = requests.next(node.machine().store().revision(), node.machine().store().compactRevision());
+                Message request = requests.next(
+                        node.machine().store().revision(),
+                        node.machine().store().compactRevision());
                 boolean isWrite = PATHS.containsKey(request.getClass()) && !(request instanceof RangeRequest);
                 if (isWrite && (i < 400 || !(request instanceof CompactionRequest))) {
                     node.call(request);
-                    etcd.post(PATHS.get(request.getClass()), GatewayJson.of(request).toString());
+                    etcd.post(
+                            PATHS.get(request.getClass()),
+                            GatewayJson.of(request).toString());
                 }
             }
             long compacted = node.machine().store().compactRevision();
@@ -109,15 +124,36 @@ class EtcdDifferentialTest {
 
     /** Not from the compacted revision itself: there, 3.4.23 leaves out deletions (it should not, and later releases do not). */
     private static List<WatchCreateRequest> watches(long compacted, long revision) {
-        WatchCreateRequest.Builder all = WatchCreateRequest.newBuilder().setRangeEnd(ByteString.copyFrom(new byte[1])).setPrevKv(true);
+        WatchCreateRequest.Builder all = WatchCreateRequest.newBuilder()
+                .setRangeEnd(ByteString.copyFrom(new byte[1]))
+                .setPrevKv(true);
         return List.of(
                 all.clone().setStartRevision(compacted + 1).build(),
-                all.clone().setStartRevision(compacted + 1).addFilters(FilterType.NOPUT).build(),
-                all.clone().setStartRevision(revision - 10).addFilters(FilterType.NODELETE).setPrevKv(false).setWatchId(7).build(),
-                WatchCreateRequest.newBuilder().setKey(ByteString.copyFromUtf8("a")).setStartRevision(compacted + 2).setPrevKv(true).build(),
-                WatchCreateRequest.newBuilder().setKey(ByteString.copyFromUtf8("a")).setRangeEnd(ByteString.copyFromUtf8("b")).setStartRevision(compacted + 2).build(),
+                all.clone()
+                        .setStartRevision(compacted + 1)
+                        .addFilters(FilterType.NOPUT)
+                        .build(),
+                all.clone()
+                        .setStartRevision(revision - 10)
+                        .addFilters(FilterType.NODELETE)
+                        .setPrevKv(false)
+                        .setWatchId(7)
+                        .build(),
+                WatchCreateRequest.newBuilder()
+                        .setKey(ByteString.copyFromUtf8("a"))
+                        .setStartRevision(compacted + 2)
+                        .setPrevKv(true)
+                        .build(),
+                WatchCreateRequest.newBuilder()
+                        .setKey(ByteString.copyFromUtf8("a"))
+                        .setRangeEnd(ByteString.copyFromUtf8("b"))
+                        .setStartRevision(compacted + 2)
+                        .build(),
                 all.clone().setStartRevision(compacted - 1).build(),
-                WatchCreateRequest.newBuilder().setKey(ByteString.copyFromUtf8("b")).setRangeEnd(ByteString.copyFromUtf8("a")).build(),
+                WatchCreateRequest.newBuilder()
+                        .setKey(ByteString.copyFromUtf8("b"))
+                        .setRangeEnd(ByteString.copyFromUtf8("a"))
+                        .build(),
                 all.clone().setStartRevision(revision + 1).build());
     }
 
@@ -125,21 +161,32 @@ class EtcdDifferentialTest {
         RecordingOutlet out = new RecordingOutlet();
         WatchHub hub = new WatchHub(node.machine().store(), 1 << 20);
         hub.open(1);
-        WatchRequest request = WatchRequest.newBuilder().setCreateRequest(create).build();
+        WatchRequest request =
+                WatchRequest.newBuilder().setCreateRequest(create).build();
         hub.request(1, request);
         while (hub.poll(1000, OneNode.STAMP, out)) {
             // until all is sent
         }
         List<JsonNode> expected = new ArrayList<>();
-        try (BufferedReader lines = etcd.stream("/v3/watch", GatewayJson.of(request).toString())) {
-            assertTimeoutPreemptively(Duration.ofSeconds(20), () -> {
-                while (expected.size() < out.sent(1).size()) {
-                    expected.add(GatewayJson.withoutIdentity(GatewayJson.MAPPER.readTree(lines.readLine()).get("result")));
-                }
-            }, () -> create + ": etcd sends fewer than the " + out.sent(1).size() + " responses we do: " + expected);
+        try (BufferedReader lines =
+                etcd.stream("/v3/watch", GatewayJson.of(request).toString())) {
+            assertTimeoutPreemptively(
+                    Duration.ofSeconds(20),
+                    () -> {
+                        while (expected.size() < out.sent(1).size()) {
+                            expected.add(GatewayJson.withoutIdentity(GatewayJson.MAPPER
+                                    .readTree(lines.readLine())
+                                    .get("result")));
+                        }
+                    },
+                    () -> create + ": etcd sends fewer than the " + out.sent(1).size() + " responses we do: "
+                            + expected);
         }
-        assertThat(out.sent(1).stream().map(response -> GatewayJson.withoutIdentity(GatewayJson.of(response))).toList())
-                .as("watch %s", create).isEqualTo(expected);
+        assertThat(out.sent(1).stream()
+                        .map(response -> GatewayJson.withoutIdentity(GatewayJson.of(response)))
+                        .toList())
+                .as("watch %s", create)
+                .isEqualTo(expected);
     }
 
     private String hashKv(HashKVRequest request) {
@@ -148,8 +195,10 @@ class EtcdDifferentialTest {
             return refused.error().text().replace("etcdserver: ", "");
         }
         HashKVResponse response = (HashKVResponse) ((Outcome.Done<? extends Message>) outcome).response();
-        return "{\"header\":{\"revision\":" + response.getHeader().getRevision() + "},\"hash\":" + Integer.toUnsignedString(response.getHash())
-                + (response.getCompactRevision() == 0 ? "" : ",\"compact_revision\":" + response.getCompactRevision()) + "}";
+        return "{\"header\":{\"revision\":" + response.getHeader().getRevision() + "},\"hash\":"
+                + Integer.toUnsignedString(response.getHash())
+                + (response.getCompactRevision() == 0 ? "" : ",\"compact_revision\":" + response.getCompactRevision())
+                + "}";
     }
 
     private JsonNode answer(Message request) {
@@ -159,6 +208,8 @@ class EtcdDifferentialTest {
         }
         EtcdError error = ((Outcome.Refused<? extends Message>) outcome).error();
         ObjectNode json = GatewayJson.MAPPER.createObjectNode();
-        return json.put("error", error.text()).put("message", error.text()).put("code", error.code().ordinal());
+        return json.put("error", error.text())
+                .put("message", error.text())
+                .put("code", error.code().ordinal());
     }
 }

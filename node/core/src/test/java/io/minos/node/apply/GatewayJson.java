@@ -34,11 +34,17 @@ public final class GatewayJson {
     private static JsonNode value(FieldDescriptor field, Object value) {
         return switch (field.getJavaType()) {
             case INT -> MAPPER.getNodeFactory().numberNode(Integer.toUnsignedLong((Integer) value));
-            case LONG -> MAPPER.getNodeFactory().textNode(field.getType() == FieldDescriptor.Type.UINT64
-                    ? Long.toUnsignedString((Long) value) : value.toString());
+            case LONG ->
+                MAPPER.getNodeFactory()
+                        .textNode(
+                                field.getType() == FieldDescriptor.Type.UINT64
+                                        ? Long.toUnsignedString((Long) value)
+                                        : value.toString());
             case BOOLEAN -> MAPPER.getNodeFactory().booleanNode((Boolean) value);
             case STRING -> MAPPER.getNodeFactory().textNode((String) value);
-            case BYTE_STRING -> MAPPER.getNodeFactory().textNode(Base64.getEncoder().encodeToString(((ByteString) value).toByteArray()));
+            case BYTE_STRING ->
+                MAPPER.getNodeFactory()
+                        .textNode(Base64.getEncoder().encodeToString(((ByteString) value).toByteArray()));
             case ENUM -> MAPPER.getNodeFactory().textNode(((EnumValueDescriptor) value).getName());
             case MESSAGE -> of((Message) value);
             case FLOAT, DOUBLE -> throw new IllegalArgumentException(field.getFullName());

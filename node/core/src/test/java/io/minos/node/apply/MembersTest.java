@@ -24,7 +24,11 @@ class MembersTest {
     private StateMachine state = StateMachine.ofNewCluster(List.of(member(1), member(2), member(HIGH)));
 
     private static Member member(long id) {
-        return Member.newBuilder().setID(id).setName("n" + id).addPeerURLs(url(id)).build();
+        return Member.newBuilder()
+                .setID(id)
+                .setName("n" + id)
+                .addPeerURLs(url(id))
+                .build();
     }
 
     private static String url(long id) {
@@ -32,23 +36,35 @@ class MembersTest {
     }
 
     private static Command add(long id, boolean learner, String... urls) {
-        return Command.newBuilder().setMemberAdd(MemberAdd.newBuilder().setId(id).setIsLearner(learner).addAllPeerUrls(List.of(urls))).build();
+        return Command.newBuilder()
+                .setMemberAdd(
+                        MemberAdd.newBuilder().setId(id).setIsLearner(learner).addAllPeerUrls(List.of(urls)))
+                .build();
     }
 
     private static Command remove(long id) {
-        return Command.newBuilder().setMemberRemove(MemberRemove.newBuilder().setId(id)).build();
+        return Command.newBuilder()
+                .setMemberRemove(MemberRemove.newBuilder().setId(id))
+                .build();
     }
 
     private static Command update(long id, String... urls) {
-        return Command.newBuilder().setMemberUpdate(MemberUpdate.newBuilder().setId(id).addAllPeerUrls(List.of(urls))).build();
+        return Command.newBuilder()
+                .setMemberUpdate(MemberUpdate.newBuilder().setId(id).addAllPeerUrls(List.of(urls)))
+                .build();
     }
 
     private static Command promote(long id) {
-        return Command.newBuilder().setMemberPromote(MemberPromote.newBuilder().setId(id)).build();
+        return Command.newBuilder()
+                .setMemberPromote(MemberPromote.newBuilder().setId(id))
+                .build();
     }
 
     private static Command publish(long id, String name) {
-        return Command.newBuilder().setPublishMember(PublishMember.newBuilder().setMemberId(id).setName(name).addClientUrls("http://c" + id)).build();
+        return Command.newBuilder()
+                .setPublishMember(
+                        PublishMember.newBuilder().setMemberId(id).setName(name).addClientUrls("http://c" + id))
+                .build();
     }
 
     private <T> T apply(Command command, Class<T> kind) {
@@ -86,18 +102,37 @@ class MembersTest {
     @Test
     void a_member_that_is_added_is_unstarted_until_it_publishes() {
         MemberAddResponse added = apply(add(7, true, url(7)), MemberAddResponse.class);
-        Member unstarted = Member.newBuilder().setID(7).addPeerURLs(url(7)).setIsLearner(true).build();
+        Member unstarted = Member.newBuilder()
+                .setID(7)
+                .addPeerURLs(url(7))
+                .setIsLearner(true)
+                .build();
         assertThat(added.getMember()).isEqualTo(unstarted);
         assertThat(added.getMembersList()).containsExactly(member(1), member(2), unstarted, member(HIGH));
         assertThat(added.getHeader()).isEqualTo(OneNode.STAMP.header(0));
         apply(publish(7, "seven"));
-        assertThat(state.members().get(7L)).isEqualTo(unstarted.toBuilder().setName("seven").addClientURLs("http://c7").build());
+        assertThat(state.members().get(7L))
+                .isEqualTo(unstarted.toBuilder()
+                        .setName("seven")
+                        .addClientURLs("http://c7")
+                        .build());
     }
 
     @Test
     void what_a_change_makes_of_the_members_survives_a_snapshot() throws IOException {
-        apply(add(7, true, url(7)), publish(7, "seven"), promote(7), update(7, "http://moved:1"), remove(2), publish(2, "gone"));
-        Member seven = Member.newBuilder().setID(7).setName("seven").addPeerURLs("http://moved:1").addClientURLs("http://c7").build();
+        apply(
+                add(7, true, url(7)),
+                publish(7, "seven"),
+                promote(7),
+                update(7, "http://moved:1"),
+                remove(2),
+                publish(2, "gone"));
+        Member seven = Member.newBuilder()
+                .setID(7)
+                .setName("seven")
+                .addPeerURLs("http://moved:1")
+                .addClientURLs("http://c7")
+                .build();
         String before = replicatedState(state);
         restart();
         assertThat(state.members().values()).containsExactly(member(1), seven, member(HIGH));
@@ -169,23 +204,44 @@ class MembersTest {
     @Test
     void a_change_must_leave_a_majority_of_started_voters() {
         record Case(int voters, int unstarted, boolean mayAdd, boolean mayRemoveStarted, boolean mayPromote) {}
-        for (Case one : List.of(new Case(1, 0, true, false, true), new Case(2, 0, true, true, true), new Case(2, 1, false, false, true),
-                new Case(3, 0, true, true, true), new Case(3, 1, false, false, true), new Case(4, 1, true, true, true), new Case(4, 2, false, false, true),
-                new Case(5, 2, false, false, true), new Case(5, 3, false, false, false))) {
+        for (Case one : List.of(
+                new Case(1, 0, true, false, true),
+                new Case(2, 0, true, true, true),
+                new Case(2, 1, false, false, true),
+                new Case(3, 0, true, true, true),
+                new Case(3, 1, false, false, true),
+                new Case(4, 1, true, true, true),
+                new Case(4, 2, false, false, true),
+                new Case(5, 2, false, false, true),
+                new Case(5, 3, false, false, false))) {
             List<Member> founders = IntStream.rangeClosed(1, one.voters())
-                    .mapToObj(id -> id <= one.unstarted() ? member(id).toBuilder().clearName().build() : member(id)).toList();
+                    .mapToObj(id -> id <= one.unstarted()
+                            ? member(id).toBuilder().clearName().build()
+                            : member(id))
+                    .toList();
             state = StateMachine.ofNewCluster(founders);
-            assertThat(MemberRules.isMajorityStartedAfter(state, add(9, false, url(9)))).as("%s: add", one).isEqualTo(one.mayAdd());
-            assertThat(MemberRules.isMajorityStartedAfter(state, remove(one.voters()))).as("%s: remove", one).isEqualTo(one.mayRemoveStarted());
+            assertThat(MemberRules.isMajorityStartedAfter(state, add(9, false, url(9))))
+                    .as("%s: add", one)
+                    .isEqualTo(one.mayAdd());
+            assertThat(MemberRules.isMajorityStartedAfter(state, remove(one.voters())))
+                    .as("%s: remove", one)
+                    .isEqualTo(one.mayRemoveStarted());
             apply(add(9, true, url(9)));
-            assertThat(MemberRules.isMajorityStartedAfter(state, promote(9))).as("%s: promote", one).isEqualTo(one.mayPromote());
+            assertThat(MemberRules.isMajorityStartedAfter(state, promote(9)))
+                    .as("%s: promote", one)
+                    .isEqualTo(one.mayPromote());
         }
     }
 
     @Test
     void no_alarm_stands_in_the_way_of_a_change() {
-        LongStream.of(1, 2).mapToObj(type -> Command.newBuilder().setAlarm(io.minos.etcd.api.AlarmRequest.newBuilder()
-                .setAction(io.minos.etcd.api.AlarmRequest.AlarmAction.ACTIVATE).setAlarmValue((int) type)).build()).forEach(this::apply);
+        LongStream.of(1, 2)
+                .mapToObj(type -> Command.newBuilder()
+                        .setAlarm(io.minos.etcd.api.AlarmRequest.newBuilder()
+                                .setAction(io.minos.etcd.api.AlarmRequest.AlarmAction.ACTIVATE)
+                                .setAlarmValue((int) type))
+                        .build())
+                .forEach(this::apply);
         apply(add(7, false, url(7)), MemberAddResponse.class);
         assertThat(state.members()).containsKey(7L);
     }

@@ -140,7 +140,11 @@ public final class OneNode {
             var in = new DataInputStream(new ByteArrayInputStream(snapshot.toByteArray()));
             MessageDigest digest = MessageDigest.getInstance("SHA-256");
             digest.update(SnapshotHead.parseFrom(in.readNBytes(in.readInt())).toBuilder()
-                    .clearAppliedIndex().clearAppliedTerm().clearSizeBytes().build().toByteArray());
+                    .clearAppliedIndex()
+                    .clearAppliedTerm()
+                    .clearSizeBytes()
+                    .build()
+                    .toByteArray());
             return HexFormat.of().formatHex(digest.digest(in.readAllBytes()));
         } catch (IOException | NoSuchAlgorithmException e) {
             throw new AssertionError(e);

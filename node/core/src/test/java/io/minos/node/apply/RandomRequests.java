@@ -37,14 +37,22 @@ public final class RandomRequests {
         } else if (kind < 80) {
             return txn(revision, compacted, 0);
         } else if (kind < 84) {
-            return CompactionRequest.newBuilder().setRevision(someRevision(revision, compacted)).setPhysical(true).build();
+            return CompactionRequest.newBuilder()
+                    .setRevision(someRevision(revision, compacted))
+                    .setPhysical(true)
+                    .build();
         } else if (kind < 90) {
-            return LeaseGrantRequest.newBuilder().setID(lease()).setTTL(chance(5) ? 9_000_000_001L : 1000 + random.nextInt(10)).build();
+            return LeaseGrantRequest.newBuilder()
+                    .setID(lease())
+                    .setTTL(chance(5) ? 9_000_000_001L : 1000 + random.nextInt(10))
+                    .build();
         } else if (kind < 94) {
             return LeaseRevokeRequest.newBuilder().setID(lease()).build();
         }
         // of a negative revision etcd answers the hash of nothing
-        return HashKVRequest.newBuilder().setRevision(Math.max(0, someRevision(revision, compacted))).build();
+        return HashKVRequest.newBuilder()
+                .setRevision(Math.max(0, someRevision(revision, compacted)))
+                .build();
     }
 
     private boolean chance(int percent) {
@@ -101,7 +109,11 @@ public final class RandomRequests {
     }
 
     private DeleteRangeRequest delete() {
-        return DeleteRangeRequest.newBuilder().setKey(key()).setRangeEnd(end()).setPrevKv(chance(50)).build();
+        return DeleteRangeRequest.newBuilder()
+                .setKey(key())
+                .setRangeEnd(end())
+                .setPrevKv(chance(50))
+                .build();
     }
 
     private RangeRequest range(long revision, long compacted) {
@@ -116,12 +128,17 @@ public final class RandomRequests {
             range.setSortOrderValue(random.nextInt(3)).setSortTargetValue(random.nextInt(5));
         }
         if (chance(25)) {
-            range.setMinModRevision(random.nextInt(3) * revision / 3).setMaxModRevision(random.nextInt(3) * revision / 2);
+            range.setMinModRevision(random.nextInt(3) * revision / 3)
+                    .setMaxModRevision(random.nextInt(3) * revision / 2);
         }
         if (chance(15)) {
-            range.setMinCreateRevision(random.nextInt(3) * revision / 3).setMaxCreateRevision(random.nextInt(3) * revision / 2);
+            range.setMinCreateRevision(random.nextInt(3) * revision / 3)
+                    .setMaxCreateRevision(random.nextInt(3) * revision / 2);
         }
-        return range.setSerializable(chance(30)).setKeysOnly(chance(15)).setCountOnly(chance(15)).build();
+        return range.setSerializable(chance(30))
+                .setKeysOnly(chance(15))
+                .setCountOnly(chance(15))
+                .build();
     }
 
     private TxnRequest txn(long revision, long compacted, int depth) {
@@ -142,16 +159,32 @@ public final class RandomRequests {
         RequestOp.Builder operation = RequestOp.newBuilder();
         int kind = random.nextInt(100);
         if (kind < 45) {
-            // one with a lease or an ignore that makes the whole fail is rarer here: most transactions should go through
-            return operation.setRequestPut(chance(70) ? PutRequest.newBuilder().setKey(key()).setValue(value()).build() : put()).build();
+            // one with a lease or an ignore that makes the whole fail is rarer here: most transactions should go
+            // through
+            return operation
+                    .setRequestPut(
+                            chance(70)
+                                    ? PutRequest.newBuilder()
+                                            .setKey(key())
+                                            .setValue(value())
+                                            .build()
+                                    : put())
+                    .build();
         } else if (kind < 65) {
             RangeRequest range = range(revision, compacted);
-            return operation.setRequestRange(chance(70) ? range.toBuilder().setRevision(0).build() : range).build();
+            return operation
+                    .setRequestRange(
+                            chance(70) ? range.toBuilder().setRevision(0).build() : range)
+                    .build();
         } else if (kind < 80) {
-            // Deleting all from a key on and then putting with ignore_value makes etcd 3.4 panic: no such transactions here.
+            // Deleting all from a key on and then putting with ignore_value makes etcd 3.4 panic: no such transactions
+            // here.
             DeleteRangeRequest delete = delete();
             boolean endless = delete.getRangeEnd().equals(ByteString.copyFromUtf8("\u0000"));
-            return operation.setRequestDeleteRange(endless ? delete.toBuilder().clearRangeEnd().build() : delete).build();
+            return operation
+                    .setRequestDeleteRange(
+                            endless ? delete.toBuilder().clearRangeEnd().build() : delete)
+                    .build();
         } else if (kind < 98 && depth < 2) {
             return operation.setRequestTxn(txn(revision, compacted, depth + 1)).build();
         }
@@ -165,11 +198,24 @@ public final class RandomRequests {
         }
         long near = Math.max(0, revision - random.nextInt(6));
         return switch (random.nextInt(5)) {
-            case 0 -> compare.setTarget(Compare.CompareTarget.VERSION).setVersion(random.nextInt(4)).build();
-            case 1 -> compare.setTarget(Compare.CompareTarget.CREATE).setCreateRevision(chance(50) ? 0 : near).build();
-            case 2 -> compare.setTarget(Compare.CompareTarget.MOD).setModRevision(chance(30) ? 0 : near).build();
-            case 3 -> compare.setTarget(Compare.CompareTarget.VALUE).setValue(value()).build();
-            default -> compare.setTarget(Compare.CompareTarget.LEASE).setLease(random.nextInt(4)).build();
+            case 0 ->
+                compare.setTarget(Compare.CompareTarget.VERSION)
+                        .setVersion(random.nextInt(4))
+                        .build();
+            case 1 ->
+                compare.setTarget(Compare.CompareTarget.CREATE)
+                        .setCreateRevision(chance(50) ? 0 : near)
+                        .build();
+            case 2 ->
+                compare.setTarget(Compare.CompareTarget.MOD)
+                        .setModRevision(chance(30) ? 0 : near)
+                        .build();
+            case 3 ->
+                compare.setTarget(Compare.CompareTarget.VALUE).setValue(value()).build();
+            default ->
+                compare.setTarget(Compare.CompareTarget.LEASE)
+                        .setLease(random.nextInt(4))
+                        .build();
         };
     }
 }

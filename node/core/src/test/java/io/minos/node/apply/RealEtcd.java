@@ -30,15 +30,23 @@ public final class RealEtcd implements AutoCloseable {
     private final Path directory;
     private final String url;
     private final String peerUrl;
-    private final HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(PATIENCE).build();
+    private final HttpClient client = HttpClient.newBuilder()
+            .version(HttpClient.Version.HTTP_1_1)
+            .connectTimeout(PATIENCE)
+            .build();
 
     public static Optional<Path> binary() {
-        return Arrays.stream(System.getenv("PATH").split(File.pathSeparator)).map(entry -> Path.of(entry, "etcd")).filter(Files::isExecutable).findFirst();
+        return Arrays.stream(System.getenv("PATH").split(File.pathSeparator))
+                .map(entry -> Path.of(entry, "etcd"))
+                .filter(Files::isExecutable)
+                .findFirst();
     }
 
     /** "3.4.23", say. */
     public static String version(Path binary) throws IOException, InterruptedException {
-        Process asked = new ProcessBuilder(binary.toString(), "--version").redirectErrorStream(true).start();
+        Process asked = new ProcessBuilder(binary.toString(), "--version")
+                .redirectErrorStream(true)
+                .start();
         String text = new String(asked.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         asked.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS);
         return text.lines().findFirst().orElse("").replace("etcd Version: ", "").strip();
@@ -53,12 +61,29 @@ public final class RealEtcd implements AutoCloseable {
         directory = Files.createTempDirectory("etcd-differential");
         url = "http://127.0.0.1:" + Ports.free();
         peerUrl = "http://127.0.0.1:" + Ports.free();
-        List<String> command = new ArrayList<>(List.of(binary.toString(), "--data-dir", data.orElse(directory.resolve("data")).toString(), "--log-level", "error", "--logger", "zap",
-                "--listen-client-urls", url, "--advertise-client-urls", url, "--listen-peer-urls", peerUrl,
-                "--initial-advertise-peer-urls", peerUrl, "--initial-cluster", "default=" + peerUrl));
+        List<String> command = new ArrayList<>(List.of(
+                binary.toString(),
+                "--data-dir",
+                data.orElse(directory.resolve("data")).toString(),
+                "--log-level",
+                "error",
+                "--logger",
+                "zap",
+                "--listen-client-urls",
+                url,
+                "--advertise-client-urls",
+                url,
+                "--listen-peer-urls",
+                peerUrl,
+                "--initial-advertise-peer-urls",
+                peerUrl,
+                "--initial-cluster",
+                "default=" + peerUrl));
         command.addAll(List.of(moreFlags));
         process = new ProcessBuilder(command)
-                .redirectErrorStream(true).redirectOutput(directory.resolve("log").toFile()).start();
+                .redirectErrorStream(true)
+                .redirectOutput(directory.resolve("log").toFile())
+                .start();
         awaitHealth();
     }
 
@@ -74,9 +99,13 @@ public final class RealEtcd implements AutoCloseable {
         long deadline = System.nanoTime() + PATIENCE.toNanos();
         while (System.nanoTime() < deadline) {
             try {
-                String error = post("/v3/kv/range", "{\"key\":\"YQ==\"}").path("error").asText();
+                String error =
+                        post("/v3/kv/range", "{\"key\":\"YQ==\"}").path("error").asText();
                 // who has users answers, too, and a learner
-                if (error.isEmpty() || error.equals("etcdserver: user name is empty") || error.equals("rpc error: code = Unavailable desc = etcdserver: rpc not supported for learner")
+                if (error.isEmpty()
+                        || error.equals("etcdserver: user name is empty")
+                        || error.equals(
+                                "rpc error: code = Unavailable desc = etcdserver: rpc not supported for learner")
                         || error.equals("etcdserver: rpc not supported for learner")) {
                     return;
                 }
@@ -91,21 +120,31 @@ public final class RealEtcd implements AutoCloseable {
     }
 
     public JsonNode post(String path, String body) throws IOException, InterruptedException {
-        HttpRequest request = HttpRequest.newBuilder(URI.create(url + path)).timeout(PATIENCE).POST(HttpRequest.BodyPublishers.ofString(body)).build();
-        return GatewayJson.MAPPER.readTree(client.send(request, HttpResponse.BodyHandlers.ofString()).body());
+        HttpRequest request = HttpRequest.newBuilder(URI.create(url + path))
+                .timeout(PATIENCE)
+                .POST(HttpRequest.BodyPublishers.ofString(body))
+                .build();
+        return GatewayJson.MAPPER.readTree(
+                client.send(request, HttpResponse.BodyHandlers.ofString()).body());
     }
 
     /** The gateway does not offer HashKV; members ask each other for it. The answer is JSON, or the text of an error. */
     public String hashKv(long revision) throws IOException, InterruptedException {
-        HttpRequest request = HttpRequest.newBuilder(URI.create(peerUrl + "/members/hashkv")).timeout(PATIENCE)
-                .method("GET", HttpRequest.BodyPublishers.ofString("{\"revision\":" + revision + "}")).build();
+        HttpRequest request = HttpRequest.newBuilder(URI.create(peerUrl + "/members/hashkv"))
+                .timeout(PATIENCE)
+                .method("GET", HttpRequest.BodyPublishers.ofString("{\"revision\":" + revision + "}"))
+                .build();
         return client.send(request, HttpResponse.BodyHandlers.ofString()).body().strip();
     }
 
     /** A stream of answers to one request, one a line; closing it ends it. */
     BufferedReader stream(String path, String body) throws IOException, InterruptedException {
-        HttpRequest request = HttpRequest.newBuilder(URI.create(url + path)).timeout(PATIENCE).POST(HttpRequest.BodyPublishers.ofString(body)).build();
-        return new BufferedReader(new InputStreamReader(client.send(request, HttpResponse.BodyHandlers.ofInputStream()).body(), StandardCharsets.UTF_8));
+        HttpRequest request = HttpRequest.newBuilder(URI.create(url + path))
+                .timeout(PATIENCE)
+                .POST(HttpRequest.BodyPublishers.ofString(body))
+                .build();
+        return new BufferedReader(new InputStreamReader(
+                client.send(request, HttpResponse.BodyHandlers.ofInputStream()).body(), StandardCharsets.UTF_8));
     }
 
     @Override

@@ -25,16 +25,36 @@ class SnapshotTest {
     private final OneNode node = new OneNode();
 
     private void fill(int entries) {
-        node.apply(OneNode.command(LeaseGrantRequest.newBuilder().setID(7).setTTL(600).build()), 1);
-        node.apply(Command.newBuilder().setLeaseCheckpoint(LeaseCheckpoint.newBuilder().setId(7).setRemainingTtlSeconds(400)).build(), 1);
+        node.apply(
+                OneNode.command(
+                        LeaseGrantRequest.newBuilder().setID(7).setTTL(600).build()),
+                1);
+        node.apply(
+                Command.newBuilder()
+                        .setLeaseCheckpoint(
+                                LeaseCheckpoint.newBuilder().setId(7).setRemainingTtlSeconds(400))
+                        .build(),
+                1);
         for (int i = 0; i < entries; i++) {
             ByteString key = ByteString.copyFromUtf8("k" + i % 100);
-            node.apply(OneNode.command(PutRequest.newBuilder().setKey(key).setValue(ByteString.copyFrom(new byte[200])).setLease(i % 3 == 0 ? 7 : 0).build()), 2);
+            node.apply(
+                    OneNode.command(PutRequest.newBuilder()
+                            .setKey(key)
+                            .setValue(ByteString.copyFrom(new byte[200]))
+                            .setLease(i % 3 == 0 ? 7 : 0)
+                            .build()),
+                    2);
             if (i % 10 == 0) {
-                node.apply(OneNode.command(DeleteRangeRequest.newBuilder().setKey(key).build()), 2);
+                node.apply(
+                        OneNode.command(
+                                DeleteRangeRequest.newBuilder().setKey(key).build()),
+                        2);
             }
         }
-        node.apply(OneNode.command(CompactionRequest.newBuilder().setRevision(entries / 2).build()), 2);
+        node.apply(
+                OneNode.command(
+                        CompactionRequest.newBuilder().setRevision(entries / 2).build()),
+                2);
     }
 
     private static byte[] written(StateMachine machine) throws IOException {
@@ -65,7 +85,9 @@ class SnapshotTest {
         assertThat(changes(restored)).isEqualTo(changes(node.machine()));
         assertThat(written(restored)).isEqualTo(written(node.machine()));
         assertThat(restored.lessor().terms(7)).contains(new LeaseTerms(7, 600, 400));
-        assertThat(restored.lessor().keys(7)).isEqualTo(node.machine().lessor().keys(7)).isNotEmpty();
+        assertThat(restored.lessor().keys(7))
+                .isEqualTo(node.machine().lessor().keys(7))
+                .isNotEmpty();
         assertThat(restored.appliedIndex()).isEqualTo(node.machine().appliedIndex());
         assertThat(restored.appliedTerm()).isEqualTo(2);
         assertThat(restored.sizeBytes()).isEqualTo(node.machine().sizeBytes());
@@ -76,8 +98,17 @@ class SnapshotTest {
         fill(1000);
         byte[] before = written(node.machine());
         Capture capture = node.machine().capture();
-        node.apply(OneNode.command(DeleteRangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("k")).setRangeEnd(ByteString.copyFromUtf8("l")).build()), 2);
-        node.apply(OneNode.command(CompactionRequest.newBuilder().setRevision(node.machine().store().revision()).build()), 2);
+        node.apply(
+                OneNode.command(DeleteRangeRequest.newBuilder()
+                        .setKey(ByteString.copyFromUtf8("k"))
+                        .setRangeEnd(ByteString.copyFromUtf8("l"))
+                        .build()),
+                2);
+        node.apply(
+                OneNode.command(CompactionRequest.newBuilder()
+                        .setRevision(node.machine().store().revision())
+                        .build()),
+                2);
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         capture.writeTo(out);
         assertThat(out.toByteArray()).isEqualTo(before);
@@ -89,7 +120,8 @@ class SnapshotTest {
         byte[] whole = written(node.machine());
         for (int length = 0; length < whole.length; length += 97) {
             byte[] cut = Arrays.copyOf(whole, length);
-            assertThatThrownBy(() -> StateMachine.restore(new ByteArrayInputStream(cut))).isInstanceOf(IOException.class);
+            assertThatThrownBy(() -> StateMachine.restore(new ByteArrayInputStream(cut)))
+                    .isInstanceOf(IOException.class);
         }
     }
 
@@ -118,7 +150,8 @@ class SnapshotTest {
         out.write(ByteBuffer.allocate(4).putInt(head.getSerializedSize()).array());
         head.writeTo(out);
         assertThatThrownBy(() -> StateMachine.restore(new ByteArrayInputStream(out.toByteArray())))
-                .isInstanceOf(IOException.class).hasMessage("the snapshot has format 99, this node reads 1");
+                .isInstanceOf(IOException.class)
+                .hasMessage("the snapshot has format 99, this node reads 1");
     }
 
     @Test
@@ -130,6 +163,8 @@ class SnapshotTest {
                 throw new IOException("no space left");
             }
         };
-        assertThatThrownBy(() -> node.machine().capture().writeTo(full)).isInstanceOf(IOException.class).hasMessage("no space left");
+        assertThatThrownBy(() -> node.machine().capture().writeTo(full))
+                .isInstanceOf(IOException.class)
+                .hasMessage("no space left");
     }
 }

@@ -46,6 +46,7 @@ class StateMachinePropertyTest {
         final List<Event> events = new ArrayList<>();
         /** How many of the events have been compared with the twin's. */
         int verified;
+
         boolean created;
         boolean cancelled;
 
@@ -94,7 +95,8 @@ class StateMachinePropertyTest {
     }
 
     private void request(RandomRequests requests, String when) {
-        Message request = requests.next(node.machine().store().revision(), node.machine().store().compactRevision());
+        Message request = requests.next(
+                node.machine().store().revision(), node.machine().store().compactRevision());
         if (request instanceof HashKVRequest) {
             return;
         }
@@ -114,7 +116,8 @@ class StateMachinePropertyTest {
         View view = views.isEmpty() ? node.machine().view() : views.get(random.nextInt(views.size()));
         long lowest = Math.max(1, view.compactRevision());
         long revision = lowest + random.nextLong(view.revision() - lowest + 1);
-        assertThat(view.range(KeyRange.of(bytes("a"), bytes("\u0000")), revision, 0, false).kvs())
+        assertThat(view.range(KeyRange.of(bytes("a"), bytes("\u0000")), revision, 0, false)
+                        .kvs())
                 .isEqualTo(List.copyOf(twin.at(revision).values()));
     }
 
@@ -130,7 +133,8 @@ class StateMachinePropertyTest {
             String[] ends = {"", "b", "c", "\u0000"};
             long revision = node.machine().store().revision();
             WatchCreateRequest.Builder request = WatchCreateRequest.newBuilder()
-                    .setKey(bytes(keys[random.nextInt(4)])).setRangeEnd(bytes(ends[random.nextInt(4)]))
+                    .setKey(bytes(keys[random.nextInt(4)]))
+                    .setRangeEnd(bytes(ends[random.nextInt(4)]))
                     .setPrevKv(random.nextBoolean());
             if (random.nextBoolean()) {
                 request.setStartRevision(Math.max(1, revision - 60 + random.nextInt(70)));
@@ -139,15 +143,27 @@ class StateMachinePropertyTest {
                 request.addFilters(random.nextBoolean() ? FilterType.NOPUT : FilterType.NODELETE);
             }
             ByteString from = request.getKey().isEmpty() ? bytes("\u0000") : request.getKey();
-            boolean empty = request.getRangeEnd().size() > 0 && !request.getRangeEnd().equals(bytes("\u0000"))
+            boolean empty = request.getRangeEnd().size() > 0
+                    && !request.getRangeEnd().equals(bytes("\u0000"))
                     && DumbTwin.BY_KEY.compare(from, request.getRangeEnd()) >= 0;
             if (!empty) {
                 request.setWatchId(1000L + streams.get(stream).size());
-                streams.get(stream).put(request.getWatchId(), new Told(request.build(), request.getStartRevision() == 0 ? revision + 1 : request.getStartRevision()));
-                hub.request(stream, WatchRequest.newBuilder().setCreateRequest(request).build());
+                streams.get(stream)
+                        .put(
+                                request.getWatchId(),
+                                new Told(
+                                        request.build(),
+                                        request.getStartRevision() == 0 ? revision + 1 : request.getStartRevision()));
+                hub.request(
+                        stream,
+                        WatchRequest.newBuilder().setCreateRequest(request).build());
             }
         } else if (kind < 15) {
-            hub.request(stream, WatchRequest.newBuilder().setProgressRequest(WatchProgressRequest.getDefaultInstance()).build());
+            hub.request(
+                    stream,
+                    WatchRequest.newBuilder()
+                            .setProgressRequest(WatchProgressRequest.getDefaultInstance())
+                            .build());
         } else if (kind < 30) {
             out.takes(stream, random.nextInt(3));
         } else if (kind < 50) {
@@ -179,8 +195,10 @@ class StateMachinePropertyTest {
         for (int i = 0; i < STREAMS; i++) {
             for (WatchResponse response : out.take(i)) {
                 if (response.getWatchId() == -1) {
-                    streams.get(i).values().stream().filter(told -> told.created && !told.cancelled)
-                            .forEach(told -> verifyToldUpTo(told, response.getHeader().getRevision()));
+                    streams.get(i).values().stream()
+                            .filter(told -> told.created && !told.cancelled)
+                            .forEach(told ->
+                                    verifyToldUpTo(told, response.getHeader().getRevision()));
                 } else {
                     verifyResponse(streams.get(i).get(response.getWatchId()), response);
                 }
@@ -190,7 +208,9 @@ class StateMachinePropertyTest {
 
     private void verifyResponse(Told told, WatchResponse response) {
         assertThat(told.cancelled).isFalse();
-        assertThat(told.created).as("an event before the watch is known to be created").isNotEqualTo(response.getCreated());
+        assertThat(told.created)
+                .as("an event before the watch is known to be created")
+                .isNotEqualTo(response.getCreated());
         if (response.getCreated()) {
             told.created = true;
             return;
@@ -202,7 +222,9 @@ class StateMachinePropertyTest {
         }
         if (!told.events.isEmpty()) {
             long before = told.events.get(told.events.size() - 1).getKv().getModRevision();
-            assertThat(response.getEvents(0).getKv().getModRevision()).as("one revision in two responses").isGreaterThan(before);
+            assertThat(response.getEvents(0).getKv().getModRevision())
+                    .as("one revision in two responses")
+                    .isGreaterThan(before);
         }
         told.events.addAll(response.getEventsList());
         verifyToldUpTo(told, response.getHeader().getRevision());
@@ -210,7 +232,9 @@ class StateMachinePropertyTest {
 
     /** All that is due up to the revision, and in this order. */
     private void verifyToldUpTo(Told told, long revision) {
-        List<DumbTwin.Change> due = due(told).stream().filter(change -> change.revision() <= revision).toList();
+        List<DumbTwin.Change> due = due(told).stream()
+                .filter(change -> change.revision() <= revision)
+                .toList();
         assertThat(told.events).hasSize(due.size());
         for (int i = told.verified; i < due.size(); i++) {
             verifyEvent(told, told.events.get(i), due.get(i));
@@ -228,22 +252,32 @@ class StateMachinePropertyTest {
     private List<DumbTwin.Change> due(Told told) {
         ByteString from = told.request.getKey().isEmpty() ? bytes("\u0000") : told.request.getKey();
         return twin.changes.stream()
-                .filter(change -> change.revision() >= told.start && DumbTwin.isIn(change.key(), from, told.request.getRangeEnd()))
-                .filter(change -> !told.request.getFiltersList().contains(change.kv().isPresent() ? FilterType.NOPUT : FilterType.NODELETE))
+                .filter(change -> change.revision() >= told.start
+                        && DumbTwin.isIn(change.key(), from, told.request.getRangeEnd()))
+                .filter(change -> !told.request
+                        .getFiltersList()
+                        .contains(change.kv().isPresent() ? FilterType.NOPUT : FilterType.NODELETE))
                 .toList();
     }
 
     private void verifyEvent(Told told, Event event, DumbTwin.Change change) {
-        KeyValue gone = KeyValue.newBuilder().setKey(change.key()).setModRevision(change.revision()).build();
+        KeyValue gone = KeyValue.newBuilder()
+                .setKey(change.key())
+                .setModRevision(change.revision())
+                .build();
         assertThat(event.getKv()).isEqualTo(change.kv().orElse(gone));
         assertThat(event.getType()).isEqualTo(change.kv().isPresent() ? Event.EventType.PUT : Event.EventType.DELETE);
         boolean creates = event.getKv().getCreateRevision() == change.revision();
-        Optional<KeyValue> previous = creates ? Optional.empty() : Optional.ofNullable(twin.at(change.revision() - 1).get(change.key()));
+        Optional<KeyValue> previous = creates
+                ? Optional.empty()
+                : Optional.ofNullable(twin.at(change.revision() - 1).get(change.key()));
         if (event.hasPrevKv()) {
             assertThat(told.request.getPrevKv()).isTrue();
             assertThat(Optional.of(event.getPrevKv())).isEqualTo(previous);
         } else if (told.request.getPrevKv() && previous.isPresent()) {
-            assertThat(change.revision() - 1).as("a previous value that is not compacted").isLessThan(node.machine().store().compactRevision());
+            assertThat(change.revision() - 1)
+                    .as("a previous value that is not compacted")
+                    .isLessThan(node.machine().store().compactRevision());
         }
     }
 
@@ -253,11 +287,18 @@ class StateMachinePropertyTest {
         for (long revision = Math.max(1, view.compactRevision()); revision <= view.revision(); revision++) {
             assertThat(view.hashKv(revision)).isEqualTo(other.machine().view().hashKv(revision));
         }
-        node.machine().lessor().all().forEach(lease -> assertThat(node.machine().lessor().keys(lease.id()))
-                .isEqualTo(twin.at(twin.revision()).values().stream().filter(kv -> kv.getLease() == lease.id()).map(KeyValue::getKey).toList()));
+        node.machine()
+                .lessor()
+                .all()
+                .forEach(lease -> assertThat(node.machine().lessor().keys(lease.id()))
+                        .isEqualTo(twin.at(twin.revision()).values().stream()
+                                .filter(kv -> kv.getLease() == lease.id())
+                                .map(KeyValue::getKey)
+                                .toList()));
         while (other.machine().trim(100)) {
             // until all is removed
         }
-        assertThat(OneNode.restored(other.machine()).sizeInUseBytes()).isEqualTo(other.machine().sizeInUseBytes());
+        assertThat(OneNode.restored(other.machine()).sizeInUseBytes())
+                .isEqualTo(other.machine().sizeInUseBytes());
     }
 }

@@ -39,12 +39,33 @@ class UsersTest {
     @BeforeEach
     void alice_and_root() {
         done("", Command.newBuilder().setUserAdd(UserAdd.newBuilder().setName("root")));
-        done("", Command.newBuilder().setUserGrantRole(AuthUserGrantRoleRequest.newBuilder().setUser("root").setRole("root")));
-        done("", Command.newBuilder().setUserAdd(UserAdd.newBuilder().setName("alice").setPasswordHash(ByteString.copyFromUtf8("h"))));
+        done(
+                "",
+                Command.newBuilder()
+                        .setUserGrantRole(AuthUserGrantRoleRequest.newBuilder()
+                                .setUser("root")
+                                .setRole("root")));
+        done(
+                "",
+                Command.newBuilder()
+                        .setUserAdd(
+                                UserAdd.newBuilder().setName("alice").setPasswordHash(ByteString.copyFromUtf8("h"))));
         done("", Command.newBuilder().setRoleAdd(AuthRoleAddRequest.newBuilder().setName("r")));
-        done("", Command.newBuilder().setRoleGrantPermission(AuthRoleGrantPermissionRequest.newBuilder().setName("r")
-                .setPerm(Permission.newBuilder().setPermType(Permission.Type.READWRITE).setKey(key("a")).setRangeEnd(key("n")))));
-        done("", Command.newBuilder().setUserGrantRole(AuthUserGrantRoleRequest.newBuilder().setUser("alice").setRole("r")));
+        done(
+                "",
+                Command.newBuilder()
+                        .setRoleGrantPermission(AuthRoleGrantPermissionRequest.newBuilder()
+                                .setName("r")
+                                .setPerm(Permission.newBuilder()
+                                        .setPermType(Permission.Type.READWRITE)
+                                        .setKey(key("a"))
+                                        .setRangeEnd(key("n")))));
+        done(
+                "",
+                Command.newBuilder()
+                        .setUserGrantRole(AuthUserGrantRoleRequest.newBuilder()
+                                .setUser("alice")
+                                .setRole("r")));
         done("", Command.newBuilder().setAuthEnable(AuthEnableRequest.getDefaultInstance()));
     }
 
@@ -53,7 +74,10 @@ class UsersTest {
     @Test
     void a_command_is_judged_by_the_state_it_meets() {
         Command.Builder late = by("alice", put("b"));
-        done("root", Command.newBuilder().setUserDelete(AuthUserDeleteRequest.newBuilder().setName("alice")));
+        done(
+                "root",
+                Command.newBuilder()
+                        .setUserDelete(AuthUserDeleteRequest.newBuilder().setName("alice")));
         refused(late, EtcdError.AUTH_OLD_REVISION);
         refused(by("alice", put("b")), EtcdError.PERMISSION_DENIED);
     }
@@ -69,11 +93,21 @@ class UsersTest {
     @Test
     void only_administrators_change_users() {
         long revision = machine.auth().revision();
-        Command.Builder add = Command.newBuilder().setUserAdd(UserAdd.newBuilder().setName("mallory"));
+        Command.Builder add =
+                Command.newBuilder().setUserAdd(UserAdd.newBuilder().setName("mallory"));
         refused(by("alice", add), EtcdError.PERMISSION_DENIED);
         refused(add.clone().clearAuthUser().clearAuthRevision(), EtcdError.USER_EMPTY);
-        refused(by("alice", Command.newBuilder().setAuthDisable(AuthDisableRequest.getDefaultInstance())), EtcdError.PERMISSION_DENIED);
-        refused(by("alice", Command.newBuilder().setUserGrantRole(AuthUserGrantRoleRequest.newBuilder().setUser("alice").setRole("root"))), EtcdError.PERMISSION_DENIED);
+        refused(
+                by("alice", Command.newBuilder().setAuthDisable(AuthDisableRequest.getDefaultInstance())),
+                EtcdError.PERMISSION_DENIED);
+        refused(
+                by(
+                        "alice",
+                        Command.newBuilder()
+                                .setUserGrantRole(AuthUserGrantRoleRequest.newBuilder()
+                                        .setUser("alice")
+                                        .setRole("root"))),
+                EtcdError.PERMISSION_DENIED);
         assertThat(machine.auth().revision()).isEqualTo(revision);
         assertThat(machine.auth().user("mallory")).isEmpty();
     }
@@ -82,7 +116,8 @@ class UsersTest {
 
     @Test
     void a_nested_transaction_is_no_way_around() {
-        TxnRequest.Builder txn = TxnRequest.newBuilder().addSuccess(RequestOp.newBuilder().setRequestPut(put("z").getPut()));
+        TxnRequest.Builder txn =
+                TxnRequest.newBuilder().addSuccess(RequestOp.newBuilder().setRequestPut(put("z").getPut()));
         for (int depth = 0; depth < 3; depth++) {
             refused(by("alice", Command.newBuilder().setTxn(txn)), EtcdError.PERMISSION_DENIED);
             txn = TxnRequest.newBuilder().addFailure(RequestOp.newBuilder().setRequestTxn(txn));
@@ -91,23 +126,48 @@ class UsersTest {
 
     @Test
     void leases_are_no_way_around() {
-        done("root", Command.newBuilder().setLeaseGrant(LeaseGrantRequest.newBuilder().setID(5).setTTL(60)));
+        done(
+                "root",
+                Command.newBuilder()
+                        .setLeaseGrant(LeaseGrantRequest.newBuilder().setID(5).setTTL(60)));
         done("alice", withLease("b"));
         done("root", withLease("z"));
         refused(by("alice", withLease("c")), EtcdError.PERMISSION_DENIED);
-        refused(by("alice", Command.newBuilder().setTxn(TxnRequest.newBuilder().addSuccess(RequestOp.newBuilder().setRequestPut(withLease("c").getPut())))), EtcdError.PERMISSION_DENIED);
-        Command.Builder revoke = Command.newBuilder().setLeaseRevoke(LeaseRevokeRequest.newBuilder().setID(5));
+        refused(
+                by(
+                        "alice",
+                        Command.newBuilder()
+                                .setTxn(TxnRequest.newBuilder()
+                                        .addSuccess(RequestOp.newBuilder()
+                                                .setRequestPut(withLease("c").getPut())))),
+                EtcdError.PERMISSION_DENIED);
+        Command.Builder revoke = Command.newBuilder()
+                .setLeaseRevoke(LeaseRevokeRequest.newBuilder().setID(5));
         refused(by("alice", revoke), EtcdError.PERMISSION_DENIED);
-        done("root", Command.newBuilder().setDeleteRange(DeleteRangeRequest.newBuilder().setKey(key("z"))));
+        done(
+                "root",
+                Command.newBuilder()
+                        .setDeleteRange(DeleteRangeRequest.newBuilder().setKey(key("z"))));
         done("alice", revoke);
     }
 
     /** etcd 3.4 puts an applier in place that checks nothing. */
     @Test
     void an_alarm_is_no_way_around() {
-        done("root", Command.newBuilder().setAlarm(AlarmRequest.newBuilder().setAction(AlarmRequest.AlarmAction.ACTIVATE).setAlarm(AlarmType.NOSPACE).setMemberID(1)));
+        done(
+                "root",
+                Command.newBuilder()
+                        .setAlarm(AlarmRequest.newBuilder()
+                                .setAction(AlarmRequest.AlarmAction.ACTIVATE)
+                                .setAlarm(AlarmType.NOSPACE)
+                                .setMemberID(1)));
         assertThat(machine.alarms()).extracting(AlarmMember::getAlarm).containsExactly(AlarmType.NOSPACE);
-        refused(by("alice", Command.newBuilder().setDeleteRange(DeleteRangeRequest.newBuilder().setKey(key("z")))), EtcdError.PERMISSION_DENIED);
+        refused(
+                by(
+                        "alice",
+                        Command.newBuilder()
+                                .setDeleteRange(DeleteRangeRequest.newBuilder().setKey(key("z")))),
+                EtcdError.PERMISSION_DENIED);
         refused(by("alice", put("z")), EtcdError.PERMISSION_DENIED);
         refused(by("alice", put("b")), EtcdError.NO_SPACE);
     }
@@ -115,11 +175,23 @@ class UsersTest {
     /** The members' own commands are from nobody, and must not need a user. */
     @Test
     void what_members_do_by_themselves_goes_on() {
-        done("root", Command.newBuilder().setLeaseGrant(LeaseGrantRequest.newBuilder().setID(5).setTTL(60)));
+        done(
+                "root",
+                Command.newBuilder()
+                        .setLeaseGrant(LeaseGrantRequest.newBuilder().setID(5).setTTL(60)));
         done("root", withLease("z"));
-        done("", Command.newBuilder().setLeaseCheckpoint(LeaseCheckpoint.newBuilder().setId(5).setRemainingTtlSeconds(9)));
-        done("", Command.newBuilder().setPublishMember(PublishMember.newBuilder().setMemberId(3)));
-        done("", Command.newBuilder().setLeaseExpire(LeaseExpire.newBuilder().setTerm(1).addIds(5)));
+        done(
+                "",
+                Command.newBuilder()
+                        .setLeaseCheckpoint(
+                                LeaseCheckpoint.newBuilder().setId(5).setRemainingTtlSeconds(9)));
+        done(
+                "",
+                Command.newBuilder().setPublishMember(PublishMember.newBuilder().setMemberId(3)));
+        done(
+                "",
+                Command.newBuilder()
+                        .setLeaseExpire(LeaseExpire.newBuilder().setTerm(1).addIds(5)));
         assertThat(machine.view().find(key("z"))).isEmpty();
     }
 
@@ -127,21 +199,43 @@ class UsersTest {
 
     @Test
     void a_token_is_given_out_at_the_revision_at_which_the_password_was_right_and_at_no_other() {
-        Authenticate.Builder request = Authenticate.newBuilder().setName("alice").setTokenPrefix("abc").setCheckedRevision(machine.auth().revision());
+        Authenticate.Builder request = Authenticate.newBuilder()
+                .setName("alice")
+                .setTokenPrefix("abc")
+                .setCheckedRevision(machine.auth().revision());
         Outcome<Message> given = apply(Command.newBuilder().setAuthenticate(request));
-        assertThat(((AuthenticateResponse) ((Outcome.Done<Message>) given).response()).getToken()).isEqualTo("abc." + index);
-        done("root", Command.newBuilder().setUserChangePassword(UserChangePassword.newBuilder().setName("alice")));
+        assertThat(((AuthenticateResponse) ((Outcome.Done<Message>) given).response()).getToken())
+                .isEqualTo("abc." + index);
+        done(
+                "root",
+                Command.newBuilder()
+                        .setUserChangePassword(UserChangePassword.newBuilder().setName("alice")));
         refused(Command.newBuilder().setAuthenticate(request), EtcdError.AUTH_OLD_REVISION);
     }
 
     @Test
     void who_has_no_password_gets_no_token() {
-        done("root", Command.newBuilder().setUserAdd(UserAdd.newBuilder().setName("np").setOptions(UserAddOptions.newBuilder().setNoPassword(true))));
+        done(
+                "root",
+                Command.newBuilder()
+                        .setUserAdd(UserAdd.newBuilder()
+                                .setName("np")
+                                .setOptions(UserAddOptions.newBuilder().setNoPassword(true))));
         for (String name : new String[] {"np", "zed"}) {
-            refused(Command.newBuilder().setAuthenticate(Authenticate.newBuilder().setName(name).setCheckedRevision(machine.auth().revision())), EtcdError.AUTH_FAILED);
+            refused(
+                    Command.newBuilder()
+                            .setAuthenticate(Authenticate.newBuilder()
+                                    .setName(name)
+                                    .setCheckedRevision(machine.auth().revision())),
+                    EtcdError.AUTH_FAILED);
         }
         done("root", Command.newBuilder().setAuthDisable(AuthDisableRequest.getDefaultInstance()));
-        refused(Command.newBuilder().setAuthenticate(Authenticate.newBuilder().setName("alice").setCheckedRevision(machine.auth().revision())), EtcdError.AUTH_NOT_ENABLED);
+        refused(
+                Command.newBuilder()
+                        .setAuthenticate(Authenticate.newBuilder()
+                                .setName("alice")
+                                .setCheckedRevision(machine.auth().revision())),
+                EtcdError.AUTH_NOT_ENABLED);
     }
 
     // ------------------------------------------------------------------ snapshots
@@ -172,7 +266,9 @@ class UsersTest {
     void members_that_differ_in_users_differ_in_their_snapshots() throws IOException {
         StateMachine other = StateMachine.restore(new ByteArrayInputStream(snapshot(machine)));
         assertThat(replicatedState(other)).isEqualTo(replicatedState(machine));
-        done("root", Command.newBuilder().setRoleAdd(AuthRoleAddRequest.newBuilder().setName("other")));
+        done(
+                "root",
+                Command.newBuilder().setRoleAdd(AuthRoleAddRequest.newBuilder().setName("other")));
         assertThat(replicatedState(other)).isNotEqualTo(replicatedState(machine));
     }
 
@@ -205,7 +301,8 @@ class UsersTest {
     }
 
     private static Command.Builder withLease(String key) {
-        return Command.newBuilder().setPut(PutRequest.newBuilder().setKey(key(key)).setLease(5));
+        return Command.newBuilder()
+                .setPut(PutRequest.newBuilder().setKey(key(key)).setLease(5));
     }
 
     private static ByteString key(String text) {

@@ -34,16 +34,23 @@ class V2SnapshotTest {
 
     private static Outcome<?> apply(StateMachine machine, V2Request.Builder request) {
         Command command = Command.newBuilder().setV2(request).build();
-        return machine.apply(machine.appliedIndex() + 1, 1, command, OneNode.STAMP).outcome();
+        return machine.apply(machine.appliedIndex() + 1, 1, command, OneNode.STAMP)
+                .outcome();
     }
 
     private static V2Request.Builder put(String path, String value) {
-        return V2Request.newBuilder().setMethod(V2Request.Method.PUT).setPath(path).setValue(value).setTime(EXPIRATION - 1);
+        return V2Request.newBuilder()
+                .setMethod(V2Request.Method.PUT)
+                .setPath(path)
+                .setValue(value)
+                .setTime(EXPIRATION - 1);
     }
 
     private void fill(int nodes) {
         for (int i = 0; i < nodes; i++) {
-            apply(machine, put("/d" + i % 50 + "/k" + i, "v".repeat(300)).setExpiration(i % 3 == 0 ? EXPIRATION + i : 0));
+            apply(
+                    machine,
+                    put("/d" + i % 50 + "/k" + i, "v".repeat(300)).setExpiration(i % 3 == 0 ? EXPIRATION + i : 0));
         }
         apply(machine, V2Request.newBuilder().setMethod(V2Request.Method.DELETE).setPath("/nothing"));
     }
@@ -64,7 +71,8 @@ class V2SnapshotTest {
         StateMachine restored = restored(written(machine));
         assertThat(written(restored)).isEqualTo(written(machine));
         assertThat(replicatedState(restored)).isEqualTo(replicatedState(machine));
-        V2Request.Builder expire = V2Request.newBuilder().setMethod(V2Request.Method.SYNC).setTime(EXPIRATION + 1_000);
+        V2Request.Builder expire =
+                V2Request.newBuilder().setMethod(V2Request.Method.SYNC).setTime(EXPIRATION + 1_000);
         assertThat(apply(restored, expire)).isEqualTo(apply(machine, expire));
         assertThat(restored.v2().index()).isEqualTo(machine.v2().index()).isGreaterThan(2_500);
         assertThat(written(restored)).isEqualTo(written(machine));
@@ -73,27 +81,43 @@ class V2SnapshotTest {
     @Test
     void a_snapshot_without_a_v2_tree_has_an_empty_one() throws IOException {
         byte[] unused = written(machine);
-        assertThat(SnapshotHead.parseFrom(firstFrame(unused)).hasV2()).isFalse(); // as snapshots were before there was one
+        assertThat(SnapshotHead.parseFrom(firstFrame(unused)).hasV2())
+                .isFalse(); // as snapshots were before there was one
         StateMachine restored = restored(unused);
         assertThat(restored.v2().index()).isZero();
-        assertThat(event(apply(restored, put("/a", "1"))).getNode().getModifiedIndex()).isEqualTo(1);
+        assertThat(event(apply(restored, put("/a", "1"))).getNode().getModifiedIndex())
+                .isEqualTo(1);
     }
 
     @Test
     void its_users_are_part_of_snapshots() throws IOException {
         String nobodys = replicatedState(machine);
         for (V2AuthChange.Builder change : List.of(
-                V2AuthChange.newBuilder().setPutUser(V2UserPut.newBuilder().setUser(V2User.newBuilder().setName("root").setPasswordHash(ByteString.copyFromUtf8("#")))),
-                V2AuthChange.newBuilder().setPutRole(V2Role.newBuilder().setName("r").setRights(V2Rights.newBuilder().setRead(V2Names.newBuilder().addName("/a")))),
+                V2AuthChange.newBuilder()
+                        .setPutUser(V2UserPut.newBuilder()
+                                .setUser(V2User.newBuilder()
+                                        .setName("root")
+                                        .setPasswordHash(ByteString.copyFromUtf8("#")))),
+                V2AuthChange.newBuilder()
+                        .setPutRole(V2Role.newBuilder()
+                                .setName("r")
+                                .setRights(V2Rights.newBuilder()
+                                        .setRead(V2Names.newBuilder().addName("/a")))),
                 V2AuthChange.newBuilder().setEnabled(true))) {
-            machine.apply(machine.appliedIndex() + 1, 1, Command.newBuilder().setV2Auth(change).build(), OneNode.STAMP);
+            machine.apply(
+                    machine.appliedIndex() + 1,
+                    1,
+                    Command.newBuilder().setV2Auth(change).build(),
+                    OneNode.STAMP);
         }
         StateMachine restored = restored(written(machine));
         assertThat(restored.v2Auth()).isEqualTo(machine.v2Auth());
         assertThat(restored.v2Auth().isEnabled()).isTrue();
         assertThat(restored.v2Auth().roles()).containsOnlyKeys("guest", "r");
         assertThat(restored.v2Auth().users()).containsOnlyKeys("root");
-        assertThat(replicatedState(restored)).isEqualTo(replicatedState(machine)).isNotEqualTo(nobodys);
+        assertThat(replicatedState(restored))
+                .isEqualTo(replicatedState(machine))
+                .isNotEqualTo(nobodys);
         assertThat(StateMachine.ofNewCluster(List.of(), restored).v2Auth()).isEqualTo(machine.v2Auth());
     }
 
@@ -114,21 +138,42 @@ class V2SnapshotTest {
         DataOutputStream out = new DataOutputStream(damaged);
         while (in.available() > 0) {
             byte[] frame = in.readNBytes(in.readInt());
-            boolean isNodes = damaged.size() > 0 && SnapshotPart.parseFrom(frame).getV2NodesCount() > 0;
-            byte[] kept = isNodes ? SnapshotPart.parseFrom(frame).toBuilder().removeV2Nodes(0).build().toByteArray() : frame;
+            boolean isNodes =
+                    damaged.size() > 0 && SnapshotPart.parseFrom(frame).getV2NodesCount() > 0;
+            byte[] kept = isNodes
+                    ? SnapshotPart.parseFrom(frame).toBuilder()
+                            .removeV2Nodes(0)
+                            .build()
+                            .toByteArray()
+                    : frame;
             out.writeInt(kept.length);
             out.write(kept);
         }
-        assertThatThrownBy(() -> restored(damaged.toByteArray())).isInstanceOf(IOException.class).hasMessageContaining("lacks");
+        assertThatThrownBy(() -> restored(damaged.toByteArray()))
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining("lacks");
     }
 
     @Test
     void without_space_what_takes_none_goes_on() {
         apply(machine, put("/a", "1"));
-        machine.apply(machine.appliedIndex() + 1, 1, OneNode.command(AlarmRequest.newBuilder().setAction(AlarmRequest.AlarmAction.ACTIVATE)
-                .setMemberID(7).setAlarm(AlarmType.NOSPACE).build()), OneNode.STAMP);
+        machine.apply(
+                machine.appliedIndex() + 1,
+                1,
+                OneNode.command(AlarmRequest.newBuilder()
+                        .setAction(AlarmRequest.AlarmAction.ACTIVATE)
+                        .setMemberID(7)
+                        .setAlarm(AlarmType.NOSPACE)
+                        .build()),
+                OneNode.STAMP);
         assertThat(apply(machine, put("/a", "2"))).isEqualTo(Outcome.refused(EtcdError.NO_SPACE));
-        assertThat(event(apply(machine, V2Request.newBuilder().setMethod(V2Request.Method.DELETE).setPath("/a"))).getAction()).isEqualTo("delete");
+        assertThat(event(apply(
+                                machine,
+                                V2Request.newBuilder()
+                                        .setMethod(V2Request.Method.DELETE)
+                                        .setPath("/a")))
+                        .getAction())
+                .isEqualTo("delete");
     }
 
     private static V2Event event(Outcome<?> outcome) {

@@ -31,15 +31,23 @@ class AccessPropertyTest {
         if (asked.isEmpty()) {
             return;
         }
-        boolean holdsAll = everyKey(asked).stream().allMatch(key -> permitted.stream().anyMatch(range -> range.contains(key)));
+        boolean holdsAll =
+                everyKey(asked).stream().allMatch(key -> permitted.stream().anyMatch(range -> range.contains(key)));
         assertThat(set.covers(asked)).as("%s of %s", asked, permitted).isEqualTo(holdsAll);
     }
 
     @Property(tries = 2_000, seed = "1")
     void a_nested_transaction_never_lets_through_what_its_parts_would_not(@ForAll long seed) {
         SplittableRandom random = new SplittableRandom(seed);
-        AuthState auth = AuthState.restore(true, 1, List.of(AccessTest.user("u", "r")), List.of(AccessTest.role("r",
-                AccessTest.permission(Type.READWRITE, "a", "c"), AccessTest.permission(Type.READ, "c", "d"), AccessTest.permission(Type.WRITE, "d", ""))));
+        AuthState auth = AuthState.restore(
+                true,
+                1,
+                List.of(AccessTest.user("u", "r")),
+                List.of(AccessTest.role(
+                        "r",
+                        AccessTest.permission(Type.READWRITE, "a", "c"),
+                        AccessTest.permission(Type.READ, "c", "d"),
+                        AccessTest.permission(Type.WRITE, "d", ""))));
         Access user = new Access(auth, new Identity("u", 1));
         Access.LeasedKeys leases = lease -> lease == 0 ? List.of() : List.of(KEYS.get((int) lease % KEYS.size()));
         TxnRequest txn = txn(random, 3);
@@ -58,7 +66,11 @@ class AccessPropertyTest {
     /** Each alone, as the request it would be outside of any transaction. */
     private static List<Object> parts(TxnRequest txn) {
         List<Object> parts = new ArrayList<>();
-        txn.getCompareList().forEach(compare -> parts.add(RangeRequest.newBuilder().setKey(compare.getKey()).setRangeEnd(compare.getRangeEnd()).build()));
+        txn.getCompareList()
+                .forEach(compare -> parts.add(RangeRequest.newBuilder()
+                        .setKey(compare.getKey())
+                        .setRangeEnd(compare.getRangeEnd())
+                        .build()));
         List<RequestOp> operations = new ArrayList<>(txn.getSuccessList());
         operations.addAll(txn.getFailureList());
         for (RequestOp operation : operations) {
@@ -67,7 +79,7 @@ class AccessPropertyTest {
                 case REQUEST_PUT -> parts.add(operation.getRequestPut());
                 case REQUEST_RANGE -> parts.add(operation.getRequestRange());
                 case REQUEST_DELETE_RANGE -> parts.add(operation.getRequestDeleteRange());
-                case REQUEST_NOT_SET -> { }
+                case REQUEST_NOT_SET -> {}
             }
         }
         return parts;
@@ -77,7 +89,9 @@ class AccessPropertyTest {
         if (part instanceof PutRequest put) {
             return user.put(put, leases).isEmpty();
         }
-        return part instanceof RangeRequest range ? user.range(range).isEmpty() : user.deleteRange((DeleteRangeRequest) part).isEmpty();
+        return part instanceof RangeRequest range
+                ? user.range(range).isEmpty()
+                : user.deleteRange((DeleteRangeRequest) part).isEmpty();
     }
 
     private static TxnRequest txn(SplittableRandom random, int depth) {
@@ -97,11 +111,24 @@ class AccessPropertyTest {
     private static RequestOp operation(SplittableRandom random, int depth) {
         ByteString key = likelyKey(random);
         return switch (random.nextInt(depth == 0 ? 3 : 4)) {
-            case 0 -> RequestOp.newBuilder().setRequestRange(RangeRequest.newBuilder().setKey(key)).build();
-            case 1 -> RequestOp.newBuilder().setRequestPut(PutRequest.newBuilder().setKey(key).setPrevKv(random.nextInt(4) == 0)
-                    .setLease(random.nextInt(4) == 0 ? random.nextInt(KEYS.size()) : 0)).build();
-            case 2 -> RequestOp.newBuilder().setRequestDeleteRange(DeleteRangeRequest.newBuilder().setKey(key).setPrevKv(random.nextInt(4) == 0)).build();
-            default -> RequestOp.newBuilder().setRequestTxn(txn(random, depth - 1)).build();
+            case 0 ->
+                RequestOp.newBuilder()
+                        .setRequestRange(RangeRequest.newBuilder().setKey(key))
+                        .build();
+            case 1 ->
+                RequestOp.newBuilder()
+                        .setRequestPut(PutRequest.newBuilder()
+                                .setKey(key)
+                                .setPrevKv(random.nextInt(4) == 0)
+                                .setLease(random.nextInt(4) == 0 ? random.nextInt(KEYS.size()) : 0))
+                        .build();
+            case 2 ->
+                RequestOp.newBuilder()
+                        .setRequestDeleteRange(
+                                DeleteRangeRequest.newBuilder().setKey(key).setPrevKv(random.nextInt(4) == 0))
+                        .build();
+            default ->
+                RequestOp.newBuilder().setRequestTxn(txn(random, depth - 1)).build();
         };
     }
 

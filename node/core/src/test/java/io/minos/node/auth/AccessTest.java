@@ -23,26 +23,63 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Alice reads [a, c) and [c, f), writes m, and does both with x and all keys from y on. A lease of hers has the key m, another s as well. */
 class AccessTest {
-    private static final Access.LeasedKeys LEASES = lease -> lease == 1 ? List.of(key("m")) : lease == 2 ? List.of(key("m"), key("s")) : List.of();
-    private static final AuthState USERS = AuthState.restore(true, 7,
+    private static final Access.LeasedKeys LEASES =
+            lease -> lease == 1 ? List.of(key("m")) : lease == 2 ? List.of(key("m"), key("s")) : List.of();
+    private static final AuthState USERS = AuthState.restore(
+            true,
+            7,
             List.of(user("alice", "r"), user("bob"), user("carol", "root"), user("root", "root")),
-            List.of(role("r", permission(Type.READ, "a", "c"), permission(Type.READ, "c", "f"), permission(Type.WRITE, "m", ""),
-                    permission(Type.READWRITE, "x", ""), permission(Type.READWRITE, "y", "\0"))));
+            List.of(role(
+                    "r",
+                    permission(Type.READ, "a", "c"),
+                    permission(Type.READ, "c", "f"),
+                    permission(Type.WRITE, "m", ""),
+                    permission(Type.READWRITE, "x", ""),
+                    permission(Type.READWRITE, "y", "\0"))));
     private final Access alice = new Access(USERS, new Identity("alice", 7));
 
     // ------------------------------------------------------------------ ranges
 
     @ParameterizedTest
-    @CsvSource({"a,'',true", "b,'',true", "c,'',true", "e,'',true", "f,'',false", "a,f,true", "b,e,true", "a,g,false", "A,b,false", "m,'',false",
-            "x,'',true", "x,xz,false", "x,*,false", "y,*,true", "z,*,true", "yy,zz,true", "z,'',true", "a,*,false", "*,*,false", "d,b,true", "d,A,false"})
+    @CsvSource({
+        "a,'',true",
+        "b,'',true",
+        "c,'',true",
+        "e,'',true",
+        "f,'',false",
+        "a,f,true",
+        "b,e,true",
+        "a,g,false",
+        "A,b,false",
+        "m,'',false",
+        "x,'',true",
+        "x,xz,false",
+        "x,*,false",
+        "y,*,true",
+        "z,*,true",
+        "yy,zz,true",
+        "z,'',true",
+        "a,*,false",
+        "*,*,false",
+        "d,b,true",
+        "d,A,false"
+    })
     void reads_what_its_permissions_cover_together(String key, String end, boolean may) {
-        assertThat(alice.range(RangeRequest.newBuilder().setKey(given(key)).setRangeEnd(given(end)).build())).isEqualTo(deniedUnless(may));
+        assertThat(alice.range(RangeRequest.newBuilder()
+                        .setKey(given(key))
+                        .setRangeEnd(given(end))
+                        .build()))
+                .isEqualTo(deniedUnless(may));
     }
 
     @ParameterizedTest
     @CsvSource({"m,'',true", "a,'',false", "x,'',true", "m,n,false", "y,*,true", "x,*,false"})
     void deletes_what_it_may_write(String key, String end, boolean may) {
-        assertThat(alice.deleteRange(DeleteRangeRequest.newBuilder().setKey(given(key)).setRangeEnd(given(end)).build())).isEqualTo(deniedUnless(may));
+        assertThat(alice.deleteRange(DeleteRangeRequest.newBuilder()
+                        .setKey(given(key))
+                        .setRangeEnd(given(end))
+                        .build()))
+                .isEqualTo(deniedUnless(may));
     }
 
     /** etcd 3.4.23 takes a watch on all keys from one on for a watch on that one. */
@@ -62,7 +99,11 @@ class AccessTest {
         assertThat(alice.put(put("m").build(), LEASES)).isEmpty();
         assertThat(alice.put(put("m").setPrevKv(true).build(), LEASES)).contains(EtcdError.PERMISSION_DENIED);
         assertThat(alice.put(put("x").setPrevKv(true).build(), LEASES)).isEmpty();
-        assertThat(alice.deleteRange(DeleteRangeRequest.newBuilder().setKey(key("m")).setPrevKv(true).build())).contains(EtcdError.PERMISSION_DENIED);
+        assertThat(alice.deleteRange(DeleteRangeRequest.newBuilder()
+                        .setKey(key("m"))
+                        .setPrevKv(true)
+                        .build()))
+                .contains(EtcdError.PERMISSION_DENIED);
     }
 
     @Test
@@ -83,25 +124,62 @@ class AccessTest {
 
     @Test
     void a_compare_takes_the_right_to_read() {
-        assertThat(alice.txn(TxnRequest.newBuilder().addCompare(Compare.newBuilder().setKey(key("m"))).build(), LEASES)).contains(EtcdError.PERMISSION_DENIED);
-        assertThat(alice.txn(TxnRequest.newBuilder().addCompare(Compare.newBuilder().setKey(key("a")).setRangeEnd(key("f"))).build(), LEASES)).isEmpty();
-        assertThat(alice.txn(TxnRequest.newBuilder().addCompare(Compare.newBuilder().setKey(key("a")).setRangeEnd(key("g"))).build(), LEASES)).contains(EtcdError.PERMISSION_DENIED);
+        assertThat(alice.txn(
+                        TxnRequest.newBuilder()
+                                .addCompare(Compare.newBuilder().setKey(key("m")))
+                                .build(),
+                        LEASES))
+                .contains(EtcdError.PERMISSION_DENIED);
+        assertThat(alice.txn(
+                        TxnRequest.newBuilder()
+                                .addCompare(
+                                        Compare.newBuilder().setKey(key("a")).setRangeEnd(key("f")))
+                                .build(),
+                        LEASES))
+                .isEmpty();
+        assertThat(alice.txn(
+                        TxnRequest.newBuilder()
+                                .addCompare(
+                                        Compare.newBuilder().setKey(key("a")).setRangeEnd(key("g")))
+                                .build(),
+                        LEASES))
+                .contains(EtcdError.PERMISSION_DENIED);
     }
 
     /** etcd 3.4.23 looks at neither the previous value nor the lease of a put within a transaction, nor into transactions within it. */
     @Test
     void a_transaction_lets_nothing_through_that_its_parts_would_not() {
-        List<RequestOp> bad = List.of(op(put("a")), op(put("m").setPrevKv(true)), op(put("x").setLease(2)),
-                RequestOp.newBuilder().setRequestRange(RangeRequest.newBuilder().setKey(key("m"))).build(),
-                RequestOp.newBuilder().setRequestDeleteRange(DeleteRangeRequest.newBuilder().setKey(key("a"))).build());
+        List<RequestOp> bad = List.of(
+                op(put("a")),
+                op(put("m").setPrevKv(true)),
+                op(put("x").setLease(2)),
+                RequestOp.newBuilder()
+                        .setRequestRange(RangeRequest.newBuilder().setKey(key("m")))
+                        .build(),
+                RequestOp.newBuilder()
+                        .setRequestDeleteRange(DeleteRangeRequest.newBuilder().setKey(key("a")))
+                        .build());
         for (RequestOp operation : bad) {
-            assertThat(alice.txn(TxnRequest.newBuilder().addSuccess(operation).build(), LEASES)).contains(EtcdError.PERMISSION_DENIED);
-            assertThat(alice.txn(TxnRequest.newBuilder().addFailure(operation).build(), LEASES)).contains(EtcdError.PERMISSION_DENIED);
-            TxnRequest nested = TxnRequest.newBuilder().addFailure(RequestOp.newBuilder().setRequestTxn(TxnRequest.newBuilder().addFailure(operation))).build();
+            assertThat(alice.txn(TxnRequest.newBuilder().addSuccess(operation).build(), LEASES))
+                    .contains(EtcdError.PERMISSION_DENIED);
+            assertThat(alice.txn(TxnRequest.newBuilder().addFailure(operation).build(), LEASES))
+                    .contains(EtcdError.PERMISSION_DENIED);
+            TxnRequest nested = TxnRequest.newBuilder()
+                    .addFailure(RequestOp.newBuilder()
+                            .setRequestTxn(TxnRequest.newBuilder().addFailure(operation)))
+                    .build();
             assertThat(alice.txn(nested, LEASES)).contains(EtcdError.PERMISSION_DENIED);
         }
-        TxnRequest good = TxnRequest.newBuilder().addSuccess(op(put("m"))).addFailure(op(put("x").setPrevKv(true).setLease(1))).build();
-        assertThat(alice.txn(TxnRequest.newBuilder().addSuccess(RequestOp.newBuilder().setRequestTxn(good)).build(), LEASES)).isEmpty();
+        TxnRequest good = TxnRequest.newBuilder()
+                .addSuccess(op(put("m")))
+                .addFailure(op(put("x").setPrevKv(true).setLease(1)))
+                .build();
+        assertThat(alice.txn(
+                        TxnRequest.newBuilder()
+                                .addSuccess(RequestOp.newBuilder().setRequestTxn(good))
+                                .build(),
+                        LEASES))
+                .isEmpty();
     }
 
     // ------------------------------------------------------------------ who
@@ -118,14 +196,16 @@ class AccessTest {
     @Test
     void users_that_are_unknown_or_have_no_role_may_nothing() {
         for (String name : List.of("bob", "zed", "")) {
-            assertThat(new Access(USERS, new Identity(name, 7)).range(range("a"))).contains(EtcdError.PERMISSION_DENIED);
+            assertThat(new Access(USERS, new Identity(name, 7)).range(range("a")))
+                    .contains(EtcdError.PERMISSION_DENIED);
         }
         assertThat(new Access(USERS, new Identity("zed", 7)).admin()).contains(EtcdError.USER_NOT_FOUND);
     }
 
     @Test
     void who_was_known_by_an_older_revision_has_to_be_known_anew() {
-        assertThat(new Access(USERS, new Identity("alice", 6)).range(range("a"))).contains(EtcdError.AUTH_OLD_REVISION);
+        assertThat(new Access(USERS, new Identity("alice", 6)).range(range("a")))
+                .contains(EtcdError.AUTH_OLD_REVISION);
         assertThat(new Access(USERS, new Identity("root", 6)).range(range("a"))).contains(EtcdError.AUTH_OLD_REVISION);
         assertThat(new Access(USERS, new Identity("root", 6)).admin()).isEmpty();
     }
@@ -135,8 +215,13 @@ class AccessTest {
         for (String name : List.of("root", "carol")) {
             Access root = new Access(USERS, new Identity(name, 7));
             assertThat(root.admin()).isEmpty();
-            assertThat(root.range(RangeRequest.newBuilder().setKey(key("\0")).setRangeEnd(key("\0")).build())).isEmpty();
-            assertThat(root.put(put("q").setLease(2).setPrevKv(true).build(), LEASES)).isEmpty();
+            assertThat(root.range(RangeRequest.newBuilder()
+                            .setKey(key("\0"))
+                            .setRangeEnd(key("\0"))
+                            .build()))
+                    .isEmpty();
+            assertThat(root.put(put("q").setLease(2).setPrevKv(true).build(), LEASES))
+                    .isEmpty();
         }
         assertThat(alice.admin()).contains(EtcdError.PERMISSION_DENIED);
     }
@@ -187,15 +272,25 @@ class AccessTest {
     }
 
     private static WatchCreateRequest watch(String key, String end) {
-        return WatchCreateRequest.newBuilder().setKey(key(key)).setRangeEnd(key(end)).build();
+        return WatchCreateRequest.newBuilder()
+                .setKey(key(key))
+                .setRangeEnd(key(end))
+                .build();
     }
 
     static Permission permission(Type type, String key, String end) {
-        return Permission.newBuilder().setPermType(type).setKey(key(key)).setRangeEnd(key(end)).build();
+        return Permission.newBuilder()
+                .setPermType(type)
+                .setKey(key(key))
+                .setRangeEnd(key(end))
+                .build();
     }
 
     static Role role(String name, Permission... permissions) {
-        return Role.newBuilder().setName(key(name)).addAllKeyPermission(List.of(permissions)).build();
+        return Role.newBuilder()
+                .setName(key(name))
+                .addAllKeyPermission(List.of(permissions))
+                .build();
     }
 
     static User user(String name, String... roles) {

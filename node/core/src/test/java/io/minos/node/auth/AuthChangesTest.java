@@ -73,12 +73,21 @@ class AuthChangesTest {
     void root_stays_root_as_long_as_authentication_is_on() {
         enabled();
         role("root");
-        refused(AuthChanges.deleteUser(state, AuthUserDeleteRequest.newBuilder().setName("root").build()), EtcdError.INVALID_AUTH_MGMT);
-        refused(AuthChanges.deleteRole(state, AuthRoleDeleteRequest.newBuilder().setRole("root").build()), EtcdError.INVALID_AUTH_MGMT);
+        refused(
+                AuthChanges.deleteUser(
+                        state,
+                        AuthUserDeleteRequest.newBuilder().setName("root").build()),
+                EtcdError.INVALID_AUTH_MGMT);
+        refused(
+                AuthChanges.deleteRole(
+                        state,
+                        AuthRoleDeleteRequest.newBuilder().setRole("root").build()),
+                EtcdError.INVALID_AUTH_MGMT);
         refused(AuthChanges.revokeRole(state, revoke("root", "root")), EtcdError.INVALID_AUTH_MGMT);
         done(AuthChanges.disable(state));
         done(AuthChanges.revokeRole(state, revoke("root", "root")));
-        done(AuthChanges.deleteUser(state, AuthUserDeleteRequest.newBuilder().setName("root").build()));
+        done(AuthChanges.deleteUser(
+                state, AuthUserDeleteRequest.newBuilder().setName("root").build()));
     }
 
     @Test
@@ -88,25 +97,65 @@ class AuthChangesTest {
         user("u");
         role("r");
         refused(AuthChanges.addUser(state, "u", HASH, UserAddOptions.getDefaultInstance()), EtcdError.USER_EXISTS);
-        refused(AuthChanges.addRole(state, AuthRoleAddRequest.newBuilder().setName("r").build()), EtcdError.ROLE_EXISTS);
+        refused(
+                AuthChanges.addRole(
+                        state, AuthRoleAddRequest.newBuilder().setName("r").build()),
+                EtcdError.ROLE_EXISTS);
     }
 
     @Test
     void what_is_not_there_is_not_found() {
         user("u");
-        refused(AuthChanges.deleteUser(state, AuthUserDeleteRequest.newBuilder().setName("x").build()), EtcdError.USER_NOT_FOUND);
+        refused(
+                AuthChanges.deleteUser(
+                        state, AuthUserDeleteRequest.newBuilder().setName("x").build()),
+                EtcdError.USER_NOT_FOUND);
         refused(AuthChanges.changePassword(state, "x", HASH), EtcdError.USER_NOT_FOUND);
-        refused(AuthChanges.grantRole(state, AuthUserGrantRoleRequest.newBuilder().setUser("x").setRole("root").build()), EtcdError.USER_NOT_FOUND);
-        refused(AuthChanges.grantRole(state, AuthUserGrantRoleRequest.newBuilder().setUser("u").setRole("x").build()), EtcdError.ROLE_NOT_FOUND);
+        refused(
+                AuthChanges.grantRole(
+                        state,
+                        AuthUserGrantRoleRequest.newBuilder()
+                                .setUser("x")
+                                .setRole("root")
+                                .build()),
+                EtcdError.USER_NOT_FOUND);
+        refused(
+                AuthChanges.grantRole(
+                        state,
+                        AuthUserGrantRoleRequest.newBuilder()
+                                .setUser("u")
+                                .setRole("x")
+                                .build()),
+                EtcdError.ROLE_NOT_FOUND);
         refused(AuthChanges.revokeRole(state, revoke("x", "r")), EtcdError.USER_NOT_FOUND);
         refused(AuthChanges.revokeRole(state, revoke("u", "r")), EtcdError.ROLE_NOT_GRANTED);
-        refused(AuthChanges.deleteRole(state, AuthRoleDeleteRequest.newBuilder().setRole("x").build()), EtcdError.ROLE_NOT_FOUND);
+        refused(
+                AuthChanges.deleteRole(
+                        state, AuthRoleDeleteRequest.newBuilder().setRole("x").build()),
+                EtcdError.ROLE_NOT_FOUND);
         refused(AuthChanges.grantPermission(state, permission("x", Type.READ, "a", "")), EtcdError.ROLE_NOT_FOUND);
-        refused(AuthChanges.revokePermission(state, AuthRoleRevokePermissionRequest.newBuilder().setRole("x").build()), EtcdError.ROLE_NOT_FOUND);
+        refused(
+                AuthChanges.revokePermission(
+                        state,
+                        AuthRoleRevokePermissionRequest.newBuilder()
+                                .setRole("x")
+                                .build()),
+                EtcdError.ROLE_NOT_FOUND);
         role("r");
-        refused(AuthChanges.grantPermission(state, AuthRoleGrantPermissionRequest.newBuilder().setName("r").build()), EtcdError.PERMISSION_NOT_GIVEN);
+        refused(
+                AuthChanges.grantPermission(
+                        state,
+                        AuthRoleGrantPermissionRequest.newBuilder().setName("r").build()),
+                EtcdError.PERMISSION_NOT_GIVEN);
         permit("r", Type.READ, "a", "b");
-        refused(AuthChanges.revokePermission(state, AuthRoleRevokePermissionRequest.newBuilder().setRole("r").setKey(AccessTest.key("a")).build()), EtcdError.PERMISSION_NOT_GRANTED);
+        refused(
+                AuthChanges.revokePermission(
+                        state,
+                        AuthRoleRevokePermissionRequest.newBuilder()
+                                .setRole("r")
+                                .setKey(AccessTest.key("a"))
+                                .build()),
+                EtcdError.PERMISSION_NOT_GRANTED);
     }
 
     @Test
@@ -119,7 +168,8 @@ class AuthChangesTest {
         done(AuthChanges.revokeRole(state, revoke("u", "r")));
         assertThat(mayRead("u", "a")).isFalse();
         grant("u", "r");
-        done(AuthChanges.deleteRole(state, AuthRoleDeleteRequest.newBuilder().setRole("r").build()));
+        done(AuthChanges.deleteRole(
+                state, AuthRoleDeleteRequest.newBuilder().setRole("r").build()));
         assertThat(state.user("u").orElseThrow().getRolesList()).isEmpty();
         role("r");
         permit("r", Type.READ, "a", "");
@@ -152,17 +202,22 @@ class AuthChangesTest {
         assertThat(state.users().keySet()).containsExactly("a", "b");
         assertThat(state.roles().keySet()).containsExactly("y", "z");
         assertThat(state.user("a").orElseThrow().getRolesList()).containsExactly("y", "z");
-        assertThat(state.role("z").orElseThrow().getKeyPermissionList()).extracting(one -> one.getKey().toStringUtf8()).containsExactly("b", "k");
+        assertThat(state.role("z").orElseThrow().getKeyPermissionList())
+                .extracting(one -> one.getKey().toStringUtf8())
+                .containsExactly("b", "k");
     }
 
     // ------------------------------------------------------------------ words
 
     private boolean mayRead(String user, String key) {
-        return new Access(on(), new Identity(user, state.revision())).leaseTimeToLive(java.util.List.of(AccessTest.key(key))).isEmpty();
+        return new Access(on(), new Identity(user, state.revision()))
+                .leaseTimeToLive(java.util.List.of(AccessTest.key(key)))
+                .isEmpty();
     }
 
     private AuthState on() {
-        return AuthState.restore(true, state.revision(), state.users().values(), state.roles().values());
+        return AuthState.restore(
+                true, state.revision(), state.users().values(), state.roles().values());
     }
 
     private void enabled() {
@@ -176,11 +231,17 @@ class AuthChangesTest {
     }
 
     private void role(String name) {
-        done(AuthChanges.addRole(state, AuthRoleAddRequest.newBuilder().setName(name).build()));
+        done(AuthChanges.addRole(
+                state, AuthRoleAddRequest.newBuilder().setName(name).build()));
     }
 
     private void grant(String user, String role) {
-        done(AuthChanges.grantRole(state, AuthUserGrantRoleRequest.newBuilder().setUser(user).setRole(role).build()));
+        done(AuthChanges.grantRole(
+                state,
+                AuthUserGrantRoleRequest.newBuilder()
+                        .setUser(user)
+                        .setRole(role)
+                        .build()));
     }
 
     private void permit(String role, Type type, String key, String end) {
@@ -189,11 +250,17 @@ class AuthChangesTest {
 
     private static AuthRoleGrantPermissionRequest permission(String role, Type type, String key, String end) {
         Permission permission = AccessTest.permission(type, key, end);
-        return AuthRoleGrantPermissionRequest.newBuilder().setName(role).setPerm(permission).build();
+        return AuthRoleGrantPermissionRequest.newBuilder()
+                .setName(role)
+                .setPerm(permission)
+                .build();
     }
 
     private static AuthUserRevokeRoleRequest revoke(String user, String role) {
-        return AuthUserRevokeRoleRequest.newBuilder().setName(user).setRole(role).build();
+        return AuthUserRevokeRoleRequest.newBuilder()
+                .setName(user)
+                .setRole(role)
+                .build();
     }
 
     private void done(Outcome<AuthState> outcome) {

@@ -29,7 +29,9 @@ class FirstStartTest {
     @Test
     void where_nobody_answers_it_asks_again_however_long_that_takes() {
         for (int members = 2; members <= 7; members++) {
-            assertThat(FirstStart.decide(members, List.of(), true)).as("%d members", members).isEqualTo(ASK_AGAIN);
+            assertThat(FirstStart.decide(members, List.of(), true))
+                    .as("%d members", members)
+                    .isEqualTo(ASK_AGAIN);
         }
     }
 
@@ -55,7 +57,8 @@ class FirstStartTest {
         for (int members = 2; members <= 7; members++) {
             int majority = members / 2 + 1;
             for (int answers = 0; answers < members; answers++) {
-                boolean meetsEvery = answers > members - majority; // of the others, at most so many are outside a majority
+                boolean meetsEvery =
+                        answers > members - majority; // of the others, at most so many are outside a majority
                 Decision decision = FirstStart.decide(members, Collections.nCopies(answers, NOTHING_YET), false);
                 assertThat(decision).as("%d of %d", answers, members).isEqualTo(meetsEvery ? BEGIN : ASK_AGAIN);
             }
@@ -67,7 +70,8 @@ class FirstStartTest {
         for (int members = 2; members <= 7; members++) {
             for (int answers = 0; answers < members; answers++) {
                 boolean isMajority = 2 * (answers + 1) > members;
-                assertThat(FirstStart.decide(members, Collections.nCopies(answers, NOTHING_YET), true)).as("%d of %d", answers, members)
+                assertThat(FirstStart.decide(members, Collections.nCopies(answers, NOTHING_YET), true))
+                        .as("%d of %d", answers, members)
                         .isEqualTo(isMajority ? BEGIN : ASK_AGAIN);
             }
         }

@@ -30,7 +30,10 @@ class ForcedClusterTest {
     /** Voters 1, 2, 3 and learner 4; committed to 5 of 7, the last of term 2; it voted in term 4, and heard of no leader. */
     private static Boot survivor() {
         Membership four = new Membership(new TreeSet<>(List.of(1L, 2L, 3L)), new TreeSet<>(List.of(4L)));
-        return new Boot(new HardState(4, 3, 5), new SnapshotMark(3, 1, Membership.ofVoters(List.of(1L, 2L, 3L))), new StateMachine(),
+        return new Boot(
+                new HardState(4, 3, 5),
+                new SnapshotMark(3, 1, Membership.ofVoters(List.of(1L, 2L, 3L))),
+                new StateMachine(),
                 List.of(Entry.ofMembership(1, 4, four, ByteString.EMPTY), command(5, 1), command(6, 2), command(7, 2)));
     }
 
@@ -51,25 +54,39 @@ class ForcedClusterTest {
         Boot before = survivor();
         Boot after = ForcedCluster.alone(before, 2, written(before)).orElseThrow();
         assertThat(last(after)).isEqualTo(Membership.ofVoters(List.of(2L)));
-        assertThat(after.log().subList(0, 4)).as("also what nobody knew to be committed").isEqualTo(before.log());
+        assertThat(after.log().subList(0, 4))
+                .as("also what nobody knew to be committed")
+                .isEqualTo(before.log());
         assertThat(after.log()).extracting(Entry::index).containsExactly(4L, 5L, 6L, 7L, 8L, 9L, 10L);
-        assertThat(after.hardState()).as("of a term that nobody led, and without a vote").isEqualTo(new HardState(5, 0, 10));
+        assertThat(after.hardState())
+                .as("of a term that nobody led, and without a vote")
+                .isEqualTo(new HardState(5, 0, 10));
         assertThat(after.log().subList(4, 7)).extracting(Entry::term).containsOnly(5L);
-        assertThat(after.log().subList(4, 7)).extracting(entry -> Proposals.committed(entry.index(), entry.command()).getMemberRemove().getId())
-                .as("the state machine is told whom it loses").containsExactly(1L, 3L, 4L);
+        assertThat(after.log().subList(4, 7))
+                .extracting(entry -> Proposals.committed(entry.index(), entry.command())
+                        .getMemberRemove()
+                        .getId())
+                .as("the state machine is told whom it loses")
+                .containsExactly(1L, 3L, 4L);
     }
 
     /** One at a time, as members change: whoever reads the log finds nothing that cannot be. */
     @Test
     void each_entry_takes_away_one_member() throws Exception {
         Boot after = ForcedCluster.alone(survivor(), 2, written(survivor())).orElseThrow();
-        assertThat(after.log().subList(4, 7)).extracting(Entry::membership).extracting(membership -> membership.members().size()).containsExactly(3, 2, 1);
+        assertThat(after.log().subList(4, 7))
+                .extracting(Entry::membership)
+                .extracting(membership -> membership.members().size())
+                .containsExactly(3, 2, 1);
     }
 
     @Test
     void a_learner_becomes_a_voter_first() throws Exception {
         Boot after = ForcedCluster.alone(survivor(), 4, written(survivor())).orElseThrow();
-        assertThat(Proposals.committed(8, after.log().get(4).command()).getMemberPromote().getId()).isEqualTo(4);
+        assertThat(Proposals.committed(8, after.log().get(4).command())
+                        .getMemberPromote()
+                        .getId())
+                .isEqualTo(4);
         assertThat(last(after)).isEqualTo(Membership.ofVoters(List.of(4L)));
     }
 

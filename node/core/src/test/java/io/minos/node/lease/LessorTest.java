@@ -90,7 +90,11 @@ class LessorTest {
             grant(i, 10);
         }
         lessor.promote(0, 0);
-        List<Long> remaining = LongStream.rangeClosed(1, 2000).map(id -> lessor.remainingNanos(id, 0)).boxed().sorted().toList();
+        List<Long> remaining = LongStream.rangeClosed(1, 2000)
+                .map(id -> lessor.remainingNanos(id, 0))
+                .boxed()
+                .sorted()
+                .toList();
         assertThat(remaining.get(0)).isEqualTo(10 * SECOND);
         assertThat(remaining.get(749)).isEqualTo(10 * SECOND);
         assertThat(remaining.get(750)).isEqualTo(11 * SECOND);

@@ -54,8 +54,14 @@ class OrderedMapTest {
             for (int i = 0; i < 100; i++) {
                 byte[] from = key(random.nextInt(4000));
                 byte[] end = key(random.nextInt(4000));
-                assertThat(values(one.frozen, from, null)).isEqualTo(List.copyOf(one.expected.tailMap(from).values()));
-                assertThat(values(one.frozen, from, end)).isEqualTo(Arrays.compareUnsigned(from, end) < 0 ? List.copyOf(one.expected.subMap(from, end).values()) : List.of());
+                assertThat(values(one.frozen, from, null))
+                        .isEqualTo(List.copyOf(one.expected.tailMap(from).values()));
+                assertThat(values(one.frozen, from, end))
+                        .isEqualTo(
+                                Arrays.compareUnsigned(from, end) < 0
+                                        ? List.copyOf(
+                                                one.expected.subMap(from, end).values())
+                                        : List.of());
             }
         }
     }
@@ -68,7 +74,8 @@ class OrderedMapTest {
         }
         List<Integer> seen = new ArrayList<>();
         map.peek().scan(ascending(49_990), null, seen::add);
-        assertThat(seen).containsExactly(49_990, 49_991, 49_992, 49_993, 49_994, 49_995, 49_996, 49_997, 49_998, 49_999);
+        assertThat(seen)
+                .containsExactly(49_990, 49_991, 49_992, 49_993, 49_994, 49_995, 49_996, 49_997, 49_998, 49_999);
         for (int i = 0; i < 50_000; i++) {
             map.remove(ascending(i));
         }

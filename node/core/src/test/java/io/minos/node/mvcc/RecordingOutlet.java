@@ -56,12 +56,19 @@ public final class RecordingOutlet implements WatchOutlet {
 
     /** "2 put a=1", "3 delete a (1)": short forms of a watcher's events. */
     public static List<String> brief(List<WatchResponse> responses) {
-        return responses.stream().flatMap(response -> response.getEventsList().stream()).map(RecordingOutlet::brief).toList();
+        return responses.stream()
+                .flatMap(response -> response.getEventsList().stream())
+                .map(RecordingOutlet::brief)
+                .toList();
     }
 
     public static String brief(Event event) {
-        String previous = event.hasPrevKv() ? " (" + event.getPrevKv().getValue().toStringUtf8() + ")" : "";
-        String value = event.getType() == Event.EventType.PUT ? "=" + event.getKv().getValue().toStringUtf8() : "";
-        return event.getKv().getModRevision() + " " + event.getType().name().toLowerCase(Locale.ROOT) + " " + event.getKv().getKey().toStringUtf8() + value + previous;
+        String previous =
+                event.hasPrevKv() ? " (" + event.getPrevKv().getValue().toStringUtf8() + ")" : "";
+        String value = event.getType() == Event.EventType.PUT
+                ? "=" + event.getKv().getValue().toStringUtf8()
+                : "";
+        return event.getKv().getModRevision() + " " + event.getType().name().toLowerCase(Locale.ROOT) + " "
+                + event.getKv().getKey().toStringUtf8() + value + previous;
     }
 }

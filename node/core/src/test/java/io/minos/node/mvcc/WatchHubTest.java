@@ -65,7 +65,11 @@ class WatchHubTest {
     }
 
     private void askProgress() {
-        hub.request(STREAM, WatchRequest.newBuilder().setProgressRequest(WatchProgressRequest.getDefaultInstance()).build());
+        hub.request(
+                STREAM,
+                WatchRequest.newBuilder()
+                        .setProgressRequest(WatchProgressRequest.getDefaultInstance())
+                        .build());
     }
 
     private void poll() {
@@ -116,7 +120,8 @@ class WatchHubTest {
         assertThat(responses).extracting(WatchResponse::getWatchId).containsExactly(1L, -1L, 0L, 2L);
         assertThat(responses.get(1).getCanceled()).isTrue();
         assertThat(responses.get(1).getCreated()).isTrue();
-        assertThat(responses.get(1).getCancelReason()).isEqualTo("mvcc: duplicate watch ID provided on the WatchStream");
+        assertThat(responses.get(1).getCancelReason())
+                .isEqualTo("mvcc: duplicate watch ID provided on the WatchStream");
     }
 
     @Test
@@ -160,9 +165,18 @@ class WatchHubTest {
         write("bz=1");
         write("c=1");
         List<WatchResponse> responses = polled();
-        assertThat(brief(responses.stream().filter(response -> response.getWatchId() == 0).toList())).containsExactly("3 put b=1", "4 put bz=1");
-        assertThat(brief(responses.stream().filter(response -> response.getWatchId() == 1).toList())).containsExactly("3 put b=1", "4 put bz=1", "5 put c=1");
-        assertThat(brief(responses.stream().filter(response -> response.getWatchId() == 2).toList())).containsExactly("3 put b=1");
+        assertThat(brief(responses.stream()
+                        .filter(response -> response.getWatchId() == 0)
+                        .toList()))
+                .containsExactly("3 put b=1", "4 put bz=1");
+        assertThat(brief(responses.stream()
+                        .filter(response -> response.getWatchId() == 1)
+                        .toList()))
+                .containsExactly("3 put b=1", "4 put bz=1", "5 put c=1");
+        assertThat(brief(responses.stream()
+                        .filter(response -> response.getWatchId() == 2)
+                        .toList()))
+                .containsExactly("3 put b=1");
     }
 
     @Test
@@ -225,9 +239,19 @@ class WatchHubTest {
         create(watch("a").setStartRevision(1));
         create(watchAll().setStartRevision(1));
         List<WatchResponse> responses = polled();
-        assertThat(responses).filteredOn(response -> response.getEventsCount() > 1000).isEmpty();
-        assertThat(brief(responses.stream().filter(response -> response.getWatchId() == 0).toList())).hasSize(2500).doesNotHaveDuplicates();
-        assertThat(brief(responses.stream().filter(response -> response.getWatchId() == 1).toList())).hasSize(2500).doesNotHaveDuplicates();
+        assertThat(responses)
+                .filteredOn(response -> response.getEventsCount() > 1000)
+                .isEmpty();
+        assertThat(brief(responses.stream()
+                        .filter(response -> response.getWatchId() == 0)
+                        .toList()))
+                .hasSize(2500)
+                .doesNotHaveDuplicates();
+        assertThat(brief(responses.stream()
+                        .filter(response -> response.getWatchId() == 1)
+                        .toList()))
+                .hasSize(2500)
+                .doesNotHaveDuplicates();
     }
 
     @Test
@@ -252,7 +276,17 @@ class WatchHubTest {
         }
         assertThat(brief(out.take(STREAM))).containsExactly("2 put a=0");
         out.takesAll(STREAM);
-        assertThat(brief(polled())).containsExactly("3 put a=1", "4 put a=2", "5 put a=3", "6 put a=4", "7 put a=5", "8 put a=6", "9 put a=7", "10 put a=8", "11 put a=9");
+        assertThat(brief(polled()))
+                .containsExactly(
+                        "3 put a=1",
+                        "4 put a=2",
+                        "5 put a=3",
+                        "6 put a=4",
+                        "7 put a=5",
+                        "8 put a=6",
+                        "9 put a=7",
+                        "10 put a=8",
+                        "11 put a=9");
         write("a=10");
         assertThat(brief(polled())).containsExactly("12 put a=10");
     }
@@ -300,7 +334,8 @@ class WatchHubTest {
         create(watchAll().setStartRevision(2));
         List<WatchResponse> responses = polled();
         assertThat(brief(responses)).containsExactly("3 delete a", "4 put b=2");
-        List<WatchResponse> cancelled = responses.stream().filter(WatchResponse::getCanceled).toList();
+        List<WatchResponse> cancelled =
+                responses.stream().filter(WatchResponse::getCanceled).toList();
         assertThat(cancelled).extracting(WatchResponse::getWatchId).containsExactly(1L);
         assertThat(cancelled.get(0).getCompactRevision()).isEqualTo(3);
         assertThat(cancelled.get(0).getHeader().getRevision()).isZero();
@@ -313,16 +348,29 @@ class WatchHubTest {
         store.compact(3);
         create(watch("a").setStartRevision(1).setWatchId(7));
         create(watch("a").setStartRevision(1));
-        assertThat(polled()).filteredOn(WatchResponse::getCanceled).extracting(WatchResponse::getCompactRevision).containsExactly(3L, 3L);
+        assertThat(polled())
+                .filteredOn(WatchResponse::getCanceled)
+                .extracting(WatchResponse::getCompactRevision)
+                .containsExactly(3L, 3L);
         create(watch("a").setWatchId(7));
-        assertThat(polled()).extracting(WatchResponse::getCancelReason).containsExactly("mvcc: duplicate watch ID provided on the WatchStream");
+        assertThat(polled())
+                .extracting(WatchResponse::getCancelReason)
+                .containsExactly("mvcc: duplicate watch ID provided on the WatchStream");
         for (boolean again : new boolean[] {false, true}) {
-            hub.request(STREAM, WatchRequest.newBuilder().setCancelRequest(WatchCancelRequest.newBuilder().setWatchId(7)).build());
-            assertThat(polled()).as("cancelled again: %s", again).extracting(WatchResponse::getWatchId, WatchResponse::getCanceled)
+            hub.request(
+                    STREAM,
+                    WatchRequest.newBuilder()
+                            .setCancelRequest(WatchCancelRequest.newBuilder().setWatchId(7))
+                            .build());
+            assertThat(polled())
+                    .as("cancelled again: %s", again)
+                    .extracting(WatchResponse::getWatchId, WatchResponse::getCanceled)
                     .isEqualTo(again ? List.of() : List.of(tuple(7L, true)));
         }
         create(watch("a").setWatchId(7));
-        assertThat(polled()).extracting(WatchResponse::getCreated, WatchResponse::getWatchId).containsExactly(tuple(true, 7L));
+        assertThat(polled())
+                .extracting(WatchResponse::getCreated, WatchResponse::getWatchId)
+                .containsExactly(tuple(true, 7L));
     }
 
     @Test
@@ -352,7 +400,9 @@ class WatchHubTest {
         WatchResponse last = responses.get(responses.size() - 1);
         assertThat(last.getWatchId()).isEqualTo(-1);
         assertThat(last.getHeader().getRevision()).isEqualTo(101);
-        assertThat(responses).filteredOn(response -> response.getWatchId() == -1).hasSize(1);
+        assertThat(responses)
+                .filteredOn(response -> response.getWatchId() == -1)
+                .hasSize(1);
     }
 
     /** etcd issue 20221. Found by the kill storm: a member that had just started was behind the watch's start. */
@@ -366,7 +416,9 @@ class WatchHubTest {
         assertThat(polled()).isEmpty();
         write("a=2");
         List<WatchResponse> responses = polled();
-        assertThat(responses).extracting(response -> response.getHeader().getRevision()).containsExactly(3L);
+        assertThat(responses)
+                .extracting(response -> response.getHeader().getRevision())
+                .containsExactly(3L);
         assertThat(responses).extracting(WatchResponse::getWatchId).containsExactly(-1L);
     }
 
@@ -389,8 +441,16 @@ class WatchHubTest {
     @Test
     void a_cancelled_watch_is_silent_and_its_id_free() {
         create(watch("a").setWatchId(7));
-        hub.request(STREAM, WatchRequest.newBuilder().setCancelRequest(WatchCancelRequest.newBuilder().setWatchId(7)).build());
-        hub.request(STREAM, WatchRequest.newBuilder().setCancelRequest(WatchCancelRequest.newBuilder().setWatchId(8)).build());
+        hub.request(
+                STREAM,
+                WatchRequest.newBuilder()
+                        .setCancelRequest(WatchCancelRequest.newBuilder().setWatchId(7))
+                        .build());
+        hub.request(
+                STREAM,
+                WatchRequest.newBuilder()
+                        .setCancelRequest(WatchCancelRequest.newBuilder().setWatchId(8))
+                        .build());
         write("a=1");
         List<WatchResponse> responses = polled();
         assertThat(responses).hasSize(2);
@@ -421,7 +481,11 @@ class WatchHubTest {
         poll();
         hub.open(6);
         create(watchAll().setStartRevision(1));
-        hub.request(6, WatchRequest.newBuilder().setCreateRequest(watch("a").setStartRevision(5001)).build());
+        hub.request(
+                6,
+                WatchRequest.newBuilder()
+                        .setCreateRequest(watch("a").setStartRevision(5001))
+                        .build());
         hub.poll(100, STAMP, out);
         hub.poll(100, STAMP, out);
         assertThat(brief(out.sent(6))).containsExactly("5001 put a=4999");
@@ -463,9 +527,18 @@ class WatchHubTest {
         Store next = jumped(store, 0);
         hub.install(next);
         List<WatchResponse> responses = polled();
-        assertThat(brief(responses.stream().filter(response -> response.getWatchId() == 0).toList())).containsExactly("3 put a=2", "4 put a=3", "5 delete a");
-        assertThat(brief(responses.stream().filter(response -> response.getWatchId() == 1).toList())).containsExactly("5 delete a");
-        assertThat(brief(responses.stream().filter(response -> response.getWatchId() == 2).toList())).containsExactly("3 put a=2", "4 put a=3", "5 delete a");
+        assertThat(brief(responses.stream()
+                        .filter(response -> response.getWatchId() == 0)
+                        .toList()))
+                .containsExactly("3 put a=2", "4 put a=3", "5 delete a");
+        assertThat(brief(responses.stream()
+                        .filter(response -> response.getWatchId() == 1)
+                        .toList()))
+                .containsExactly("5 delete a");
+        assertThat(brief(responses.stream()
+                        .filter(response -> response.getWatchId() == 2)
+                        .toList()))
+                .containsExactly("3 put a=2", "4 put a=3", "5 delete a");
     }
 
     @Test

@@ -42,10 +42,16 @@ class WatcherGroupTest {
             } else {
                 group.remove(twin.remove(random.nextInt(twin.size())));
             }
-            ByteString key = random.nextBoolean() || twin.isEmpty() ? key() : twin.get(random.nextInt(twin.size())).range.from();
+            ByteString key = random.nextBoolean() || twin.isEmpty()
+                    ? key()
+                    : twin.get(random.nextInt(twin.size())).range.from();
             TreeSet<Watcher> found = new TreeSet<>(Watcher.ORDER);
             group.forEachWatching(key, watcher -> assertThat(found.add(watcher)).isTrue());
-            assertThat(found).containsExactlyElementsOf(twin.stream().filter(watcher -> watcher.range.contains(key)).sorted(Watcher.ORDER).toList());
+            assertThat(found)
+                    .containsExactlyElementsOf(twin.stream()
+                            .filter(watcher -> watcher.range.contains(key))
+                            .sorted(Watcher.ORDER)
+                            .toList());
         }
         assertThat(group.all()).hasSameElementsAs(twin);
     }

@@ -27,7 +27,7 @@ final class Core {
     private final ArrayDeque<Ready> underWay = new ArrayDeque<>();
 
     Core(RaftConfig config, HardState hardState, SnapshotMark mark, List<Entry> log) {
-        raft = new Raft(config, hardState, mark, log, new SplittableRandom(7), line -> { });
+        raft = new Raft(config, hardState, mark, log, new SplittableRandom(7), line -> {});
         this.hardState = hardState;
     }
 
@@ -151,7 +151,8 @@ final class Core {
     }
 
     Message.Append appendTo(long to) {
-        List<Message.Append> some = sent(Message.Append.class).stream().filter(m -> m.to() == to).toList();
+        List<Message.Append> some =
+                sent(Message.Append.class).stream().filter(m -> m.to() == to).toList();
         if (some.size() != 1) {
             throw new AssertionError("one append to " + to + " expected, but sent were " + some);
         }

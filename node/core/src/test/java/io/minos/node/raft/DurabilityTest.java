@@ -80,12 +80,15 @@ final class DurabilityTest {
     @Test
     void tickets_are_advanced_in_order() {
         Core core = follower(THREE);
-        assertThatThrownBy(() -> core.raft.advance(1)).isInstanceOf(InvariantViolation.class).hasMessageContaining("ticket 1");
+        assertThatThrownBy(() -> core.raft.advance(1))
+                .isInstanceOf(InvariantViolation.class)
+                .hasMessageContaining("ticket 1");
     }
 
     @Test
     void after_a_restart_committed_entries_are_applied_from_the_snapshot_on() {
-        Core core = new Core(Core.CONFIG, new HardState(2, 0, 9), new SnapshotMark(3, 1, THREE), List.of(entry(2, 4), entry(2, 5)));
+        Core core = new Core(
+                Core.CONFIG, new HardState(2, 0, 9), new SnapshotMark(3, 1, THREE), List.of(entry(2, 4), entry(2, 5)));
         core.take();
         assertThat(core.status().commit()).as("bounded by the log").isEqualTo(5);
         assertThat(core.applied).containsExactly(entry(2, 4), entry(2, 5));

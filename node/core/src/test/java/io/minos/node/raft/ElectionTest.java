@@ -26,14 +26,24 @@ final class ElectionTest {
     /** Raft §5.2: "Raft uses randomized election timeouts to ensure that split votes are rare". */
     @Test
     void election_timeouts_differ() {
-        assertThat(LongStream.range(0, 20).map(seed -> {
-            Raft raft = new Raft(Core.CONFIG, HardState.NONE, new SnapshotMark(0, 0, THREE), List.of(), new SplittableRandom(seed), line -> { });
-            long ticks = 0;
-            for (; raft.status().role() == Role.FOLLOWER; ticks++) {
-                raft.tick();
-            }
-            return ticks;
-        }).distinct().sorted()).containsExactly(5L, 6L, 7L, 8L, 9L);
+        assertThat(LongStream.range(0, 20)
+                        .map(seed -> {
+                            Raft raft = new Raft(
+                                    Core.CONFIG,
+                                    HardState.NONE,
+                                    new SnapshotMark(0, 0, THREE),
+                                    List.of(),
+                                    new SplittableRandom(seed),
+                                    line -> {});
+                            long ticks = 0;
+                            for (; raft.status().role() == Role.FOLLOWER; ticks++) {
+                                raft.tick();
+                            }
+                            return ticks;
+                        })
+                        .distinct()
+                        .sorted())
+                .containsExactly(5L, 6L, 7L, 8L, 9L);
     }
 
     @Test
@@ -51,8 +61,9 @@ final class ElectionTest {
         core.raft.campaign();
         Ready ready = core.raft.ready();
         assertThat(ready.durable().isEmpty()).isTrue();
-        assertThat(ready.messages()).containsExactly(
-                new RequestVote(1, 2, 4, true, 0, 0, false), new RequestVote(1, 3, 4, true, 0, 0, false));
+        assertThat(ready.messages())
+                .containsExactly(
+                        new RequestVote(1, 2, 4, true, 0, 0, false), new RequestVote(1, 3, 4, true, 0, 0, false));
         assertThat(core.status().term()).isEqualTo(3);
     }
 
@@ -75,11 +86,15 @@ final class ElectionTest {
     void who_has_heard_from_its_leader_ignores_candidates_for_an_election_timeout() {
         Core core = follower(with(true, true), 1, THREE);
         core.step(core.appendFrom2(1, 0, 0, 0)).tick(4);
-        core.step(new RequestVote(3, 1, 9, false, 5, 5, false)).step(new RequestVote(3, 1, 2, true, 5, 5, false)).sync();
+        core.step(new RequestVote(3, 1, 9, false, 5, 5, false))
+                .step(new RequestVote(3, 1, 2, true, 5, 5, false))
+                .sync();
         assertThat(core.sent(VoteReply.class)).isEmpty();
         assertThat(core.status().term()).isEqualTo(1);
         core.tick(1).step(new RequestVote(3, 1, 9, true, 5, 5, false));
-        assertThat(core.only(VoteReply.class).granted()).as("the leader is silent by now").isTrue();
+        assertThat(core.only(VoteReply.class).granted())
+                .as("the leader is silent by now")
+                .isTrue();
     }
 
     @Test
@@ -99,7 +114,11 @@ final class ElectionTest {
         assertThat(core.status().role()).isEqualTo(Role.FOLLOWER);
         assertThat(core.hardState.term()).isEqualTo(1);
         assertThat(core.hardState.vote()).isEqualTo(1);
-        assertThat(core.step(new RequestVote(2, 1, 1, false, 9, 9, false)).sync().only(VoteReply.class).granted()).isFalse();
+        assertThat(core.step(new RequestVote(2, 1, 1, false, 9, 9, false))
+                        .sync()
+                        .only(VoteReply.class)
+                        .granted())
+                .isFalse();
     }
 
     @Test
@@ -110,7 +129,9 @@ final class ElectionTest {
     @Test
     void two_leaders_of_one_term_are_a_violation() {
         Core core = leader(THREE);
-        assertThatThrownBy(() -> core.step(core.appendFrom2(1, 0, 0, 0))).isInstanceOf(InvariantViolation.class).hasMessageContaining("both lead in term 1");
+        assertThatThrownBy(() -> core.step(core.appendFrom2(1, 0, 0, 0)))
+                .isInstanceOf(InvariantViolation.class)
+                .hasMessageContaining("both lead in term 1");
     }
 
     @Test
@@ -127,10 +148,11 @@ final class ElectionTest {
         Core core = follower(with(true, true), 0, THREE);
         core.elect();
         core.step(new AppendReply(2, 1, 5, false, 0, 0, 0, 0));
-        assertThat(core.transitions).containsExactly(
-                new Transition(0, Role.FOLLOWER, Role.PRE_CANDIDATE, 0, "asked-to"),
-                new Transition(1, Role.PRE_CANDIDATE, Role.CANDIDATE, 0, "pre-vote-won"),
-                new Transition(1, Role.CANDIDATE, Role.LEADER, 1, "elected"),
-                new Transition(5, Role.LEADER, Role.FOLLOWER, 0, "higher-term"));
+        assertThat(core.transitions)
+                .containsExactly(
+                        new Transition(0, Role.FOLLOWER, Role.PRE_CANDIDATE, 0, "asked-to"),
+                        new Transition(1, Role.PRE_CANDIDATE, Role.CANDIDATE, 0, "pre-vote-won"),
+                        new Transition(1, Role.CANDIDATE, Role.LEADER, 1, "elected"),
+                        new Transition(5, Role.LEADER, Role.FOLLOWER, 0, "higher-term"));
     }
 }

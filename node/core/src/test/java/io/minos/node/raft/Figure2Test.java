@@ -72,7 +72,10 @@ final class Figure2Test {
     void current_term_is_the_latest_seen_initialized_to_0_and_increases_monotonically() {
         Core core = follower(THREE);
         assertThat(core.status().term()).isZero();
-        core.step(core.appendFrom2(4, 0, 0, 0)).step(voteFor(3, 2, 0, 0)).step(new AppendReply(2, 1, 3, false, 0, 0, 0, 0)).sync();
+        core.step(core.appendFrom2(4, 0, 0, 0))
+                .step(voteFor(3, 2, 0, 0))
+                .step(new AppendReply(2, 1, 3, false, 0, 0, 0, 0))
+                .sync();
         assertThat(core.status().term()).isEqualTo(4);
         assertThat(core.hardState.term()).isEqualTo(4);
     }
@@ -83,7 +86,8 @@ final class Figure2Test {
         Core core = follower(THREE).step(voteFor(2, 1, 0, 0)).sync();
         assertThat(core.hardState).isEqualTo(new HardState(1, 2, 0));
         Core restarted = new Core(Core.CONFIG, core.hardState, new SnapshotMark(0, 0, THREE), List.of());
-        assertThat(restarted.step(voteFor(3, 1, 0, 0)).only(VoteReply.class).granted()).isFalse();
+        assertThat(restarted.step(voteFor(3, 1, 0, 0)).only(VoteReply.class).granted())
+                .isFalse();
         restarted.step(restarted.appendFrom2(2, 0, 0, 0)).sync();
         assertThat(restarted.hardState).isEqualTo(new HardState(2, 0, 0));
     }
@@ -130,7 +134,10 @@ final class Figure2Test {
         core.elect();
         assertThat(core.status().term()).isEqualTo(3);
         core.propose("x");
-        assertThat(core.sent(Append.class)).as("to each one, until it has answered in this term").extracting(Append::to).containsExactly(2L, 3L);
+        assertThat(core.sent(Append.class))
+                .as("to each one, until it has answered in this term")
+                .extracting(Append::to)
+                .containsExactly(2L, 3L);
     }
 
     /** "nextIndex[]: for each server, index of the next log entry to send to that server (initialized to leader last log index + 1)" */
@@ -149,10 +156,14 @@ final class Figure2Test {
     void match_index_is_initialized_to_0_and_increases_monotonically() {
         Core core = leader(THREE);
         core.raft.transferLeadership(2);
-        assertThat(core.take().sent(Message.TimeoutNow.class)).as("it is not known to have the leader's entry").isEmpty();
+        assertThat(core.take().sent(Message.TimeoutNow.class))
+                .as("it is not known to have the leader's entry")
+                .isEmpty();
         core.propose("x");
         core.acknowledged(2, 1).acknowledged(2, 0);
-        assertThat(core.only(Message.TimeoutNow.class).to()).as("what was acknowledged stays so").isEqualTo(2);
+        assertThat(core.only(Message.TimeoutNow.class).to())
+                .as("what was acknowledged stays so")
+                .isEqualTo(2);
     }
 
     // ---------------------------------------------------------------- AppendEntries, receiver
@@ -169,9 +180,11 @@ final class Figure2Test {
     /** "2. Reply false if log doesn't contain an entry at prevLogIndex whose term matches prevLogTerm (§5.3)" */
     @ParameterizedTest
     @CsvSource({"1,1,true", "2,1,true", "2,2,false", "3,2,false", "0,0,true"})
-    void append_entries_2_reply_false_if_the_log_does_not_contain_a_matching_entry_at_prev_log_index(long prevIndex, long prevTerm, boolean success) {
+    void append_entries_2_reply_false_if_the_log_does_not_contain_a_matching_entry_at_prev_log_index(
+            long prevIndex, long prevTerm, boolean success) {
         Core core = follower(Core.CONFIG, 1, THREE, entry(1, 1), entry(1, 2));
-        core.step(core.appendFrom2(2, prevIndex, prevTerm, 0, entry(2, prevIndex + 1))).sync();
+        core.step(core.appendFrom2(2, prevIndex, prevTerm, 0, entry(2, prevIndex + 1)))
+                .sync();
         assertThat(core.only(AppendReply.class).success()).isEqualTo(success);
     }
 
@@ -188,7 +201,8 @@ final class Figure2Test {
     @Test
     void append_entries_4_append_any_new_entries_not_already_in_the_log() {
         Core core = follower(Core.CONFIG, 1, THREE, entry(1, 1), entry(1, 2));
-        core.step(core.appendFrom2(1, 0, 0, 0, entry(1, 1), entry(1, 2), entry(1, 3))).sync();
+        core.step(core.appendFrom2(1, 0, 0, 0, entry(1, 1), entry(1, 2), entry(1, 3)))
+                .sync();
         assertThat(core.written).containsExactly(entry(1, 3));
         core.step(core.appendFrom2(1, 0, 0, 0, entry(1, 1))).sync();
         assertThat(core.logTerms()).as("an old append deletes nothing").containsExactly(1L, 1L, 1L);
@@ -218,10 +232,29 @@ final class Figure2Test {
      * (§5.2, §5.4)": the receiver's log is of terms 1, 1, 2.
      */
     @ParameterizedTest
-    @CsvSource({"0,3,2,true", "0,4,2,true", "0,1,3,true", "0,2,2,false", "0,9,1,false", "0,3,1,false", "2,3,2,true", "2,2,2,false", "3,3,2,false"})
-    void request_vote_2_grant_if_not_voted_for_another_and_the_candidates_log_is_at_least_as_up_to_date(long votedFor, long lastIndex, long lastTerm, boolean granted) {
-        Core core = new Core(Core.CONFIG, new HardState(5, votedFor, 0), new SnapshotMark(0, 0, THREE), List.of(entry(1, 1), entry(1, 2), entry(2, 3)));
-        assertThat(core.step(voteFor(2, 5, lastIndex, lastTerm)).sync().only(VoteReply.class).granted()).isEqualTo(granted);
+    @CsvSource({
+        "0,3,2,true",
+        "0,4,2,true",
+        "0,1,3,true",
+        "0,2,2,false",
+        "0,9,1,false",
+        "0,3,1,false",
+        "2,3,2,true",
+        "2,2,2,false",
+        "3,3,2,false"
+    })
+    void request_vote_2_grant_if_not_voted_for_another_and_the_candidates_log_is_at_least_as_up_to_date(
+            long votedFor, long lastIndex, long lastTerm, boolean granted) {
+        Core core = new Core(
+                Core.CONFIG,
+                new HardState(5, votedFor, 0),
+                new SnapshotMark(0, 0, THREE),
+                List.of(entry(1, 1), entry(1, 2), entry(2, 3)));
+        assertThat(core.step(voteFor(2, 5, lastIndex, lastTerm))
+                        .sync()
+                        .only(VoteReply.class)
+                        .granted())
+                .isEqualTo(granted);
     }
 
     // ---------------------------------------------------------------- all servers
@@ -240,7 +273,8 @@ final class Figure2Test {
     /** "If RPC request or response contains term T > currentTerm: set currentTerm = T, convert to follower (§5.1)" */
     @Test
     void all_servers_a_request_or_response_of_a_later_term_sets_the_current_term_and_converts_to_follower() {
-        Core deposed = leader(THREE).step(new AppendReply(2, 1, 7, false, 0, 0, 0, 0)).sync();
+        Core deposed =
+                leader(THREE).step(new AppendReply(2, 1, 7, false, 0, 0, 0, 0)).sync();
         assertThat(deposed.status().role()).isEqualTo(Role.FOLLOWER);
         assertThat(deposed.hardState.term()).isEqualTo(7);
         Core beaten = candidate(THREE).step(voteFor(3, 4, 0, 0)).sync();
@@ -276,8 +310,13 @@ final class Figure2Test {
 
         Core voter = follower(THREE).tick(4).step(voteFor(2, 1, 0, 0)).tick(4);
         assertThat(voter.status().role()).isEqualTo(Role.FOLLOWER);
-        Core refusing = follower(Core.CONFIG, 1, THREE, entry(1, 1)).tick(4).step(voteFor(2, 1, 0, 0)).tick(5);
-        assertThat(refusing.status().role()).as("a vote refused is no reason to wait").isEqualTo(Role.CANDIDATE);
+        Core refusing = follower(Core.CONFIG, 1, THREE, entry(1, 1))
+                .tick(4)
+                .step(voteFor(2, 1, 0, 0))
+                .tick(5);
+        assertThat(refusing.status().role())
+                .as("a vote refused is no reason to wait")
+                .isEqualTo(Role.CANDIDATE);
     }
 
     // ---------------------------------------------------------------- candidates
@@ -292,8 +331,9 @@ final class Figure2Test {
         core.raft.campaign();
         core.sync();
         assertThat(core.hardState).isEqualTo(new HardState(4, 1, 0));
-        assertThat(core.sent(RequestVote.class)).containsExactly(
-                new RequestVote(1, 2, 4, false, 1, 2, false), new RequestVote(1, 3, 4, false, 1, 2, false));
+        assertThat(core.sent(RequestVote.class))
+                .containsExactly(
+                        new RequestVote(1, 2, 4, false, 1, 2, false), new RequestVote(1, 3, 4, false, 1, 2, false));
         assertThat(core.tick(4).status().term()).as("the timer starts anew").isEqualTo(4);
     }
 
@@ -314,7 +354,9 @@ final class Figure2Test {
         core.step(core.appendFrom2(1, 0, 0, 0));
         assertThat(core.status().role()).isEqualTo(Role.FOLLOWER);
         assertThat(core.status().leader()).isEqualTo(2);
-        assertThat(core.sync().hardState.vote()).as("the vote of this term stays").isEqualTo(1);
+        assertThat(core.sync().hardState.vote())
+                .as("the vote of this term stays")
+                .isEqualTo(1);
     }
 
     /** "If election timeout elapses: start new election" */
@@ -339,7 +381,9 @@ final class Figure2Test {
         core.acknowledged(2, 1).acknowledged(3, 1).sent(Append.class);
         assertThat(core.tick(2).sent(Append.class)).extracting(Append::to).containsExactly(2L, 3L);
         assertThat(core.tick(1).sent(Append.class)).isEmpty();
-        assertThat(core.tick(1).sent(Append.class)).hasSize(2).allMatch(append -> append.entries().isEmpty());
+        assertThat(core.tick(1).sent(Append.class))
+                .hasSize(2)
+                .allMatch(append -> append.entries().isEmpty());
     }
 
     /** "If command received from client: append entry to local log, respond after entry applied to state machine (§5.3)" */

@@ -17,8 +17,12 @@ final class InteractionTest {
     @TestFactory
     Stream<DynamicTest> scripts() throws IOException {
         try (Stream<Path> files = Files.list(SCRIPTS)) {
-            List<Path> scripts = files.filter(file -> file.toString().endsWith(".txt")).sorted().toList();
-            return scripts.stream().map(file -> DynamicTest.dynamicTest(file.getFileName().toString(), file.toUri(), () -> play(file)));
+            List<Path> scripts = files.filter(file -> file.toString().endsWith(".txt"))
+                    .sorted()
+                    .toList();
+            return scripts.stream()
+                    .map(file ->
+                            DynamicTest.dynamicTest(file.getFileName().toString(), file.toUri(), () -> play(file)));
         }
     }
 
@@ -28,7 +32,9 @@ final class InteractionTest {
         if (Boolean.getBoolean("rewrite")) {
             Files.writeString(file, outcome.rewritten());
         } else {
-            assertThat(outcome.difference()).as("%s; -Drewrite=true rewrites it", file).isEmpty();
+            assertThat(outcome.difference())
+                    .as("%s; -Drewrite=true rewrites it", file)
+                    .isEmpty();
         }
     }
 }

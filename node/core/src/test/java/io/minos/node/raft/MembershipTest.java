@@ -58,7 +58,9 @@ final class MembershipTest {
 
     @Test
     void what_is_no_membership_is_refused() {
-        assertThatThrownBy(() -> entry(1, 1).membership()).isInstanceOf(IllegalArgumentException.class).hasMessageContaining("entry 1");
+        assertThatThrownBy(() -> entry(1, 1).membership())
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("entry 1");
         ByteString good = new MembershipChange(THREE, ByteString.copyFromUtf8("why")).encoded();
         for (ByteString bad : List.of(ByteString.EMPTY, good.substring(0, good.size() - 1), good.concat(good))) {
             assertThatThrownBy(() -> MembershipChange.decoded(bad)).isInstanceOf(IllegalArgumentException.class);
@@ -92,15 +94,29 @@ final class MembershipTest {
         for (int tick = 0; tick < checkingQuorum.electionTicks(); tick++) {
             core.raft.tick();
         }
-        assertThat(core.raft.status().role()).as("from then on it needs the second").isEqualTo(Role.FOLLOWER);
+        assertThat(core.raft.status().role())
+                .as("from then on it needs the second")
+                .isEqualTo(Role.FOLLOWER);
     }
 
     @Test
     void that_the_only_voter_added_a_second_stands_after_a_crash() {
         List<Entry> log = List.of(change(1, 1, Membership.ofVoters(List.of(1L, 2L))), entry(1, 2));
-        Raft raft = new Raft(RaftConfig.of(1), new HardState(1, 1, 0), new SnapshotMark(0, 0, ONE), log, new java.util.SplittableRandom(1), line -> { });
+        Raft raft = new Raft(
+                RaftConfig.of(1),
+                new HardState(1, 1, 0),
+                new SnapshotMark(0, 0, ONE),
+                log,
+                new java.util.SplittableRandom(1),
+                line -> {});
         assertThat(raft.status().commit()).isEqualTo(1);
-        Raft second = new Raft(RaftConfig.of(2), new HardState(1, 1, 0), new SnapshotMark(0, 0, ONE), log, new java.util.SplittableRandom(1), line -> { });
+        Raft second = new Raft(
+                RaftConfig.of(2),
+                new HardState(1, 1, 0),
+                new SnapshotMark(0, 0, ONE),
+                log,
+                new java.util.SplittableRandom(1),
+                line -> {});
         assertThat(second.status().commit()).as("it is not the one who decides").isZero();
     }
 
@@ -129,10 +145,13 @@ final class MembershipTest {
     @Test
     void one_voter_comes_or_goes_at_a_time() {
         Core core = settledLeader(THREE);
-        for (Membership far : List.of(ONE, Membership.ofVoters(List.of(1L, 2L, 4L)), Membership.ofVoters(List.of()), Core.FIVE)) {
+        for (Membership far :
+                List.of(ONE, Membership.ofVoters(List.of(1L, 2L, 4L)), Membership.ofVoters(List.of()), Core.FIVE)) {
             assertThat(core.proposeMembership(far)).contains(Raft.Refusal.MORE_THAN_ONE_STEP);
         }
-        assertThat(core.proposeMembership(with(List.of(1L, 2L, 3L), List.of(4L, 5L)))).as("learners are free").isEmpty();
+        assertThat(core.proposeMembership(with(List.of(1L, 2L, 3L), List.of(4L, 5L))))
+                .as("learners are free")
+                .isEmpty();
         assertThat(follower(THREE).proposeMembership(FOUR)).contains(Raft.Refusal.NOT_LEADER);
     }
 
@@ -147,7 +166,10 @@ final class MembershipTest {
         assertThat(core.status().commit()).isEqualTo(2);
         core.sent(Append.class);
         core.raft.readIndex(1);
-        long read = core.take().sent(Append.class).stream().mapToLong(Append::readContext).max().orElseThrow();
+        long read = core.take().sent(Append.class).stream()
+                .mapToLong(Append::readContext)
+                .max()
+                .orElseThrow();
         core.step(new AppendReply(4, 1, 1, true, 0, 0, 0, read)).step(new AppendReply(5, 1, 1, true, 0, 0, 0, read));
         assertThat(core.reads()).isEmpty();
         core.step(new AppendReply(2, 1, 1, true, 0, 0, 0, read));
@@ -171,7 +193,8 @@ final class MembershipTest {
         assertThat(core.sent(RequestVote.class)).extracting(RequestVote::to).containsExactly(2L, 3L);
         core.step(new VoteReply(4, 1, 1, false, true)).step(new VoteReply(5, 1, 1, false, true));
         assertThat(core.status().role()).isEqualTo(Role.CANDIDATE);
-        assertThat(core.step(new VoteReply(2, 1, 1, false, true)).status().role()).isEqualTo(Role.LEADER);
+        assertThat(core.step(new VoteReply(2, 1, 1, false, true)).status().role())
+                .isEqualTo(Role.LEADER);
     }
 
     @Test
@@ -186,7 +209,12 @@ final class MembershipTest {
     /** It alone has the entry, the others refuse their votes to each other's shorter logs: without it nobody could be elected. */
     @Test
     void a_member_whose_removal_is_not_committed_campaigns_and_does_not_count_its_vote() {
-        Core core = follower(Core.CONFIG, 1, Membership.ofVoters(List.of(1L, 2L)), entry(1, 1), change(1, 2, Membership.ofVoters(List.of(2L))));
+        Core core = follower(
+                Core.CONFIG,
+                1,
+                Membership.ofVoters(List.of(1L, 2L)),
+                entry(1, 1),
+                change(1, 2, Membership.ofVoters(List.of(2L))));
         core.raft.campaign();
         core.sync();
         assertThat(core.only(RequestVote.class).to()).isEqualTo(2);

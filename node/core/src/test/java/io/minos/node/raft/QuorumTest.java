@@ -22,7 +22,9 @@ final class QuorumTest {
     @ParameterizedTest
     @CsvSource({"0,0", "1,10", "2,10", "3,20", "4,20", "5,30"})
     void reached_is_what_a_quorum_has(long voters, long reached) {
-        long[] falling = LongStream.rangeClosed(1, voters).map(voter -> 10 * (voters + 1 - voter)).toArray();
+        long[] falling = LongStream.rangeClosed(1, voters)
+                .map(voter -> 10 * (voters + 1 - voter))
+                .toArray();
         assertThat(Quorum.reached(falling)).isEqualTo(reached);
     }
 

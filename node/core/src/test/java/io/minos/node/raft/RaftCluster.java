@@ -65,7 +65,12 @@ final class RaftCluster {
             SnapshotMark mark = disk.mark();
             raft = Optional.of(disk.boot(config(id), new SplittableRandom(random.nextLong())));
             becomeFile(disk.file(mark.index()));
-            expect(appliedIndex == mark.index(), "member %d starts from a file at %d, its log from %d", id, appliedIndex, mark.index());
+            expect(
+                    appliedIndex == mark.index(),
+                    "member %d starts from a file at %d, its log from %d",
+                    id,
+                    appliedIndex,
+                    mark.index());
             termSeen = 0;
             commitSeen = 0;
         }
@@ -83,7 +88,11 @@ final class RaftCluster {
             appliedIndex = bytes.getLong();
             appliedHash = bytes.getLong();
             if (appliedIndex > 0) {
-                expect(applied.get(appliedIndex).hash() == appliedHash, "member %d installs another state at %d", id, appliedIndex);
+                expect(
+                        applied.get(appliedIndex).hash() == appliedHash,
+                        "member %d installs another state at %d",
+                        id,
+                        appliedIndex);
             }
         }
     }
@@ -175,7 +184,8 @@ final class RaftCluster {
 
     /** Equal for equal runs. */
     String fingerprint() {
-        return describe() + applied + leaderOfTerm + everyEntry.size() + " reads=" + readsAnswered + " next=" + random.nextLong();
+        return describe() + applied + leaderOfTerm + everyEntry.size() + " reads=" + readsAnswered + " next="
+                + random.nextLong();
     }
 
     /** @throws Broken or {@link InvariantViolation} */
@@ -224,7 +234,9 @@ final class RaftCluster {
                 continue;
             }
             // a disk syncs all that has come together, or, in chaos, whatever it likes
-            for (int left = healed ? member.disk.writesUnderWay() : 1; left > 0 && member.disk.writesUnderWay() > 0; left--) {
+            for (int left = healed ? member.disk.writesUnderWay() : 1;
+                    left > 0 && member.disk.writesUnderWay() > 0;
+                    left--) {
                 Ready done = member.disk.complete();
                 member.raft.get().advance(done.ticket());
                 done.messagesAfterDurable().forEach(this::send);
@@ -285,11 +297,21 @@ final class RaftCluster {
     }
 
     private void apply(Member member, Raft raft, Entry entry) {
-        expect(entry.index() == member.appliedIndex + 1, "member %d applies %d after %d", member.id, entry.index(), member.appliedIndex);
-        expect(member.disk.holds(entry.index(), entry.term()), "member %d applies %d, which is not on its disk", member.id, entry.index());
+        expect(
+                entry.index() == member.appliedIndex + 1,
+                "member %d applies %d after %d",
+                member.id,
+                entry.index(),
+                member.appliedIndex);
+        expect(
+                member.disk.holds(entry.index(), entry.term()),
+                "member %d applies %d, which is not on its disk",
+                member.id,
+                entry.index());
         member.appliedIndex = entry.index();
         member.appliedHash = mix(member.appliedHash, entry);
-        Applied now = new Applied(entry.term(), member.appliedHash, raft.status().term());
+        Applied now =
+                new Applied(entry.term(), member.appliedHash, raft.status().term());
         Applied first = applied.putIfAbsent(entry.index(), now);
         if (first == null) {
             checkMajorityHolds(entry);
@@ -299,17 +321,20 @@ final class RaftCluster {
     }
 
     private static long mix(long hash, Entry entry) {
-        long mixed = (hash ^ entry.index() * 31 + entry.term()) * 0x9E3779B97F4A7C15L + entry.data().hashCode();
+        long mixed = (hash ^ entry.index() * 31 + entry.term()) * 0x9E3779B97F4A7C15L
+                + entry.data().hashCode();
         return mixed ^ mixed >>> 29;
     }
 
     private static ByteString fileOf(long index, long hash) {
-        return ByteString.copyFrom(ByteBuffer.allocate(32).putLong(index).putLong(hash).flip().limit(32));
+        return ByteString.copyFrom(
+                ByteBuffer.allocate(32).putLong(index).putLong(hash).flip().limit(32));
     }
 
     private void takeSnapshot(Member member) {
         member.raft.ifPresent(raft -> {
-            if (member.appliedIndex < raft.log().firstIndex() || raft.log().termAt(member.appliedIndex) == RaftLog.NO_TERM) {
+            if (member.appliedIndex < raft.log().firstIndex()
+                    || raft.log().termAt(member.appliedIndex) == RaftLog.NO_TERM) {
                 return;
             }
             SnapshotMark mark = raft.markAt(member.appliedIndex);
@@ -330,7 +355,14 @@ final class RaftCluster {
         ByteString file = member.disk.file(send.mark().index());
         int from = (int) Math.min(send.offset(), file.size());
         int to = Math.min(file.size(), from + 5 + random.nextInt(20));
-        send(new Message.InstallSnapshot(member.id, send.to(), send.term(), send.mark(), send.offset(), file.substring(from, to), to == file.size()));
+        send(new Message.InstallSnapshot(
+                member.id,
+                send.to(),
+                send.term(),
+                send.mark(),
+                send.offset(),
+                file.substring(from, to),
+                to == file.size()));
     }
 
     private void store(Member member, SnapshotPart part) {
@@ -344,12 +376,21 @@ final class RaftCluster {
         long stored = part.offset() + part.data().size();
         raft.snapshotPartStored(part.mark(), stored);
         if (part.last()) {
-            expect(member.receiving.size() == 32, "member %d received %d bytes of a file", member.id, member.receiving.size());
+            expect(
+                    member.receiving.size() == 32,
+                    "member %d received %d bytes of a file",
+                    member.id,
+                    member.receiving.size());
             member.disk.saveFile(part.mark().index(), member.receiving);
             if (raft.snapshotInstalled(part.mark())) {
                 snapshotsInstalled++;
                 member.becomeFile(member.receiving);
-                expect(member.appliedIndex == part.mark().index(), "member %d installed a file of %d as %d", member.id, member.appliedIndex, part.mark().index());
+                expect(
+                        member.appliedIndex == part.mark().index(),
+                        "member %d installed a file of %d as %d",
+                        member.id,
+                        member.appliedIndex,
+                        part.mark().index());
             }
         }
     }
@@ -410,7 +451,8 @@ final class RaftCluster {
     /** Any member that believes it leads: old leaders get their share of requests. */
     private Optional<Member> aLeader() {
         List<Member> leaders = members.stream()
-                .filter(m -> m.raft.filter(raft -> raft.status().role() == Role.LEADER).isPresent())
+                .filter(m -> m.raft.filter(raft -> raft.status().role() == Role.LEADER)
+                        .isPresent())
                 .toList();
         return leaders.isEmpty() ? Optional.empty() : Optional.of(leaders.get(random.nextInt(leaders.size())));
     }
@@ -509,7 +551,10 @@ final class RaftCluster {
             round();
         }
         long answeredBefore = readsAnswered;
-        for (; readsAnswered < answeredBefore + membersInForce().size() || membersInForce().isEmpty(); round++) {
+        for (;
+                readsAnswered < answeredBefore + membersInForce().size()
+                        || membersInForce().isEmpty();
+                round++) {
             expect(round < roundsToRecover(), "reads are not answered although everything is healed: %s", describe());
             if (round % 20 == 0) { // again at times: the leader may have lost its place, and the reads
                 answeredBefore = readsAnswered;
@@ -525,7 +570,8 @@ final class RaftCluster {
 
     private boolean isNewest(Member leader) {
         RaftStatus status = leader.raft.get().status();
-        return status.membership().members().stream().allMatch(id -> member(id).raft.get().status().term() <= status.term());
+        return status.membership().members().stream()
+                .allMatch(id -> member(id).raft.get().status().term() <= status.term());
     }
 
     /** Returns where the last proposal is to be found, 0 if it was refused: try again. */
@@ -538,7 +584,11 @@ final class RaftCluster {
     }
 
     private List<Member> membersInForce() {
-        return aLeader().map(leader -> leader.raft.get().status().membership().members().stream().map(this::member).toList()).orElse(List.of());
+        return aLeader()
+                .map(leader -> leader.raft.get().status().membership().members().stream()
+                        .map(this::member)
+                        .toList())
+                .orElse(List.of());
     }
 
     private boolean isConverged(long target) {
@@ -553,7 +603,12 @@ final class RaftCluster {
             return;
         }
         Long other = leaderOfTerm.putIfAbsent(transition.term(), member.id);
-        expect(other == null || other == member.id, "members %s and %d both lead in term %d", other, member.id, transition.term());
+        expect(
+                other == null || other == member.id,
+                "members %s and %d both lead in term %d",
+                other,
+                member.id,
+                transition.term());
         if (raft.status().role() == Role.LEADER && raft.status().term() == transition.term()) {
             checkCompleteness(member, raft);
         }
@@ -564,7 +619,13 @@ final class RaftCluster {
         long term = raft.status().term();
         applied.forEach((index, entry) -> {
             if (entry.inTerm() < term && index >= raft.log().firstIndex()) {
-                expect(raft.log().termAt(index) == entry.term(), "member %d leads term %d without entry %d of term %d", member.id, term, index, entry.term());
+                expect(
+                        raft.log().termAt(index) == entry.term(),
+                        "member %d leads term %d without entry %d of term %d",
+                        member.id,
+                        term,
+                        index,
+                        entry.term());
             }
         });
     }
@@ -576,7 +637,11 @@ final class RaftCluster {
             prevTerm = prevTerm < 0 ? raft.log().termAt(entry.index() - 1) : prevTerm;
             Content content = new Content(entry.data(), prevTerm);
             Content known = everyEntry.putIfAbsent(new Place(entry.index(), entry.term()), content);
-            expect(known == null || known.equals(content), "two logs differ at %d of term %d", entry.index(), entry.term());
+            expect(
+                    known == null || known.equals(content),
+                    "two logs differ at %d of term %d",
+                    entry.index(),
+                    entry.term());
             prevTerm = entry.term();
         }
     }
@@ -585,7 +650,10 @@ final class RaftCluster {
         if (changesMembership) {
             return; // which majority depends on the membership in force when it was committed
         }
-        long holders = members.stream().limit(voters).filter(m -> m.disk.holds(entry.index(), entry.term())).count();
+        long holders = members.stream()
+                .limit(voters)
+                .filter(m -> m.disk.holds(entry.index(), entry.term()))
+                .count();
         expect(holders * 2 > voters, "entry %d is committed, and on %d of %d disks", entry.index(), holders, voters);
     }
 
@@ -593,12 +661,18 @@ final class RaftCluster {
         Long floor = member.readFloors.remove(read.context());
         if (floor != null) {
             readsAnswered++;
-            expect(read.index() >= floor, "member %d reads at %d, but %d was applied before it asked", member.id, read.index(), floor);
+            expect(
+                    read.index() >= floor,
+                    "member %d reads at %d, but %d was applied before it asked",
+                    member.id,
+                    read.index(),
+                    floor);
         }
     }
 
     private String describe() {
-        StringBuilder text = new StringBuilder("voters=" + voters + " electionTicks=" + electionTicks + " preVote=" + preVote + " checkQuorum=" + checkQuorum);
+        StringBuilder text = new StringBuilder("voters=" + voters + " electionTicks=" + electionTicks + " preVote="
+                + preVote + " checkQuorum=" + checkQuorum);
         members.forEach(m -> text.append("\n  ").append(m.raft.map(Raft::status)));
         return text.toString();
     }

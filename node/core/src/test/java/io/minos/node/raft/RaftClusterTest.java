@@ -33,8 +33,8 @@ final class RaftClusterTest {
             elections += cluster.elections();
             snapshots += cluster.snapshotsInstalled();
         }
-        System.out.println("seeds " + first + " to " + last + ": applied=" + applied + " reads=" + reads + " elections=" + elections
-                + " snapshotsInstalled=" + snapshots);
+        System.out.println("seeds " + first + " to " + last + ": applied=" + applied + " reads=" + reads + " elections="
+                + elections + " snapshotsInstalled=" + snapshots);
         if (last - first >= 99) {
             // a simulation in which nothing happens would find nothing
             long seeds = last - first + 1;

@@ -27,7 +27,7 @@ final class RaftDisk {
     }
 
     Raft boot(RaftConfig config, RandomGenerator random) {
-        return new Raft(config, hardState, mark, List.copyOf(log), random, line -> { });
+        return new Raft(config, hardState, mark, List.copyOf(log), random, line -> {});
     }
 
     SnapshotMark mark() {

@@ -23,7 +23,10 @@ final class ReadIndexTest {
     }
 
     private static long readContextSent(Core core) {
-        return core.take().sent(Append.class).stream().mapToLong(Append::readContext).max().orElse(0);
+        return core.take().sent(Append.class).stream()
+                .mapToLong(Append::readContext)
+                .max()
+                .orElse(0);
     }
 
     @Test
@@ -66,7 +69,8 @@ final class ReadIndexTest {
         Core core = leader(THREE).acknowledged(2, 1);
         core.raft.readIndex(1);
         long read = readContextSent(core);
-        assertThat(core.step(new AppendReply(3, 1, 1, false, 0, 0, 0, read)).reads()).hasSize(1);
+        assertThat(core.step(new AppendReply(3, 1, 1, false, 0, 0, 0, read)).reads())
+                .hasSize(1);
     }
 
     @Test
@@ -119,7 +123,9 @@ final class ReadIndexTest {
     @Test
     void a_confirmation_of_what_was_never_asked_is_a_violation() {
         Core core = leader(THREE);
-        assertThatThrownBy(() -> core.step(confirms(2, 1, 1))).isInstanceOf(InvariantViolation.class).hasMessageContaining("confirms read 1");
+        assertThatThrownBy(() -> core.step(confirms(2, 1, 1)))
+                .isInstanceOf(InvariantViolation.class)
+                .hasMessageContaining("confirms read 1");
     }
 
     @Test

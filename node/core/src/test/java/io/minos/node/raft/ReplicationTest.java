@@ -26,7 +26,9 @@ final class ReplicationTest {
             core.raft.propose(ByteString.copyFromUtf8(data));
         }
         core.take();
-        assertThat(core.appendTo(2).entries()).extracting(e -> e.data().toStringUtf8()).containsExactly("a", "b", "c");
+        assertThat(core.appendTo(2).entries())
+                .extracting(e -> e.data().toStringUtf8())
+                .containsExactly("a", "b", "c");
     }
 
     @Test
@@ -37,7 +39,10 @@ final class ReplicationTest {
         core.raft.propose(ByteString.copyFrom(new byte[20]));
         core.raft.propose(ByteString.copyFrom(new byte[20]));
         core.take();
-        assertThat(core.sent(Append.class)).filteredOn(m -> m.to() == 2).extracting(m -> m.entries().size()).containsExactly(1, 2);
+        assertThat(core.sent(Append.class))
+                .filteredOn(m -> m.to() == 2)
+                .extracting(m -> m.entries().size())
+                .containsExactly(1, 2);
     }
 
     @Test
@@ -58,7 +63,9 @@ final class ReplicationTest {
         core.propose("x");
         core.sent(Append.class);
         core.tick(20);
-        assertThat(core.sent(Append.class)).hasSize(20).allMatch(append -> append.entries().isEmpty() && append.prevIndex() == 0);
+        assertThat(core.sent(Append.class))
+                .hasSize(20)
+                .allMatch(append -> append.entries().isEmpty() && append.prevIndex() == 0);
     }
 
     @Test
@@ -78,13 +85,24 @@ final class ReplicationTest {
     /** Terms 1 1 1 5 5 5 in the follower, 1 4 4 4 4 4 4 in the leader: one refusal is enough. */
     @Test
     void logs_that_differ_in_whole_terms_agree_after_one_step_a_term() {
-        Core core = follower(Core.CONFIG, 5, THREE, entry(1, 1), entry(1, 2), entry(1, 3), entry(5, 4), entry(5, 5), entry(5, 6));
+        Core core = follower(
+                Core.CONFIG, 5, THREE, entry(1, 1), entry(1, 2), entry(1, 3), entry(5, 4), entry(5, 5), entry(5, 6));
         core.step(core.appendFrom2(6, 7, 4, 0));
         AppendReply reply = core.only(AppendReply.class);
         assertThat(reply.matchIndex()).as("no entry of a term above 4").isEqualTo(3);
         assertThat(reply.hintTerm()).isEqualTo(1);
 
-        Core leading = leader(Core.CONFIG, 5, THREE, entry(1, 1), entry(4, 2), entry(4, 3), entry(4, 4), entry(4, 5), entry(4, 6), entry(4, 7));
+        Core leading = leader(
+                Core.CONFIG,
+                5,
+                THREE,
+                entry(1, 1),
+                entry(4, 2),
+                entry(4, 3),
+                entry(4, 4),
+                entry(4, 5),
+                entry(4, 6),
+                entry(4, 7));
         leading.step(new AppendReply(2, 1, 6, false, 7, 3, 1, 0));
         assertThat(leading.appendTo(2).prevIndex()).isEqualTo(1);
     }
@@ -92,7 +110,9 @@ final class ReplicationTest {
     @Test
     void a_reply_beyond_the_leaders_log_is_a_violation() {
         Core core = leader(THREE);
-        assertThatThrownBy(() -> core.acknowledged(2, 99)).isInstanceOf(InvariantViolation.class).hasMessageContaining("acknowledges 99");
+        assertThatThrownBy(() -> core.acknowledged(2, 99))
+                .isInstanceOf(InvariantViolation.class)
+                .hasMessageContaining("acknowledges 99");
     }
 
     @Test
@@ -102,7 +122,9 @@ final class ReplicationTest {
         // entries up to the commit index are taken as equal: a leader without them cannot have been elected
         core.step(core.appendFrom2(2, 0, 0, 0, entry(2, 1))).sync();
         assertThat(core.logTerms()).containsExactly(1L, 1L);
-        assertThatThrownBy(() -> core.raft.log().merge(List.of(entry(2, 2)))).isInstanceOf(InvariantViolation.class).hasMessageContaining("committed");
+        assertThatThrownBy(() -> core.raft.log().merge(List.of(entry(2, 2))))
+                .isInstanceOf(InvariantViolation.class)
+                .hasMessageContaining("committed");
     }
 
     @Test

@@ -21,7 +21,7 @@ final class Script {
 
     Script(String text) {
         List<String> lines = text.lines().toList();
-        for (int from = 0; from < lines.size();) {
+        for (int from = 0; from < lines.size(); ) {
             int to = from;
             while (to < lines.size() && !lines.get(to).isBlank()) {
                 to++;
@@ -35,12 +35,20 @@ final class Script {
 
     private static Block block(int line, List<String> lines) {
         int separator = lines.contains(SEPARATOR) ? lines.indexOf(SEPARATOR) : lines.size();
-        List<String> comments = lines.subList(0, separator).stream().filter(l -> l.startsWith("#")).toList();
-        List<String> commands = lines.subList(0, separator).stream().filter(l -> !l.startsWith("#")).toList();
+        List<String> comments = lines.subList(0, separator).stream()
+                .filter(l -> l.startsWith("#"))
+                .toList();
+        List<String> commands = lines.subList(0, separator).stream()
+                .filter(l -> !l.startsWith("#"))
+                .toList();
         if (commands.isEmpty() != (separator == lines.size())) {
             throw new IllegalArgumentException("line " + line + ": commands and " + SEPARATOR + " belong together");
         }
-        return new Block(line, comments, commands, separator == lines.size() ? List.of() : lines.subList(separator + 1, lines.size()));
+        return new Block(
+                line,
+                comments,
+                commands,
+                separator == lines.size() ? List.of() : lines.subList(separator + 1, lines.size()));
     }
 
     /** @param cluster runs a command line, and returns what it says */
@@ -88,10 +96,12 @@ final class Script {
             head++;
         }
         int tail = 0;
-        while (tail < shorter - head && expected.get(expected.size() - 1 - tail).equals(actual.get(actual.size() - 1 - tail))) {
+        while (tail < shorter - head
+                && expected.get(expected.size() - 1 - tail).equals(actual.get(actual.size() - 1 - tail))) {
             tail++;
         }
-        StringBuilder shown = new StringBuilder("line " + block.line() + ": " + String.join("; ", block.commands()) + "\n");
+        StringBuilder shown =
+                new StringBuilder("line " + block.line() + ": " + String.join("; ", block.commands()) + "\n");
         append(shown, "  ", actual.subList(0, head));
         append(shown, "- ", expected.subList(head, expected.size() - tail));
         append(shown, "+ ", actual.subList(head, actual.size() - tail));

@@ -46,10 +46,12 @@ final class ScriptedCluster {
         commands.put("slow-disk", c -> each(c, m -> m.diskIsSlow(true)));
         commands.put("fast-disk", c -> each(c, m -> m.diskIsSlow(false)));
         commands.put("sync", this::sync);
-        commands.put("store", c -> each(c, member -> {
-            member.storeParts();
-            member.carryOut();
-        }));
+        commands.put(
+                "store",
+                c -> each(c, member -> {
+                    member.storeParts();
+                    member.carryOut();
+                }));
         commands.put("crash", this::crash);
         commands.put("restart", c -> each(c, ScriptedMember::start));
         commands.put("compact", this::compact);
@@ -75,12 +77,14 @@ final class ScriptedCluster {
     }
 
     private ScriptedMember member(long id) {
-        return Optional.ofNullable(members.get(id)).orElseThrow(() -> new IllegalArgumentException("there is no member " + id));
+        return Optional.ofNullable(members.get(id))
+                .orElseThrow(() -> new IllegalArgumentException("there is no member " + id));
     }
 
     /** The members that the command names, all that are up if it names none. */
     private Collection<Long> ids(ScriptCommand command) {
-        return command.ids(members.keySet().stream().filter(id -> member(id).isUp()).toList());
+        return command.ids(
+                members.keySet().stream().filter(id -> member(id).isUp()).toList());
     }
 
     private void each(ScriptCommand command, Consumer<ScriptedMember> action) {
@@ -101,12 +105,23 @@ final class ScriptedCluster {
     }
 
     private void addNodes(ScriptCommand command) {
-        HardState hardState = new HardState(command.number("term", 0), command.number("vote", 0), command.number("commit", 0));
+        HardState hardState =
+                new HardState(command.number("term", 0), command.number("vote", 0), command.number("commit", 0));
         SnapshotMark beginning = new SnapshotMark(0, 0, command.membership());
         List<Entry> log = command.option("log").map(ScriptedCluster::log).orElse(List.of());
         for (long id : command.ids(List.of())) {
-            RaftConfig config = new RaftConfig(id, electionTicks, electionSpreadTicks, heartbeatTicks, preVote, checkQuorum, appendBytes, inflight, 1 << 20);
-            ScriptedMember member = new ScriptedMember(config, chunkBytes, new RaftDisk(hardState, beginning, log), network, promises, said::add);
+            RaftConfig config = new RaftConfig(
+                    id,
+                    electionTicks,
+                    electionSpreadTicks,
+                    heartbeatTicks,
+                    preVote,
+                    checkQuorum,
+                    appendBytes,
+                    inflight,
+                    1 << 20);
+            ScriptedMember member = new ScriptedMember(
+                    config, chunkBytes, new RaftDisk(hardState, beginning, log), network, promises, said::add);
             members.put(id, member);
             member.start();
         }
@@ -119,7 +134,8 @@ final class ScriptedCluster {
             String[] termAndCount = run.split("\\*");
             int count = termAndCount.length > 1 ? Integer.parseInt(termAndCount[1]) : 1;
             for (int i = 0; i < count; i++) {
-                log.add(new Entry(Long.parseLong(termAndCount[0]), log.size() + 1, Entry.Kind.COMMAND, ByteString.EMPTY));
+                log.add(new Entry(
+                        Long.parseLong(termAndCount[0]), log.size() + 1, Entry.Kind.COMMAND, ByteString.EMPTY));
             }
         }
         return log;
@@ -127,7 +143,9 @@ final class ScriptedCluster {
 
     private void crash(ScriptCommand command) {
         int kept = (int) command.number("keep", 0);
-        OptionalInt torn = command.option("torn").map(entries -> OptionalInt.of(Integer.parseInt(entries))).orElse(OptionalInt.empty());
+        OptionalInt torn = command.option("torn")
+                .map(entries -> OptionalInt.of(Integer.parseInt(entries)))
+                .orElse(OptionalInt.empty());
         each(command, member -> member.crash(kept, torn));
     }
 

@@ -27,7 +27,13 @@ final class ScriptedMember {
     private Optional<Raft> raft = Optional.empty();
     private boolean diskIsSlow;
 
-    ScriptedMember(RaftConfig config, int chunkBytes, RaftDisk disk, ScriptedNetwork network, ScriptedPromises promises, Consumer<String> out) {
+    ScriptedMember(
+            RaftConfig config,
+            int chunkBytes,
+            RaftDisk disk,
+            ScriptedNetwork network,
+            ScriptedPromises promises,
+            Consumer<String> out) {
         this.config = config;
         this.chunkBytes = chunkBytes;
         this.disk = disk;
@@ -42,7 +48,8 @@ final class ScriptedMember {
     void start() {
         Raft started = disk.boot(config, new SplittableRandom(config.id()));
         become(disk.file(disk.mark().index()));
-        out.accept("starts " + Wording.of(disk.hardState()) + " snapshot=" + Wording.of(disk.mark()) + " " + Wording.of(disk.log()));
+        out.accept("starts " + Wording.of(disk.hardState()) + " snapshot=" + Wording.of(disk.mark()) + " "
+                + Wording.of(disk.log()));
         raft = Optional.of(started);
         carryOut();
     }
@@ -179,15 +186,22 @@ final class ScriptedMember {
         disk.saveFile(mark.index(), file());
         disk.release(mark);
         core().snapshotTaken(mark, Math.max(0, mark.index() - entriesKept));
-        out.accept("has a snapshot at " + Wording.of(mark) + ", its log begins at " + core().log().firstIndex());
+        out.accept("has a snapshot at " + Wording.of(mark) + ", its log begins at "
+                + core().log().firstIndex());
     }
 
     private void sendPart(SnapshotSend send) {
         ByteString file = disk.file(send.mark().index());
         int from = (int) Math.min(send.offset(), file.size());
         int to = Math.min(from + chunkBytes, file.size());
-        network.send(new Message.InstallSnapshot(config.id(), send.to(), send.term(), send.mark(), send.offset(),
-                file.substring(from, to), to == file.size()));
+        network.send(new Message.InstallSnapshot(
+                config.id(),
+                send.to(),
+                send.term(),
+                send.mark(),
+                send.offset(),
+                file.substring(from, to),
+                to == file.size()));
     }
 
     /** The parts that have arrived are on disk; with the last one, the snapshot takes the state machine's place. */
@@ -224,8 +238,9 @@ final class ScriptedMember {
 
     void showStatus() {
         RaftStatus s = core().status();
-        out.accept(Wording.of(s.role()) + " term=" + s.term() + " leader=" + s.leader() + " commit=" + s.commit() + " applied=" + s.applied()
-                + " log=" + s.firstIndex() + ".." + s.lastIndex() + " " + Wording.of(s.membership()));
+        out.accept(Wording.of(s.role()) + " term=" + s.term() + " leader=" + s.leader() + " commit=" + s.commit()
+                + " applied=" + s.applied() + " log=" + s.firstIndex() + ".." + s.lastIndex() + " "
+                + Wording.of(s.membership()));
     }
 
     void showLog() {
@@ -234,7 +249,8 @@ final class ScriptedMember {
     }
 
     void showDisk() {
-        out.accept("disk " + Wording.of(disk.hardState()) + " snapshot=" + Wording.of(disk.mark()) + " " + Wording.of(disk.log()));
+        out.accept("disk " + Wording.of(disk.hardState()) + " snapshot=" + Wording.of(disk.mark()) + " "
+                + Wording.of(disk.log()));
     }
 
     void showApplied() {

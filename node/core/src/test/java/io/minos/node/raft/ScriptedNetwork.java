@@ -30,7 +30,9 @@ final class ScriptedNetwork {
 
     /** The oldest one between these members. */
     Optional<Message> takeAmong(Collection<Long> members) {
-        Optional<Message> next = inFlight.stream().filter(m -> members.contains(m.from()) && members.contains(m.to())).findFirst();
+        Optional<Message> next = inFlight.stream()
+                .filter(m -> members.contains(m.from()) && members.contains(m.to()))
+                .findFirst();
         next.ifPresent(inFlight::remove);
         return next;
     }

@@ -28,8 +28,12 @@ final class ScriptedPromises {
         promise(first == member, "members %d and %d both lead in term %d", first, member, term);
         for (Applied committed : applied.tailMap(log.firstIndex()).values()) {
             Entry entry = committed.entry();
-            promise(committed.inTerm() >= term || log.matches(entry.index(), entry.term()),
-                    "member %d leads term %d without %s, which is committed", member, term, Wording.of(entry));
+            promise(
+                    committed.inTerm() >= term || log.matches(entry.index(), entry.term()),
+                    "member %d leads term %d without %s, which is committed",
+                    member,
+                    term,
+                    Wording.of(entry));
         }
     }
 
@@ -38,8 +42,14 @@ final class ScriptedPromises {
         long index = appliedBefore;
         for (Entry entry : entries) {
             promise(entry.index() == ++index, "member %d applies %d after %d", member, entry.index(), index - 1);
-            Entry first = applied.computeIfAbsent(entry.index(), absent -> new Applied(entry, term)).entry();
-            promise(first.equals(entry), "member %d applies %s, another one applied %s", member, Wording.of(entry), Wording.of(first));
+            Entry first = applied.computeIfAbsent(entry.index(), absent -> new Applied(entry, term))
+                    .entry();
+            promise(
+                    first.equals(entry),
+                    "member %d applies %s, another one applied %s",
+                    member,
+                    Wording.of(entry),
+                    Wording.of(first));
         }
     }
 
@@ -51,6 +61,12 @@ final class ScriptedPromises {
 
     void readAnswered(long member, ReadState read) {
         long floor = readFloors.getOrDefault(read.context(), 0L);
-        promise(read.index() >= floor, "member %d answers read %d at %d, but %d was applied when it was asked", member, read.context(), read.index(), floor);
+        promise(
+                read.index() >= floor,
+                "member %d answers read %d at %d, but %d was applied when it was asked",
+                member,
+                read.context(),
+                read.index(),
+                floor);
     }
 }

@@ -86,7 +86,8 @@ final class SnapshotTest {
 
     @Test
     void who_does_not_lead_can_spare_everything() {
-        assertThat(follower(Core.CONFIG, 1, THREE, entry(1, 1)).raft.canSpare(1)).isTrue();
+        assertThat(follower(Core.CONFIG, 1, THREE, entry(1, 1)).raft.canSpare(1))
+                .isTrue();
     }
 
     // ---- follower
@@ -119,17 +120,22 @@ final class SnapshotTest {
     void an_installed_snapshot_replaces_the_log_and_is_acknowledged_once_it_is_durable() {
         Membership later = Membership.ofVoters(List.of(1L, 2L, 3L, 4L));
         SnapshotMark mark = new SnapshotMark(5, 2, later);
-        Core core = follower(Core.CONFIG, 1, THREE, entry(1, 1), entry(1, 2)).step(part(2, mark, 0, true)).sync();
+        Core core = follower(Core.CONFIG, 1, THREE, entry(1, 1), entry(1, 2))
+                .step(part(2, mark, 0, true))
+                .sync();
         assertThat(core.raft.snapshotInstalled(mark)).isTrue();
         assertThat(core.raft.hasReady()).isTrue();
         assertThat(core.take().sent(InstallSnapshotReply.class)).isEmpty();
-        assertThat(core.sync().only(InstallSnapshotReply.class)).isEqualTo(new InstallSnapshotReply(1, 2, 2, 5, 0, true));
+        assertThat(core.sync().only(InstallSnapshotReply.class))
+                .isEqualTo(new InstallSnapshotReply(1, 2, 2, 5, 0, true));
         assertThat(core.status()).isEqualTo(new RaftStatus(1, Role.FOLLOWER, 2, 2, 5, 5, 5, 6, later));
     }
 
     @Test
     void the_mark_is_handed_to_the_disk_before_what_follows_it() {
-        Core core = follower(Core.CONFIG, 1, THREE, entry(1, 1)).step(part(2, AT_5, 0, true)).sync();
+        Core core = follower(Core.CONFIG, 1, THREE, entry(1, 1))
+                .step(part(2, AT_5, 0, true))
+                .sync();
         core.raft.snapshotInstalled(AT_5);
         core.raft.step(core.appendFrom2(2, 5, 2, 5, entry(2, 6)));
         Durable durable = core.raft.ready().durable();
@@ -139,7 +145,9 @@ final class SnapshotTest {
 
     @Test
     void entries_after_an_installed_snapshot_are_applied_and_none_before() {
-        Core core = follower(Core.CONFIG, 1, THREE, entry(1, 1), entry(1, 2)).step(part(2, AT_5, 0, true)).sync();
+        Core core = follower(Core.CONFIG, 1, THREE, entry(1, 1), entry(1, 2))
+                .step(part(2, AT_5, 0, true))
+                .sync();
         core.raft.snapshotInstalled(AT_5);
         core.sync().step(core.appendFrom2(2, 5, 2, 6, entry(2, 6))).sync();
         assertThat(core.applied).containsExactly(entry(2, 6));
@@ -148,7 +156,8 @@ final class SnapshotTest {
     /** Figure 13, step 6: what the snapshot says is in the log already, and what follows it there must stay. */
     @Test
     void a_log_that_holds_the_marks_entry_stays_and_needs_no_snapshot() {
-        Core core = follower(Core.CONFIG, 2, THREE, entry(1, 1), entry(2, 2), entry(2, 3), entry(2, 4), entry(2, 5), entry(2, 6));
+        Core core = follower(
+                Core.CONFIG, 2, THREE, entry(1, 1), entry(2, 2), entry(2, 3), entry(2, 4), entry(2, 5), entry(2, 6));
         core.step(part(2, AT_5, 0, false)).sync();
         assertThat(core.parts).isEmpty();
         assertThat(core.only(InstallSnapshotReply.class).done()).isTrue();
@@ -160,7 +169,9 @@ final class SnapshotTest {
     @Test
     void a_snapshot_behind_the_commit_index_is_done_at_once() {
         Core core = follower(THREE);
-        core.step(core.appendFrom2(2, 0, 0, 6, entry(1, 1), entry(2, 2), entry(2, 3), entry(2, 4), entry(2, 5), entry(2, 6))).sync();
+        core.step(core.appendFrom2(
+                        2, 0, 0, 6, entry(1, 1), entry(2, 2), entry(2, 3), entry(2, 4), entry(2, 5), entry(2, 6)))
+                .sync();
         core.step(part(2, AT_5, 0, false));
         assertThat(core.only(InstallSnapshotReply.class)).isEqualTo(new InstallSnapshotReply(1, 2, 2, 5, 0, true));
     }
@@ -172,8 +183,10 @@ final class SnapshotTest {
         Core core = leaderThatForgot();
         assertThat(core.status().firstIndex()).isEqualTo(5);
         assertThat(core.raft.log().termAt(4)).isEqualTo(1);
-        assertThatThrownBy(() -> core.raft.snapshotTaken(core.raft.markAt(5), 6)).isInstanceOf(InvariantViolation.class);
-        assertThatThrownBy(() -> core.raft.snapshotTaken(new SnapshotMark(5, 1, THREE), 5)).isInstanceOf(InvariantViolation.class);
+        assertThatThrownBy(() -> core.raft.snapshotTaken(core.raft.markAt(5), 6))
+                .isInstanceOf(InvariantViolation.class);
+        assertThatThrownBy(() -> core.raft.snapshotTaken(new SnapshotMark(5, 1, THREE), 5))
+                .isInstanceOf(InvariantViolation.class);
     }
 
     /** Race: a snapshot is on its way, its receiver gets all it says as entries, and is elected before the snapshot is there. */

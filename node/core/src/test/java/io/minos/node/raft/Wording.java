@@ -14,8 +14,8 @@ final class Wording {
 
     private static String content(Message message) {
         if (message instanceof Message.RequestVote m) {
-            return (m.preVote() ? "PreVote" : "RequestVote") + term(m) + " last=" + m.lastLogTerm() + "/" + m.lastLogIndex()
-                    + (m.leaderTransfer() ? " leader-transfer" : "");
+            return (m.preVote() ? "PreVote" : "RequestVote") + term(m) + " last=" + m.lastLogTerm() + "/"
+                    + m.lastLogIndex() + (m.leaderTransfer() ? " leader-transfer" : "");
         }
         if (message instanceof Message.VoteReply m) {
             return (m.preVote() ? "PreVoteReply" : "VoteReply") + term(m) + (m.granted() ? " granted" : " refused");
@@ -26,7 +26,9 @@ final class Wording {
         }
         if (message instanceof Message.AppendReply m) {
             return "AppendReply" + term(m) + " prev=" + m.prevIndex()
-                    + (m.success() ? " match=" + m.matchIndex() : " refused hint=" + m.hintTerm() + "/" + m.matchIndex())
+                    + (m.success()
+                            ? " match=" + m.matchIndex()
+                            : " refused hint=" + m.hintTerm() + "/" + m.matchIndex())
                     + read(m.readContext());
         }
         return lessFrequent(message);
@@ -34,11 +36,12 @@ final class Wording {
 
     private static String lessFrequent(Message message) {
         if (message instanceof Message.InstallSnapshot m) {
-            return "InstallSnapshot" + term(m) + " mark=" + of(m.mark()) + " offset=" + m.offset() + " bytes=" + m.data().size()
-                    + (m.last() ? " last" : "");
+            return "InstallSnapshot" + term(m) + " mark=" + of(m.mark()) + " offset=" + m.offset() + " bytes="
+                    + m.data().size() + (m.last() ? " last" : "");
         }
         if (message instanceof Message.InstallSnapshotReply m) {
-            return "InstallSnapshotReply" + term(m) + " index=" + m.snapshotIndex() + (m.done() ? " done" : " next=" + m.nextOffset());
+            return "InstallSnapshotReply" + term(m) + " index=" + m.snapshotIndex()
+                    + (m.done() ? " done" : " next=" + m.nextOffset());
         }
         if (message instanceof Message.Propose m) {
             return "Propose" + term(m) + " " + m.data().toStringUtf8();
@@ -65,7 +68,9 @@ final class Wording {
     }
 
     static String of(Entry entry) {
-        String data = entry.kind() == Entry.Kind.MEMBERSHIP ? of(entry.membership()) : entry.data().toStringUtf8();
+        String data = entry.kind() == Entry.Kind.MEMBERSHIP
+                ? of(entry.membership())
+                : entry.data().toStringUtf8();
         return (entry.term() + "/" + entry.index() + " " + data).strip();
     }
 
@@ -74,7 +79,8 @@ final class Wording {
     }
 
     static String of(Membership membership) {
-        return "voters=" + ids(membership.voters()) + (membership.learners().isEmpty() ? "" : " learners=" + ids(membership.learners()));
+        return "voters=" + ids(membership.voters())
+                + (membership.learners().isEmpty() ? "" : " learners=" + ids(membership.learners()));
     }
 
     private static String ids(Iterable<Long> members) {

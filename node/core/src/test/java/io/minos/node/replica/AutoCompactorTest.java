@@ -42,7 +42,7 @@ class AutoCompactorTest {
 
         /** @param newRevisionNanos a new revision each time that this passes */
         Member passes(long nanos, long newRevisionNanos) {
-            for (long end = now + nanos; now < end;) {
+            for (long end = now + nanos; now < end; ) {
                 now += SECOND;
                 revision += (now - start) % newRevisionNanos == 0 ? 1 : 0;
                 look();
@@ -82,7 +82,9 @@ class AutoCompactorTest {
         assertThat(member.compactions).isEmpty();
         member.leads = true;
         member.passes(7 * MINUTE, HOUR * 100);
-        assertThat(member.compactions).as("at once, and to what was an hour ago").containsExactly("306m:41");
+        assertThat(member.compactions)
+                .as("at once, and to what was an hour ago")
+                .containsExactly("306m:41");
     }
 
     @Test
@@ -90,7 +92,8 @@ class AutoCompactorTest {
         Member member = new Member(Mode.PERIODIC, HOUR, 7);
         member.obeyed = false;
         member.passes(2 * HOUR + 13 * MINUTE, 6 * MINUTE);
-        assertThat(member.compactions.subList(member.compactions.size() - 3, member.compactions.size())).containsExactly("120m:16", "126m:17", "132m:18");
+        assertThat(member.compactions.subList(member.compactions.size() - 3, member.compactions.size()))
+                .containsExactly("120m:16", "126m:17", "132m:18");
         member.obeyed = true;
         member.compactions.clear();
         member.passes(2 * HOUR, 6 * MINUTE);
@@ -106,7 +109,9 @@ class AutoCompactorTest {
         member.passes(SECOND, HOUR * 100);
         assertThat(member.compactions).containsExactly("5m:89");
         member.passes(10 * MINUTE, HOUR * 100);
-        assertThat(member.compactions).as("the same revision is not compacted twice").hasSize(1);
+        assertThat(member.compactions)
+                .as("the same revision is not compacted twice")
+                .hasSize(1);
         member.revision = 199;
         member.passes(5 * MINUTE, HOUR * 100);
         assertThat(member.compactions).containsExactly("5m:89", "20m:189");
@@ -126,7 +131,10 @@ class AutoCompactorTest {
 
     @Test
     void fewer_revisions_than_are_to_be_kept_are_not_compacted() {
-        assertThat(new Member(Mode.REVISION, 100, 99).passes(HOUR, HOUR * 100).compactions).isEmpty();
-        assertThat(new Member(Mode.REVISION, 0, 99).passes(HOUR, HOUR * 100).compactions).as("off").isEmpty();
+        assertThat(new Member(Mode.REVISION, 100, 99).passes(HOUR, HOUR * 100).compactions)
+                .isEmpty();
+        assertThat(new Member(Mode.REVISION, 0, 99).passes(HOUR, HOUR * 100).compactions)
+                .as("off")
+                .isEmpty();
     }
 }

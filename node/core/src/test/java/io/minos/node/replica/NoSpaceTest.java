@@ -9,8 +9,10 @@ import org.junit.jupiter.api.Test;
 
 class NoSpaceTest {
     private static final long SECOND = 1_000_000_000L;
-    private static final List<AlarmMember> OURS = List.of(AlarmMember.newBuilder().setMemberID(1).setAlarm(AlarmType.NOSPACE).build());
-    private static final List<AlarmMember> ANOTHERS = List.of(AlarmMember.newBuilder().setMemberID(2).setAlarm(AlarmType.NOSPACE).build());
+    private static final List<AlarmMember> OURS = List.of(
+            AlarmMember.newBuilder().setMemberID(1).setAlarm(AlarmType.NOSPACE).build());
+    private static final List<AlarmMember> ANOTHERS = List.of(
+            AlarmMember.newBuilder().setMemberID(2).setAlarm(AlarmType.NOSPACE).build());
 
     private final NoSpace noSpace = new NoSpace(1, SECOND);
 

@@ -33,9 +33,10 @@ class SnapshotPolicyTest {
         applied(12, 1);
         List<Long> asked = new ArrayList<>();
         assertThat(policy.isDue(12, 0, index -> {
-            asked.add(index);
-            return false;
-        })).isFalse();
+                    asked.add(index);
+                    return false;
+                }))
+                .isFalse();
         assertThat(asked).containsExactly(8L);
         assertThat(policy.isDue(12, 0, ANYTHING)).isTrue();
     }

@@ -40,11 +40,13 @@ final class MemorySnapshotStoreTest extends SnapshotStoreContract {
     @Test
     void a_power_cut_during_a_save_leaves_what_was_there_and_nothing_else() throws IOException {
         memory.save(Batches.mark(1, 1), out -> out.write(1));
-        assertThatIOException().isThrownBy(() -> memory.save(Batches.mark(2, 1), out -> {
-            out.write(1);
-            memory.crash();
-            out.write(2);
-        })).withMessageContaining("crashed");
+        assertThatIOException()
+                .isThrownBy(() -> memory.save(Batches.mark(2, 1), out -> {
+                    out.write(1);
+                    memory.crash();
+                    out.write(2);
+                }))
+                .withMessageContaining("crashed");
         assertThat(memory.list()).containsExactly(Batches.mark(1, 1));
         memory.save(Batches.mark(2, 1), out -> out.write(1));
         assertThat(memory.list()).containsExactly(Batches.mark(2, 1), Batches.mark(1, 1));

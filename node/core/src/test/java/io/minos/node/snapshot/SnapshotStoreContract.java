@@ -71,10 +71,12 @@ abstract class SnapshotStoreContract {
     @Test
     void a_body_that_fails_leaves_what_was_there() throws IOException {
         save(OLD, 100);
-        assertThatIOException().isThrownBy(() -> store.save(OLD, out -> {
-            out.write(1);
-            throw new IOException("planned");
-        })).withMessage("planned");
+        assertThatIOException()
+                .isThrownBy(() -> store.save(OLD, out -> {
+                    out.write(1);
+                    throw new IOException("planned");
+                }))
+                .withMessage("planned");
         assertThat(load(OLD)).isEqualTo(body(100));
     }
 
@@ -90,7 +92,8 @@ abstract class SnapshotStoreContract {
         }
     }
 
-    private static void transfer(SnapshotStore from, SnapshotStore to, SnapshotMark mark, int partBytes) throws IOException {
+    private static void transfer(SnapshotStore from, SnapshotStore to, SnapshotMark mark, int partBytes)
+            throws IOException {
         long size = from.fileBytes(mark);
         for (long offset = 0; offset < size; ) {
             assertThat(to.list()).isEmpty();
@@ -124,7 +127,9 @@ abstract class SnapshotStoreContract {
         store = empty();
         byte[] damaged = file.toByteArray();
         damaged[damaged.length - 1] ^= 4;
-        assertThatIOException().isThrownBy(() -> store.receive(OLD, 0, ByteString.copyFrom(damaged), true)).withMessageContaining("checksum");
+        assertThatIOException()
+                .isThrownBy(() -> store.receive(OLD, 0, ByteString.copyFrom(damaged), true))
+                .withMessageContaining("checksum");
         assertThatIOException().isThrownBy(() -> store.receive(NEW, 0, file, true));
         assertThatIOException().isThrownBy(() -> store.receive(OLD, 0, file.substring(0, 700), true));
         assertThat(store.list()).isEmpty();
@@ -190,7 +195,8 @@ abstract class SnapshotStoreContract {
     }
 
     @Test
-    void one_that_was_received_but_never_became_part_of_the_log_does_not_push_out_the_one_that_did() throws IOException {
+    void one_that_was_received_but_never_became_part_of_the_log_does_not_push_out_the_one_that_did()
+            throws IOException {
         save(OLD, 10);
         save(MIDDLE, 10);
         save(NEW, 10);

@@ -19,17 +19,21 @@ final class DumbTree {
     /** Path, value, created, modified, expiration of all there is, by path. */
     List<String> contents() {
         List<String> all = new ArrayList<>();
-        files.forEach((path, file) -> all.add(path + "=" + (file.dir ? "/" : file.value) + " " + file.created + " " + file.modified + " " + file.expiration));
+        files.forEach((path, file) -> all.add(path + "=" + (file.dir ? "/" : file.value) + " " + file.created + " "
+                + file.modified + " " + file.expiration));
         return all;
     }
 
     int apply(V2Request request) {
         String path = request.getPath();
-        boolean compares = request.getPrevIndex() != 0 || !request.getPrevValue().isEmpty();
+        boolean compares =
+                request.getPrevIndex() != 0 || !request.getPrevValue().isEmpty();
         return switch (request.getMethod()) {
             case POST -> create(request, path + "/" + String.format("%020d", index + 1));
-            case PUT -> request.hasPrevExist() && !request.getPrevExist() ? create(request, path)
-                    : compares || request.getPrevExist() ? write(request, compares) : set(request);
+            case PUT ->
+                request.hasPrevExist() && !request.getPrevExist()
+                        ? create(request, path)
+                        : compares || request.getPrevExist() ? write(request, compares) : set(request);
             case DELETE -> delete(request, compares);
             case SYNC -> expire(request.getTime());
             default -> throw new IllegalArgumentException();
@@ -85,7 +89,14 @@ final class DumbTree {
         for (int end = path.indexOf('/', 1); end > 0; end = path.indexOf('/', end + 1)) {
             files.putIfAbsent(path.substring(0, end), new File("", true, index, index, 0));
         }
-        files.put(path, new File(request.getDir() ? "" : value, request.getDir(), index, index, request.getExpiration() < 946_684_800_000_000_000L ? 0 : request.getExpiration()));
+        files.put(
+                path,
+                new File(
+                        request.getDir() ? "" : value,
+                        request.getDir(),
+                        index,
+                        index,
+                        request.getExpiration() < 946_684_800_000_000_000L ? 0 : request.getExpiration()));
     }
 
     private int write(V2Request request, boolean compares) {
@@ -105,13 +116,17 @@ final class DumbTree {
         }
         index++;
         String value = request.getRefresh() ? before.value : request.getValue();
-        files.put(path, before.dir ? new File("", true, before.created, before.modified, request.getExpiration())
-                : new File(value, false, before.created, index, request.getExpiration()));
+        files.put(
+                path,
+                before.dir
+                        ? new File("", true, before.created, before.modified, request.getExpiration())
+                        : new File(value, false, before.created, index, request.getExpiration()));
         return 0;
     }
 
     private static boolean differs(V2Request request, File file) {
-        return !request.getPrevValue().isEmpty() && !request.getPrevValue().equals(file.value) || request.getPrevIndex() != 0 && request.getPrevIndex() != file.modified;
+        return !request.getPrevValue().isEmpty() && !request.getPrevValue().equals(file.value)
+                || request.getPrevIndex() != 0 && request.getPrevIndex() != file.modified;
     }
 
     private int delete(V2Request request, boolean compares) {
@@ -129,7 +144,9 @@ final class DumbTree {
         if (compares && differs(request, file)) {
             return 101;
         }
-        if (file.dir && !request.getRecursive() && files.keySet().stream().anyMatch(other -> other.startsWith(path + "/"))) {
+        if (file.dir
+                && !request.getRecursive()
+                && files.keySet().stream().anyMatch(other -> other.startsWith(path + "/"))) {
             return 108;
         }
         remove(path);
@@ -146,7 +163,9 @@ final class DumbTree {
             String first = "";
             for (Map.Entry<String, File> each : files.entrySet()) {
                 long expiration = each.getValue().expiration;
-                if (expiration != 0 && expiration <= time && (first.isEmpty() || expiration < files.get(first).expiration)) {
+                if (expiration != 0
+                        && expiration <= time
+                        && (first.isEmpty() || expiration < files.get(first).expiration)) {
                     first = each.getKey();
                 }
             }

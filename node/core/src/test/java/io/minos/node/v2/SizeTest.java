@@ -11,7 +11,12 @@ class SizeTest {
     private final Tree tree = new Tree();
 
     private void apply(V2Request.Method method, String path, String value) {
-        V2Answer answer = tree.apply(V2Request.newBuilder().setMethod(method).setPath(path).setValue(value).setRecursive(true).build());
+        V2Answer answer = tree.apply(V2Request.newBuilder()
+                .setMethod(method)
+                .setPath(path)
+                .setValue(value)
+                .setRecursive(true)
+                .build());
         assertThat(answer.hasError()).as(answer.getError().toString()).isFalse();
     }
 
@@ -31,7 +36,10 @@ class SizeTest {
         for (int i = 0; i < 100; i++) {
             apply(V2Request.Method.PUT, "/large", LARGE);
         }
-        assertThat(tree.history().all().stream().mapToLong(V2Event::getSerializedSize).sum()).isLessThanOrEqualTo(History.BYTES_MAX);
+        assertThat(tree.history().all().stream()
+                        .mapToLong(V2Event::getSerializedSize)
+                        .sum())
+                .isLessThanOrEqualTo(History.BYTES_MAX);
         assertThat(tree.history().hasForgotten(50)).isTrue();
         assertThat(tree.history().hasForgotten(100)).isFalse();
         for (int i = 0; i < 1200; i++) {

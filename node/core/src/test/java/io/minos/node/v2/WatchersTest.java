@@ -14,11 +14,19 @@ class WatchersTest {
     private final Watchers watchers = new Watchers(tree, told::add);
 
     private void set(String path, String value) {
-        tree.apply(V2Request.newBuilder().setMethod(V2Request.Method.PUT).setPath(path).setValue(value).build());
+        tree.apply(V2Request.newBuilder()
+                .setMethod(V2Request.Method.PUT)
+                .setPath(path)
+                .setValue(value)
+                .build());
     }
 
     private void remove(String path) {
-        tree.apply(V2Request.newBuilder().setMethod(V2Request.Method.DELETE).setPath(path).setRecursive(true).build());
+        tree.apply(V2Request.newBuilder()
+                .setMethod(V2Request.Method.DELETE)
+                .setPath(path)
+                .setRecursive(true)
+                .build());
     }
 
     private void watch(long id, String path, boolean recursive, boolean stream, long since) {
@@ -27,7 +35,8 @@ class WatchersTest {
 
     /** "3 set /a@7", "3 end", and so on, of what was told since last asked. */
     private List<String> told() {
-        List<String> lines = told.stream().map(one -> one.id() + " " + text(one)).toList();
+        List<String> lines =
+                told.stream().map(one -> one.id() + " " + text(one)).toList();
         told.clear();
         return lines;
     }
@@ -35,9 +44,11 @@ class WatchersTest {
     private static String text(Told one) {
         if (one instanceof Told.Happened happened) {
             V2Event event = happened.event();
-            return event.getAction() + " " + event.getNode().getKey() + "@" + event.getNode().getModifiedIndex() + (happened.last() ? "." : "");
+            return event.getAction() + " " + event.getNode().getKey() + "@"
+                    + event.getNode().getModifiedIndex() + (happened.last() ? "." : "");
         } else if (one instanceof Told.Refused refused) {
-            return refused.error().getCode() + " " + refused.error().getCause() + " @" + refused.error().getIndex();
+            return refused.error().getCode() + " " + refused.error().getCause() + " @"
+                    + refused.error().getIndex();
         }
         return one instanceof Told.Waits waits ? "waits@" + waits.etcdIndex() : "end";
     }
@@ -115,26 +126,46 @@ class WatchersTest {
         }
         watch(1, "/a", false, false, 5);
         watch(2, "/a", false, false, 6);
-        assertThat(told()).containsExactly("1 401 the requested history has been cleared [6/5] @1005", "2 waits@1005", "2 set /a@6.");
+        assertThat(told())
+                .containsExactly(
+                        "1 401 the requested history has been cleared [6/5] @1005", "2 waits@1005", "2 set /a@6.");
     }
 
     @Test
     void a_mere_refresh_is_told_nobody() {
         set("/a", "1");
         watch(1, "/a", false, false, 0);
-        tree.apply(V2Request.newBuilder().setMethod(V2Request.Method.PUT).setPath("/a").setPrevExist(true).setRefresh(true).setExpiration(Long.MAX_VALUE).build());
+        tree.apply(V2Request.newBuilder()
+                .setMethod(V2Request.Method.PUT)
+                .setPath("/a")
+                .setPrevExist(true)
+                .setRefresh(true)
+                .setExpiration(Long.MAX_VALUE)
+                .build());
         set("/a", "2");
         assertThat(told()).containsExactly("1 waits@1", "1 set /a@3.");
     }
 
     @Test
     void what_expires_is_told_with_what_it_was() {
-        tree.apply(V2Request.newBuilder().setMethod(V2Request.Method.PUT).setPath("/a").setValue("v").setExpiration(1_700_000_000_000_000_000L).build());
+        tree.apply(V2Request.newBuilder()
+                .setMethod(V2Request.Method.PUT)
+                .setPath("/a")
+                .setValue("v")
+                .setExpiration(1_700_000_000_000_000_000L)
+                .build());
         watch(1, "/a", false, false, 0);
-        tree.apply(V2Request.newBuilder().setMethod(V2Request.Method.SYNC).setTime(1_699_999_999_999_999_999L).build());
+        tree.apply(V2Request.newBuilder()
+                .setMethod(V2Request.Method.SYNC)
+                .setTime(1_699_999_999_999_999_999L)
+                .build());
         assertThat(told()).containsExactly("1 waits@1");
-        tree.apply(V2Request.newBuilder().setMethod(V2Request.Method.SYNC).setTime(1_700_000_000_000_000_000L).build());
-        assertThat(((Told.Happened) told.get(0)).event().getPrevNode().getValue()).isEqualTo("v");
+        tree.apply(V2Request.newBuilder()
+                .setMethod(V2Request.Method.SYNC)
+                .setTime(1_700_000_000_000_000_000L)
+                .build());
+        assertThat(((Told.Happened) told.get(0)).event().getPrevNode().getValue())
+                .isEqualTo("v");
         assertThat(told()).containsExactly("1 expire /a@2.");
     }
 

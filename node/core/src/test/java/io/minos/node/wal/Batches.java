@@ -45,6 +45,7 @@ public final class Batches {
     }
 
     public static SnapshotMark mark(long index, long term) {
-        return new SnapshotMark(index, term, new Membership(new TreeSet<>(List.of(1L, -2L, 3L)), new TreeSet<>(List.of(9L))));
+        return new SnapshotMark(
+                index, term, new Membership(new TreeSet<>(List.of(1L, -2L, 3L)), new TreeSet<>(List.of(9L))));
     }
 }

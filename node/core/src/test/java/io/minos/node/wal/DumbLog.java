@@ -33,7 +33,8 @@ record DumbLog(List<Entry> entries, Optional<SnapshotMark> snapshot, HardState s
     }
 
     DumbLog released(SnapshotMark mark) {
-        return new DumbLog(entries.stream().filter(entry -> entry.index() > mark.index()).toList(), Optional.of(mark), state);
+        return new DumbLog(
+                entries.stream().filter(entry -> entry.index() > mark.index()).toList(), Optional.of(mark), state);
     }
 
     /** The state after each record of the batch. */
@@ -42,7 +43,9 @@ record DumbLog(List<Entry> entries, Optional<SnapshotMark> snapshot, HardState s
         batch.snapshot().ifPresent(mark -> states.add(new DumbLog(List.of(), Optional.of(mark), last(states).state)));
         for (Entry entry : batch.entries()) {
             DumbLog before = last(states);
-            List<Entry> longer = new ArrayList<>(before.entries.stream().filter(other -> other.index() < entry.index()).toList());
+            List<Entry> longer = new ArrayList<>(before.entries.stream()
+                    .filter(other -> other.index() < entry.index())
+                    .toList());
             longer.add(entry);
             states.add(new DumbLog(longer, before.snapshot, before.state));
         }
@@ -58,7 +61,8 @@ record DumbLog(List<Entry> entries, Optional<SnapshotMark> snapshot, HardState s
     Durable randomBatch(Random random) {
         long term = Math.max(1, state.term() + (random.nextInt(5) == 0 ? 1 : 0));
         Optional<SnapshotMark> mark = random.nextInt(15) == 0
-                ? Optional.of(Batches.mark(Math.max(1, lastIndex() + random.nextInt(20)), term)) : Optional.empty();
+                ? Optional.of(Batches.mark(Math.max(1, lastIndex() + random.nextInt(20)), term))
+                : Optional.empty();
         long base = mark.map(SnapshotMark::index).orElse(snapshotIndex());
         long end = mark.map(SnapshotMark::index).orElse(lastIndex());
         long floor = mark.isPresent() ? base : Math.max(base, state.commit());
@@ -69,6 +73,11 @@ record DumbLog(List<Entry> entries, Optional<SnapshotMark> snapshot, HardState s
         long last = count == 0 ? end : first + count - 1;
         long commit = Math.max(base, Math.min(last, state.commit() + random.nextInt(30)));
         HardState next = new HardState(term, random.nextInt(3), commit);
-        return new Durable(mark, entries, random.nextBoolean() || term > state.term() || state.commit() > last ? Optional.of(next) : Optional.empty());
+        return new Durable(
+                mark,
+                entries,
+                random.nextBoolean() || term > state.term() || state.commit() > last
+                        ? Optional.of(next)
+                        : Optional.empty());
     }
 }

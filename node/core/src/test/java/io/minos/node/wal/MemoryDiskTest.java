@@ -81,10 +81,14 @@ final class MemoryDiskTest {
                 DumbLog now = states.get(states.size() - 1);
                 switch (random.nextInt(6)) {
                     case 0 -> {
-                        List<Recovered> possible = notBefore(walked.durable(), states).stream().map(DumbLog::recovered).toList();
+                        List<Recovered> possible = notBefore(walked.durable(), states).stream()
+                                .map(DumbLog::recovered)
+                                .toList();
                         walked.crash(random);
                         wal = walked.open();
-                        assertThat(possible).as("seed " + seed + " step " + step).contains(wal.recovered());
+                        assertThat(possible)
+                                .as("seed " + seed + " step " + step)
+                                .contains(wal.recovered());
                         states = new ArrayList<>(List.of(DumbLog.of(wal.recovered())));
                     }
                     case 1, 2 -> {
@@ -115,7 +119,10 @@ final class MemoryDiskTest {
     /** A snapshot is committed by nature: recovery raises the commit to it. */
     private static LogEnd end(LogEnd end) {
         HardState state = end.hardState();
-        return new LogEnd(new HardState(state.term(), state.vote(), Math.max(state.commit(), end.snapshotIndex())), end.snapshot(), end.lastIndex());
+        return new LogEnd(
+                new HardState(state.term(), state.vote(), Math.max(state.commit(), end.snapshotIndex())),
+                end.snapshot(),
+                end.lastIndex());
     }
 
     // ---- flipped bits
@@ -137,7 +144,10 @@ final class MemoryDiskTest {
             }
             if (isFlipped) {
                 flips++;
-                assertThatThrownBy(walked::open).as("seed " + seed).isInstanceOf(WalOpenException.class).hasMessageContaining("the WAL is damaged");
+                assertThatThrownBy(walked::open)
+                        .as("seed " + seed)
+                        .isInstanceOf(WalOpenException.class)
+                        .hasMessageContaining("the WAL is damaged");
                 assertThatThrownBy(walked::open).as("seed " + seed).isInstanceOf(WalOpenException.class);
             } else {
                 walked.open();
@@ -170,7 +180,9 @@ final class MemoryDiskTest {
                 case 3, 4, 5 -> wal.sync();
                 default -> {
                     long last = log.lastIndex();
-                    Durable batch = batch(entries(1, last + 1, last + 1 + random.nextInt(5), random.nextInt(300)), new HardState(1, 2, last));
+                    Durable batch = batch(
+                            entries(1, last + 1, last + 1 + random.nextInt(5), random.nextInt(300)),
+                            new HardState(1, 2, last));
                     wal.append(batch);
                     List<DumbLog> after = log.after(batch);
                     log = after.get(after.size() - 1);
@@ -235,7 +247,8 @@ final class MemoryDiskTest {
             assertThat(wal.hasReserve()).isTrue();
         }
         wal.close();
-        assertThat(disk.open().recovered()).isEqualTo(new Recovered(new HardState(0, 0, last), Optional.of(mark(last, 1)), List.of()));
+        assertThat(disk.open().recovered())
+                .isEqualTo(new Recovered(new HardState(0, 0, last), Optional.of(mark(last, 1)), List.of()));
     }
 
     /** Large batches until none fits, then the smallest. */

@@ -61,7 +61,9 @@ final class MemoryWalTest extends WalContract {
         Wal second = disk.open();
         assertThatThrownBy(first::sync).isInstanceOf(WalFailedException.class).hasMessageContaining("opened anew");
         disk.crash(new Random(1));
-        assertThatThrownBy(() -> second.append(batch(entries(1, 1, 1, 10)))).isInstanceOf(WalFailedException.class).hasMessageContaining("crashed");
+        assertThatThrownBy(() -> second.append(batch(entries(1, 1, 1, 10))))
+                .isInstanceOf(WalFailedException.class)
+                .hasMessageContaining("crashed");
         Wal third = disk.open();
         disk.wipe();
         assertThatThrownBy(third::sync).isInstanceOf(WalFailedException.class).hasMessageContaining("lost its disk");

@@ -118,7 +118,8 @@ public abstract class WalContract {
         wal.append(batch(entries(1, 1, 20, 30)));
         wal.append(new Durable(Optional.of(mark(15, 2)), entries(2, 16, 17, 30), Optional.of(new HardState(2, 0, 16))));
         reopen();
-        assertThat(wal.recovered()).isEqualTo(new Recovered(new HardState(2, 0, 16), Optional.of(mark(15, 2)), entries(2, 16, 17, 30)));
+        assertThat(wal.recovered())
+                .isEqualTo(new Recovered(new HardState(2, 0, 16), Optional.of(mark(15, 2)), entries(2, 16, 17, 30)));
     }
 
     @Test
@@ -126,7 +127,8 @@ public abstract class WalContract {
         wal.append(batch(entries(1, 1, 20, 30), new HardState(1, 1, 12)));
         wal.release(mark(15, 1));
         cutPower(1);
-        assertThat(wal.recovered()).isEqualTo(new Recovered(new HardState(1, 1, 15), Optional.of(mark(15, 1)), entries(1, 16, 20, 30)));
+        assertThat(wal.recovered())
+                .isEqualTo(new Recovered(new HardState(1, 1, 15), Optional.of(mark(15, 1)), entries(1, 16, 20, 30)));
     }
 
     @Test
@@ -144,11 +146,21 @@ public abstract class WalContract {
         wal.append(batch(entries(1, 1, 5, 30), new HardState(4, 0, 5)));
         List<Entry> withGap = new ArrayList<>(entries(1, 6, 7, 30));
         withGap.addAll(entries(1, 9, 9, 30));
-        assertThatIllegalArgumentException().isThrownBy(() -> wal.append(batch(withGap))).withMessageContaining("gap");
-        assertThatIllegalArgumentException().isThrownBy(() -> wal.append(batch(entries(1, 6, 6, 30), new HardState(4, 0, 7)))).withMessageContaining("commit 7");
-        assertThatIllegalArgumentException().isThrownBy(() -> wal.append(batch(entries(1, 6, 6, 30), new HardState(3, 0, 5)))).withMessageContaining("term 3");
-        assertThatIllegalArgumentException().isThrownBy(() -> wal.append(batch(entries(5, 5, 5, 30)))).withMessageContaining("committed");
-        assertThatIllegalArgumentException().isThrownBy(() -> wal.release(mark(6, 1))).withMessageContaining("beyond");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> wal.append(batch(withGap)))
+                .withMessageContaining("gap");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> wal.append(batch(entries(1, 6, 6, 30), new HardState(4, 0, 7))))
+                .withMessageContaining("commit 7");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> wal.append(batch(entries(1, 6, 6, 30), new HardState(3, 0, 5))))
+                .withMessageContaining("term 3");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> wal.append(batch(entries(5, 5, 5, 30))))
+                .withMessageContaining("committed");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> wal.release(mark(6, 1)))
+                .withMessageContaining("beyond");
         wal.append(batch(entries(1, 6, 6, 30)));
         reopen();
         assertThat(wal.recovered().log()).isEqualTo(entries(1, 1, 6, 30));
@@ -157,8 +169,12 @@ public abstract class WalContract {
     @Test
     void an_entry_within_the_snapshot_is_refused() throws IOException {
         wal.append(installed(mark(10, 3)));
-        assertThatIllegalArgumentException().isThrownBy(() -> wal.append(batch(entries(3, 10, 10, 30)))).withMessageContaining("snapshot");
-        assertThatIllegalArgumentException().isThrownBy(() -> wal.append(installed(mark(9, 3)))).withMessageContaining("older");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> wal.append(batch(entries(3, 10, 10, 30))))
+                .withMessageContaining("snapshot");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> wal.append(installed(mark(9, 3))))
+                .withMessageContaining("older");
         wal.append(batch(entries(3, 11, 11, 30)));
     }
 
@@ -205,7 +221,9 @@ public abstract class WalContract {
                 case 0 -> {
                     cutPower(random);
                     Recovered found = wal.recovered();
-                    assertThat(states).as(name + " step " + step).anyMatch(state -> state.recovered().equals(found));
+                    assertThat(states)
+                            .as(name + " step " + step)
+                            .anyMatch(state -> state.recovered().equals(found));
                     states = new ArrayList<>(List.of(DumbLog.of(found)));
                 }
                 case 1 -> {
@@ -214,7 +232,8 @@ public abstract class WalContract {
                     states = new ArrayList<>(List.of(now));
                 }
                 case 2 -> {
-                    long index = now.snapshotIndex() + random.nextInt(1 + (int) (now.lastIndex() - now.snapshotIndex()));
+                    long index =
+                            now.snapshotIndex() + random.nextInt(1 + (int) (now.lastIndex() - now.snapshotIndex()));
                     if (index > 0) {
                         SnapshotMark mark = mark(index, 1);
                         wal.release(mark);

@@ -20,7 +20,10 @@ import java.util.Map;
 
 /** Bugs of the blind test in the state machine. */
 public final class SetAsideApplyBugs implements Bugs {
-    @Plants(in = SnapshotReader.class, method = "store", setAside = true,
+    @Plants(
+            in = SnapshotReader.class,
+            method = "store",
+            setAside = true,
             bug = "a member that loads a snapshot counts versions and create revisions from what compaction has "
                     + "left (etcd pull request 3074)")
     static Store restoreResetsKeyVersions(SnapshotHead head, List<Revision> changes) {
@@ -43,12 +46,18 @@ public final class SetAsideApplyBugs implements Bugs {
         return Store.restore(head.getRevision(), head.getCompactRevision(), head.getSizeBytes(), recounted);
     }
 
-    @Plants(in = StateMachine.class, method = "attachKeysToLeases", setAside = true,
+    @Plants(
+            in = StateMachine.class,
+            method = "attachKeysToLeases",
+            setAside = true,
             bug = "a member that loads a snapshot does not attach keys to their leases, so the keys outlive them "
                     + "there (etcd pull request 6098)")
     static void restoreDetachesLeasedKeys(StateMachine state) {}
 
-    @Plants(in = Writer.class, method = "hasNoLease", setAside = true,
+    @Plants(
+            in = Writer.class,
+            method = "hasNoLease",
+            setAside = true,
             bug = "a put with a lease that no longer exists succeeds, and its key never expires (Xline pull "
                     + "request 646)")
     static boolean putAcceptsMissingLease(Lessor lessor, PutRequest put) {
@@ -62,7 +71,10 @@ public final class SetAsideApplyBugs implements Bugs {
         }
     }
 
-    @Plants(in = Writer.class, method = "range", setAside = true,
+    @Plants(
+            in = Writer.class,
+            method = "range",
+            setAside = true,
             bug = "a range inside a transaction does not see the writes that precede it there (Xline issue 471)")
     static RangeResponse.Builder txnMissesItsOwnWrites(Store.Write write, RangeRequest request) {
         View seen = write.glance();
@@ -71,20 +83,36 @@ public final class SetAsideApplyBugs implements Bugs {
                 .setHeader(ResponseHeader.newBuilder().setRevision(seen.revision()));
     }
 
-    @Plants(in = Ranges.class, method = "fetch", setAside = true,
+    @Plants(
+            in = Ranges.class,
+            method = "fetch",
+            setAside = true,
             bug = "the count of a range with a limit is at most the limit plus one (kine pull request 271, etcd "
                     + "issue 6145)")
     static View.Found countStopsAtTheLimit(View view, RangeRequest request, long limit) {
         KeyRange range = KeyRange.of(request.getKey(), request.getRangeEnd());
         long revision = request.getRevision() > 0 ? request.getRevision() : view.revision();
         View.Found found = view.range(range, revision, limit, request.getCountOnly());
-        return request.getCountOnly() ? found : new View.Found(found.kvs(), found.kvs().size());
+        return request.getCountOnly()
+                ? found
+                : new View.Found(found.kvs(), found.kvs().size());
     }
 
     /** Captures the current data under the index and term of an earlier entry, for a bug of another package. */
     public static Capture captureAs(StateMachine state, long index, long term) {
         Capture now = state.capture();
-        return new Capture(now.view(), state.sizeBytes(), now.leases(), now.alarms(), now.members(),
-                now.removedMembers(), now.auth(), state.v2().image(), state.v2Auth(), state.clusterVersion(), index, term);
+        return new Capture(
+                now.view(),
+                state.sizeBytes(),
+                now.leases(),
+                now.alarms(),
+                now.members(),
+                now.removedMembers(),
+                now.auth(),
+                state.v2().image(),
+                state.v2Auth(),
+                state.clusterVersion(),
+                index,
+                term);
     }
 }

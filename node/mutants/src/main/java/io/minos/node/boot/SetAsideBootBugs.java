@@ -7,7 +7,10 @@ import io.minos.node.wal.Recovered;
 
 /** Bugs of the blind test in the start of a member. */
 public final class SetAsideBootBugs implements Bugs {
-    @Plants(in = Boot.class, method = "isPartOf", setAside = true,
+    @Plants(
+            in = Boot.class,
+            method = "isPartOf",
+            setAside = true,
             bug = "a member that crashed between storing a received snapshot and noting it in its log starts from"
                     + " that snapshot, and fails at its next write (etcd issue 10219, etcd pull request 11888)")
     static boolean orphanSnapshotIsLoaded(Recovered recovered, SnapshotMark mark) {

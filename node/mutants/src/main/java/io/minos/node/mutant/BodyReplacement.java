@@ -38,8 +38,8 @@ final class BodyReplacement extends ClassVisitor {
     }
 
     @Override
-    public @Nullable MethodVisitor visitMethod(int access, String name, String descriptor, @Nullable String signature,
-            String @Nullable [] exceptions) {
+    public @Nullable MethodVisitor visitMethod(
+            int access, String name, String descriptor, @Nullable String signature, String @Nullable [] exceptions) {
         MethodVisitor code = super.visitMethod(access, name, descriptor, signature, exceptions);
         Method body = bodies.get(name + descriptor);
         if (body == null) {
@@ -54,8 +54,12 @@ final class BodyReplacement extends ClassVisitor {
             code.visitVarInsn(argument.getOpcode(Opcodes.ILOAD), slot);
             slot += argument.getSize();
         }
-        code.visitMethodInsn(Opcodes.INVOKESTATIC, Type.getInternalName(body.getDeclaringClass()), body.getName(),
-                Type.getMethodDescriptor(body), false);
+        code.visitMethodInsn(
+                Opcodes.INVOKESTATIC,
+                Type.getInternalName(body.getDeclaringClass()),
+                body.getName(),
+                Type.getMethodDescriptor(body),
+                false);
         code.visitInsn(Type.getReturnType(descriptor).getOpcode(Opcodes.IRETURN));
         code.visitMaxs(0, 0);
         code.visitEnd();

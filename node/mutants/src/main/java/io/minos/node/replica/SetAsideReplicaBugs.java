@@ -13,7 +13,10 @@ public final class SetAsideReplicaBugs implements Bugs {
     /** The number of entries by which the stored index lags behind the data. */
     private static final int ENTRIES_IN_BATCH = 5;
 
-    @Plants(in = Replica.class, method = "beginSnapshot", setAside = true,
+    @Plants(
+            in = Replica.class,
+            method = "beginSnapshot",
+            setAside = true,
             bug = "the log is released while its snapshot is still being written, so a crash in between leaves a "
                     + "member that cannot start (verdi-raft issue 51)")
     static void logIsReleasedBeforeSnapshot(Replica replica) {
@@ -23,7 +26,10 @@ public final class SetAsideReplicaBugs implements Bugs {
         replica.effects.releases().add(mark);
     }
 
-    @Plants(in = Replica.class, method = "beginSnapshot", setAside = true,
+    @Plants(
+            in = Replica.class,
+            method = "beginSnapshot",
+            setAside = true,
             bug = "defragmentation stores the data with an outdated applied index, and the last entries are "
                     + "applied again after a restart (etcd pull request 14730)")
     static void defragmentationStoresOldIndex(Replica replica) {
@@ -33,28 +39,41 @@ public final class SetAsideReplicaBugs implements Bugs {
         long index = defragments ? Math.max(policy.takenIndex + 1, applied - ENTRIES_IN_BATCH) : applied;
         SnapshotMark mark = replica.raft.markAt(index);
         policy.begun();
-        replica.effects.snapshots().add(new Effects.SaveSnapshot(mark,
-                SetAsideApplyBugs.captureAs(replica.state, mark.index(), mark.term())));
+        replica.effects
+                .snapshots()
+                .add(new Effects.SaveSnapshot(
+                        mark, SetAsideApplyBugs.captureAs(replica.state, mark.index(), mark.term())));
     }
 
-    @Plants(in = Replica.class, method = "snapshotFailed", setAside = true,
+    @Plants(
+            in = Replica.class,
+            method = "snapshotFailed",
+            setAside = true,
             bug = "a snapshot that could not be written counts as saved, and the log before it is released "
                     + "(VoltDB pull request 4855)")
     static void failedSnapshotCountsAsSaved(Replica replica, Event.SnapshotFailed failed) {
         replica.snapshotSaved(failed.mark());
     }
 
-    @Plants(in = Replica.class, method = "replaceState", setAside = true,
+    @Plants(
+            in = Replica.class,
+            method = "replaceState",
+            setAside = true,
             bug = "a member that learns of a removal from a snapshot keeps the removed member in its list (Arc "
                     + "pull request 863, etcd issue 13196)")
     static void removedMemberSurvivesSnapshot(Replica replica, StateMachine next) {
-        next.found(replica.state.members().values().stream().filter(old -> next.isRemoved(old.getID())).toList());
+        next.found(replica.state.members().values().stream()
+                .filter(old -> next.isRemoved(old.getID()))
+                .toList());
         replica.callers.installed(replica.state.auth(), next.auth());
         replica.state = next;
     }
 
     /** RedisRaft said NOLEADER. In etcd's API that error is indeterminate, so this one uses a definite error. */
-    @Plants(in = Replica.class, method = "stoppedLeading", setAside = true,
+    @Plants(
+            in = Replica.class,
+            method = "stoppedLeading",
+            setAside = true,
             bug = "a leader that steps down rejects its pending writes with a definite error, although they may "
                     + "still be committed (RedisRaft issue 23)")
     static void rejectedWriteIsApplied(Replica replica) {
@@ -64,14 +83,20 @@ public final class SetAsideReplicaBugs implements Bugs {
         }
     }
 
-    @Plants(in = LinearizableReads.class, method = "answersNewestRequest", setAside = true,
+    @Plants(
+            in = LinearizableReads.class,
+            method = "answersNewestRequest",
+            setAside = true,
             bug = "a late response to a repeated ReadIndex request confirms newer reads, which are then stale "
                     + "(etcd issue 20418)")
     static boolean lateReadIndexIsAccepted(LinearizableReads reads, ReadState state) {
         return true;
     }
 
-    @Plants(in = Callers.class, method = "passwordChanged", setAside = true,
+    @Plants(
+            in = Callers.class,
+            method = "passwordChanged",
+            setAside = true,
             bug = "a token stays valid after its user's password has changed (etcd issue 5719)")
     static void tokenOutlivesPassword(Callers callers, String user) {}
 }

@@ -39,16 +39,18 @@ final class DirectedCluster {
     static final long SECOND = 1_000 * MILLI;
     /** The number of entries after which a member takes a snapshot. */
     static final int SNAPSHOT_COUNT = 30;
+
     private static final int CATCH_UP_ENTRIES = 2;
 
     private final SimulatedCluster cluster;
     private Predicate<Effects> trigger = effects -> false;
-    private Runnable triggered = () -> { };
+    private Runnable triggered = () -> {};
     private long observedMember;
 
     /** The response to a request, once it has arrived. */
     static final class Response implements Waiting {
-        @Nullable Outcome outcome;
+        @Nullable
+        Outcome outcome;
 
         @Override
         public void answered(Outcome answer) {
@@ -95,11 +97,26 @@ final class DirectedCluster {
     DirectedCluster(int members) {
         WorldOptions quiet = WorldOptions.quiet(members);
         WorldOptions.Node node = quiet.node();
-        WorldOptions world = new WorldOptions(members, quiet.net(), quiet.disk(), quiet.clocks(),
-                new WorldOptions.Node(node.tick(), node.electionTicks(), node.electionSpreadTicks(),
-                        node.heartbeatTicks(), node.requestTimeout(), node.quotaBytes(), SNAPSHOT_COUNT,
-                        CATCH_UP_ENTRIES, node.snapshotPartBytes(), node.appendBytesMax(), node.inflightMax(),
-                        node.watchFragmentBytes(), node.watchProgress(), node.compactRetention()));
+        WorldOptions world = new WorldOptions(
+                members,
+                quiet.net(),
+                quiet.disk(),
+                quiet.clocks(),
+                new WorldOptions.Node(
+                        node.tick(),
+                        node.electionTicks(),
+                        node.electionSpreadTicks(),
+                        node.heartbeatTicks(),
+                        node.requestTimeout(),
+                        node.quotaBytes(),
+                        SNAPSHOT_COUNT,
+                        CATCH_UP_ENTRIES,
+                        node.snapshotPartBytes(),
+                        node.appendBytesMax(),
+                        node.inflightMax(),
+                        node.watchFragmentBytes(),
+                        node.watchProgress(),
+                        node.compactRetention()));
         cluster = new SimulatedCluster(world, 1, List.of(new Observer() {
             @Override
             public void stepped(SimulatedMember member, Effects effects) {
@@ -121,7 +138,9 @@ final class DirectedCluster {
     }
 
     List<SimulatedMember> followers() {
-        return cluster.up().stream().filter(member -> member.id() != leader().id()).toList();
+        return cluster.up().stream()
+                .filter(member -> member.id() != leader().id())
+                .toList();
     }
 
     // Faults.
@@ -131,7 +150,9 @@ final class DirectedCluster {
     }
 
     List<Link> linksTo(SimulatedMember member) {
-        return cluster.members().keySet().stream().map(other -> new Link(other, member.id())).toList();
+        return cluster.members().keySet().stream()
+                .map(other -> new Link(other, member.id()))
+                .toList();
     }
 
     private Stream<Link> linksOf(SimulatedMember member) {
@@ -212,18 +233,25 @@ final class DirectedCluster {
     /** Opens a watch, and returns the list to which its responses are added. */
     List<WatchResponse> watch(SimulatedMember member, String key, long startRevision) {
         List<WatchResponse> responses = new ArrayList<>();
-        long stream = member.openWatch(new WatchSink() {
-            @Override
-            public void response(WatchResponse response) {
-                responses.add(response);
-            }
+        long stream = member.openWatch(
+                        new WatchSink() {
+                            @Override
+                            public void response(WatchResponse response) {
+                                responses.add(response);
+                            }
 
-            @Override
-            public void ended() {}
-        }, Claim.NOBODY).orElseThrow();
-        member.requestWatch(stream, WatchRequest.newBuilder()
-                .setCreateRequest(WatchCreateRequest.newBuilder().setKey(bytes(key)).setStartRevision(startRevision))
-                .build());
+                            @Override
+                            public void ended() {}
+                        },
+                        Claim.NOBODY)
+                .orElseThrow();
+        member.requestWatch(
+                stream,
+                WatchRequest.newBuilder()
+                        .setCreateRequest(WatchCreateRequest.newBuilder()
+                                .setKey(bytes(key))
+                                .setStartRevision(startRevision))
+                        .build());
         run(30 * MILLI);
         return responses;
     }
@@ -237,7 +265,8 @@ final class DirectedCluster {
     }
 
     static Command.Builder put(String key, long lease) {
-        return Command.newBuilder().setPut(PutRequest.newBuilder().setKey(bytes(key)).setLease(lease));
+        return Command.newBuilder()
+                .setPut(PutRequest.newBuilder().setKey(bytes(key)).setLease(lease));
     }
 
     static ByteString bytes(String text) {

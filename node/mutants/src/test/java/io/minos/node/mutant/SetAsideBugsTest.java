@@ -62,46 +62,59 @@ class SetAsideBugsTest {
 
     static List<Demonstration> demonstrations() {
         return List.of(
-                new Demonstration("only-voter-answers-before-sync", SetAsideBugsTest::powerCutsLoseAcknowledgedWrite,
-                        false, true),
-                new Demonstration("leader-transfer-never-ends", SetAsideBugsTest::writesAfterFailedTransfer,
-                        true, false),
-                new Demonstration("lost-snapshot-is-not-resent", SetAsideBugsTest::readsAfterCrashDuringSnapshot,
-                        true, false),
-                new Demonstration("replaced-entries-return", SetAsideBugsTest::uncommittedKeysAfterRestart,
-                        0, 1),
-                new Demonstration("damaged-log-is-cut-silently", SetAsideBugsTest::openingOfDamagedLog,
-                        "refused", "entries are lost"),
-                new Demonstration("orphan-snapshot-is-loaded", SetAsideBugsTest::crashWhileInstallingSnapshot,
-                        SERVES, "the log has a gap"),
-                new Demonstration("log-is-released-before-snapshot", SetAsideBugsTest::crashWhileSavingSnapshot,
-                        SERVES, "no snapshot fits the log"),
-                new Demonstration("failed-snapshot-counts-as-saved", SetAsideBugsTest::restartAfterFailedSnapshot,
-                        SERVES, "no snapshot fits the log"),
-                new Demonstration("defragmentation-stores-old-index", SetAsideBugsTest::versionAfterDefragmentation,
-                        1L, 2L),
-                new Demonstration("removed-member-survives-snapshot", SetAsideBugsTest::membersAfterMissedRemoval,
-                        4, 5),
-                new Demonstration("rejected-write-is-applied", SetAsideBugsTest::writeAtDeposedLeader,
-                        "ok, applied", "rejected, applied"),
-                new Demonstration("late-read-index-is-accepted", SetAsideBugsTest::keysReadOverSlowLink,
-                        1, 0),
-                new Demonstration("token-outlives-password", SetAsideBugsTest::oldTokenIsRefused,
-                        true, false),
-                new Demonstration("restore-resets-key-versions", SetAsideBugsTest::versionAfterCompactionAndRestart,
-                        3L, 1L),
-                new Demonstration("restore-detaches-leased-keys", SetAsideBugsTest::keysAfterRestartAndRevoke,
-                        0, 1),
-                new Demonstration("put-accepts-missing-lease", SetAsideBugsTest::keysPutWithRevokedLease,
-                        0, 1),
-                new Demonstration("txn-misses-its-own-writes", SetAsideBugsTest::keysReadAfterPutInTxn,
-                        1, 0),
-                new Demonstration("count-stops-at-the-limit", SetAsideBugsTest::countOfFourKeysWithLimitOne,
-                        4L, 2L),
-                new Demonstration("watch-skips-snapshot-events", SetAsideBugsTest::eventsAcrossSnapshot,
-                        2, 1),
-                new Demonstration("watch-skips-compacted-events", SetAsideBugsTest::watchFromCompactedRevision,
-                        "cancelled, 0 events", "open, 1 events"));
+                new Demonstration(
+                        "only-voter-answers-before-sync",
+                        SetAsideBugsTest::powerCutsLoseAcknowledgedWrite,
+                        false,
+                        true),
+                new Demonstration(
+                        "leader-transfer-never-ends", SetAsideBugsTest::writesAfterFailedTransfer, true, false),
+                new Demonstration(
+                        "lost-snapshot-is-not-resent", SetAsideBugsTest::readsAfterCrashDuringSnapshot, true, false),
+                new Demonstration("replaced-entries-return", SetAsideBugsTest::uncommittedKeysAfterRestart, 0, 1),
+                new Demonstration(
+                        "damaged-log-is-cut-silently",
+                        SetAsideBugsTest::openingOfDamagedLog,
+                        "refused",
+                        "entries are lost"),
+                new Demonstration(
+                        "orphan-snapshot-is-loaded",
+                        SetAsideBugsTest::crashWhileInstallingSnapshot,
+                        SERVES,
+                        "the log has a gap"),
+                new Demonstration(
+                        "log-is-released-before-snapshot",
+                        SetAsideBugsTest::crashWhileSavingSnapshot,
+                        SERVES,
+                        "no snapshot fits the log"),
+                new Demonstration(
+                        "failed-snapshot-counts-as-saved",
+                        SetAsideBugsTest::restartAfterFailedSnapshot,
+                        SERVES,
+                        "no snapshot fits the log"),
+                new Demonstration(
+                        "defragmentation-stores-old-index", SetAsideBugsTest::versionAfterDefragmentation, 1L, 2L),
+                new Demonstration(
+                        "removed-member-survives-snapshot", SetAsideBugsTest::membersAfterMissedRemoval, 4, 5),
+                new Demonstration(
+                        "rejected-write-is-applied",
+                        SetAsideBugsTest::writeAtDeposedLeader,
+                        "ok, applied",
+                        "rejected, applied"),
+                new Demonstration("late-read-index-is-accepted", SetAsideBugsTest::keysReadOverSlowLink, 1, 0),
+                new Demonstration("token-outlives-password", SetAsideBugsTest::oldTokenIsRefused, true, false),
+                new Demonstration(
+                        "restore-resets-key-versions", SetAsideBugsTest::versionAfterCompactionAndRestart, 3L, 1L),
+                new Demonstration("restore-detaches-leased-keys", SetAsideBugsTest::keysAfterRestartAndRevoke, 0, 1),
+                new Demonstration("put-accepts-missing-lease", SetAsideBugsTest::keysPutWithRevokedLease, 0, 1),
+                new Demonstration("txn-misses-its-own-writes", SetAsideBugsTest::keysReadAfterPutInTxn, 1, 0),
+                new Demonstration("count-stops-at-the-limit", SetAsideBugsTest::countOfFourKeysWithLimitOne, 4L, 2L),
+                new Demonstration("watch-skips-snapshot-events", SetAsideBugsTest::eventsAcrossSnapshot, 2, 1),
+                new Demonstration(
+                        "watch-skips-compacted-events",
+                        SetAsideBugsTest::watchFromCompactedRevision,
+                        "cancelled, 0 events",
+                        "open, 1 events"));
     }
 
     @ParameterizedTest
@@ -119,7 +132,8 @@ class SetAsideBugsTest {
         assertThat(Mutant.all().stream().filter(Mutant::setAside))
                 .allSatisfy(mutant -> assertThat(mutant.bug()).isNotBlank())
                 .extracting(Mutant::id)
-                .containsExactlyInAnyOrderElementsOf(demonstrations().stream().map(Demonstration::bug).toList());
+                .containsExactlyInAnyOrderElementsOf(
+                        demonstrations().stream().map(Demonstration::bug).toList());
     }
 
     // Storage and recovery.
@@ -186,8 +200,10 @@ class SetAsideBugsTest {
         cluster.isolate(lagging);
         cluster.run(3 * SECOND);
         cluster.writeUntilSnapshot();
-        cluster.killBefore(lagging,
-                effects -> effects.persists().stream().anyMatch(write -> write.durable().snapshot().isPresent()),
+        cluster.killBefore(
+                lagging,
+                effects -> effects.persists().stream()
+                        .anyMatch(write -> write.durable().snapshot().isPresent()),
                 () -> cluster.reconnect(lagging));
         return resultOfRestart(cluster, lagging);
     }
@@ -255,7 +271,8 @@ class SetAsideBugsTest {
         for (int i = 0; i < 3; i++) {
             cluster.write(put("key"));
         }
-        cluster.write(Command.newBuilder().setCompaction(CompactionRequest.newBuilder().setRevision(4)));
+        cluster.write(Command.newBuilder()
+                .setCompaction(CompactionRequest.newBuilder().setRevision(4)));
     }
 
     // Replication, leadership and members.
@@ -286,10 +303,14 @@ class SetAsideBugsTest {
         DirectedCluster cluster = new DirectedCluster(5);
         SimulatedMember lagging = cluster.followers().get(0);
         Command removal = Command.newBuilder()
-                .setMemberRemove(MemberRemove.newBuilder().setId(cluster.followers().get(1).id())).build();
+                .setMemberRemove(MemberRemove.newBuilder()
+                        .setId(cluster.followers().get(1).id()))
+                .build();
         cluster.isolate(lagging);
         cluster.run(3 * SECOND);
-        assertThat(cluster.call(cluster.leader(), call -> new Event.ChangeMembers(call, removal)).isOk()).isTrue();
+        assertThat(cluster.call(cluster.leader(), call -> new Event.ChangeMembers(call, removal))
+                        .isOk())
+                .isTrue();
         cluster.writeUntilSnapshot();
         cluster.reconnect(lagging);
         return lagging.published().members().size();
@@ -328,15 +349,24 @@ class SetAsideBugsTest {
         DirectedCluster cluster = new DirectedCluster(1);
         List.of("a", "b", "c", "d").forEach(key -> cluster.write(put(key)));
         return cluster.read(cluster.leader())
-                .range(RangeRequest.newBuilder().setKey(bytes("a")).setRangeEnd(bytes("z")).setLimit(1)).getCount();
+                .range(RangeRequest.newBuilder()
+                        .setKey(bytes("a"))
+                        .setRangeEnd(bytes("z"))
+                        .setLimit(1))
+                .getCount();
     }
 
     private static int keysReadAfterPutInTxn() {
         TxnRequest.Builder txn = TxnRequest.newBuilder()
                 .addSuccess(RequestOp.newBuilder().setRequestPut(put("key").getPut()))
-                .addSuccess(RequestOp.newBuilder().setRequestRange(RangeRequest.newBuilder().setKey(bytes("key"))));
-        return new DirectedCluster(1).write(Command.newBuilder().setTxn(txn))
-                .message(TxnResponse.class).getResponses(1).getResponseRange().getKvsCount();
+                .addSuccess(RequestOp.newBuilder()
+                        .setRequestRange(RangeRequest.newBuilder().setKey(bytes("key"))));
+        return new DirectedCluster(1)
+                .write(Command.newBuilder().setTxn(txn))
+                .message(TxnResponse.class)
+                .getResponses(1)
+                .getResponseRange()
+                .getKvsCount();
     }
 
     // Watches.
@@ -388,11 +418,13 @@ class SetAsideBugsTest {
     }
 
     private static Command.Builder grant() {
-        return Command.newBuilder().setLeaseGrant(LeaseGrantRequest.newBuilder().setID(LEASE).setTTL(100));
+        return Command.newBuilder()
+                .setLeaseGrant(LeaseGrantRequest.newBuilder().setID(LEASE).setTTL(100));
     }
 
     private static Command.Builder revoke() {
-        return Command.newBuilder().setLeaseRevoke(LeaseRevokeRequest.newBuilder().setID(LEASE));
+        return Command.newBuilder()
+                .setLeaseRevoke(LeaseRevokeRequest.newBuilder().setID(LEASE));
     }
 
     private static boolean oldTokenIsRefused() {
@@ -400,16 +432,23 @@ class SetAsideBugsTest {
         SimulatedMember only = cluster.leader();
         cluster.write(Command.newBuilder().setUserAdd(UserAdd.newBuilder().setName("root")));
         cluster.write(Command.newBuilder()
-                .setUserGrantRole(AuthUserGrantRoleRequest.newBuilder().setUser("root").setRole("root")));
+                .setUserGrantRole(
+                        AuthUserGrantRoleRequest.newBuilder().setUser("root").setRole("root")));
         cluster.write(Command.newBuilder().setAuthEnable(AuthEnableRequest.getDefaultInstance()));
         Authenticate.Builder login = Authenticate.newBuilder()
-                .setName("root").setTokenPrefix("prefix").setCheckedRevision(only.state().auth().revision());
+                .setName("root")
+                .setTokenPrefix("prefix")
+                .setCheckedRevision(only.state().auth().revision());
         Claim token = new Claim.Token(cluster.write(Command.newBuilder().setAuthenticate(login))
-                .message(AuthenticateResponse.class).getToken());
+                .message(AuthenticateResponse.class)
+                .getToken());
         Command change = Command.newBuilder()
-                .setUserChangePassword(UserChangePassword.newBuilder().setName("root").setPasswordHash(bytes("new")))
+                .setUserChangePassword(
+                        UserChangePassword.newBuilder().setName("root").setPasswordHash(bytes("new")))
                 .build();
-        assertThat(cluster.call(only, call -> new Event.Propose(call, change, token)).isOk()).isTrue();
+        assertThat(cluster.call(only, call -> new Event.Propose(call, change, token))
+                        .isOk())
+                .isTrue();
         return cluster.call(only, call -> new Event.Propose(call, put("key").build(), token))
                 .isRefusedWith(EtcdError.INVALID_AUTH_TOKEN);
     }

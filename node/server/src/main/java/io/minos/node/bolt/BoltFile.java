@@ -70,7 +70,9 @@ public final class BoltFile implements Closeable {
         for (int at = from; at <= to; at *= 2) {
             try {
                 Meta other = metaAt(channel, at);
-                if (other.pageBytes() == at && newest.map(meta -> meta.transaction() < other.transaction()).orElse(true)) {
+                if (other.pageBytes() == at
+                        && newest.map(meta -> meta.transaction() < other.transaction())
+                                .orElse(true)) {
                     newest = Optional.of(other);
                 }
             } catch (IOException notThere) {
@@ -109,11 +111,13 @@ public final class BoltFile implements Closeable {
     public List<Bucket> buckets() throws IOException {
         List<Bucket> buckets = new ArrayList<>();
         new Walk((page, index) -> {
-            if (!page.isBucket(index)) {
-                throw page.damaged("an entry beside the buckets");
-            }
-            buckets.add(new Bucket(StandardCharsets.UTF_8.decode(page.key(index)).toString(), page, page.value(index)));
-        }).from(meta.root());
+                    if (!page.isBucket(index)) {
+                        throw page.damaged("an entry beside the buckets");
+                    }
+                    buckets.add(new Bucket(
+                            StandardCharsets.UTF_8.decode(page.key(index)).toString(), page, page.value(index)));
+                })
+                .from(meta.root());
         return buckets;
     }
 
@@ -134,7 +138,8 @@ public final class BoltFile implements Closeable {
             this.name = name;
             this.root = value.order(ByteOrder.LITTLE_ENDIAN).getLong(value.position());
             this.inline = root == 0
-                    ? Optional.of(Page.of(0, value.slice(Format.BUCKET_HEADER_BYTES, value.remaining() - Format.BUCKET_HEADER_BYTES)))
+                    ? Optional.of(Page.of(
+                            0, value.slice(Format.BUCKET_HEADER_BYTES, value.remaining() - Format.BUCKET_HEADER_BYTES)))
                     : Optional.empty();
         }
 
@@ -190,13 +195,16 @@ public final class BoltFile implements Closeable {
 
     private Page page(long id) throws IOException {
         if (id < 2 || id >= meta.pages()) {
-            throw new IOException("the file is damaged: it refers to page " + Long.toUnsignedString(id) + " of " + meta.pages());
+            throw new IOException(
+                    "the file is damaged: it refers to page " + Long.toUnsignedString(id) + " of " + meta.pages());
         }
         long at = id * meta.pageBytes();
-        long overflow = Integer.toUnsignedLong(bytes(channel, at, Format.PAGE_HEADER_BYTES).getInt(12));
+        long overflow = Integer.toUnsignedLong(
+                bytes(channel, at, Format.PAGE_HEADER_BYTES).getInt(12));
         long length = (1 + overflow) * meta.pageBytes();
         if (overflow >= meta.pages() - id || length > Integer.MAX_VALUE) {
-            throw new IOException("page " + id + " is damaged: it goes on for " + overflow + " pages, and the file has " + meta.pages());
+            throw new IOException("page " + id + " is damaged: it goes on for " + overflow + " pages, and the file has "
+                    + meta.pages());
         }
         return Page.of(id, bytes(channel, at, (int) length));
     }
@@ -255,7 +263,8 @@ public final class BoltFile implements Closeable {
         if (common < 0 || common >= Math.min(a.remaining(), b.remaining())) {
             return Integer.compare(a.remaining(), b.remaining());
         }
-        return Integer.compare(Byte.toUnsignedInt(a.get(a.position() + common)), Byte.toUnsignedInt(b.get(b.position() + common)));
+        return Integer.compare(
+                Byte.toUnsignedInt(a.get(a.position() + common)), Byte.toUnsignedInt(b.get(b.position() + common)));
     }
 
     @Override

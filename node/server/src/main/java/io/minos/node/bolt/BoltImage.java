@@ -41,14 +41,18 @@ public final class BoltImage {
     public static BoltImage of(List<Bucket> buckets) throws IOException {
         List<Planned> outOfLine = new ArrayList<>();
         List<byte[]> values = new ArrayList<>();
-        List<Bucket> sorted = buckets.stream().sorted(Comparator.comparing(Bucket::name)).toList();
+        List<Bucket> sorted =
+                buckets.stream().sorted(Comparator.comparing(Bucket::name)).toList();
         long next = FREELIST_PAGE + 1;
         for (Bucket bucket : sorted) {
             TreePlan tree = TreePlan.of(bucket.entries(), next);
             if (tree.isInline()) {
                 values.add(inline(bucket, tree));
             } else {
-                values.add(PageOutput.littleEndian(Format.BUCKET_HEADER_BYTES).putLong(tree.root()).putLong(0).array());
+                values.add(PageOutput.littleEndian(Format.BUCKET_HEADER_BYTES)
+                        .putLong(tree.root())
+                        .putLong(0)
+                        .array());
                 outOfLine.add(new Planned(bucket, tree));
                 next = tree.nextPage();
             }

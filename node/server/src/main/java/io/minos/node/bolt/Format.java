@@ -7,6 +7,7 @@ package io.minos.node.bolt;
 final class Format {
     /** Of the files that are written; those that are read say theirs. */
     static final int PAGE_BYTES = 4096;
+
     static final int PAGE_BYTES_MIN = 512;
     static final int PAGE_BYTES_MAX = 64 << 10;
 

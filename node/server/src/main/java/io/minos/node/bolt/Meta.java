@@ -26,7 +26,8 @@ record Meta(int pageBytes, long root, long freelist, long pages, long transactio
 
     /** True if these bytes, from a file's byte 16 on, can only be a meta page's. */
     static boolean isMagic(ByteBuffer bytes) {
-        return bytes.remaining() >= Integer.BYTES && bytes.order(ByteOrder.LITTLE_ENDIAN).getInt(bytes.position()) == MAGIC;
+        return bytes.remaining() >= Integer.BYTES
+                && bytes.order(ByteOrder.LITTLE_ENDIAN).getInt(bytes.position()) == MAGIC;
     }
 
     /** @throws IOException that says what is wrong with it */
@@ -44,12 +45,15 @@ record Meta(int pageBytes, long root, long freelist, long pages, long transactio
             throw new IOException("it is not of etcd's backend");
         }
         if (version != VERSION) {
-            throw new IOException("it is of version " + Integer.toUnsignedString(version) + "; this reader knows " + VERSION);
+            throw new IOException(
+                    "it is of version " + Integer.toUnsignedString(version) + "; this reader knows " + VERSION);
         }
         if (in.getLong() != fnv1a(checked, CHECKED_BYTES)) {
             throw new IOException("checksum mismatch");
         }
-        if (Integer.bitCount(pageBytes) != 1 || pageBytes < Format.PAGE_BYTES_MIN || pageBytes > Format.PAGE_BYTES_MAX) {
+        if (Integer.bitCount(pageBytes) != 1
+                || pageBytes < Format.PAGE_BYTES_MIN
+                || pageBytes > Format.PAGE_BYTES_MAX) {
             throw new IOException("pages of " + Integer.toUnsignedString(pageBytes) + " bytes");
         }
         return meta;

@@ -37,7 +37,11 @@ final class PageOutput extends OutputStream {
     /** @param pages it takes, itself among them */
     void pageHeader(long id, int flags, int count, long pages) throws IOException {
         ByteBuffer header = littleEndian(Format.PAGE_HEADER_BYTES);
-        write(header.putLong(id).putShort((short) flags).putShort((short) count).putInt((int) (pages - 1)).flip());
+        write(header.putLong(id)
+                .putShort((short) flags)
+                .putShort((short) count)
+                .putInt((int) (pages - 1))
+                .flip());
     }
 
     /** Zeros up to the end of the page. */

@@ -118,7 +118,8 @@ final class TreePlan {
         int from = 0;
         while (from < children.size()) {
             int to = endOfBranch(children, from);
-            Node node = new Node(children.get(from).firstKey(), page, to - from, branchBytes(children.subList(from, to)));
+            Node node =
+                    new Node(children.get(from).firstKey(), page, to - from, branchBytes(children.subList(from, to)));
             level.add(node);
             page += node.pages();
             from = to;
@@ -141,7 +142,8 @@ final class TreePlan {
     }
 
     private static long branchBytes(List<Node> children) {
-        return Format.PAGE_HEADER_BYTES + children.stream().mapToLong(TreePlan::branchBytes).sum();
+        return Format.PAGE_HEADER_BYTES
+                + children.stream().mapToLong(TreePlan::branchBytes).sum();
     }
 
     private static long branchBytes(Node child) {

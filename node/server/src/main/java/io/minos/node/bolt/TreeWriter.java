@@ -79,7 +79,10 @@ final class TreeWriter {
         long at = table.capacity();
         for (Element element : elements) {
             long position = at - table.position();
-            table.putInt(flags).putInt((int) position).putInt(element.key().length).putInt(element.value().bytes());
+            table.putInt(flags)
+                    .putInt((int) position)
+                    .putInt(element.key().length)
+                    .putInt(element.value().bytes());
             at += element.key().length + (long) element.value().bytes();
         }
         out.write(table.flip());

@@ -21,7 +21,8 @@ final class AuthTokenFlag {
         for (int i = 1; i < parts.length; i++) {
             String[] pair = parts[i].split("=", -1);
             if (pair.length != 2 || options.put(pair[0], pair[1]) != null) {
-                throw invalid("--auth-token has an option that is not name=value, or has it twice: \"" + parts[i] + "\"");
+                throw invalid(
+                        "--auth-token has an option that is not name=value, or has it twice: \"" + parts[i] + "\"");
             }
         }
         Optional<Jwt> jwt = switch (parts[0]) {
@@ -30,7 +31,8 @@ final class AuthTokenFlag {
             default -> throw invalid("unknown token type \"" + parts[0] + "\" for --auth-token");
         };
         if (!options.isEmpty()) {
-            throw SecuritySettings.unknown("the option " + options.keySet().iterator().next() + " of --auth-token");
+            throw SecuritySettings.unknown(
+                    "the option " + options.keySet().iterator().next() + " of --auth-token");
         }
         return jwt;
     }
@@ -49,7 +51,10 @@ final class AuthTokenFlag {
         Optional<Path> privateKey = path(taken(options, "priv-key"));
         boolean needsPrivate = method.startsWith("HS");
         if (privateKey.isEmpty() && (needsPrivate || publicKey.isEmpty())) {
-            throw new ConfigException(ConfigException.INVALID, "auth: missing key data: --auth-token=jwt needs a priv-key" + (needsPrivate ? "" : " or a pub-key"));
+            throw new ConfigException(
+                    ConfigException.INVALID,
+                    "auth: missing key data: --auth-token=jwt needs a priv-key"
+                            + (needsPrivate ? "" : " or a pub-key"));
         }
         return new Jwt(method, publicKey, privateKey, parsed.get());
     }

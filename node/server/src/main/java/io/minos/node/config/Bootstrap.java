@@ -20,9 +20,11 @@ final class Bootstrap {
     static Optional<String> error(NodeConfig config) {
         List<URI> inCluster = config.initialCluster().get(config.name());
         if (inCluster == null) {
-            return Optional.of("couldn't find local name \"" + config.name() + "\" in the initial cluster configuration");
+            return Optional.of(
+                    "couldn't find local name \"" + config.name() + "\" in the initial cluster configuration");
         }
-        Optional<String> mismatch = config.newCluster() ? new Bootstrap(config, inCluster).mismatch() : Optional.empty();
+        Optional<String> mismatch =
+                config.newCluster() ? new Bootstrap(config, inCluster).mismatch() : Optional.empty();
         return mismatch.or(() -> duplicate(config));
     }
 
@@ -34,20 +36,24 @@ final class Bootstrap {
         }
         List<URI> notAdvertised = without(inCluster, advertised);
         if (!notAdvertised.isEmpty()) {
-            return Optional.of("--initial-cluster has " + named(notAdvertised) + " but missing from --initial-advertise-peer-urls=" + joined(advertised)
-                    + " (" + difference(Urls.resolved(advertised), Urls.resolved(inCluster)) + ")");
+            return Optional.of("--initial-cluster has " + named(notAdvertised)
+                    + " but missing from --initial-advertise-peer-urls=" + joined(advertised) + " ("
+                    + difference(Urls.resolved(advertised), Urls.resolved(inCluster)) + ")");
         }
         return Optional.of("--initial-advertise-peer-urls has " + joined(without(advertised, inCluster))
                 + " but missing from --initial-cluster=" + named(advertised));
     }
 
     private static Optional<String> duplicate(NodeConfig config) {
-        List<URI> all = config.initialCluster().values().stream().flatMap(List::stream).toList();
+        List<URI> all =
+                config.initialCluster().values().stream().flatMap(List::stream).toList();
         if (new HashSet<>(all).size() == all.size()) {
             return Optional.empty();
         }
         String cluster = config.initialCluster().entrySet().stream()
-                .flatMap(member -> member.getValue().stream().map(url -> member.getKey() + "=" + url)).sorted().collect(Collectors.joining(","));
+                .flatMap(member -> member.getValue().stream().map(url -> member.getKey() + "=" + url))
+                .sorted()
+                .collect(Collectors.joining(","));
         return Optional.of("initial cluster " + cluster + " has duplicate url");
     }
 

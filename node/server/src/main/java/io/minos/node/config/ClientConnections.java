@@ -10,7 +10,8 @@ import java.time.Duration;
  * @param pingIntervalMin a client that pings more often, time and again, is sent away
  * @param streamsMax calls and streams that one connection may have open at a time
  */
-public record ClientConnections(Duration keepAliveInterval, Duration keepAliveTimeout, Duration pingIntervalMin, int streamsMax) {
+public record ClientConnections(
+        Duration keepAliveInterval, Duration keepAliveTimeout, Duration pingIntervalMin, int streamsMax) {
     /** Shorter intervals are taken for this, as by grpc-go. */
     private static final Duration INTERVAL_MIN = Duration.ofSeconds(1);
     /** grpc-go's own, which etcd falls back to when it is told that there is none. */
@@ -21,7 +22,9 @@ public record ClientConnections(Duration keepAliveInterval, Duration keepAliveTi
      * keep to what the server tells them: more calls than this wait in the client.
      */
     public static final int STREAMS_MAX_DEFAULT = 10_000;
-    public static final ClientConnections DEFAULT = new ClientConnections(Duration.ofHours(2), Duration.ofSeconds(20), Duration.ofSeconds(5), STREAMS_MAX_DEFAULT);
+
+    public static final ClientConnections DEFAULT = new ClientConnections(
+            Duration.ofHours(2), Duration.ofSeconds(20), Duration.ofSeconds(5), STREAMS_MAX_DEFAULT);
 
     public ClientConnections {
         if (keepAliveInterval.compareTo(INTERVAL_MIN) < 0) {

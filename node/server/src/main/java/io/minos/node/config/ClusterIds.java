@@ -41,7 +41,8 @@ public final class ClusterIds {
 
     private static long firstBytes(byte[] input) {
         try {
-            return ByteBuffer.wrap(MessageDigest.getInstance("SHA-1").digest(input)).getLong();
+            return ByteBuffer.wrap(MessageDigest.getInstance("SHA-1").digest(input))
+                    .getLong();
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("every JDK has SHA-1", e);
         }

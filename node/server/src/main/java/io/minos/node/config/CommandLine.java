@@ -55,7 +55,9 @@ final class CommandLine {
         String value = equals >= 0 ? body.substring(equals + 1) : flag.kind() == Kind.BOOL ? "true" : next(name);
         String problem = flag.kind().problem(value).orElse("");
         if (!problem.isEmpty()) {
-            String what = flag.kind() == Kind.BOOL ? "invalid boolean value \"" + value + "\" for -" : "invalid value \"" + value + "\" for flag -";
+            String what = flag.kind() == Kind.BOOL
+                    ? "invalid boolean value \"" + value + "\" for -"
+                    : "invalid value \"" + value + "\" for flag -";
             throw usage(what + name + ": " + problem);
         }
         settings.set(flag, value, "--" + name);

@@ -16,7 +16,8 @@ import java.util.Optional;
 /** A YAML file with etcd's own keys. Loaded, with all of YAML's classes, only when one is given. */
 final class ConfigFile {
     /** What etcd puts before a flag's name for the keys of each section. */
-    private static final Map<String, String> SECURITY = Map.of("client-transport-security", "", "peer-transport-security", "peer-");
+    private static final Map<String, String> SECURITY =
+            Map.of("client-transport-security", "", "peer-transport-security", "peer-");
 
     private final String path;
     private final JsonParser yaml;
@@ -37,8 +38,12 @@ final class ConfigFile {
         } catch (NoSuchFileException e) {
             throw new ConfigException(ConfigException.INVALID, "open " + path + ": no such file or directory");
         } catch (JsonProcessingException e) {
-            String where = e.getLocation() == null ? "" : " line " + e.getLocation().getLineNr() + ":";
-            throw new ConfigException(ConfigException.INVALID, path + ":" + where + " " + e.getOriginalMessage().lines().findFirst().orElse("not YAML"));
+            String where =
+                    e.getLocation() == null ? "" : " line " + e.getLocation().getLineNr() + ":";
+            throw new ConfigException(
+                    ConfigException.INVALID,
+                    path + ":" + where + " "
+                            + e.getOriginalMessage().lines().findFirst().orElse("not YAML"));
         } catch (IOException e) {
             throw new ConfigException(ConfigException.INVALID, "open " + path + ": " + e.getMessage());
         }

@@ -16,14 +16,17 @@ import java.util.TreeMap;
 final class ConfigReader {
     /** A member remembers the size of each. */
     private static final int CATCH_UP_ENTRIES_MAX = 1_000_000;
+
     private static final long ELECTION_MILLIS_MAX = 50_000;
     /** These are etcd's names for {@link TlsOptions#PROTOCOLS}. */
     private static final List<String> TLS_VERSIONS = List.of("TLS1.2", "TLS1.3");
+
     private static final int BCRYPT_COST_MIN = 4;
     private static final int BCRYPT_COST_MAX = 31;
     private static final int TOKEN_TTL_SECONDS = 300;
     /** Two hundred years: nanoseconds have no room for more. */
     private static final long RETENTION_HOURS_MAX = 200 * 365 * 24;
+
     private static final Set<String> LOG_LEVELS = Set.of("debug", "info", "warn", "error", "panic", "fatal");
 
     private final Settings settings;
@@ -43,7 +46,9 @@ final class ConfigReader {
             if (given.isTrue("version")) {
                 return new Invocation.Print(Version.text());
             }
-            String file = given.isSet("config-file") ? given.text("config-file") : environment.getOrDefault("ETCD_CONFIG_FILE", "");
+            String file = given.isSet("config-file")
+                    ? given.text("config-file")
+                    : environment.getOrDefault("ETCD_CONFIG_FILE", "");
             if (file.isEmpty()) {
                 Environment.read(environment, given);
                 return new ConfigReader(given, false).run();
@@ -83,7 +88,10 @@ final class ConfigReader {
                 settings.text("name"),
                 dataDir,
                 walDir.isEmpty() ? dataDir.resolve("member").resolve("wal") : Path.of(walDir),
-                snapshotCount == 0 ? Long.parseLong(Flags.named("snapshot-count").orElseThrow().standard()) : snapshotCount,
+                snapshotCount == 0
+                        ? Long.parseLong(
+                                Flags.named("snapshot-count").orElseThrow().standard())
+                        : snapshotCount,
                 Duration.ofMillis(number("heartbeat-interval")),
                 Duration.ofMillis(number("election-timeout")),
                 Urls.toUris(urls("listen-peer-urls")),
@@ -126,45 +134,69 @@ final class ConfigReader {
 
     /** etcd takes an interval or a timeout that is not positive for grpc-go's defaults, which are its own as well. */
     private ClientConnections clientConnections() {
-        Duration interval = GoDuration.parse(settings.text("grpc-keepalive-interval")).orElseThrow();
-        Duration timeout = GoDuration.parse(settings.text("grpc-keepalive-timeout")).orElseThrow();
+        Duration interval =
+                GoDuration.parse(settings.text("grpc-keepalive-interval")).orElseThrow();
+        Duration timeout =
+                GoDuration.parse(settings.text("grpc-keepalive-timeout")).orElseThrow();
         boolean given = interval.compareTo(Duration.ZERO) > 0 && timeout.compareTo(Duration.ZERO) > 0;
         ClientConnections standard = ClientConnections.DEFAULT;
         long streams = number("max-concurrent-streams");
-        return new ClientConnections(given ? interval : standard.keepAliveInterval(), given ? timeout : standard.keepAliveTimeout(),
+        return new ClientConnections(
+                given ? interval : standard.keepAliveInterval(),
+                given ? timeout : standard.keepAliveTimeout(),
                 GoDuration.parse(settings.text("grpc-keepalive-min-time")).orElseThrow(),
-                settings.isSet("max-concurrent-streams") && streams > 0 ? (int) Math.min(streams, Integer.MAX_VALUE) : standard.streamsMax());
+                settings.isSet("max-concurrent-streams") && streams > 0
+                        ? (int) Math.min(streams, Integer.MAX_VALUE)
+                        : standard.streamsMax());
     }
 
     /** etcd's prefixes are not the same throughout; a client's common name is not a flag. */
     private TlsOptions tls(String prefix, String ofCrl, String ofAllowed, boolean checkAddress) throws ConfigException {
         String clientCert = settings.text(prefix + "client-cert-file");
         String clientKey = settings.text(prefix + "client-key-file");
-        refuseIf(clientCert.isEmpty() != clientKey.isEmpty(), "--" + prefix + "client-cert-file and --" + prefix
-                + "client-key-file must both be present or both absent");
+        refuseIf(
+                clientCert.isEmpty() != clientKey.isEmpty(),
+                "--" + prefix + "client-cert-file and --" + prefix
+                        + "client-key-file must both be present or both absent");
         String suites = settings.text("cipher-suites");
-        return new TlsOptions(settings.text(prefix + "cert-file"), settings.text(prefix + "key-file"), settings.text(prefix + "trusted-ca-file"),
-                settings.text(ofCrl + "crl-file"), settings.isTrue(prefix + "client-cert-auth"), Flags.named(ofAllowed + "allowed-cn").map(cn -> settings.text(cn.name())).orElse(""),
-                settings.text(ofAllowed + "allowed-hostname"), checkAddress, settings.isTrue(prefix + "auto-tls"),
-                suites.isEmpty() ? List.of() : List.of(suites.split(",", -1)), clientCert, clientKey,
-                settings.text(prefix + "ca-file"), protocols());
+        return new TlsOptions(
+                settings.text(prefix + "cert-file"),
+                settings.text(prefix + "key-file"),
+                settings.text(prefix + "trusted-ca-file"),
+                settings.text(ofCrl + "crl-file"),
+                settings.isTrue(prefix + "client-cert-auth"),
+                Flags.named(ofAllowed + "allowed-cn")
+                        .map(cn -> settings.text(cn.name()))
+                        .orElse(""),
+                settings.text(ofAllowed + "allowed-hostname"),
+                checkAddress,
+                settings.isTrue(prefix + "auto-tls"),
+                suites.isEmpty() ? List.of() : List.of(suites.split(",", -1)),
+                clientCert,
+                clientKey,
+                settings.text(prefix + "ca-file"),
+                protocols());
     }
 
     /** Returns the JVM's names of the allowed TLS versions (etcd 3.4.45, embed/config.go, Validate). */
     private List<String> protocols() throws ConfigException {
         int min = tlsVersion("tls-min-version", 0);
         int max = tlsVersion("tls-max-version", TLS_VERSIONS.size() - 1);
-        refuseIf(min > max, "min version (" + TLS_VERSIONS.get(min) + ") is greater than max version ("
-                + TLS_VERSIONS.get(max) + ")");
-        refuseIf(min > 0 && settings.isChanged("cipher-suites"),
+        refuseIf(
+                min > max,
+                "min version (" + TLS_VERSIONS.get(min) + ") is greater than max version (" + TLS_VERSIONS.get(max)
+                        + ")");
+        refuseIf(
+                min > 0 && settings.isChanged("cipher-suites"),
                 "cipher suites cannot be configured when only TLS1.3 is enabled");
         return TlsOptions.PROTOCOLS.subList(min, max + 1);
     }
 
     private int tlsVersion(String flag, int ifEmpty) throws ConfigException {
         String version = settings.text(flag);
-        refuseIf(!version.isEmpty() && !TLS_VERSIONS.contains(version), "unexpected TLS version \"" + version
-                + "\" (must be one of: TLS1.2, TLS1.3) for --" + flag);
+        refuseIf(
+                !version.isEmpty() && !TLS_VERSIONS.contains(version),
+                "unexpected TLS version \"" + version + "\" (must be one of: TLS1.2, TLS1.3) for --" + flag);
         return version.isEmpty() ? ifEmpty : TLS_VERSIONS.indexOf(version);
     }
 
@@ -176,7 +208,9 @@ final class ConfigReader {
         }
         for (String flag : List.of("initial-advertise-peer-urls", "advertise-client-urls")) {
             List<String> urls = urls(flag);
-            refuseIf(Urls.hostProblem(urls).map(why -> "--" + flag + " \"" + String.join(",", urls) + "\" must be \"host:port\" (" + why + ")"));
+            refuseIf(Urls.hostProblem(urls)
+                    .map(why ->
+                            "--" + flag + " \"" + String.join(",", urls) + "\" must be \"host:port\" (" + why + ")"));
         }
     }
 
@@ -185,16 +219,24 @@ final class ConfigReader {
         long election = number("election-timeout");
         refuseIf(heartbeat <= 0, "--heartbeat-interval must be >0 (set to " + heartbeat + "ms)");
         refuseIf(election <= 0, "--election-timeout must be >0 (set to " + election + "ms)");
-        refuseIf(5 * heartbeat > election, "--election-timeout[" + election + "ms] should be at least as 5 times as --heartbeat-interval[" + heartbeat + "ms]");
-        refuseIf(election > ELECTION_MILLIS_MAX, "--election-timeout[" + election + "ms] is too long, and should be set less than " + ELECTION_MILLIS_MAX + "ms");
+        refuseIf(
+                5 * heartbeat > election,
+                "--election-timeout[" + election + "ms] should be at least as 5 times as --heartbeat-interval["
+                        + heartbeat + "ms]");
+        refuseIf(
+                election > ELECTION_MILLIS_MAX,
+                "--election-timeout[" + election + "ms] is too long, and should be set less than " + ELECTION_MILLIS_MAX
+                        + "ms");
     }
 
     /** In a file the default stays, as in etcd. */
     private void checkAdvertised() throws ConfigException {
         boolean missing = !fromFile && settings.isSet("listen-client-urls") && !settings.isSet("advertise-client-urls");
         boolean mayBeProxy = !settings.text("proxy").equals("off")
-                || !settings.text("discovery").isEmpty() && settings.text("discovery-fallback").equals("proxy");
-        refuseIf(missing && !mayBeProxy,
+                || !settings.text("discovery").isEmpty()
+                        && settings.text("discovery-fallback").equals("proxy");
+        refuseIf(
+                missing && !mayBeProxy,
                 "--advertise-client-urls is required when --listen-client-urls is set explicitly");
     }
 
@@ -220,8 +262,13 @@ final class ConfigReader {
 
     private ProxyOptions proxy() {
         String mode = settings.text("proxy");
-        return new ProxyOptions(!mode.equals("off"), mode.equals("readonly"), number("proxy-failure-wait"),
-                number("proxy-refresh-interval"), number("proxy-dial-timeout"), number("proxy-write-timeout"),
+        return new ProxyOptions(
+                !mode.equals("off"),
+                mode.equals("readonly"),
+                number("proxy-failure-wait"),
+                number("proxy-refresh-interval"),
+                number("proxy-dial-timeout"),
+                number("proxy-write-timeout"),
                 number("proxy-read-timeout"));
     }
 
@@ -233,7 +280,8 @@ final class ConfigReader {
     /** With a name but no cluster given, the cluster is this member alone. */
     private SortedMap<String, List<URI>> initialCluster(boolean discovers) throws ConfigException {
         String text = settings.text("initial-cluster");
-        boolean ofNameOnly = !settings.text("name").equals("default") && text.equals(Flags.named("initial-cluster").orElseThrow().standard());
+        boolean ofNameOnly = !settings.text("name").equals("default")
+                && text.equals(Flags.named("initial-cluster").orElseThrow().standard());
         SortedMap<String, List<URI>> cluster = new TreeMap<>();
         if (ofNameOnly || discovers) {
             cluster.put(settings.text("name"), Urls.toUris(urls("initial-advertise-peer-urls")));
@@ -244,7 +292,8 @@ final class ConfigReader {
             if (!part.isEmpty()) {
                 int equals = part.indexOf('=');
                 String name = equals < 0 ? part : part.substring(0, equals);
-                texts.computeIfAbsent(name, n -> new ArrayList<>()).add(equals < 0 ? "" : part.substring(equals + 1).strip());
+                texts.computeIfAbsent(name, n -> new ArrayList<>())
+                        .add(equals < 0 ? "" : part.substring(equals + 1).strip());
             }
         }
         for (Map.Entry<String, List<String>> member : texts.entrySet()) {
@@ -260,14 +309,19 @@ final class ConfigReader {
         boolean byRevision = settings.text("auto-compaction-mode").equals("revision");
         boolean plainNumber = retention.matches("[0-9]{1,18}");
         long number = plainNumber ? Long.parseLong(retention) : 0;
-        Duration age = plainNumber ? Duration.ofHours(Math.min(number, RETENTION_HOURS_MAX)) : GoDuration.parse(retention).orElse(Duration.ofSeconds(-1));
-        refuseIf(age.isNegative(), "error parsing CompactionRetention: \"" + retention + "\" is neither a number nor a duration like 5m");
+        Duration age = plainNumber
+                ? Duration.ofHours(Math.min(number, RETENTION_HOURS_MAX))
+                : GoDuration.parse(retention).orElse(Duration.ofSeconds(-1));
+        refuseIf(
+                age.isNegative(),
+                "error parsing CompactionRetention: \"" + retention + "\" is neither a number nor a duration like 5m");
         if (age.isZero()) {
             return Optional.empty();
         }
         if (byRevision && !plainNumber) {
             number = age.toNanos(); // etcd's duration is a number of nanoseconds, and that many revisions
-            settings.notice("--auto-compaction-retention=" + retention + " with --auto-compaction-mode=revision keeps " + number + " revisions, as etcd does; a plain number is meant");
+            settings.notice("--auto-compaction-retention=" + retention + " with --auto-compaction-mode=revision keeps "
+                    + number + " revisions, as etcd does; a plain number is meant");
         }
         return Optional.of(byRevision ? new AutoCompaction.Revisions(number) : new AutoCompaction.Age(age));
     }
@@ -276,11 +330,16 @@ final class ConfigReader {
     private AuthOptions auth() throws ConfigException {
         long cost = number("bcrypt-cost");
         if (cost < BCRYPT_COST_MIN || cost > BCRYPT_COST_MAX) {
-            throw SecuritySettings.notApplied(settings.source("bcrypt-cost"), "bcrypt has no such cost",
+            throw SecuritySettings.notApplied(
+                    settings.source("bcrypt-cost"),
+                    "bcrypt has no such cost",
                     "choose one from " + BCRYPT_COST_MIN + " to " + BCRYPT_COST_MAX);
         }
         long ttl = Math.min(number("auth-token-ttl"), Integer.MAX_VALUE);
-        return new AuthOptions((int) cost, Duration.ofSeconds(ttl == 0 ? TOKEN_TTL_SECONDS : ttl), AuthTokenFlag.parse(settings.text("auth-token")),
+        return new AuthOptions(
+                (int) cost,
+                Duration.ofSeconds(ttl == 0 ? TOKEN_TTL_SECONDS : ttl),
+                AuthTokenFlag.parse(settings.text("auth-token")),
                 settings.isTrue("client-cert-auth"));
     }
 
@@ -290,15 +349,22 @@ final class ConfigReader {
     }
 
     private Duration watchProgressInterval() throws ConfigException {
-        Duration interval = GoDuration.parse(settings.text("experimental-watch-progress-notify-interval")).orElseThrow();
-        refuseIf(interval.isNegative() || interval.isZero(), "--experimental-watch-progress-notify-interval must be >0 (set to "
-                + settings.text("experimental-watch-progress-notify-interval") + ")");
+        Duration interval = GoDuration.parse(settings.text("experimental-watch-progress-notify-interval"))
+                .orElseThrow();
+        refuseIf(
+                interval.isNegative() || interval.isZero(),
+                "--experimental-watch-progress-notify-interval must be >0 (set to "
+                        + settings.text("experimental-watch-progress-notify-interval") + ")");
         return interval;
     }
 
     private CorruptionChecks corruptionChecks() throws ConfigException {
-        Duration interval = GoDuration.parse(settings.text("experimental-corrupt-check-time")).orElseThrow();
-        refuseIf(interval.isNegative(), "--experimental-corrupt-check-time must be >=0 (set to " + settings.text("experimental-corrupt-check-time") + ")");
+        Duration interval = GoDuration.parse(settings.text("experimental-corrupt-check-time"))
+                .orElseThrow();
+        refuseIf(
+                interval.isNegative(),
+                "--experimental-corrupt-check-time must be >=0 (set to "
+                        + settings.text("experimental-corrupt-check-time") + ")");
         return new CorruptionChecks(settings.isTrue("experimental-initial-corrupt-check"), interval);
     }
 

@@ -43,15 +43,19 @@ final class DiscoveryFlags {
     /** As in etcd, the default counts as unset if a file spells it out. */
     private static boolean hasInitialCluster(Settings settings, boolean fromFile) {
         String cluster = settings.text("initial-cluster");
-        boolean isDefault = cluster.equals(Flags.named("initial-cluster").orElseThrow().standard());
+        boolean isDefault =
+                cluster.equals(Flags.named("initial-cluster").orElseThrow().standard());
         return settings.isSet("initial-cluster") && !cluster.isEmpty() && !(fromFile && isDefault);
     }
 
     private static DiscoveryOptions token(Settings settings) throws ConfigException {
         String proxy = settings.text("discovery-proxy");
-        Optional<URI> httpProxy = proxy.isEmpty() ? Optional.empty()
+        Optional<URI> httpProxy = proxy.isEmpty()
+                ? Optional.empty()
                 : Optional.of(httpUrl("discovery-proxy", proxy.contains("://") ? proxy : "http://" + proxy));
-        return new DiscoveryOptions.Token(httpUrl("discovery", settings.text("discovery")), httpProxy,
+        return new DiscoveryOptions.Token(
+                httpUrl("discovery", settings.text("discovery")),
+                httpProxy,
                 settings.text("discovery-fallback").equals("proxy"));
     }
 

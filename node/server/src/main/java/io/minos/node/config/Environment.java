@@ -13,8 +13,10 @@ final class Environment {
         for (Flag flag : Flags.all()) {
             String key = flag.variable();
             if (environment.containsKey(key) && settings.isSet(flag.name())) {
-                throw new ConfigException(ConfigException.INVALID, "conflicting environment variable \"" + key
-                        + "\" is shadowed by corresponding command-line flag (either unset environment variable or disable flag)");
+                throw new ConfigException(
+                        ConfigException.INVALID,
+                        "conflicting environment variable \"" + key
+                                + "\" is shadowed by corresponding command-line flag (either unset environment variable or disable flag)");
             }
             String value = environment.getOrDefault(key, "");
             if (!value.isEmpty()) {
@@ -33,7 +35,8 @@ final class Environment {
     private static void set(Flag flag, String key, String value, Settings settings) throws ConfigException {
         String problem = flag.kind().problem(value).orElse("");
         if (!problem.isEmpty()) {
-            throw new ConfigException(ConfigException.INVALID, "invalid value \"" + value + "\" for " + key + ": " + problem);
+            throw new ConfigException(
+                    ConfigException.INVALID, "invalid value \"" + value + "\" for " + key + ": " + problem);
         }
         settings.set(flag, value, "the variable " + key);
         settings.notice("recognized and used environment variable " + key + "=" + value);

@@ -37,7 +37,9 @@ record Flag(String name, Kind kind, String standard, Use use, String group, Stri
     /** Why {@code value} cannot be had, if it is well-formed but not supported. */
     Optional<String> refusal(String value) {
         boolean refused = use instanceof Use.OnlyAs only && !only.values().contains(value);
-        return refused ? Optional.of("--" + name + " is not supported yet (set to \"" + value + "\"): remove it") : Optional.empty();
+        return refused
+                ? Optional.of("--" + name + " is not supported yet (set to \"" + value + "\"): remove it")
+                : Optional.empty();
     }
 
     boolean isIgnored() {

@@ -7,7 +7,17 @@ import java.util.Set;
 
 /** What a flag's value must look like, and Go's words for one that does not. */
 enum Kind {
-    TEXT, BOOL, UINT32, UINT64, INT64, DURATION, URLS, ORIGINS, NEW_OR_EXISTING, FALLBACK, PROXY_MODE;
+    TEXT,
+    BOOL,
+    UINT32,
+    UINT64,
+    INT64,
+    DURATION,
+    URLS,
+    ORIGINS,
+    NEW_OR_EXISTING,
+    FALLBACK,
+    PROXY_MODE;
 
     private static final BigInteger UINT64_MAX = BigInteger.ONE.shiftLeft(64).subtract(BigInteger.ONE);
     private static final BigInteger UINT32_MAX = BigInteger.ONE.shiftLeft(32).subtract(BigInteger.ONE);
@@ -15,6 +25,7 @@ enum Kind {
     private static final BigInteger INT64_MIN = BigInteger.valueOf(Long.MIN_VALUE);
     /** strconv.ParseBool. */
     private static final Set<String> TRUE = Set.of("1", "t", "T", "TRUE", "true", "True");
+
     private static final Set<String> FALSE = Set.of("0", "f", "F", "FALSE", "false", "False");
 
     /** What is wrong with {@code value}; empty if nothing is. */

@@ -23,9 +23,12 @@ final class LogFlags {
             case "zap" -> checkJson(given);
             default -> throw refusal("unknown logger option \"" + logger + "\"");
         }
-        List<String> outputs = given.stream().map(name -> name.equals(DEFAULT) ? LogOptions.STDERR : name).toList();
+        List<String> outputs = given.stream()
+                .map(name -> name.equals(DEFAULT) ? LogOptions.STDERR : name)
+                .toList();
         Optional<LogRotation> rotation = settings.isTrue("enable-log-rotation")
-                ? Optional.of(LogRotationFlags.read(settings, outputs)) : Optional.empty();
+                ? Optional.of(LogRotationFlags.read(settings, outputs))
+                : Optional.empty();
         return new LogOptions(logger.equals("zap"), level(settings), outputs, packageLevels, rotation);
     }
 
@@ -53,9 +56,11 @@ final class LogFlags {
         }
         if (!deprecated.get(0).equals(DEFAULT)) {
             if (deprecated.equals(outputs)) {
-                throw refusal("'--log-output=" + quoted(deprecated) + "' and '--log-outputs=" + quoted(outputs) + "' are incompatible; only set --log-outputs");
+                throw refusal("'--log-output=" + quoted(deprecated) + "' and '--log-outputs=" + quoted(outputs)
+                        + "' are incompatible; only set --log-outputs");
             }
-            settings.notice("Deprecated '--log-output' flag is set to " + quoted(deprecated) + " and does nothing. Please use '--log-outputs' flag");
+            settings.notice("Deprecated '--log-output' flag is set to " + quoted(deprecated)
+                    + " and does nothing. Please use '--log-outputs' flag");
         }
         return outputs;
     }
@@ -72,7 +77,8 @@ final class LogFlags {
             throw refusal("--logger=capnslog supports only 1 value in '--log-outputs', got " + quoted(outputs));
         }
         if (!OF_TEXT.contains(outputs.get(0))) {
-            throw refusal("unknown log-output \"" + outputs.get(0) + "\" (only supports \"default\", \"stderr\", \"stdout\")");
+            throw refusal("unknown log-output \"" + outputs.get(0)
+                    + "\" (only supports \"default\", \"stderr\", \"stdout\")");
         }
     }
 

@@ -15,7 +15,11 @@ import java.util.TreeMap;
  * @param packageLevels levels by etcd's names for its packages, "*" for all: for these in the place of {@code level}
  * @param rotation how the one file among the outputs is rotated, if it is
  */
-public record LogOptions(boolean json, String level, List<String> outputs, SortedMap<String, String> packageLevels,
+public record LogOptions(
+        boolean json,
+        String level,
+        List<String> outputs,
+        SortedMap<String, String> packageLevels,
         Optional<LogRotation> rotation) {
     public static final String STDERR = "stderr";
     public static final String STDOUT = "stdout";

@@ -27,8 +27,12 @@ final class LogRotationFlags {
         }
         var fields = new LogRotationFlags(parse(settings.text("log-rotation-config-json")));
         long mebibytes = fields.number("maxsize");
-        var rotation = new LogRotation((mebibytes == 0 ? MEBIBYTES_DEFAULT : mebibytes) << 20, fields.number("maxage"),
-                fields.number("maxbackups"), fields.isTrue("localtime"), fields.isTrue("compress"));
+        var rotation = new LogRotation(
+                (mebibytes == 0 ? MEBIBYTES_DEFAULT : mebibytes) << 20,
+                fields.number("maxage"),
+                fields.number("maxbackups"),
+                fields.isTrue("localtime"),
+                fields.isTrue("compress"));
         for (String name : fields.unread.keySet()) {
             settings.notice("unknown key \"" + name + "\" in --log-rotation-config-json, ignored");
         }
@@ -36,19 +40,23 @@ final class LogRotationFlags {
     }
 
     static ConfigException needsOneFile() {
-        return new ConfigException(ConfigException.INVALID,
+        return new ConfigException(
+                ConfigException.INVALID,
                 "--enable-log-rotation requires --logger=zap and a single file path in --log-outputs");
     }
 
     private static JsonNode parse(String text) throws ConfigException {
         try {
-            JsonNode json = new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).readTree(text);
+            JsonNode json = new ObjectMapper()
+                    .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+                    .readTree(text);
             if (!json.isObject()) {
                 throw invalid("--log-rotation-config-json must be a JSON object");
             }
             return json;
         } catch (JsonProcessingException malformed) {
-            throw new ConfigException(ConfigException.INVALID,
+            throw new ConfigException(
+                    ConfigException.INVALID,
                     "improperly formatted log rotation config: --log-rotation-config-json is not JSON");
         }
     }

@@ -21,25 +21,30 @@ enum Needs {
     /** Returns what the settings lack, as the end of the sentence "It needs …". */
     Optional<String> lacking(Settings given) {
         boolean proxy = isProxy(given);
-        boolean clientListener = hasHttps(given, "listen-client-urls") || !proxy && hasHttps(given, "listen-metrics-urls");
+        boolean clientListener =
+                hasHttps(given, "listen-client-urls") || !proxy && hasHttps(given, "listen-metrics-urls");
         return switch (this) {
             case NOTHING -> Optional.empty();
             case CLIENT_LISTENER -> unless(clientListener, "an https URL in --listen-client-urls");
             case CLIENT_TLS -> proxy && dialsWithClientFiles(given) ? Optional.empty() : CLIENT_LISTENER.lacking(given);
             case CLIENT_CERTIFICATES -> clientListener ? certificates(given, "") : CLIENT_TLS.lacking(given);
-            case PEER_LISTENER -> unless(proxy || hasHttps(given, "listen-peer-urls"), "an https URL in --listen-peer-urls");
+            case PEER_LISTENER ->
+                unless(proxy || hasHttps(given, "listen-peer-urls"), "an https URL in --listen-peer-urls");
             case PEER_TLS -> mayDialHttps(given) ? Optional.empty() : PEER_LISTENER.lacking(given);
-            case PEER_CERTIFICATES -> proxy ? Optional.empty()
-                    : PEER_LISTENER.lacking(given).or(() -> certificates(given, "peer-"));
-            case ANY_TLS -> unless(clientListener || PEER_TLS.lacking(given).isEmpty(),
-                    "an https URL in --listen-client-urls or --listen-peer-urls");
-            case SIMPLE_TOKENS -> unless(!given.text("auth-token").startsWith("jwt"),
-                    "--auth-token=simple (JWTs have the option ttl)");
+            case PEER_CERTIFICATES ->
+                proxy ? Optional.empty() : PEER_LISTENER.lacking(given).or(() -> certificates(given, "peer-"));
+            case ANY_TLS ->
+                unless(
+                        clientListener || PEER_TLS.lacking(given).isEmpty(),
+                        "an https URL in --listen-client-urls or --listen-peer-urls");
+            case SIMPLE_TOKENS ->
+                unless(!given.text("auth-token").startsWith("jwt"), "--auth-token=simple (JWTs have the option ttl)");
         };
     }
 
     private static Optional<String> certificates(Settings given, String prefix) {
-        return unless(anyChanged(given, prefix + "client-cert-auth", prefix + "trusted-ca-file", prefix + "ca-file"),
+        return unless(
+                anyChanged(given, prefix + "client-cert-auth", prefix + "trusted-ca-file", prefix + "ca-file"),
                 "--" + prefix + "trusted-ca-file or --" + prefix + "client-cert-auth");
     }
 
@@ -50,11 +55,13 @@ enum Needs {
     /** A proxy that has only peer certificates uses all of the peer's files for its members' client URLs too. */
     private static boolean dialsWithClientFiles(Settings given) {
         return anyChanged(given, "cert-file", "client-cert-file", "auto-tls")
-                || !anyChanged(given, "peer-cert-file", "peer-client-cert-file", "peer-trusted-ca-file", "peer-ca-file");
+                || !anyChanged(
+                        given, "peer-cert-file", "peer-client-cert-file", "peer-trusted-ca-file", "peer-ca-file");
     }
 
     private static boolean mayDialHttps(Settings given) {
-        return hasHttps(given, "initial-cluster") || hasHttps(given, "initial-advertise-peer-urls")
+        return hasHttps(given, "initial-cluster")
+                || hasHttps(given, "initial-advertise-peer-urls")
                 || anyChanged(given, "discovery", "discovery-srv");
     }
 

@@ -93,7 +93,8 @@ public record NodeConfig(
             throw new IllegalArgumentException("snapshotsMax " + snapshotsMax + ", walsMax " + walsMax);
         }
         if (snapshotCount < 1 || requestBytesMax < 0 || txnOpsMax < 0) {
-            throw new IllegalArgumentException("snapshotCount " + snapshotCount + ", requestBytesMax " + requestBytesMax + ", txnOpsMax " + txnOpsMax);
+            throw new IllegalArgumentException("snapshotCount " + snapshotCount + ", requestBytesMax " + requestBytesMax
+                    + ", txnOpsMax " + txnOpsMax);
         }
     }
 
@@ -112,12 +113,43 @@ public record NodeConfig(
 
     /** Returns this configuration with the given members, and with nothing left to discover. */
     public NodeConfig withInitialCluster(SortedMap<String, List<URI>> cluster) {
-        return new NodeConfig(name, dataDir, walDir, snapshotCount, heartbeatInterval, electionTimeout, listenPeerUrls,
-                listenClientUrls, listenMetricsUrls, advertisePeerUrls, advertiseClientUrls, cluster,
-                initialClusterToken, newCluster, quotaBackendBytes, requestBytesMax, txnOpsMax, autoCompaction,
-                watchProgressInterval, auth, corruptionChecks, extensiveMetrics, log, preVote, strictReconfigCheck,
-                forceNewCluster, enableV2, clientConnections, clientTls, peerTls, catchUpEntries, corsOrigins,
-                snapshotsMax, walsMax, Optional.empty(), proxy);
+        return new NodeConfig(
+                name,
+                dataDir,
+                walDir,
+                snapshotCount,
+                heartbeatInterval,
+                electionTimeout,
+                listenPeerUrls,
+                listenClientUrls,
+                listenMetricsUrls,
+                advertisePeerUrls,
+                advertiseClientUrls,
+                cluster,
+                initialClusterToken,
+                newCluster,
+                quotaBackendBytes,
+                requestBytesMax,
+                txnOpsMax,
+                autoCompaction,
+                watchProgressInterval,
+                auth,
+                corruptionChecks,
+                extensiveMetrics,
+                log,
+                preVote,
+                strictReconfigCheck,
+                forceNewCluster,
+                enableV2,
+                clientConnections,
+                clientTls,
+                peerTls,
+                catchUpEntries,
+                corsOrigins,
+                snapshotsMax,
+                walsMax,
+                Optional.empty(),
+                proxy);
     }
 
     /** Beside the WAL, unless that has a directory of its own. */

@@ -11,7 +11,10 @@ public final class PeerUrls {
     /** Stripped and sorted; empty if there is none, or one that is no {@code scheme://host:port}. */
     public static Optional<List<String>> wellFormed(List<String> urls) {
         List<String> stripped = urls.stream().map(String::strip).sorted().toList();
-        boolean bad = stripped.isEmpty() || Urls.problem(stripped).isPresent() || Urls.hostProblem(stripped).isPresent() || !areUris(stripped);
+        boolean bad = stripped.isEmpty()
+                || Urls.problem(stripped).isPresent()
+                || Urls.hostProblem(stripped).isPresent()
+                || !areUris(stripped);
         return bad ? Optional.empty() : Optional.of(stripped);
     }
 
@@ -22,7 +25,8 @@ public final class PeerUrls {
 
     /** In any order, and by the letter or once names are resolved. */
     public static boolean same(List<URI> some, List<URI> others) {
-        return Urls.sorted(some).equals(Urls.sorted(others)) || Urls.resolved(some).equals(Urls.resolved(others));
+        return Urls.sorted(some).equals(Urls.sorted(others))
+                || Urls.resolved(some).equals(Urls.resolved(others));
     }
 
     private static boolean areUris(List<String> urls) {

@@ -25,7 +25,8 @@ final class SecuritySettings {
     /** @param name of a flag, a variable or a key, in any case and with any separators */
     static boolean isOne(String name) {
         String words = name.replaceAll("(?<=[a-z])(?=[A-Z])|[^A-Za-z0-9]+", "-").toLowerCase(Locale.ROOT);
-        return WORDS.matcher("-" + words + "-").find() && !SERVICE_LINK.matcher(name).matches();
+        return WORDS.matcher("-" + words + "-").find()
+                && !SERVICE_LINK.matcher(name).matches();
     }
 
     /** @param setting says where it was given, such as "the variable ETCD_X" */
@@ -34,14 +35,16 @@ final class SecuritySettings {
     }
 
     static ConfigException notApplied(String setting, String reason, String remedy) {
-        return new ConfigException(ConfigException.INVALID,
+        return new ConfigException(
+                ConfigException.INVALID,
                 setting + " is a security setting that would not be applied, because " + reason + ": " + remedy);
     }
 
     /** Refuses a flag that has nothing to act on, such as a CA for clients if all client URLs are http. */
     static void checkEffective(Settings settings) throws ConfigException {
         for (Flag flag : Flags.all()) {
-            Optional<String> lacking = settings.isChanged(flag.name()) ? flag.needs().lacking(settings) : Optional.empty();
+            Optional<String> lacking =
+                    settings.isChanged(flag.name()) ? flag.needs().lacking(settings) : Optional.empty();
             if (lacking.isPresent()) {
                 throw notApplied(settings.source(flag.name()), "it needs " + lacking.get(), "add that, or remove it");
             }
@@ -53,8 +56,10 @@ final class SecuritySettings {
             throws ConfigException {
         checkRepeated(file, commandLine);
         Map<String, String> variables = new TreeMap<>(environment);
-        variables.entrySet().removeIf(variable -> !isOne(variable.getKey()) && !isHttpsListener(
-                variable.getKey(), variable.getValue()));
+        variables
+                .entrySet()
+                .removeIf(variable ->
+                        !isOne(variable.getKey()) && !isHttpsListener(variable.getKey(), variable.getValue()));
         Settings fromVariables = new Settings();
         Environment.read(variables, fromVariables);
         checkRepeated(file, fromVariables);
@@ -64,7 +69,9 @@ final class SecuritySettings {
         for (Flag flag : Flags.all()) {
             String name = flag.name();
             String value = beside.text(name);
-            if (beside.isChanged(name) && (isOne(name) || isHttpsListener(name, value)) && !value.equals(file.text(name))) {
+            if (beside.isChanged(name)
+                    && (isOne(name) || isHttpsListener(name, value))
+                    && !value.equals(file.text(name))) {
                 throw notApplied(beside.source(name), "only the configuration file counts", "move it into that file");
             }
         }

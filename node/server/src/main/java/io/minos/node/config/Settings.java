@@ -17,7 +17,8 @@ final class Settings {
 
     /** Returns whether the flag has a value that is neither empty nor its default. */
     boolean isChanged(String name) {
-        return !text(name).isEmpty() && !text(name).equals(Flags.named(name).orElseThrow().standard());
+        return !text(name).isEmpty()
+                && !text(name).equals(Flags.named(name).orElseThrow().standard());
     }
 
     /** Returns where a flag that is set was given, such as "the variable ETCD_NAME". */
@@ -57,7 +58,8 @@ final class Settings {
             if (isSet(flag.name())) {
                 String value = text(flag.name());
                 if (flag.refusal(value).isPresent()) {
-                    throw new ConfigException(ConfigException.INVALID, flag.refusal(value).get());
+                    throw new ConfigException(
+                            ConfigException.INVALID, flag.refusal(value).get());
                 }
                 if (flag.isIgnored()) {
                     notice("--" + flag.name() + " is not supported, ignored");

@@ -16,9 +16,21 @@ import java.util.stream.Stream;
  * @param caFile etcd's older name for {@code trustedCaFile}; if both are given, the CAs of both are trusted
  * @param protocols the allowed TLS versions, as the JVM spells them
  */
-public record TlsOptions(String certFile, String keyFile, String trustedCaFile, String crlFile, boolean clientCertAuth,
-        String allowedCn, String allowedHostname, boolean checkAddress, boolean auto, List<String> cipherSuites,
-        String clientCertFile, String clientKeyFile, String caFile, List<String> protocols) {
+public record TlsOptions(
+        String certFile,
+        String keyFile,
+        String trustedCaFile,
+        String crlFile,
+        boolean clientCertAuth,
+        String allowedCn,
+        String allowedHostname,
+        boolean checkAddress,
+        boolean auto,
+        List<String> cipherSuites,
+        String clientCertFile,
+        String clientKeyFile,
+        String caFile,
+        List<String> protocols) {
     static final List<String> PROTOCOLS = List.of("TLSv1.2", "TLSv1.3");
     public static final TlsOptions NONE = new TlsOptions("", "", "", "", false, "", "", false, false, List.of());
 
@@ -31,18 +43,61 @@ public record TlsOptions(String certFile, String keyFile, String trustedCaFile, 
     }
 
     /** Creates options with one file of CAs, which allow TLS 1.2 and 1.3. */
-    public TlsOptions(String certFile, String keyFile, String trustedCaFile, String crlFile, boolean clientCertAuth,
-            String allowedCn, String allowedHostname, boolean checkAddress, boolean auto, List<String> cipherSuites,
-            String clientCertFile, String clientKeyFile) {
-        this(certFile, keyFile, trustedCaFile, crlFile, clientCertAuth, allowedCn, allowedHostname, checkAddress, auto,
-                cipherSuites, clientCertFile, clientKeyFile, "", PROTOCOLS);
+    public TlsOptions(
+            String certFile,
+            String keyFile,
+            String trustedCaFile,
+            String crlFile,
+            boolean clientCertAuth,
+            String allowedCn,
+            String allowedHostname,
+            boolean checkAddress,
+            boolean auto,
+            List<String> cipherSuites,
+            String clientCertFile,
+            String clientKeyFile) {
+        this(
+                certFile,
+                keyFile,
+                trustedCaFile,
+                crlFile,
+                clientCertAuth,
+                allowedCn,
+                allowedHostname,
+                checkAddress,
+                auto,
+                cipherSuites,
+                clientCertFile,
+                clientKeyFile,
+                "",
+                PROTOCOLS);
     }
 
     /** Creates options with one certificate for both listening and dialing. */
-    public TlsOptions(String certFile, String keyFile, String trustedCaFile, String crlFile, boolean clientCertAuth,
-            String allowedCn, String allowedHostname, boolean checkAddress, boolean auto, List<String> cipherSuites) {
-        this(certFile, keyFile, trustedCaFile, crlFile, clientCertAuth, allowedCn, allowedHostname, checkAddress, auto,
-                cipherSuites, "", "");
+    public TlsOptions(
+            String certFile,
+            String keyFile,
+            String trustedCaFile,
+            String crlFile,
+            boolean clientCertAuth,
+            String allowedCn,
+            String allowedHostname,
+            boolean checkAddress,
+            boolean auto,
+            List<String> cipherSuites) {
+        this(
+                certFile,
+                keyFile,
+                trustedCaFile,
+                crlFile,
+                clientCertAuth,
+                allowedCn,
+                allowedHostname,
+                checkAddress,
+                auto,
+                cipherSuites,
+                "",
+                "");
     }
 
     /** Neither a certificate nor a key, as etcd counts it. */
@@ -52,7 +107,11 @@ public record TlsOptions(String certFile, String keyFile, String trustedCaFile, 
 
     /** Nothing at all is asked for that could matter to cleartext. */
     public boolean isUnset() {
-        return isEmpty() && caFiles().isEmpty() && !auto && cipherSuites.isEmpty() && clientCertFile.isEmpty()
+        return isEmpty()
+                && caFiles().isEmpty()
+                && !auto
+                && cipherSuites.isEmpty()
+                && clientCertFile.isEmpty()
                 && protocols.equals(PROTOCOLS);
     }
 
@@ -67,8 +126,21 @@ public record TlsOptions(String certFile, String keyFile, String trustedCaFile, 
 
     /** The same with the certificate and key that were made for it. */
     public TlsOptions with(String madeCertFile, String madeKeyFile) {
-        return new TlsOptions(madeCertFile, madeKeyFile, trustedCaFile, crlFile, clientCertAuth, allowedCn,
-                allowedHostname, checkAddress, auto, cipherSuites, clientCertFile, clientKeyFile, caFile, protocols);
+        return new TlsOptions(
+                madeCertFile,
+                madeKeyFile,
+                trustedCaFile,
+                crlFile,
+                clientCertAuth,
+                allowedCn,
+                allowedHostname,
+                checkAddress,
+                auto,
+                cipherSuites,
+                clientCertFile,
+                clientKeyFile,
+                caFile,
+                protocols);
     }
 
     /** What etcd 3.4 says of options that do nothing where they are (embed/etcd.go). */
@@ -80,16 +152,20 @@ public record TlsOptions(String certFile, String keyFile, String trustedCaFile, 
         }
         for (String url : urls) {
             if (url.startsWith("http:") && (auto || !isEmpty())) {
-                notices.add("The scheme of " + side + " url " + url + " is HTTP while peer key/cert files are presented. Ignored " + (ofPeers ? "peer " : "") + "key/cert files.");
+                notices.add("The scheme of " + side + " url " + url
+                        + " is HTTP while peer key/cert files are presented. Ignored " + (ofPeers ? "peer " : "")
+                        + "key/cert files.");
             }
             if (url.startsWith("http:") && isCertificateRequired()) {
-                notices.add("The scheme of " + side + " url " + url + " is HTTP while client cert auth (--" + (ofPeers ? "peer-" : "")
+                notices.add("The scheme of " + side + " url " + url + " is HTTP while client cert auth (--"
+                        + (ofPeers ? "peer-" : "")
                         + "client-cert-auth) is enabled. Ignored client cert auth for this url.");
             }
         }
         if (clientCertAuth && caFiles().isEmpty() && urls.stream().anyMatch(url -> url.startsWith("https:"))) {
             String prefix = ofPeers ? "--peer-" : "--";
-            notices.add(prefix + "client-cert-auth without " + prefix + "trusted-ca-file: every CA that the JVM trusts may vouch for a " + side);
+            notices.add(prefix + "client-cert-auth without " + prefix
+                    + "trusted-ca-file: every CA that the JVM trusts may vouch for a " + side);
         }
         return notices;
     }

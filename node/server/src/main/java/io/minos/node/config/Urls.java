@@ -23,7 +23,11 @@ final class Urls {
 
     /** What is wrong with the first that is wrong. */
     static Optional<String> problem(List<String> urls) {
-        return urls.stream().map(String::strip).map(Urls::problem).flatMap(Optional::stream).findFirst();
+        return urls.stream()
+                .map(String::strip)
+                .map(Urls::problem)
+                .flatMap(Optional::stream)
+                .findFirst();
     }
 
     private static Optional<String> problem(String url) {
@@ -46,23 +50,33 @@ final class Urls {
 
     /** Unlike etcd, this accepts an origin without a port, which is how browsers send ports 80 and 443. */
     static Optional<String> originProblem(List<String> origins) {
-        return problem(origins.stream().filter(origin -> !origin.matches("[*]|https?://[^:/?#]+")).toList());
+        return problem(origins.stream()
+                .filter(origin -> !origin.matches("[*]|https?://[^:/?#]+"))
+                .toList());
     }
 
     /** Splits, sorts. */
     static List<String> split(String commaSeparated) {
-        return Arrays.stream(commaSeparated.split(",", -1)).map(String::strip).sorted().toList();
+        return Arrays.stream(commaSeparated.split(",", -1))
+                .map(String::strip)
+                .sorted()
+                .toList();
     }
 
     /** Addresses to listen on must be addresses, not names. */
     static Optional<String> bindProblem(List<String> urls) {
-        return urls.stream().filter(url -> !url.startsWith(UNIX + ":") && !isLocalhost(host(url)) && !isIp(host(url)))
-                .map(url -> "expected IP in URL for binding (" + url + ")").findFirst();
+        return urls.stream()
+                .filter(url -> !url.startsWith(UNIX + ":") && !isLocalhost(host(url)) && !isIp(host(url)))
+                .map(url -> "expected IP in URL for binding (" + url + ")")
+                .findFirst();
     }
 
     /** Advertised addresses must have a host. */
     static Optional<String> hostProblem(List<String> urls) {
-        return urls.stream().filter(url -> host(url).isEmpty()).map(url -> "unexpected empty host (" + url + ")").findFirst();
+        return urls.stream()
+                .filter(url -> host(url).isEmpty())
+                .map(url -> "unexpected empty host (" + url + ")")
+                .findFirst();
     }
 
     static List<URI> toUris(List<String> urls) throws ConfigException {
@@ -109,6 +123,8 @@ final class Urls {
 
     private static boolean isIp(String host) {
         boolean ipv6 = host.startsWith("[") && host.indexOf(':') > 0;
-        return ipv6 || IPV4.matcher(host).matches() && Arrays.stream(host.split("[.]")).allMatch(part -> Integer.parseInt(part) < 256);
+        return ipv6
+                || IPV4.matcher(host).matches()
+                        && Arrays.stream(host.split("[.]")).allMatch(part -> Integer.parseInt(part) < 256);
     }
 }

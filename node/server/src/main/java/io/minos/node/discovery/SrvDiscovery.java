@@ -29,7 +29,9 @@ public final class SrvDiscovery {
         List<URI> urls = peerUrls(srv);
         int number = 0;
         for (URI url : urls) {
-            List<URI> atAddress = advertised.stream().filter(ours -> address(ours).equals(address(url))).toList();
+            List<URI> atAddress = advertised.stream()
+                    .filter(ours -> address(ours).equals(address(url)))
+                    .toList();
             if (atAddress.isEmpty()) {
                 while (cluster.containsKey(String.valueOf(number))) {
                     number++;
@@ -38,8 +40,8 @@ public final class SrvDiscovery {
             } else if (atAddress.get(0).getScheme().equals(url.getScheme())) {
                 own.add(url);
             } else {
-                throw new DiscoveryException("bootstrap at " + url + " from DNS has scheme mismatch with expected peer "
-                        + atAddress.get(0));
+                throw new DiscoveryException(
+                        "bootstrap at " + url + " from DNS has scheme mismatch with expected peer " + atAddress.get(0));
             }
         }
         if (own.isEmpty()) {

@@ -26,13 +26,17 @@ final class SrvRecords {
     @SuppressWarnings("BanJNDI") // The DNS provider returns attributes as text, and deserializes nothing.
     static List<String> targets(String name) throws NamingException {
         // Three attempts wait for 1, 2 and 4 s.
-        DirContext dns = new InitialDirContext(new Hashtable<>(Map.of(Context.INITIAL_CONTEXT_FACTORY,
-                "com.sun.jndi.dns.DnsContextFactory", "com.sun.jndi.dns.timeout.retries", "3")));
+        DirContext dns = new InitialDirContext(new Hashtable<>(Map.of(
+                Context.INITIAL_CONTEXT_FACTORY,
+                "com.sun.jndi.dns.DnsContextFactory",
+                "com.sun.jndi.dns.timeout.retries",
+                "3")));
         try {
             NamingException failure = null;
             for (String candidate : candidates(name)) {
                 try {
-                    Attribute records = dns.getAttributes(candidate, new String[] {"SRV"}).get("SRV");
+                    Attribute records =
+                            dns.getAttributes(candidate, new String[] {"SRV"}).get("SRV");
                     if (records != null) {
                         return targets(records);
                     }
@@ -71,7 +75,9 @@ final class SrvRecords {
         try {
             for (String line : Files.readAllLines(Path.of("/etc/resolv.conf"))) {
                 if (line.matches("(search|domain)\\s.*")) {
-                    Arrays.stream(line.split("\\s+")).skip(1).filter(domain -> !domain.equals("."))
+                    Arrays.stream(line.split("\\s+"))
+                            .skip(1)
+                            .filter(domain -> !domain.equals("."))
                             .forEach(domain -> names.add(name + "." + domain));
                 }
             }

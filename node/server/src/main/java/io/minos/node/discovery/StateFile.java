@@ -23,8 +23,8 @@ public record StateFile(Path path) {
         Path aside = directory.resolve(path.getFileName() + ".tmp");
         try {
             if (!Files.isDirectory(directory)) {
-                Files.createDirectories(directory,
-                        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+                Files.createDirectories(
+                        directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
             }
             sync(Files.writeString(aside, text));
             Files.move(aside, path, StandardCopyOption.ATOMIC_MOVE);

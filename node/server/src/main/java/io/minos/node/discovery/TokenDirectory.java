@@ -51,12 +51,14 @@ final class TokenDirectory implements AutoCloseable {
 
     private void useProxy(URI address) {
         int port = address.getPort() < 0 ? URIUtil.getDefaultPortForScheme(address.getScheme()) : address.getPort();
-        var proxy = new HttpProxy(new Origin.Address(address.getHost(), port), address.getScheme().equals("https"));
+        var proxy = new HttpProxy(
+                new Origin.Address(address.getHost(), port), address.getScheme().equals("https"));
         http.getProxyConfiguration().addProxy(proxy);
         if (address.getUserInfo() != null) {
             String[] user = address.getUserInfo().split(":", 2);
-            http.getAuthenticationStore().addAuthenticationResult(new BasicAuthentication.BasicResult(
-                    proxy.getURI(), HttpHeader.PROXY_AUTHORIZATION, user[0], user.length == 2 ? user[1] : ""));
+            http.getAuthenticationStore()
+                    .addAuthenticationResult(new BasicAuthentication.BasicResult(
+                            proxy.getURI(), HttpHeader.PROXY_AUTHORIZATION, user[0], user.length == 2 ? user[1] : ""));
         }
     }
 
@@ -79,7 +81,10 @@ final class TokenDirectory implements AutoCloseable {
         for (JsonNode child : node(json(response)).path("nodes")) {
             String name = child.path("key").asText().replaceFirst(".*/", "");
             if (!name.equals("_config")) {
-                all.add(new Registration(name, child.path("value").asText(), child.path("createdIndex").asLong()));
+                all.add(new Registration(
+                        name,
+                        child.path("value").asText(),
+                        child.path("createdIndex").asLong()));
             }
         }
         all.sort(Comparator.comparingLong(Registration::createdIndex));
@@ -92,7 +97,8 @@ final class TokenDirectory implements AutoCloseable {
         Fields form = new Fields();
         form.put("value", value);
         JsonNode body = json(send(http.newRequest(url + "/" + memberId + "?prevExist=false")
-                .method(HttpMethod.PUT).body(new FormRequestContent(form))));
+                .method(HttpMethod.PUT)
+                .body(new FormRequestContent(form))));
         if (body.path("errorCode").asInt() != KEY_EXISTS) {
             node(body);
         }
@@ -102,7 +108,8 @@ final class TokenDirectory implements AutoCloseable {
     void awaitChange(long index) throws InterruptedException {
         try {
             http.newRequest(url + "?wait=true&recursive=true&waitIndex=" + (index + 1))
-                    .timeout(WATCH_SECONDS, TimeUnit.SECONDS).send();
+                    .timeout(WATCH_SECONDS, TimeUnit.SECONDS)
+                    .send();
         } catch (TimeoutException | ExecutionException ended) {
             // The next listing shows what has changed, or that the service is down.
         }
@@ -110,7 +117,8 @@ final class TokenDirectory implements AutoCloseable {
 
     private static ContentResponse send(Request request) throws IOException, InterruptedException {
         try {
-            ContentResponse response = request.timeout(REQUEST_SECONDS, TimeUnit.SECONDS).send();
+            ContentResponse response =
+                    request.timeout(REQUEST_SECONDS, TimeUnit.SECONDS).send();
             if (HttpStatus.isServerError(response.getStatus())) {
                 throw new IOException("HTTP status " + response.getStatus());
             }
@@ -137,8 +145,8 @@ final class TokenDirectory implements AutoCloseable {
 
     private JsonNode node(JsonNode body) throws DiscoveryException {
         if (!body.has("node")) {
-            throw new DiscoveryException(url + " refused the request: " + body.path("message").asText()
-                    + " (" + body.path("cause").asText() + ")");
+            throw new DiscoveryException(url + " refused the request: "
+                    + body.path("message").asText() + " (" + body.path("cause").asText() + ")");
         }
         return body.get("node");
     }

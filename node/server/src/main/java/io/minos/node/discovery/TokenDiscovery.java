@@ -47,7 +47,8 @@ public final class TokenDiscovery implements AutoCloseable {
             throws IOException, DiscoveryException, InterruptedException {
         String id = Long.toHexString(memberId);
         int size = retrying(directory::size);
-        List<Registration> before = retrying(directory::list).all().stream().limit(size).toList();
+        List<Registration> before =
+                retrying(directory::list).all().stream().limit(size).toList();
         if (find(id, before).isEmpty()) {
             if (before.size() == size) {
                 return Optional.empty();

@@ -56,7 +56,7 @@ public final class Bytes extends OutputStream {
         return start;
     }
 
- public void varint(long value) {
+    public void varint(long value) {
         reserve(10);
         long rest = value;
         while ((rest & ~0x7fL) != 0) {

@@ -28,6 +28,7 @@ public final class Front implements AutoCloseable {
     private static final int THREADS_MAX = 32;
     /** etcd never closes an idle connection; a client that vanished without a word has to be forgotten at some time. */
     private static final long IDLE_MILLIS = TimeUnit.MINUTES.toMillis(10);
+
     private static final long STOP_MILLIS = 1_000;
 
     /**
@@ -37,7 +38,13 @@ public final class Front implements AutoCloseable {
      * @param electionTimeout three of them without a leader, and streams that require one end
      * @param tls for the https URLs
      */
-    public record Options(List<URI> clientUrls, List<URI> metricsUrls, int requestBytesMax, Duration electionTimeout, ClientConnections connections, Optional<Tls> tls) {
+    public record Options(
+            List<URI> clientUrls,
+            List<URI> metricsUrls,
+            int requestBytesMax,
+            Duration electionTimeout,
+            ClientConnections connections,
+            Optional<Tls> tls) {
         public Options {
             clientUrls = List.copyOf(clientUrls);
             metricsUrls = List.copyOf(metricsUrls);
@@ -57,7 +64,13 @@ public final class Front implements AutoCloseable {
      * @param answering threads that encode answers; the front ends them
      * @param atEnd ends what is no stream of {@code streams}
      */
-    public record Served(Handler clients, Handler metrics, Request.Handler errors, OpenStreams streams, ExecutorService answering, Runnable atEnd) {}
+    public record Served(
+            Handler clients,
+            Handler metrics,
+            Request.Handler errors,
+            OpenStreams streams,
+            ExecutorService answering,
+            Runnable atEnd) {}
 
     private final List<Server> servers = new ArrayList<>();
     private final Served served;
@@ -122,7 +135,9 @@ public final class Front implements AutoCloseable {
 
     /** Connections of clients, whatever they are used for. */
     public int connectionCount() {
-        return Arrays.stream(servers.get(0).getConnectors()).mapToInt(connector -> connector.getConnectedEndPoints().size()).sum();
+        return Arrays.stream(servers.get(0).getConnectors())
+                .mapToInt(connector -> connector.getConnectedEndPoints().size())
+                .sum();
     }
 
     /** Of answers and events that were given to streams and gRPC calls, and whose clients have not read them yet. */
@@ -153,7 +168,9 @@ public final class Front implements AutoCloseable {
                 server.stop();
             }
             for (Connector connector : clients().getConnectors()) {
-                IO.close((Closeable) connector.getTransport()); // one that never served: Jetty leaves it open when it has no thread of its own
+                IO.close((Closeable)
+                        connector.getTransport()); // one that never served: Jetty leaves it open when it has no thread
+                // of its own
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -14,6 +14,7 @@ public record Limits(int requestBytesMax, ClientConnections connections) {
     private static final int MESSAGE_OVERHEAD_BYTES = 512 << 10;
     /** What etcd wraps a request in before it measures it: a header with an id, the field's tag and length. */
     private static final int COMMAND_OVERHEAD_BYTES = 18;
+
     private static final int JSON_OVERHEAD_BYTES = 64 << 10;
 
     public int commandBytesMax() {
@@ -35,6 +36,8 @@ public record Limits(int requestBytesMax, ClientConnections connections) {
     }
 
     public RpcException messageTooLarge(long bytes) {
-        return new RpcException(Code.RESOURCE_EXHAUSTED, "grpc: received message larger than max (" + bytes + " vs. " + messageBytesMax() + ")");
+        return new RpcException(
+                Code.RESOURCE_EXHAUSTED,
+                "grpc: received message larger than max (" + bytes + " vs. " + messageBytesMax() + ")");
     }
 }

@@ -17,6 +17,7 @@ import org.eclipse.jetty.server.Request;
 public final class LongTasks {
     /** A response up to this size is encoded by whichever thread has it. */
     public static final int SMALL_BYTES_MAX = 16 << 10;
+
     private static final String ATTRIBUTE = LongTasks.class.getName();
     /** Each read holds a view of the store. */
     private static final int READS_MAX = 10_000;
@@ -24,6 +25,7 @@ public final class LongTasks {
     private static final int HUGE_BYTES = 128 << 10;
     /** The huge responses of all connections take turns on half of the processors, and so do their passwords. */
     private static final Executor HUGE_ENCODERS = halfOfProcessors("front-huge");
+
     private static final Executor HASHERS = halfOfProcessors("front-passwords");
 
     private record Task(Runnable work, Executor threads) {}
@@ -54,7 +56,9 @@ public final class LongTasks {
 
     public static LongTasks of(ConnectionMetaData connection) {
         if (connection.getAttribute(ATTRIBUTE) instanceof LongTasks known) return known;
-        var tasks = new LongTasks(connection.getConnector().getExecutor(), connection.getConnection().getEndPoint());
+        var tasks = new LongTasks(
+                connection.getConnector().getExecutor(),
+                connection.getConnection().getEndPoint());
         connection.setAttribute(ATTRIBUTE, tasks);
         return tasks;
     }
@@ -69,9 +73,11 @@ public final class LongTasks {
         // Clients repeat a login that has timed out, so the queue would never drain if the old one still cost its time.
         var isOver = new AtomicBoolean();
         Request.addCompletionListener(request, failure -> isOver.set(true));
-        return backend.readingOn(task -> read(() -> {
-            if (!isOver.get()) task.run();
-        }, HASHERS));
+        return backend.readingOn(task -> read(
+                () -> {
+                    if (!isOver.get()) task.run();
+                },
+                HASHERS));
     }
 
     /** Runs before all reads, so that their results do not pile up. */

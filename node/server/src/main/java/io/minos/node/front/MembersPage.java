@@ -13,7 +13,11 @@ public final class MembersPage {
     public static String json(Collection<Member> members) {
         StringBuilder json = new StringBuilder("[");
         for (Member member : sorted(members)) {
-            GoJson.strings(json.append("{\"id\":").append(Long.toUnsignedString(member.getID())).append(",\"peerURLs\":"), member.getPeerURLsList());
+            GoJson.strings(
+                    json.append("{\"id\":")
+                            .append(Long.toUnsignedString(member.getID()))
+                            .append(",\"peerURLs\":"),
+                    member.getPeerURLsList());
             if (member.getIsLearner()) {
                 json.append(",\"isLearner\":true");
             }
@@ -31,6 +35,8 @@ public final class MembersPage {
 
     /** In the order of their ids, as etcd has them everywhere. */
     public static List<Member> sorted(Collection<Member> members) {
-        return members.stream().sorted(Comparator.comparing(Member::getID, Long::compareUnsigned)).toList();
+        return members.stream()
+                .sorted(Comparator.comparing(Member::getID, Long::compareUnsigned))
+                .toList();
     }
 }

@@ -34,11 +34,13 @@ public final class OpenStreams {
      * @param executor messages are encoded and written there
      * @param stop ends it when the node stops
      */
-    public ResponseStream open(Exchange exchange, StreamForm form, Executor executor, Listener listener, Consumer<ResponseStream> stop) {
-        ResponseStream stream = new ResponseStream(exchange, form, executor, unsent, listener::written, listener::ready, ended -> {
-            listener.ended(ended);
-            forget(ended);
-        });
+    public ResponseStream open(
+            Exchange exchange, StreamForm form, Executor executor, Listener listener, Consumer<ResponseStream> stop) {
+        ResponseStream stream =
+                new ResponseStream(exchange, form, executor, unsent, listener::written, listener::ready, ended -> {
+                    listener.ended(ended);
+                    forget(ended);
+                });
         streams.put(stream, stop);
         exchange.request().addFailureListener(stream::failed);
         exchange.request().addIdleTimeoutListener(timeout -> false);

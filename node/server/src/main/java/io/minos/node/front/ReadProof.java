@@ -40,6 +40,8 @@ public final class ReadProof {
 
     /** There has been no proof for so long, and for the time that it is given to answer it has left lying what was written to it. */
     synchronized boolean isRefuted(long nowNanos, long intervalNanos, long timeoutNanos) {
-        return writingBytes > 0 && nowNanos - writeNanos >= timeoutNanos && nowNanos - provedNanos >= intervalNanos + timeoutNanos;
+        return writingBytes > 0
+                && nowNanos - writeNanos >= timeoutNanos
+                && nowNanos - provedNanos >= intervalNanos + timeoutNanos;
     }
 }

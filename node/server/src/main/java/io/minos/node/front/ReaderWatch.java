@@ -19,6 +19,7 @@ import org.eclipse.jetty.server.Request;
 public final class ReaderWatch implements Runnable {
     /** Without it, a kernel may take megabytes on its own. */
     private static final int SEND_BUFFER_BYTES = 64 << 10;
+
     private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /** A response that its client may have stopped to read. */

@@ -12,7 +12,9 @@ public final class RequestCaller {
 
     /** What the JSON gateway would pass on. It never passes a certificate's name on: in etcd that is the gateway's own. */
     public static Caller ofJson(Request request) {
-        return Caller.of(first(request.getHeaders(), "Grpc-Metadata-Token", "Authorization", "Grpc-Metadata-Authorization"), Optional.empty());
+        return Caller.of(
+                first(request.getHeaders(), "Grpc-Metadata-Token", "Authorization", "Grpc-Metadata-Authorization"),
+                Optional.empty());
     }
 
     public static Caller ofGrpc(Request request) {
@@ -31,7 +33,11 @@ public final class RequestCaller {
 
     /** Whom the client's certificate, which was verified, names. */
     public static Optional<String> commonName(Request request) {
-        boolean showsCertificate = request.getAttribute(SslSessionData.ATTRIBUTE) instanceof SslSessionData tls && tls.peerCertificates() != null && tls.peerCertificates().length > 0;
-        return showsCertificate ? CommonName.of(((SslSessionData) request.getAttribute(SslSessionData.ATTRIBUTE)).peerCertificates()[0]) : Optional.empty();
+        boolean showsCertificate = request.getAttribute(SslSessionData.ATTRIBUTE) instanceof SslSessionData tls
+                && tls.peerCertificates() != null
+                && tls.peerCertificates().length > 0;
+        return showsCertificate
+                ? CommonName.of(((SslSessionData) request.getAttribute(SslSessionData.ATTRIBUTE)).peerCertificates()[0])
+                : Optional.empty();
     }
 }

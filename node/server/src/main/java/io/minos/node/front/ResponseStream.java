@@ -23,10 +23,16 @@ public final class ResponseStream implements Callback, ReaderWatch.Watched {
     private static final int WRITE_BYTES = 256 << 10;
     /** The objects of a waiting message take about this much. Its keys and values are the store's own. */
     private static final long MESSAGE_BYTES = 256;
+
     private static final long EVENT_BYTES = 48;
 
     /** The last two are final: all has been said, or the client is gone. */
-    private enum State { OPEN, ENDING, ENDED, GONE }
+    private enum State {
+        OPEN,
+        ENDING,
+        ENDED,
+        GONE
+    }
 
     private final Response response;
     private final Callback callback;
@@ -44,6 +50,7 @@ public final class ResponseStream implements Callback, ReaderWatch.Watched {
     private long waitingBytes;
     /** Waiting, or on their way through Jetty; of these, the latter. */
     private long unsentBytes;
+
     private long writingBytes;
     private boolean writing;
     private boolean started;
@@ -57,7 +64,14 @@ public final class ResponseStream implements Callback, ReaderWatch.Watched {
      * @param onReady called when {@link #isReady} turned true after it had said no
      * @param onEnded called once, whether the stream ended or the client is gone
      */
-    ResponseStream(Exchange exchange, StreamForm form, Executor executor, UnsentBytes unsent, Runnable onWritten, Runnable onReady, Consumer<ResponseStream> onEnded) {
+    ResponseStream(
+            Exchange exchange,
+            StreamForm form,
+            Executor executor,
+            UnsentBytes unsent,
+            Runnable onWritten,
+            Runnable onReady,
+            Consumer<ResponseStream> onEnded) {
         this.response = exchange.response();
         this.callback = exchange.callback();
         this.form = form;

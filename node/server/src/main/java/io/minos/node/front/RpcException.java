@@ -11,7 +11,8 @@ public final class RpcException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
     private static final Logger LOG = LoggerFactory.getLogger(RpcException.class);
-    private static final RpcException OUR_FAULT = new RpcException(EtcdError.Code.INTERNAL, "etcdserver: internal error");
+    private static final RpcException OUR_FAULT =
+            new RpcException(EtcdError.Code.INTERNAL, "etcdserver: internal error");
 
     private final EtcdError.Code code;
 
@@ -26,7 +27,8 @@ public final class RpcException extends RuntimeException {
 
     /** What a call failed with. Nothing but this class should come here; whatever else does is a bug of ours, and told as such. */
     public static RpcException of(@Nullable Throwable failure) {
-        Throwable cause = failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        Throwable cause =
+                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
         if (cause instanceof RpcException error) {
             return error;
         }

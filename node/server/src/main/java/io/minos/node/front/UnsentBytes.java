@@ -12,9 +12,12 @@ import org.eclipse.jetty.server.Request;
 public final class UnsentBytes {
     /** However much there is, an answer of this size is given: there are no more of them than calls. */
     private static final int SMALL_BYTES = 64 << 10;
-    private static final RpcException TOO_MUCH = new RpcException(Code.RESOURCE_EXHAUSTED, "etcdserver: too many answers are waiting for clients to read them");
 
-    private static final RpcException TOO_LARGE = new RpcException(Code.RESOURCE_EXHAUSTED,
+    private static final RpcException TOO_MUCH = new RpcException(
+            Code.RESOURCE_EXHAUSTED, "etcdserver: too many answers are waiting for clients to read them");
+
+    private static final RpcException TOO_LARGE = new RpcException(
+            Code.RESOURCE_EXHAUSTED,
             "etcdserver: the response would take more than three eighths of the heap; set a limit, or raise -Xmx");
     /** A connection that holds next to nothing gets this part of the room, whatever the others hold. */
     private static final int ASSURED_PART = 32;
@@ -58,7 +61,7 @@ public final class UnsentBytes {
      * @throws RpcException as {@link #mayAdd} does
      */
     public Runnable reserve(long answerBytes, Request request) {
-        if (answerBytes <= SMALL_BYTES) return () -> { };
+        if (answerBytes <= SMALL_BYTES) return () -> {};
         if (answerBytes > bytesMax * 3 / 2) throw TOO_LARGE;
         ConnectionAccount account = ConnectionAccount.of(request);
         if (account.isClosed()) throw TOO_MUCH;

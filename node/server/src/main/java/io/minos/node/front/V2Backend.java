@@ -40,7 +40,13 @@ public interface V2Backend {
     Facts facts();
 
     /** @param leader 0 when unknown */
-    record Facts(long clusterId, long raftIndex, long raftTerm, long leader, Collection<Member> members, Set<Long> removedMembers) {}
+    record Facts(
+            long clusterId,
+            long raftIndex,
+            long raftTerm,
+            long leader,
+            Collection<Member> members,
+            Set<Long> removedMembers) {}
 
     /** JSON for {@code /v2/stats/self}. */
     String selfStats();

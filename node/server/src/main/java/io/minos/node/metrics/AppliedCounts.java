@@ -30,13 +30,16 @@ final class AppliedCounts {
         txns = twice(instruments, "txn_total", "Total number of txns seen by this member.");
         granted = instruments.counter("etcd_debugging_lease_granted_total", "The total number of granted leases.");
         revoked = instruments.counter("etcd_debugging_lease_revoked_total", "The total number of revoked leases.");
-        expired = instruments.counter("etcd_debugging_server_lease_expired_total", "The total number of expired leases.");
+        expired =
+                instruments.counter("etcd_debugging_server_lease_expired_total", "The total number of expired leases.");
         ttls = instruments.histogram("etcd_debugging_lease_ttl_total", "Bucketed histogram of lease TTLs.", 1, 24);
     }
 
     /** etcd 3.4 has them by their old names as well. */
     private static Counter[] twice(Instruments instruments, String name, String help) {
-        return new Counter[] {instruments.counter("etcd_mvcc_" + name, help), instruments.counter("etcd_debugging_mvcc_" + name, help)};
+        return new Counter[] {
+            instruments.counter("etcd_mvcc_" + name, help), instruments.counter("etcd_debugging_mvcc_" + name, help)
+        };
     }
 
     private static void add(Counter[] counters, int count) {
@@ -73,7 +76,7 @@ final class AppliedCounts {
                 revoked.inc(command.getLeaseExpire().getIdsCount());
                 expired.inc(command.getLeaseExpire().getIdsCount());
             }
-            default -> { }
+            default -> {}
         }
     }
 
@@ -84,7 +87,7 @@ final class AppliedCounts {
                 case RESPONSE_RANGE -> add(ranges, 1);
                 case RESPONSE_PUT -> add(puts, 1);
                 case RESPONSE_DELETE_RANGE -> add(deletes, 1);
-                default -> { }
+                default -> {}
             }
             count += operation.hasResponseTxn() ? operations(operation.getResponseTxn()) : 1;
         }

@@ -53,6 +53,8 @@ final class EtcdNames {
         }
         String name = line.substring(start, end);
         boolean isWhole = start == 0 && line.endsWith(".0");
-        return line.substring(0, start) + etcds.getOrDefault(name, name) + line.substring(end, isWhole ? line.length() - 2 : line.length());
+        return line.substring(0, start)
+                + etcds.getOrDefault(name, name)
+                + line.substring(end, isWhole ? line.length() - 2 : line.length());
     }
 }

@@ -33,17 +33,37 @@ final class GrpcMetrics implements Traffic {
 
     GrpcMetrics(Instruments instruments, boolean extensive) {
         this.instruments = instruments;
-        started = instruments.counter("grpc_server_started_total", "Total number of RPCs started on the server.", LABELS);
-        handled = instruments.counter("grpc_server_handled_total", "Total number of RPCs completed on the server, regardless of success or failure.",
-                LABELS[0], LABELS[1], LABELS[2], "grpc_code");
-        received = instruments.counter("grpc_server_msg_received_total", "Total number of RPC stream messages received on the server.", LABELS);
-        sent = instruments.counter("grpc_server_msg_sent_total", "Total number of gRPC stream messages sent by the server.", LABELS);
-        requests = instruments.counter("etcd_server_client_requests_total", "The total number of client requests per client version.", "type", "client_api_version");
-        receivedBytes = instruments.counter("etcd_network_client_grpc_received_bytes_total", "The total number of bytes received from grpc clients.");
-        sentBytes = instruments.counter("etcd_network_client_grpc_sent_bytes_total", "The total number of bytes sent to grpc clients.");
+        started =
+                instruments.counter("grpc_server_started_total", "Total number of RPCs started on the server.", LABELS);
+        handled = instruments.counter(
+                "grpc_server_handled_total",
+                "Total number of RPCs completed on the server, regardless of success or failure.",
+                LABELS[0],
+                LABELS[1],
+                LABELS[2],
+                "grpc_code");
+        received = instruments.counter(
+                "grpc_server_msg_received_total",
+                "Total number of RPC stream messages received on the server.",
+                LABELS);
+        sent = instruments.counter(
+                "grpc_server_msg_sent_total", "Total number of gRPC stream messages sent by the server.", LABELS);
+        requests = instruments.counter(
+                "etcd_server_client_requests_total",
+                "The total number of client requests per client version.",
+                "type",
+                "client_api_version");
+        receivedBytes = instruments.counter(
+                "etcd_network_client_grpc_received_bytes_total",
+                "The total number of bytes received from grpc clients.");
+        sentBytes = instruments.counter(
+                "etcd_network_client_grpc_sent_bytes_total", "The total number of bytes sent to grpc clients.");
         seconds = extensive
-                ? Optional.of(instruments.histogram("grpc_server_handling_seconds",
-                        "Histogram of response latency (seconds) of gRPC that had been application-level handled by the server.", SECONDS, LABELS))
+                ? Optional.of(instruments.histogram(
+                        "grpc_server_handling_seconds",
+                        "Histogram of response latency (seconds) of gRPC that had been application-level handled by the server.",
+                        SECONDS,
+                        LABELS))
                 : Optional.empty();
     }
 
@@ -58,7 +78,9 @@ final class GrpcMetrics implements Traffic {
             begun = started.labelValues(method.type(), method.service(), method.name());
             in = received.labelValues(method.type(), method.service(), method.name());
             out = sent.labelValues(method.type(), method.service(), method.name());
-            over = Arrays.stream(Code.values()).map(code -> handled.labelValues(method.type(), method.service(), method.name(), name(code))).toArray(CounterDataPoint[]::new);
+            over = Arrays.stream(Code.values())
+                    .map(code -> handled.labelValues(method.type(), method.service(), method.name(), name(code)))
+                    .toArray(CounterDataPoint[]::new);
             seconds.ifPresent(histogram -> histogram.labelValues(method.type(), method.service(), method.name()));
         }
     }
@@ -82,7 +104,10 @@ final class GrpcMetrics implements Traffic {
     public Call started(Method method, String clientVersion) {
         Counts counts = byMethod.computeIfAbsent(method, Counts::new);
         counts.begun.inc();
-        requests.labelValues(method.type().equals("unary") ? "unary" : "stream", VERSION.matcher(clientVersion).matches() ? clientVersion : "unknown").inc();
+        requests.labelValues(
+                        method.type().equals("unary") ? "unary" : "stream",
+                        VERSION.matcher(clientVersion).matches() ? clientVersion : "unknown")
+                .inc();
         long begun = System.nanoTime();
         return new Call() {
             @Override
@@ -100,7 +125,9 @@ final class GrpcMetrics implements Traffic {
             @Override
             public void handled(Code code) {
                 counts.over[code.ordinal()].inc();
-                seconds.ifPresent(histogram -> histogram.labelValues(method.type(), method.service(), method.name()).observe((System.nanoTime() - begun) / 1e9));
+                seconds.ifPresent(histogram -> histogram
+                        .labelValues(method.type(), method.service(), method.name())
+                        .observe((System.nanoTime() - begun) / 1e9));
             }
         };
     }

@@ -39,11 +39,21 @@ final class Instruments {
     }
 
     Counter counter(String name, String help, String... labels) {
-        return Counter.builder().name(names.counter(name)).help(help).labelNames(labels).withoutExemplars().register(registry);
+        return Counter.builder()
+                .name(names.counter(name))
+                .help(help)
+                .labelNames(labels)
+                .withoutExemplars()
+                .register(registry);
     }
 
     void counter(String name, String help, Consumer<CounterWithCallback.Callback> values, String... labels) {
-        CounterWithCallback.builder().name(names.counter(name)).help(help).labelNames(labels).callback(values).register(registry);
+        CounterWithCallback.builder()
+                .name(names.counter(name))
+                .help(help)
+                .labelNames(labels)
+                .callback(values)
+                .register(registry);
     }
 
     void gauge(String name, String help, DoubleSupplier value) {
@@ -51,7 +61,12 @@ final class Instruments {
     }
 
     void gauge(String name, String help, Consumer<GaugeWithCallback.Callback> values, String... labels) {
-        GaugeWithCallback.builder().name(names.gauge(name)).help(help).labelNames(labels).callback(values).register(registry);
+        GaugeWithCallback.builder()
+                .name(names.gauge(name))
+                .help(help)
+                .labelNames(labels)
+                .callback(values)
+                .register(registry);
     }
 
     /** As Go's {@code ExponentialBuckets(start, 2, count)}. */
@@ -64,8 +79,14 @@ final class Instruments {
     }
 
     Histogram histogram(String name, String help, double[] bounds, String... labels) {
-        return Histogram.builder().name(names.histogram(name)).help(help).labelNames(labels).withoutExemplars()
-                .classicOnly().classicUpperBounds(bounds).register(registry);
+        return Histogram.builder()
+                .name(names.histogram(name))
+                .help(help)
+                .labelNames(labels)
+                .withoutExemplars()
+                .classicOnly()
+                .classicUpperBounds(bounds)
+                .register(registry);
     }
 
     String text() {

@@ -30,7 +30,11 @@ final class EndpointRefresher extends ContainerLifeCycle {
     private List<URI> peerUrls;
     private boolean isFailing;
 
-    EndpointRefresher(UpstreamClient http, ProxyEndpoints endpoints, ProxyClusterFile file, List<URI> peerUrls,
+    EndpointRefresher(
+            UpstreamClient http,
+            ProxyEndpoints endpoints,
+            ProxyClusterFile file,
+            List<URI> peerUrls,
             long intervalMillis) {
         this.http = http;
         this.endpoints = endpoints;
@@ -71,11 +75,17 @@ final class EndpointRefresher extends ContainerLifeCycle {
         List<String> problems = new ArrayList<>();
         for (URI peer : peerUrls) {
             try {
-                accept(http.request(peer, "/members").timeout(REQUEST_SECONDS, TimeUnit.SECONDS).send());
+                accept(http.request(peer, "/members")
+                        .timeout(REQUEST_SECONDS, TimeUnit.SECONDS)
+                        .send());
                 isFailing = false;
                 return;
             } catch (IOException | ExecutionException | TimeoutException | IllegalArgumentException failed) {
-                problems.add(peer + ": " + String.valueOf(failed.getMessage()).lines().findFirst().orElse(""));
+                problems.add(peer + ": "
+                        + String.valueOf(failed.getMessage())
+                                .lines()
+                                .findFirst()
+                                .orElse(""));
             }
         }
         if (!isFailing) {

@@ -31,8 +31,8 @@ final class FailoverProxyHandler extends ProxyHandler {
     private final ProxyCors cors;
     private final int bodyBytesMax;
 
-    FailoverProxyHandler(UpstreamClient http, ProxyEndpoints endpoints, ProxyMetrics metrics, ProxyCors cors,
-            int bodyBytesMax) {
+    FailoverProxyHandler(
+            UpstreamClient http, ProxyEndpoints endpoints, ProxyMetrics metrics, ProxyCors cors, int bodyBytesMax) {
         this.http = http;
         this.endpoints = endpoints;
         this.metrics = metrics;
@@ -91,19 +91,20 @@ final class FailoverProxyHandler extends ProxyHandler {
 
     @Override
     protected org.eclipse.jetty.client.Request newProxyToServerRequest(Request attempt, HttpURI uri) {
-        return ((ForwardingAttempt) attempt).upstream(http)
+        return ((ForwardingAttempt) attempt)
+                .upstream(http)
                 .onResponseHeaders(response -> metrics.handled(attempt, response.getStatus()));
     }
 
     @Override
-    protected org.eclipse.jetty.client.Request.Content newProxyToServerRequestContent(Request attempt,
-            Response response, org.eclipse.jetty.client.Request upstream) {
+    protected org.eclipse.jetty.client.Request.Content newProxyToServerRequestContent(
+            Request attempt, Response response, org.eclipse.jetty.client.Request upstream) {
         return ((ForwardingAttempt) attempt).content();
     }
 
     @Override
-    protected org.eclipse.jetty.client.Response.CompleteListener newServerToProxyResponseListener(Request attempt,
-            org.eclipse.jetty.client.Request upstream, Response response, Callback callback) {
+    protected org.eclipse.jetty.client.Response.CompleteListener newServerToProxyResponseListener(
+            Request attempt, org.eclipse.jetty.client.Request upstream, Response response, Callback callback) {
         upstream.onResponseHeaders(received -> cors.addMembers(received.getHeaders(), response));
         return super.newServerToProxyResponseListener(attempt, upstream, response, callback);
     }
@@ -115,8 +116,13 @@ final class FailoverProxyHandler extends ProxyHandler {
     }
 
     @Override
-    protected void onServerToProxyResponseFailure(Request request, org.eclipse.jetty.client.Request upstream,
-            org.eclipse.jetty.client.Response received, Response response, Callback callback, Throwable failure) {
+    protected void onServerToProxyResponseFailure(
+            Request request,
+            org.eclipse.jetty.client.Request upstream,
+            org.eclipse.jetty.client.Response received,
+            Response response,
+            Callback callback,
+            Throwable failure) {
         var attempt = (ForwardingAttempt) request;
         if (attempt.isAbandoned() || response.isCommitted()) {
             callback.failed(new EofException(failure));
@@ -125,7 +131,8 @@ final class FailoverProxyHandler extends ProxyHandler {
         } else if (attempt.isRead() && !response.getHeaders().contains(HttpHeader.CONTENT_LENGTH)) {
             callback.succeeded(); // As in etcd, a broken watch ends with an empty body, so its client polls again.
         } else {
-            List<HttpField> corsHeaders = response.getHeaders().stream().filter(ProxyCors::isHeader).toList();
+            List<HttpField> corsHeaders =
+                    response.getHeaders().stream().filter(ProxyCors::isHeader).toList();
             response.reset();
             corsHeaders.forEach(response.getHeaders()::add);
             error(response, HttpStatus.BAD_GATEWAY_502, "the endpoint's response was cut off", callback);
@@ -142,8 +149,11 @@ final class FailoverProxyHandler extends ProxyHandler {
             super.handle(next.get(), response, callback);
         } else {
             metrics.dropped(attempt, "failed_getting_response");
-            error(response, HttpStatus.BAD_GATEWAY_502,
-                    "unable to get response from " + attempt.number() + " endpoint(s)", callback);
+            error(
+                    response,
+                    HttpStatus.BAD_GATEWAY_502,
+                    "unable to get response from " + attempt.number() + " endpoint(s)",
+                    callback);
         }
     }
 

@@ -73,15 +73,16 @@ final class ForwardingAttempt extends Request.Wrapper {
     }
 
     ByteBufferRequestContent content() {
-        return new ByteBufferRequestContent(headers.get(HttpHeader.CONTENT_TYPE),
-                ByteBuffer.wrap(body.array(), 0, body.size()));
+        return new ByteBufferRequestContent(
+                headers.get(HttpHeader.CONTENT_TYPE), ByteBuffer.wrap(body.array(), 0, body.size()));
     }
 
     /** Unlike etcd, the proxy never repeats a write that may have arrived, because it could take effect twice. */
     Optional<ForwardingAttempt> next(Throwable failure) {
         boolean isSafe = isRead() || !mayHaveArrived || failure instanceof SSLHandshakeException;
         return isSafe && number < endpoints.size()
-                ? Optional.of(new ForwardingAttempt(getWrapped(), body, endpoints, number + 1)) : Optional.empty();
+                ? Optional.of(new ForwardingAttempt(getWrapped(), body, endpoints, number + 1))
+                : Optional.empty();
     }
 
     boolean isRead() {

@@ -49,7 +49,12 @@ public final class ProxyClusterFile {
 
     /** Returns the valid URLs in all arrays with the given name, sorted. */
     static List<URI> urls(JsonNode json, String field) {
-        return json.findValues(field).stream().flatMap(JsonNode::valueStream).map(url -> url.asText().strip())
-                .filter(url -> PeerUrls.wellFormed(List.of(url)).isPresent()).sorted().map(URI::create).toList();
+        return json.findValues(field).stream()
+                .flatMap(JsonNode::valueStream)
+                .map(url -> url.asText().strip())
+                .filter(url -> PeerUrls.wellFormed(List.of(url)).isPresent())
+                .sorted()
+                .map(URI::create)
+                .toList();
     }
 }

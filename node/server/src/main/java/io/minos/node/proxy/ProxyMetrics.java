@@ -16,13 +16,22 @@ final class ProxyMetrics {
     private final Counter received = counter("requests", "Requests received.", "method");
     private final Counter handled = counter("handled", "Requests to which a member responded.", "method", "code");
     private final Counter dropped = counter("dropped", "Failures to forward a request.", "method", "proxying_error");
-    private final Histogram seconds = Histogram.builder().name("etcd_proxy_handling_duration_seconds")
-            .help("Time until a member's response begins.").labelNames("method").withoutExemplars()
-            .classicOnly().classicExponentialUpperBounds(0.0005, 2, 13).register(registry);
+    private final Histogram seconds = Histogram.builder()
+            .name("etcd_proxy_handling_duration_seconds")
+            .help("Time until a member's response begins.")
+            .labelNames("method")
+            .withoutExemplars()
+            .classicOnly()
+            .classicExponentialUpperBounds(0.0005, 2, 13)
+            .register(registry);
 
     private Counter counter(String name, String help, String... labels) {
-        return Counter.builder().name("etcd_proxy_" + name + "_total").help(help).labelNames(labels)
-                .withoutExemplars().register(registry);
+        return Counter.builder()
+                .name("etcd_proxy_" + name + "_total")
+                .help(help)
+                .labelNames(labels)
+                .withoutExemplars()
+                .register(registry);
     }
 
     void received(Request request) {

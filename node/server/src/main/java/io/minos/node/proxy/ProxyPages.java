@@ -36,7 +36,8 @@ final class ProxyPages extends Handler.Abstract {
             return true;
         }
         if (String.valueOf(request.getHeaders().get(HttpHeader.CONTENT_TYPE)).startsWith("application/grpc")) {
-            response.getHeaders().add(HttpHeader.CONTENT_TYPE, "application/grpc")
+            response.getHeaders()
+                    .add(HttpHeader.CONTENT_TYPE, "application/grpc")
                     .add("grpc-status", Code.UNIMPLEMENTED.ordinal())
                     .add("grpc-message", "this proxy does not forward gRPC: connect to a member, or use the v2 API");
             Answers.status(response, HttpStatus.OK_200, "", callback);
@@ -53,7 +54,8 @@ final class ProxyPages extends Handler.Abstract {
             return false;
         } else if (isGet) {
             StringBuilder json = new StringBuilder("{\"endpoints\":");
-            GoJson.strings(json, endpoints.available().stream().map(URI::toString).toList());
+            GoJson.strings(
+                    json, endpoints.available().stream().map(URI::toString).toList());
             Answers.text(response, json + "}\n", callback);
         } else {
             Answers.onlyGet(response, callback);

@@ -34,8 +34,12 @@ public final class ProxyServer implements AutoCloseable {
         var metrics = new ProxyMetrics();
         // A form encodes a byte in up to three.
         int bodyBytesMax = 3 * config.requestBytesMax() + (1 << 20);
-        server.addBean(new EndpointRefresher(new UpstreamClient(options, tls.peerUrls()), endpoints,
-                new ProxyClusterFile(config.dataDir()), peerUrls, options.refreshMillis()));
+        server.addBean(new EndpointRefresher(
+                new UpstreamClient(options, tls.peerUrls()),
+                endpoints,
+                new ProxyClusterFile(config.dataDir()),
+                peerUrls,
+                options.refreshMillis()));
         var http = new UpstreamClient(options, tls.clientUrls());
         var cors = new ProxyCors(config.corsOrigins());
         var pages = new Handler.Sequence(
@@ -48,7 +52,8 @@ public final class ProxyServer implements AutoCloseable {
             return true;
         });
         new Connectors(tls.listening(), config.clientConnections(), CLIENT_IDLE_MAX.toMillis())
-                .at(config.listenClientUrls(), server).forEach(server::addConnector);
+                .at(config.listenClientUrls(), server)
+                .forEach(server::addConnector);
         // Each request takes a second file for its member.
         ConnectionLimits.serve(server, pages, 0.4);
     }

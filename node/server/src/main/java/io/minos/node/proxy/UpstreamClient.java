@@ -55,7 +55,8 @@ final class UpstreamClient extends HttpClient {
             limitWriting(request);
         }
         // Jetty would take the segment after two leading slashes for a host, and drop it.
-        return request.path(NOT_IN_URI.matcher(pathAndQuery.replaceFirst("^/+", "/"))
+        return request.path(NOT_IN_URI
+                .matcher(pathAndQuery.replaceFirst("^/+", "/"))
                 .replaceAll(raw -> URLEncoder.encode(raw.group(), StandardCharsets.UTF_8)));
     }
 

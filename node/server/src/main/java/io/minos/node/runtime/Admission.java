@@ -13,6 +13,7 @@ final class Admission {
     private static final int CALLS_MAX = 20_000;
     /** The share of memory for commands, of which there are up to four copies for a while. */
     private static final int MEMORY_SHARE = 16;
+
     private static final long COMMAND_BYTES_MIN = 32L << 20;
 
     private final int callsMax;
@@ -26,7 +27,8 @@ final class Admission {
     }
 
     static Admission ofThisProcess() {
-        return new Admission(CALLS_MAX, Math.max(COMMAND_BYTES_MIN, Runtime.getRuntime().maxMemory() / MEMORY_SHARE));
+        return new Admission(
+                CALLS_MAX, Math.max(COMMAND_BYTES_MIN, Runtime.getRuntime().maxMemory() / MEMORY_SHARE));
     }
 
     /**

@@ -40,7 +40,8 @@ final class Announcements {
         retryAtNanos = nowNanos + (isLeader ? leaderRetry : FOLLOWER_RETRY).toNanos();
         List<Command> commands = new ArrayList<>();
         if (needsVersion) { // It comes first, because clients are served as soon as the publication is applied.
-            commands.add(Command.newBuilder().setClusterVersion(Version.ETCD_CLUSTER).build());
+            commands.add(
+                    Command.newBuilder().setClusterVersion(Version.ETCD_CLUSTER).build());
         }
         publication.due(now).ifPresent(commands::add);
         return commands;

@@ -52,14 +52,19 @@ final class AuthCalls implements AuthApi {
     private CompletableFuture<AuthenticateResponse> authenticate(AuthenticateRequest request, int tries) {
         return replica.granted(false)
                 .thenCompose(granted -> checked(request, granted).thenCompose(who -> token(who, granted)))
-                .handle((answer, failure) -> failure == null ? CompletableFuture.completedFuture(answer) : again(request, tries, RpcException.of(failure)))
+                .handle((answer, failure) -> failure == null
+                        ? CompletableFuture.completedFuture(answer)
+                        : again(request, tries, RpcException.of(failure)))
                 .thenCompose(Function.identity());
     }
 
     /** The password may have been changed while it was checked: then it is checked by the new one. */
-    private CompletableFuture<AuthenticateResponse> again(AuthenticateRequest request, int tries, RpcException failure) {
+    private CompletableFuture<AuthenticateResponse> again(
+            AuthenticateRequest request, int tries, RpcException failure) {
         boolean isOutdated = String.valueOf(failure.getMessage()).equals(EtcdError.AUTH_OLD_REVISION.text());
-        return isOutdated && tries < TRIES_MAX ? authenticate(request, tries + 1) : CompletableFuture.failedFuture(failure);
+        return isOutdated && tries < TRIES_MAX
+                ? authenticate(request, tries + 1)
+                : CompletableFuture.failedFuture(failure);
     }
 
     private CompletableFuture<Identity> checked(AuthenticateRequest request, Granted granted) {
@@ -74,17 +79,25 @@ final class AuthCalls implements AuthApi {
             return ReplicaCalls.refused(EtcdError.NO_PASSWORD_USER);
         }
         Identity who = new Identity(request.getName(), granted.access().auth().revision());
-        return passwords.isRight(request.getPassword(), user.get().getPassword())
-                .thenCompose(right -> right ? CompletableFuture.completedFuture(who) : ReplicaCalls.refused(EtcdError.AUTH_FAILED));
+        return passwords
+                .isRight(request.getPassword(), user.get().getPassword())
+                .thenCompose(right ->
+                        right ? CompletableFuture.completedFuture(who) : ReplicaCalls.refused(EtcdError.AUTH_FAILED));
     }
 
     private CompletableFuture<AuthenticateResponse> token(Identity who, Granted granted) {
         Optional<String> signed = tokens.signed(who);
         if (signed.isPresent()) {
-            return CompletableFuture.completedFuture(AuthenticateResponse.newBuilder().setHeader(header(granted)).setToken(signed.get()).build());
+            return CompletableFuture.completedFuture(AuthenticateResponse.newBuilder()
+                    .setHeader(header(granted))
+                    .setToken(signed.get())
+                    .build());
         }
-        return propose(Command.newBuilder().setAuthenticate(Authenticate.newBuilder()
-                .setName(who.user()).setCheckedRevision(who.revision()).setTokenPrefix(Passwords.tokenPrefix())));
+        return propose(Command.newBuilder()
+                .setAuthenticate(Authenticate.newBuilder()
+                        .setName(who.user())
+                        .setCheckedRevision(who.revision())
+                        .setTokenPrefix(Passwords.tokenPrefix())));
     }
 
     // ------------------------------------------------------------------ users
@@ -94,8 +107,11 @@ final class AuthCalls implements AuthApi {
         if (request.getName().isEmpty() || request.getOptions().getNoPassword()) {
             return propose(userAdd(request, UserAdd.newBuilder()));
         }
-        return mayHash().thenCompose(may -> passwords.hash(request.getPassword())
-                .thenCompose(hash -> propose(userAdd(request, UserAdd.newBuilder().setPasswordHash(hash)))));
+        return mayHash()
+                .thenCompose(may -> passwords
+                        .hash(request.getPassword())
+                        .thenCompose(hash ->
+                                propose(userAdd(request, UserAdd.newBuilder().setPasswordHash(hash)))));
     }
 
     private static Command.Builder userAdd(AuthUserAddRequest request, UserAdd.Builder add) {
@@ -104,8 +120,13 @@ final class AuthCalls implements AuthApi {
 
     @Override
     public CompletableFuture<AuthUserChangePasswordResponse> userChangePassword(AuthUserChangePasswordRequest request) {
-        return mayHash().thenCompose(may -> passwords.hash(request.getPassword()).thenCompose(hash -> propose(Command.newBuilder()
-                .setUserChangePassword(UserChangePassword.newBuilder().setName(request.getName()).setPasswordHash(hash)))));
+        return mayHash()
+                .thenCompose(may -> passwords
+                        .hash(request.getPassword())
+                        .thenCompose(hash -> propose(Command.newBuilder()
+                                .setUserChangePassword(UserChangePassword.newBuilder()
+                                        .setName(request.getName())
+                                        .setPasswordHash(hash)))));
     }
 
     /** Hashing costs: those who may not have it done, wait for nothing. The entry is judged once more. */
@@ -115,15 +136,26 @@ final class AuthCalls implements AuthApi {
 
     @Override
     public CompletableFuture<AuthUserGetResponse> userGet(AuthUserGetRequest request) {
-        return read(access -> access.userGet(request.getName()), granted -> granted.access().auth().user(request.getName())
-                .map(user -> Outcome.done(AuthUserGetResponse.newBuilder().setHeader(header(granted)).addAllRoles(user.getRolesList()).build()))
-                .orElseGet(() -> Outcome.refused(EtcdError.USER_NOT_FOUND)));
+        return read(
+                access -> access.userGet(request.getName()),
+                granted -> granted.access()
+                        .auth()
+                        .user(request.getName())
+                        .map(user -> Outcome.done(AuthUserGetResponse.newBuilder()
+                                .setHeader(header(granted))
+                                .addAllRoles(user.getRolesList())
+                                .build()))
+                        .orElseGet(() -> Outcome.refused(EtcdError.USER_NOT_FOUND)));
     }
 
     @Override
     public CompletableFuture<AuthUserListResponse> userList(AuthUserListRequest request) {
-        return read(Access::admin, granted -> Outcome.done(
-                AuthUserListResponse.newBuilder().setHeader(header(granted)).addAllUsers(granted.access().auth().users().keySet()).build()));
+        return read(
+                Access::admin,
+                granted -> Outcome.done(AuthUserListResponse.newBuilder()
+                        .setHeader(header(granted))
+                        .addAllUsers(granted.access().auth().users().keySet())
+                        .build()));
     }
 
     @Override
@@ -150,15 +182,26 @@ final class AuthCalls implements AuthApi {
 
     @Override
     public CompletableFuture<AuthRoleGetResponse> roleGet(AuthRoleGetRequest request) {
-        return read(access -> access.roleGet(request.getRole()), granted -> granted.access().auth().role(request.getRole())
-                .map(role -> Outcome.done(AuthRoleGetResponse.newBuilder().setHeader(header(granted)).addAllPerm(role.getKeyPermissionList()).build()))
-                .orElseGet(() -> Outcome.refused(EtcdError.ROLE_NOT_FOUND)));
+        return read(
+                access -> access.roleGet(request.getRole()),
+                granted -> granted.access()
+                        .auth()
+                        .role(request.getRole())
+                        .map(role -> Outcome.done(AuthRoleGetResponse.newBuilder()
+                                .setHeader(header(granted))
+                                .addAllPerm(role.getKeyPermissionList())
+                                .build()))
+                        .orElseGet(() -> Outcome.refused(EtcdError.ROLE_NOT_FOUND)));
     }
 
     @Override
     public CompletableFuture<AuthRoleListResponse> roleList(AuthRoleListRequest request) {
-        return read(Access::admin, granted -> Outcome.done(
-                AuthRoleListResponse.newBuilder().setHeader(header(granted)).addAllRoles(granted.access().auth().roles().keySet()).build()));
+        return read(
+                Access::admin,
+                granted -> Outcome.done(AuthRoleListResponse.newBuilder()
+                        .setHeader(header(granted))
+                        .addAllRoles(granted.access().auth().roles().keySet())
+                        .build()));
     }
 
     @Override
@@ -167,12 +210,14 @@ final class AuthCalls implements AuthApi {
     }
 
     @Override
-    public CompletableFuture<AuthRoleGrantPermissionResponse> roleGrantPermission(AuthRoleGrantPermissionRequest request) {
+    public CompletableFuture<AuthRoleGrantPermissionResponse> roleGrantPermission(
+            AuthRoleGrantPermissionRequest request) {
         return propose(Command.newBuilder().setRoleGrantPermission(request));
     }
 
     @Override
-    public CompletableFuture<AuthRoleRevokePermissionResponse> roleRevokePermission(AuthRoleRevokePermissionRequest request) {
+    public CompletableFuture<AuthRoleRevokePermissionResponse> roleRevokePermission(
+            AuthRoleRevokePermissionRequest request) {
         return propose(Command.newBuilder().setRoleRevokePermission(request));
     }
 
@@ -180,7 +225,8 @@ final class AuthCalls implements AuthApi {
         return replica.propose(Optional.empty(), command);
     }
 
-    private <R> CompletableFuture<R> read(Function<Access, Optional<EtcdError>> right, Function<Granted, Outcome<R>> evaluate) {
+    private <R> CompletableFuture<R> read(
+            Function<Access, Optional<EtcdError>> right, Function<Granted, Outcome<R>> evaluate) {
         return replica.read(false, false, right, evaluate);
     }
 

@@ -31,6 +31,7 @@ final class Backup {
     private static final String PEER_URL = "http://localhost:2380";
     /** A member that runs writes, and deletes, while it is read; each time it is read anew. */
     private static final int READS_MAX = 5;
+
     private static final long PAUSE_NANOS = 100_000_000L;
 
     private final DataDirectory member;
@@ -46,7 +47,8 @@ final class Backup {
         this.member = member;
         this.pause = pause;
         if (Files.exists(member.snapshots().resolve("db"))) {
-            throw new StartException(member.snapshots().resolve("db") + " is the database of an etcd, whose data directory this is: etcdctl backup reads it");
+            throw new StartException(member.snapshots().resolve("db")
+                    + " is the database of an etcd, whose data directory this is: etcdctl backup reads it");
         }
         for (Path part : List.of(member.wal(), member.snapshots())) {
             if (!Files.isDirectory(part)) {
@@ -67,7 +69,10 @@ final class Backup {
         checkEmpty(backup.path());
         checkEmpty(backup.wal());
         MemberIdentity identity = newIdentity();
-        Member alone = Member.newBuilder().setID(identity.memberId()).addPeerURLs(PEER_URL).build();
+        Member alone = Member.newBuilder()
+                .setID(identity.memberId())
+                .addPeerURLs(PEER_URL)
+                .build();
         Boot boot = Boot.ofNewCluster(List.of(alone), contents());
         backup.write(boot, identity);
         return new Made(identity, boot.state());
@@ -102,14 +107,19 @@ final class Backup {
     }
 
     private StateMachine contentsNow() throws IOException, StartException {
-        Recovered recovered = WalContents.read(SegmentDirectory.of(member.wal())).recovered();
+        Recovered recovered =
+                WalContents.read(SegmentDirectory.of(member.wal())).recovered();
         if (recovered.isNew()) {
             throw new StartException("no member's data: the write-ahead log in " + member.wal() + " is empty");
         }
         List<String> damaged = new ArrayList<>();
-        Boot boot = Boot.recover(recovered, FileSnapshotStore.reading(member.snapshots()), List.of(), (mark, how) -> damaged.add(how))
-                .orElseThrow(() -> new StartException("no whole snapshot in " + member.snapshots() + " fits the write-ahead log"
-                        + (damaged.isEmpty() ? "" : ": " + String.join("; ", damaged))));
+        Boot boot = Boot.recover(
+                        recovered,
+                        FileSnapshotStore.reading(member.snapshots()),
+                        List.of(),
+                        (mark, how) -> damaged.add(how))
+                .orElseThrow(() -> new StartException("no whole snapshot in " + member.snapshots()
+                        + " fits the write-ahead log" + (damaged.isEmpty() ? "" : ": " + String.join("; ", damaged))));
         try {
             return boot.replayed();
         } catch (IllegalStateException corrupt) {

@@ -21,8 +21,13 @@ final class BackupCommand {
               --backup-dir      Path to the backup directory, which must be new or empty.
               --backup-wal-dir  Path to the backup's WAL directory, new or empty (default: in --backup-dir).
               --with-v3         Accepted for compatibility with etcdctl; v3 data is always copied.""";
-    private static final OfflineCommand COMMAND = new OfflineCommand("backup", USAGE, 0, Set.of("data-dir", "wal-dir", "backup-dir", "backup-wal-dir"),
-            Set.of("data-dir", "backup-dir"), Set.of("with-v3"));
+    private static final OfflineCommand COMMAND = new OfflineCommand(
+            "backup",
+            USAGE,
+            0,
+            Set.of("data-dir", "wal-dir", "backup-dir", "backup-wal-dir"),
+            Set.of("data-dir", "backup-dir"),
+            Set.of("with-v3"));
 
     private BackupCommand() {}
 
@@ -32,10 +37,13 @@ final class BackupCommand {
             Path dataDir = Path.of(given.values().get("data-dir"));
             Path backupDir = Path.of(given.values().get("backup-dir"));
             Backup backup = new Backup(DataDirectory.at(dataDir, wal(given.values(), "wal-dir", dataDir)));
-            Backup.Made made = backup.into(new NewDataDirectory(backupDir, wal(given.values(), "backup-wal-dir", backupDir)));
+            Backup.Made made =
+                    backup.into(new NewDataDirectory(backupDir, wal(given.values(), "backup-wal-dir", backupDir)));
             StateMachine state = made.state();
-            err.println("backed up v2 index " + state.v2().index() + " and revision " + state.store().revision() + " to " + backupDir
-                    + ": member " + made.identity().member() + " of cluster " + made.identity().cluster());
+            err.println("backed up v2 index " + state.v2().index() + " and revision "
+                    + state.store().revision() + " to " + backupDir + ": member "
+                    + made.identity().member() + " of cluster "
+                    + made.identity().cluster());
         });
     }
 

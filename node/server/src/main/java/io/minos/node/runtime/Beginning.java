@@ -29,7 +29,8 @@ final class Beginning {
      *
      * @param known as the data directory says
      */
-    static Beginning of(NodeConfig config, Optional<MemberIdentity> known, OpeningLog log, Optional<Tls> peers) throws IOException, StartException {
+    static Beginning of(NodeConfig config, Optional<MemberIdentity> known, OpeningLog log, Optional<Tls> peers)
+            throws IOException, StartException {
         if (config.newCluster() || !log.await().recovered().isNew()) {
             return new Beginning(config, known, Optional.empty());
         }
@@ -48,22 +49,29 @@ final class Beginning {
 
     /** Where members are, as far as it is known before the log is read. */
     SortedMap<Long, List<URI>> members() {
-        return joining.map(Joining::members).orElseGet(() -> self.equals(MemberIdentity.ofNewCluster(config)) ? config.members() : Collections.emptySortedMap());
+        return joining.map(Joining::members)
+                .orElseGet(() -> self.equals(MemberIdentity.ofNewCluster(config))
+                        ? config.members()
+                        : Collections.emptySortedMap());
     }
 
     /** A member that lost its disk must not begin as if it had promised nothing. */
     void requireAllowed(FirstStartCalls peers) throws StartException {
         Start.checkBootstrap(config);
         if (isFounding() && known.isPresent() && !known.get().equals(MemberIdentity.ofNewCluster(config))) {
-            throw new StartException("the data in " + config.dataDir() + " belongs to member " + self.member() + " of cluster " + self.cluster()
+            throw new StartException("the data in " + config.dataDir() + " belongs to member " + self.member()
+                    + " of cluster " + self.cluster()
                     + ", but its write-ahead log is gone: restore it, or remove the member and add a new one");
         }
         Decision decision = decide(peers);
         if (decision == Decision.REFUSE_KNOWN) {
-            throw new StartException("member " + self.member() + " has already been bootstrapped: its peers know it, but "
-                    + config.dataDir() + " is empty. Its votes and its log are lost; restore its data, or remove the member and add a new one");
+            throw new StartException(
+                    "member " + self.member() + " has already been bootstrapped: its peers know it, but "
+                            + config.dataDir()
+                            + " is empty. Its votes and its log are lost; restore its data, or remove the member and add a new one");
         } else if (decision == Decision.REFUSE_NO_MEMBER) {
-            throw new StartException(MemberRemovedException.text(self) + "; add a new one, with a data directory of its own");
+            throw new StartException(
+                    MemberRemovedException.text(self) + "; add a new one, with a data directory of its own");
         }
     }
 

@@ -22,7 +22,8 @@ final class Calls {
         long number = last.incrementAndGet();
         CompletableFuture<Outcome> outcome = new CompletableFuture<>();
         waiting.put(number, outcome);
-        abandoned.ifPresent(outcome::complete); // looked at after the call is among those that wait: it is seen here or there
+        abandoned.ifPresent(
+                outcome::complete); // looked at after the call is among those that wait: it is seen here or there
         return new Opened(number, outcome);
     }
 

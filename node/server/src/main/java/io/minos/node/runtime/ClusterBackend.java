@@ -35,13 +35,20 @@ final class ClusterBackend {
         if (urls.isEmpty()) {
             return ReplicaCalls.refused(EtcdError.MEMBER_BAD_URLS);
         }
-        long id = ClusterIds.addedMemberId(urls.get().stream().map(URI::create).toList(), System.currentTimeMillis() / 1000);
-        MemberAdd add = MemberAdd.newBuilder().setId(id).addAllPeerUrls(urls.get()).setIsLearner(request.getIsLearner()).build();
+        long id = ClusterIds.addedMemberId(
+                urls.get().stream().map(URI::create).toList(), System.currentTimeMillis() / 1000);
+        MemberAdd add = MemberAdd.newBuilder()
+                .setId(id)
+                .addAllPeerUrls(urls.get())
+                .setIsLearner(request.getIsLearner())
+                .build();
         return change(Command.newBuilder().setMemberAdd(add).build());
     }
 
     CompletableFuture<MemberRemoveResponse> remove(MemberRemoveRequest request) {
-        return change(Command.newBuilder().setMemberRemove(MemberRemove.newBuilder().setId(request.getID())).build());
+        return change(Command.newBuilder()
+                .setMemberRemove(MemberRemove.newBuilder().setId(request.getID()))
+                .build());
     }
 
     /** etcd 3.4 takes URLs that are none, and no member of it ever starts again: here they are refused as when adding. */
@@ -50,30 +57,42 @@ final class ClusterBackend {
         if (urls.isEmpty()) {
             return ReplicaCalls.refused(EtcdError.MEMBER_BAD_URLS);
         }
-        return change(Command.newBuilder().setMemberUpdate(MemberUpdate.newBuilder().setId(request.getID()).addAllPeerUrls(urls.get())).build());
+        return change(Command.newBuilder()
+                .setMemberUpdate(
+                        MemberUpdate.newBuilder().setId(request.getID()).addAllPeerUrls(urls.get()))
+                .build());
     }
 
     CompletableFuture<MemberPromoteResponse> promote(MemberPromoteRequest request) {
-        return change(Command.newBuilder().setMemberPromote(MemberPromote.newBuilder().setId(request.getID())).build());
+        return change(Command.newBuilder()
+                .setMemberPromote(MemberPromote.newBuilder().setId(request.getID()))
+                .build());
     }
 
     /** Not passed on: etcd's clients look for the leader themselves. */
     CompletableFuture<MoveLeaderResponse> moveLeader(MoveLeaderRequest request) {
-        return replica.ask(call -> new Event.MoveLeader(call, request.getTargetID())).thenApply(ReplicaCalls::answer);
+        return replica.ask(call -> new Event.MoveLeader(call, request.getTargetID()))
+                .thenApply(ReplicaCalls::answer);
     }
 
     private <R extends Message> CompletableFuture<R> change(Command change) {
-        return replica.ask(call -> new Event.ChangeMembers(call, change)).thenCompose(outcome -> outcome instanceof Outcome.AskLeader elsewhere
-                ? leader.<R>change(elsewhere.leader(), change).thenCompose(this::asOfHere)
-                : CompletableFuture.completedFuture(ReplicaCalls.answer(outcome)));
+        return replica.ask(call -> new Event.ChangeMembers(call, change))
+                .thenCompose(outcome -> outcome instanceof Outcome.AskLeader elsewhere
+                        ? leader.<R>change(elsewhere.leader(), change).thenCompose(this::asOfHere)
+                        : CompletableFuture.completedFuture(ReplicaCalls.answer(outcome)));
     }
 
     /** The leader has applied it; who then asks this member for the members should see it, and who answers is this member. */
     @SuppressWarnings("unchecked") // a message's builder builds its like
     private <R extends Message> CompletableFuture<R> asOfHere(R answer) {
-        return replica.ask(Event.Read::new).thenApply(read -> read instanceof Outcome.Granted granted
-                ? (R) answer.toBuilder().setField(answer.getDescriptorForType().findFieldByName("header"), granted.stamp().header(0)).build()
-                : answer);
+        return replica.ask(Event.Read::new)
+                .thenApply(read -> read instanceof Outcome.Granted granted
+                        ? (R) answer.toBuilder()
+                                .setField(
+                                        answer.getDescriptorForType().findFieldByName("header"),
+                                        granted.stamp().header(0))
+                                .build()
+                        : answer);
     }
 
     /** For a peer that took us for the leader: no second hop. */

@@ -28,7 +28,7 @@ final class Commands {
             case AUTHENTICATE -> shown.getAuthenticateBuilder().clearTokenPrefix();
             case USER_ADD -> shown.getUserAddBuilder().clearPasswordHash();
             case USER_CHANGE_PASSWORD -> shown.getUserChangePasswordBuilder().clearPasswordHash();
-            default -> { }
+            default -> {}
         }
         return shown.build();
     }
@@ -37,7 +37,9 @@ final class Commands {
         try {
             Command command = withoutSecrets(Proposals.parse(data));
             String text = TextFormat.printer().emittingSingleLine(true).printToString(command);
-            return text.length() <= CHARACTERS_MAX ? text : text.substring(0, CHARACTERS_MAX) + "… (" + data.size() + " bytes)";
+            return text.length() <= CHARACTERS_MAX
+                    ? text
+                    : text.substring(0, CHARACTERS_MAX) + "… (" + data.size() + " bytes)";
         } catch (InvalidProtocolBufferException notACommand) {
             return "(" + data.size() + " bytes that are no command)";
         }

@@ -16,11 +16,19 @@ public final class ConnectRaceFilter extends TurboFilter {
     private static final String SELECTOR = "org.eclipse.jetty.io.ManagedSelector";
 
     @Override
-    public FilterReply decide(@Nullable Marker marker, Logger logger, Level level, @Nullable String format,
-            Object @Nullable [] parameters, @Nullable Throwable thrown) {
+    public FilterReply decide(
+            @Nullable Marker marker,
+            Logger logger,
+            Level level,
+            @Nullable String format,
+            Object @Nullable [] parameters,
+            @Nullable Throwable thrown) {
         // With a parameter in the message, the exception comes as the last parameter.
         Object last = parameters == null || parameters.length == 0 ? thrown : parameters[parameters.length - 1];
-        return last instanceof ClassCastException cast && logger.getName().equals(SELECTOR)
-                && String.valueOf(cast.getMessage()).contains(SELECTOR + "$Connect") ? FilterReply.DENY : FilterReply.NEUTRAL;
+        return last instanceof ClassCastException cast
+                        && logger.getName().equals(SELECTOR)
+                        && String.valueOf(cast.getMessage()).contains(SELECTOR + "$Connect")
+                ? FilterReply.DENY
+                : FilterReply.NEUTRAL;
     }
 }

@@ -46,8 +46,11 @@ final class CorruptionCheck {
      */
     void initial(View view, Published begun) throws StartException {
         LOG.info("{} starts its initial corruption check", self.member());
-        HashKVResponse ours = hash(view, begun, HashKVRequest.getDefaultInstance()).join();
-        List<Finding> findings = HashComparison.initial(ours, peers.ask(others(begun.members().keySet()), ours.getHeader().getRevision()));
+        HashKVResponse ours =
+                hash(view, begun, HashKVRequest.getDefaultInstance()).join();
+        List<Finding> findings = HashComparison.initial(
+                ours,
+                peers.ask(others(begun.members().keySet()), ours.getHeader().getRevision()));
         findings.forEach(finding -> LOG.warn("{} {}", self.member(), finding.text()));
         if (findings.stream().anyMatch(finding -> finding.suspect().isPresent())) {
             throw new StartException(self.member() + " found data inconsistency with peers");
@@ -71,16 +74,31 @@ final class CorruptionCheck {
             return;
         }
         try {
-            HashKVResponse before = hash(replica, true, HashKVRequest.getDefaultInstance()).join();
-            List<Answer> answers = peers.ask(others(published.get().members().keySet()), before.getHeader().getRevision());
-            HashKVResponse after = hash(replica, false, HashKVRequest.getDefaultInstance()).join();
-            answers.stream().filter(answer -> answer.response().isEmpty())
-                    .forEach(answer -> LOG.debug("{} has no hash of peer {}: {}", self.member(), Long.toHexString(answer.peer()), answer.refusal()));
+            HashKVResponse before =
+                    hash(replica, true, HashKVRequest.getDefaultInstance()).join();
+            List<Answer> answers = peers.ask(
+                    others(published.get().members().keySet()),
+                    before.getHeader().getRevision());
+            HashKVResponse after =
+                    hash(replica, false, HashKVRequest.getDefaultInstance()).join();
+            answers.stream()
+                    .filter(answer -> answer.response().isEmpty())
+                    .forEach(answer -> LOG.debug(
+                            "{} has no hash of peer {}: {}",
+                            self.member(),
+                            Long.toHexString(answer.peer()),
+                            answer.refusal()));
             List<Finding> findings = HashComparison.atLeader(self.memberId(), before, after, answers);
             findings.forEach(finding -> LOG.warn("{} {}", self.member(), finding.text()));
-            findings.stream().flatMap(finding -> finding.suspect().stream()).findFirst().ifPresent(suspect -> events.accept(new Event.FoundCorrupt(suspect)));
+            findings.stream()
+                    .flatMap(finding -> finding.suspect().stream())
+                    .findFirst()
+                    .ifPresent(suspect -> events.accept(new Event.FoundCorrupt(suspect)));
         } catch (CompletionException failed) {
-            LOG.warn("{} failed to check its peers' hashes: {}", self.member(), String.valueOf(RpcException.of(failed).getMessage()));
+            LOG.warn(
+                    "{} failed to check its peers' hashes: {}",
+                    self.member(),
+                    String.valueOf(RpcException.of(failed).getMessage()));
         }
     }
 
@@ -89,11 +107,17 @@ final class CorruptionCheck {
     }
 
     private CompletableFuture<HashKVResponse> hash(View view, Published now, HashKVRequest request) {
-        return CompletableFuture.supplyAsync(() -> ReplicaCalls.response(metrics.hashing(true, () -> Reads.hashKv(view, request, now.stamp()))), longReads);
+        return CompletableFuture.supplyAsync(
+                () -> ReplicaCalls.response(metrics.hashing(true, () -> Reads.hashKv(view, request, now.stamp()))),
+                longReads);
     }
 
     /** Nobody's rights are asked: it is the members' own matter. */
     private CompletableFuture<HashKVResponse> hash(ReplicaCalls replica, boolean serializable, HashKVRequest request) {
-        return replica.read(serializable, true, access -> Optional.empty(), granted -> metrics.hashing(true, () -> Reads.hashKv(granted.view(), request, granted.stamp())));
+        return replica.read(
+                serializable,
+                true,
+                access -> Optional.empty(),
+                granted -> metrics.hashing(true, () -> Reads.hashKv(granted.view(), request, granted.stamp())));
     }
 }

@@ -16,7 +16,8 @@ import java.util.regex.Pattern;
 
 /** The member's directory, laid out as etcd's: {@code member/wal}, {@code member/snap}, and whose data it is. */
 record DataDirectory(Path wal, Path snapshots, Path identityFile) {
-    private static final Pattern IDENTITY = Pattern.compile("cluster ([0-9a-f]{1,16}) member ([0-9a-f]{1,16})( removed)?\n");
+    private static final Pattern IDENTITY =
+            Pattern.compile("cluster ([0-9a-f]{1,16}) member ([0-9a-f]{1,16})( removed)?\n");
 
     static DataDirectory of(NodeConfig config) throws IOException {
         return at(config.dataDir(), config.walDir()).make();
@@ -40,18 +41,23 @@ record DataDirectory(Path wal, Path snapshots, Path identityFile) {
         if (!Files.exists(identityFile)) {
             Path etcds = snapshots.resolve("db");
             if (Files.exists(etcds)) {
-                throw new StartException(etcds + " is the database of an etcd, whose data directory this is: make one of this node's from it,"
-                        + " with 'minos node restore " + etcds + " --skip-hash-check --data-dir …' while that etcd is stopped");
+                throw new StartException(etcds
+                        + " is the database of an etcd, whose data directory this is: make one of this node's from it,"
+                        + " with 'minos node restore " + etcds
+                        + " --skip-hash-check --data-dir …' while that etcd is stopped");
             }
             return Optional.empty();
         }
         Matcher words = IDENTITY.matcher(Files.readString(identityFile));
         if (!words.matches()) {
-            throw new StartException(identityFile + " does not say whose data this is: restore it, or start anew in an empty data directory");
+            throw new StartException(identityFile
+                    + " does not say whose data this is: restore it, or start anew in an empty data directory");
         }
-        MemberIdentity identity = new MemberIdentity(Long.parseUnsignedLong(words.group(1), 16), Long.parseUnsignedLong(words.group(2), 16));
+        MemberIdentity identity = new MemberIdentity(
+                Long.parseUnsignedLong(words.group(1), 16), Long.parseUnsignedLong(words.group(2), 16));
         if (words.group(3) != null) {
-            throw new StartException(MemberRemovedException.text(identity) + "; add a new one, with a data directory of its own");
+            throw new StartException(
+                    MemberRemovedException.text(identity) + "; add a new one, with a data directory of its own");
         }
         return Optional.of(identity);
     }
@@ -67,7 +73,8 @@ record DataDirectory(Path wal, Path snapshots, Path identityFile) {
 
     private void write(String line) throws IOException {
         Path aside = identityFile.resolveSibling("identity.tmp");
-        try (FileChannel channel = FileChannel.open(aside, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE)) {
+        try (FileChannel channel = FileChannel.open(
+                aside, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE)) {
             channel.write(ByteBuffer.wrap(line.getBytes(StandardCharsets.UTF_8)));
             channel.force(true);
         }

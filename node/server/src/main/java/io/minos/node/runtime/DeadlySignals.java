@@ -30,13 +30,20 @@ final class DeadlySignals {
     /** Of the first; those that come while it closes wait here. */
     private synchronized void dieOf(Signal signal) {
         if (ProcessHandle.current().pid() == 1) {
-            System.exit(0); // the first process of a container is spared by signals, its own too; the shutdown hook closes
+            System.exit(
+                    0); // the first process of a container is spared by signals, its own too; the shutdown hook closes
         }
         close.run();
         Signal.handle(signal, SignalHandler.SIG_DFL);
         try {
             // Java lends its hand to no signal that it does not handle
-            new ProcessBuilder("/bin/sh", "-c", "kill -" + signal.getName() + " " + ProcessHandle.current().pid()).start().waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS);
+            new ProcessBuilder(
+                            "/bin/sh",
+                            "-c",
+                            "kill -" + signal.getName() + " "
+                                    + ProcessHandle.current().pid())
+                    .start()
+                    .waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS);
         } catch (IOException | InterruptedException noShell) {
             // the exit status has to do
         }

@@ -22,8 +22,9 @@ final class DiscoveryStart {
 
     /** Returns the configuration of a member, and fails if the cluster is full. */
     static NodeConfig member(NodeConfig config) throws StartException {
-        return resolve(config).orElseThrow(() -> new StartException("discovery: cluster is full: add this member with "
-                + "'etcdctl member add' and start it without --discovery, or use a new discovery token"));
+        return resolve(config)
+                .orElseThrow(() -> new StartException("discovery: cluster is full: add this member with "
+                        + "'etcdctl member add' and start it without --discovery, or use a new discovery token"));
     }
 
     /** Returns nothing if the cluster is full without this member. */
@@ -32,8 +33,10 @@ final class DiscoveryStart {
         try {
             if (DataDirectory.at(config.dataDir(), config.walDir()).identity().isPresent()) {
                 Optional<String> text = stored.read();
-                return Optional.of(config.withInitialCluster(text.isEmpty() ? config.initialCluster()
-                        : ClusterText.parse(text.get(), stored.path().toString())));
+                return Optional.of(config.withInitialCluster(
+                        text.isEmpty()
+                                ? config.initialCluster()
+                                : ClusterText.parse(text.get(), stored.path().toString())));
             }
             Optional<SortedMap<String, List<URI>>> cluster = discover(config);
             if (cluster.isPresent()) {
@@ -63,7 +66,8 @@ final class DiscoveryStart {
             throw new StartException("discovery URL should not be set when joining existing initial cluster");
         }
         try (var discovery = new TokenDiscovery((DiscoveryOptions.Token) options)) {
-            return discovery.join(config.memberId(), self, new StateFile(config.dataDir().resolve("discovery-id")));
+            return discovery.join(
+                    config.memberId(), self, new StateFile(config.dataDir().resolve("discovery-id")));
         }
     }
 }

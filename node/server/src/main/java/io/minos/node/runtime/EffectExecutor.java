@@ -19,7 +19,14 @@ final class EffectExecutor implements Consumer<Effects> {
     private final Consumer<Effects> replies;
 
     /** @param replies tells callers and watchers, after the step */
-    EffectExecutor(String name, PeerTransport transport, PeerStats peerStats, Heartbeats heartbeats, WalThread wal, SnapshotWork snapshots, Consumer<Effects> replies) {
+    EffectExecutor(
+            String name,
+            PeerTransport transport,
+            PeerStats peerStats,
+            Heartbeats heartbeats,
+            WalThread wal,
+            SnapshotWork snapshots,
+            Consumer<Effects> replies) {
         this.name = name;
         this.transport = transport;
         this.peerStats = peerStats;

@@ -25,6 +25,7 @@ final class FileRetention {
     private final long freeBytesMin;
     /** Recovery needs no snapshot that is older than this one. */
     private volatile SnapshotMark base;
+
     private boolean isFailing;
 
     FileRetention(NodeConfig config, FileSnapshotStore snapshots, SnapshotMark base, long walBlockBytes) {

@@ -46,7 +46,10 @@ final class FirstStartCalls {
 
     /** @param isKnown what this member says of another; a failure counts as no answer */
     void serve(LongFunction<CompletableFuture<Answer>> isKnown) {
-        transport.serve(METHOD, asker -> isKnown.apply(asker.asReadOnlyByteBuffer().getLong()).thenApply(answer -> ByteString.copyFromUtf8(answer.name())));
+        transport.serve(
+                METHOD,
+                asker -> isKnown.apply(asker.asReadOnlyByteBuffer().getLong())
+                        .thenApply(answer -> ByteString.copyFromUtf8(answer.name())));
     }
 
     /** Returns when the answers decide: at once when there is no peer; never, as long as too few answer. */
@@ -60,14 +63,21 @@ final class FirstStartCalls {
             if (!FirstStart.isMajorityAtTheBeginning(members.size(), answers.values())) {
                 plausibleSince = now;
             }
-            Decision decision = joining ? FirstStart.decideJoining(answers.values()) : FirstStart.decide(members.size(), answers.values(), now - plausibleSince >= PATIENCE_NANOS);
+            Decision decision = joining
+                    ? FirstStart.decideJoining(answers.values())
+                    : FirstStart.decide(members.size(), answers.values(), now - plausibleSince >= PATIENCE_NANOS);
             if (decision != Decision.ASK_AGAIN) {
                 return decision;
             }
             if (now - complained >= COMPLAIN_NANOS) {
                 complained = now;
-                LOG.warn("{} waits: its data directory is empty, and before it begins a majority of the new cluster, or one member of a running one, must say"
-                        + " that it has not been here before; {} of {} peers answered{}", name, answers.size(), members.size() - 1, lastFailure);
+                LOG.warn(
+                        "{} waits: its data directory is empty, and before it begins a majority of the new cluster, or one member of a running one, must say"
+                                + " that it has not been here before; {} of {} peers answered{}",
+                        name,
+                        answers.size(),
+                        members.size() - 1,
+                        lastFailure);
             }
             Thread.sleep(AGAIN_MILLIS);
         }
@@ -76,19 +86,24 @@ final class FirstStartCalls {
     private void round() {
         answers.clear();
         SortedMap<Long, CompletableFuture<ByteString>> calls = new TreeMap<>();
-        ByteString question = ByteString.copyFrom(ByteBuffer.allocate(Long.BYTES).putLong(memberId).flip());
-        members.stream().filter(peer -> peer != memberId).forEach(peer -> calls.put(peer, transport.call(peer, METHOD, question, ANSWER_MAX)));
+        ByteString question = ByteString.copyFrom(
+                ByteBuffer.allocate(Long.BYTES).putLong(memberId).flip());
+        members.stream()
+                .filter(peer -> peer != memberId)
+                .forEach(peer -> calls.put(peer, transport.call(peer, METHOD, question, ANSWER_MAX)));
         calls.forEach((peer, call) -> call.handle((answer, failure) -> {
-            if (failure != null) {
-                lastFailure = "; " + failure.getMessage();
-            }
-            return answer == null ? "" : answer.toStringUtf8();
-        }).thenAccept(word -> {
-            for (Answer answer : Answer.values()) {
-                if (answer.name().equals(word)) {
-                    answers.put(peer, answer);
-                }
-            }
-        }).join());
+                    if (failure != null) {
+                        lastFailure = "; " + failure.getMessage();
+                    }
+                    return answer == null ? "" : answer.toStringUtf8();
+                })
+                .thenAccept(word -> {
+                    for (Answer answer : Answer.values()) {
+                        if (answer.name().equals(word)) {
+                            answers.put(peer, answer);
+                        }
+                    }
+                })
+                .join());
     }
 }

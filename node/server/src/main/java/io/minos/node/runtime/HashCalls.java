@@ -32,9 +32,12 @@ final class HashCalls {
     void serve(Function<HashKVRequest, CompletableFuture<HashKVResponse>> hash) {
         transport.serve(METHOD, body -> {
             try {
-                return hash.apply(HashKVRequest.parseFrom(body)).handle(HashCalls::reply).thenApply(Message::toByteString);
+                return hash.apply(HashKVRequest.parseFrom(body))
+                        .handle(HashCalls::reply)
+                        .thenApply(Message::toByteString);
             } catch (InvalidProtocolBufferException malformed) {
-                return CompletableFuture.failedFuture(new RpcException(EtcdError.Code.INTERNAL, "malformed request from a peer: " + malformed.getMessage()));
+                return CompletableFuture.failedFuture(new RpcException(
+                        EtcdError.Code.INTERNAL, "malformed request from a peer: " + malformed.getMessage()));
             }
         });
     }
@@ -42,23 +45,33 @@ final class HashCalls {
     private static HashReply reply(HashKVResponse response, Throwable failure) {
         return failure == null
                 ? HashReply.newBuilder().setResponse(response).build()
-                : HashReply.newBuilder().setRefusal(String.valueOf(RpcException.of(failure).getMessage())).build();
+                : HashReply.newBuilder()
+                        .setRefusal(String.valueOf(RpcException.of(failure).getMessage()))
+                        .build();
     }
 
     /** Asks all at once and waits for each; an answer that does not come says why. */
     List<Answer> ask(Collection<Long> peers, long revision) {
         HashKVRequest request = HashKVRequest.newBuilder().setRevision(revision).build();
-        List<CompletableFuture<Answer>> calls = peers.stream().map(peer -> transport.call(peer, METHOD, request.toByteString(), timeout).handle((body, failure) -> {
-            if (failure != null) {
-                return new Answer(peer, Optional.empty(), String.valueOf(failure.getMessage()));
-            }
-            try {
-                HashReply reply = HashReply.parseFrom(body);
-                return new Answer(peer, reply.hasResponse() ? Optional.of(reply.getResponse()) : Optional.empty(), reply.getRefusal());
-            } catch (InvalidProtocolBufferException malformed) {
-                return new Answer(peer, Optional.empty(), "malformed answer: " + malformed.getMessage());
-            }
-        })).toList();
+        List<CompletableFuture<Answer>> calls = peers.stream()
+                .map(peer -> transport
+                        .call(peer, METHOD, request.toByteString(), timeout)
+                        .handle((body, failure) -> {
+                            if (failure != null) {
+                                return new Answer(peer, Optional.empty(), String.valueOf(failure.getMessage()));
+                            }
+                            try {
+                                HashReply reply = HashReply.parseFrom(body);
+                                return new Answer(
+                                        peer,
+                                        reply.hasResponse() ? Optional.of(reply.getResponse()) : Optional.empty(),
+                                        reply.getRefusal());
+                            } catch (InvalidProtocolBufferException malformed) {
+                                return new Answer(
+                                        peer, Optional.empty(), "malformed answer: " + malformed.getMessage());
+                            }
+                        }))
+                .toList();
         return calls.stream().map(CompletableFuture::join).toList();
     }
 }

@@ -24,11 +24,19 @@ final class HashComparison {
         List<Finding> findings = new ArrayList<>();
         for (Answer answer : answers) {
             if (answer.response().isEmpty()) {
-                findings.add(new Finding(Optional.empty(), "cannot fetch the hash at revision " + ours.getHeader().getRevision() + " from peer " + hex(answer.peer()) + ": " + answer.refusal()));
+                findings.add(new Finding(
+                        Optional.empty(),
+                        "cannot fetch the hash at revision " + ours.getHeader().getRevision() + " from peer "
+                                + hex(answer.peer()) + ": " + answer.refusal()));
             } else if (answer.response().get().getHash() != ours.getHash()) {
                 boolean isComparable = answer.response().get().getCompactRevision() == ours.getCompactRevision();
-                String what = isComparable ? "found different hash values from remote peer " : "found different compact revision values from remote peer ";
-                findings.add(new Finding(isComparable ? Optional.of(answer.peer()) : Optional.empty(), what + hex(answer.peer()) + ": " + words(answer.response().get()) + ", here: " + words(ours)));
+                String what = isComparable
+                        ? "found different hash values from remote peer "
+                        : "found different compact revision values from remote peer ";
+                findings.add(new Finding(
+                        isComparable ? Optional.of(answer.peer()) : Optional.empty(),
+                        what + hex(answer.peer()) + ": "
+                                + words(answer.response().get()) + ", here: " + words(ours)));
             }
         }
         return findings;
@@ -42,13 +50,22 @@ final class HashComparison {
      */
     static List<Finding> atLeader(long leader, HashKVResponse before, HashKVResponse after, List<Answer> answers) {
         List<Finding> findings = new ArrayList<>();
-        boolean sameState = after.getHeader().getRevision() == before.getHeader().getRevision() && after.getCompactRevision() == before.getCompactRevision();
+        boolean sameState =
+                after.getHeader().getRevision() == before.getHeader().getRevision()
+                        && after.getCompactRevision() == before.getCompactRevision();
         if (sameState && after.getHash() != before.getHash()) {
-            findings.add(new Finding(Optional.of(leader), "found hash mismatch of this member with itself: " + words(before) + ", then " + words(after)));
+            findings.add(new Finding(
+                    Optional.of(leader),
+                    "found hash mismatch of this member with itself: " + words(before) + ", then " + words(after)));
         }
         for (Answer answer : answers) {
-            answer.response().flatMap(theirs -> wrong(before, after, theirs)).ifPresent(what -> findings.add(new Finding(Optional.of(answer.peer()), what + ", peer " + hex(answer.peer())
-                    + " has " + words(answer.response().orElseThrow()) + ", the leader has " + words(before) + ", then " + words(after))));
+            answer.response()
+                    .flatMap(theirs -> wrong(before, after, theirs))
+                    .ifPresent(what -> findings.add(new Finding(
+                            Optional.of(answer.peer()),
+                            what + ", peer " + hex(answer.peer()) + " has "
+                                    + words(answer.response().orElseThrow()) + ", the leader has " + words(before)
+                                    + ", then " + words(after))));
         }
         return findings;
     }
@@ -66,7 +83,8 @@ final class HashComparison {
     }
 
     private static String words(HashKVResponse one) {
-        return "hash " + Integer.toUnsignedString(one.getHash()) + " (revision " + one.getHeader().getRevision() + ", compacted at " + one.getCompactRevision() + ")";
+        return "hash " + Integer.toUnsignedString(one.getHash()) + " (revision "
+                + one.getHeader().getRevision() + ", compacted at " + one.getCompactRevision() + ")";
     }
 
     private static String hex(long member) {

@@ -21,13 +21,16 @@ record Joining(MemberIdentity self, MemberTable table, Member us) {
     private static final long NOBODY_NANOS = 10_000_000_000L;
     /** What the flags contradict may be old: a follower learns of a change after its leader. */
     private static final long CONTRADICTED_NANOS = 2_000_000_000L;
+
     private static final long AGAIN_MILLIS = 100;
 
     /** Asks until the answer fits the flags, but not for long. */
     static Joining ask(NodeConfig config, Optional<Tls> tls) throws StartException {
         HttpClient http = client(tls);
-        List<URI> others = config.initialCluster().entrySet().stream().filter(entry -> !entry.getKey().equals(config.name()))
-                .flatMap(entry -> entry.getValue().stream()).toList();
+        List<URI> others = config.initialCluster().entrySet().stream()
+                .filter(entry -> !entry.getKey().equals(config.name()))
+                .flatMap(entry -> entry.getValue().stream())
+                .toList();
         long begun = System.nanoTime();
         Optional<Long> answeredFirst = Optional.empty();
         while (true) {
@@ -42,14 +45,16 @@ record Joining(MemberIdentity self, MemberTable table, Member us) {
                 throw new StartException(problem.get());
             }
             if (now - begun > NOBODY_NANOS) {
-                throw new StartException("cannot fetch cluster info from peer urls: none of " + others + " answers; a member joins through those that --initial-cluster names beside it");
+                throw new StartException("cannot fetch cluster info from peer urls: none of " + others
+                        + " answers; a member joins through those that --initial-cluster names beside it");
             }
             pause();
         }
     }
 
     static HttpClient client(Optional<Tls> tls) {
-        HttpClient.Builder client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(Duration.ofSeconds(1));
+        HttpClient.Builder client =
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(Duration.ofSeconds(1));
         tls.ifPresent(ours -> client.sslContext(ours.context()).sslParameters(ours.parameters()));
         return client.build();
     }
@@ -62,17 +67,21 @@ record Joining(MemberIdentity self, MemberTable table, Member us) {
     /** As etcd's ValidateClusterAndAssignIDs: the flags name every member, each by its URLs. */
     private static Optional<String> problem(NodeConfig config, MemberTable table) {
         if (at(table, ours(config)).isEmpty()) {
-            return Optional.of("error validating peerURLs: nobody with " + ours(config) + " is a member of cluster " + Long.toHexString(table.getClusterId())
+            return Optional.of("error validating peerURLs: nobody with " + ours(config) + " is a member of cluster "
+                    + Long.toHexString(table.getClusterId())
                     + ": add it first (etcdctl member add), or correct --initial-cluster");
         }
         if (table.getMembersCount() != config.initialCluster().size()) {
-            return Optional.of("error validating peerURLs: member count is unequal: --initial-cluster names " + config.initialCluster().size() + ", the cluster has "
-                    + table.getMembersCount() + ": name them all");
+            return Optional.of("error validating peerURLs: member count is unequal: --initial-cluster names "
+                    + config.initialCluster().size() + ", the cluster has " + table.getMembersCount()
+                    + ": name them all");
         }
         for (Map.Entry<String, List<URI>> named : config.initialCluster().entrySet()) {
             if (at(table, named.getValue()).isEmpty()) {
-                return Optional.of("error validating peerURLs: unmatched member while checking PeerURLs: --initial-cluster has " + named.getKey() + " at " + named.getValue()
-                        + ", where no member of cluster " + Long.toHexString(table.getClusterId()) + " is");
+                return Optional.of(
+                        "error validating peerURLs: unmatched member while checking PeerURLs: --initial-cluster has "
+                                + named.getKey() + " at " + named.getValue() + ", where no member of cluster "
+                                + Long.toHexString(table.getClusterId()) + " is");
             }
         }
         return Optional.empty();
@@ -83,7 +92,10 @@ record Joining(MemberIdentity self, MemberTable table, Member us) {
     }
 
     private static Optional<Member> at(MemberTable table, List<URI> urls) {
-        return table.getMembersList().stream().filter(member -> PeerUrls.same(MemberTables.peerUrls(List.of(member)).get(member.getID()), urls)).findFirst();
+        return table.getMembersList().stream()
+                .filter(member ->
+                        PeerUrls.same(MemberTables.peerUrls(List.of(member)).get(member.getID()), urls))
+                .findFirst();
     }
 
     SortedMap<Long, List<URI>> members() {
@@ -97,7 +109,10 @@ record Joining(MemberIdentity self, MemberTable table, Member us) {
 
     /** The second voter: the first can grant no read without it, but knows all that was ever committed with it. */
     boolean isToldByTheOnlyOther() {
-        List<Long> others = table.getMembersList().stream().filter(member -> !member.getIsLearner() && member.getID() != self.memberId()).map(Member::getID).toList();
+        List<Long> others = table.getMembersList().stream()
+                .filter(member -> !member.getIsLearner() && member.getID() != self.memberId())
+                .map(Member::getID)
+                .toList();
         return !us.getIsLearner() && others.equals(List.of(table.getSelf()));
     }
 

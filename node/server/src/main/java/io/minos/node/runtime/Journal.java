@@ -27,13 +27,16 @@ final class Journal extends AppenderBase<ILoggingEvent> {
     protected void append(ILoggingEvent event) {
         String line = new String(encoder.encode(event), StandardCharsets.UTF_8).strip();
         try {
-            journal.send("PRIORITY=" + priority(event.getLevel()) + "\nSYSLOG_IDENTIFIER=minos-node\nMESSAGE=" + line + "\n");
+            journal.send("PRIORITY=" + priority(event.getLevel()) + "\nSYSLOG_IDENTIFIER=minos-node\nMESSAGE=" + line
+                    + "\n");
         } catch (IOException lost) {
             System.err.println(line); // the last place that is left
         }
     }
 
     private static int priority(Level level) {
-        return level.isGreaterOrEqual(Level.ERROR) ? 3 : level.isGreaterOrEqual(Level.WARN) ? 4 : level.isGreaterOrEqual(Level.INFO) ? 6 : 7;
+        return level.isGreaterOrEqual(Level.ERROR)
+                ? 3
+                : level.isGreaterOrEqual(Level.WARN) ? 4 : level.isGreaterOrEqual(Level.INFO) ? 6 : 7;
     }
 }

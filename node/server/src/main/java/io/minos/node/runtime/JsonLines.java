@@ -15,7 +15,9 @@ import java.util.Locale;
 
 /** An event a line, with the fields of etcd's logger zap: what reads etcd's logs reads these. */
 final class JsonLines extends EncoderBase<ILoggingEvent> {
-    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSSXX", Locale.ROOT).withZone(ZoneId.systemDefault());
+    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern(
+                    "yyyy-MM-dd'T'HH:mm:ss.SSSXX", Locale.ROOT)
+            .withZone(ZoneId.systemDefault());
 
     private final JsonFactory json = new JsonFactory();
 
@@ -34,7 +36,10 @@ final class JsonLines extends EncoderBase<ILoggingEvent> {
             out.writeStringField("logger", event.getLoggerName());
             out.writeStringField("msg", event.getFormattedMessage());
             if (event.getThrowableProxy() != null) {
-                out.writeStringField("error", event.getThrowableProxy().getClassName() + ": " + event.getThrowableProxy().getMessage());
+                out.writeStringField(
+                        "error",
+                        event.getThrowableProxy().getClassName() + ": "
+                                + event.getThrowableProxy().getMessage());
                 out.writeStringField("stacktrace", ThrowableProxyUtil.asString(event.getThrowableProxy()));
             }
             out.writeEndObject();

@@ -29,17 +29,22 @@ import org.jspecify.annotations.Nullable;
 record JwtKeys(Key verifying, Optional<Key> signing) {
     static JwtKeys read(AuthOptions.Jwt options) throws StartException {
         if (options.signMethod().startsWith("HS")) {
-            Key secret = new SecretKeySpec(bytes(options.privateKey().orElseThrow()), "HmacSHA" + options.signMethod().substring(2));
+            Key secret = new SecretKeySpec(
+                    bytes(options.privateKey().orElseThrow()),
+                    "HmacSHA" + options.signMethod().substring(2));
             return new JwtKeys(secret, Optional.of(secret));
         }
         if (options.privateKey().isEmpty()) {
             Path file = options.publicKey().orElseThrow();
-            return new JwtKeys(checked(publicKey(file, options.signMethod()), file, options.signMethod()), Optional.empty());
+            return new JwtKeys(
+                    checked(publicKey(file, options.signMethod()), file, options.signMethod()), Optional.empty());
         }
         Path file = options.privateKey().get();
         Pair pair = pair(file, options.signMethod());
-        if (options.publicKey().isPresent() && !publicKey(options.publicKey().get(), options.signMethod()).equals(pair.publicKey())) {
-            throw new StartException("auth: public and private keys don't match: " + options.publicKey().get() + ", " + file);
+        if (options.publicKey().isPresent()
+                && !publicKey(options.publicKey().get(), options.signMethod()).equals(pair.publicKey())) {
+            throw new StartException("auth: public and private keys don't match: "
+                    + options.publicKey().get() + ", " + file);
         }
         return new JwtKeys(checked(pair.publicKey(), file, options.signMethod()), Optional.of(pair.privateKey()));
     }
@@ -51,7 +56,9 @@ record JwtKeys(Key verifying, Optional<Key> signing) {
             Object parsed = parsed(file);
             JcaPEMKeyConverter converter = new JcaPEMKeyConverter();
             if (parsed instanceof PEMKeyPair both) { // PKCS#1 and SEC1
-                return new Pair(converter.getPrivateKey(both.getPrivateKeyInfo()), converter.getPublicKey(both.getPublicKeyInfo()));
+                return new Pair(
+                        converter.getPrivateKey(both.getPrivateKeyInfo()),
+                        converter.getPublicKey(both.getPublicKeyInfo()));
             }
             if (parsed instanceof PrivateKeyInfo alone) { // PKCS#8
                 PrivateKey key = converter.getPrivateKey(alone);
@@ -107,6 +114,7 @@ record JwtKeys(Key verifying, Optional<Key> signing) {
     }
 
     private static StartException wrong(Path file, String method, String why) {
-        return new StartException("auth: the key " + file + " of --auth-token does not fit sign-method " + method + ": " + why);
+        return new StartException(
+                "auth: the key " + file + " of --auth-token does not fit sign-method " + method + ": " + why);
     }
 }

@@ -54,7 +54,9 @@ final class JwtTokens implements Tokens {
             JwtClaims claims = consumer.processToClaims(token);
             String user = claims.getStringClaimValue(USERNAME);
             Number revision = claims.getClaimValue(REVISION, Number.class);
-            return user == null || revision == null ? new Claim.Invalid() : new Claim.Proven(new Identity(user, revision.longValue()));
+            return user == null || revision == null
+                    ? new Claim.Invalid()
+                    : new Claim.Proven(new Identity(user, revision.longValue()));
         } catch (InvalidJwtException | MalformedClaimException notOurs) {
             return new Claim.Invalid();
         }

@@ -44,10 +44,19 @@ final class LeaderCalls {
         return call(leader, TIME_TO_LIVE, request, LeaseTimeToLiveResponse.parser());
     }
 
-    void serve(Function<LeaseKeepAliveRequest, CompletableFuture<LeaseKeepAliveResponse>> keepAlive,
+    void serve(
+            Function<LeaseKeepAliveRequest, CompletableFuture<LeaseKeepAliveResponse>> keepAlive,
             Function<LeaseTimeToLiveRequest, CompletableFuture<LeaseTimeToLiveResponse>> timeToLive) {
-        transport.serve(KEEP_ALIVE, body -> keepAlive.apply(parse(LeaseKeepAliveRequest.parser(), body)).thenApply(Message::toByteString));
-        transport.serve(TIME_TO_LIVE, body -> timeToLive.apply(parse(LeaseTimeToLiveRequest.parser(), body)).thenApply(Message::toByteString));
+        transport.serve(
+                KEEP_ALIVE,
+                body -> keepAlive
+                        .apply(parse(LeaseKeepAliveRequest.parser(), body))
+                        .thenApply(Message::toByteString));
+        transport.serve(
+                TIME_TO_LIVE,
+                body -> timeToLive
+                        .apply(parse(LeaseTimeToLiveRequest.parser(), body))
+                        .thenApply(Message::toByteString));
     }
 
     /** @param change as the leader is to propose it; what it refuses comes back as its refusal */
@@ -62,14 +71,22 @@ final class LeaderCalls {
     }
 
     void serveChanges(Function<Command, CompletableFuture<Outcome>> change) {
-        transport.serve(CHANGE_MEMBERS, body -> change.apply(parse(Command.parser(), body)).thenApply(LeaderCalls::reply).thenApply(Message::toByteString));
+        transport.serve(
+                CHANGE_MEMBERS,
+                body -> change.apply(parse(Command.parser(), body))
+                        .thenApply(LeaderCalls::reply)
+                        .thenApply(Message::toByteString));
     }
 
     private static ChangeReply reply(Outcome outcome) {
         if (outcome instanceof Outcome.Answer answer) {
-            return ChangeReply.newBuilder().setResponse(answer.message().toByteString()).build();
+            return ChangeReply.newBuilder()
+                    .setResponse(answer.message().toByteString())
+                    .build();
         }
-        EtcdError error = outcome instanceof Outcome.Refused refused ? refused.error() : EtcdError.NO_LEADER; // not the leader any more
+        EtcdError error = outcome instanceof Outcome.Refused refused
+                ? refused.error()
+                : EtcdError.NO_LEADER; // not the leader any more
         return ChangeReply.newBuilder().setRefusal(error.name()).build();
     }
 
@@ -83,7 +100,8 @@ final class LeaderCalls {
         };
     }
 
-    private <R extends Message> CompletableFuture<R> call(long leader, String method, Message request, Parser<R> parser) {
+    private <R extends Message> CompletableFuture<R> call(
+            long leader, String method, Message request, Parser<R> parser) {
         return transport.call(leader, method, request.toByteString(), timeout).handle((body, failure) -> {
             if (failure != null) {
                 throw new RpcException(EtcdError.TIMEOUT_LEADER_FAILED);

@@ -54,7 +54,8 @@ final class LogBackups {
         int newer = 0;
         for (Instant time : newestFirst()) {
             boolean isSurplus = rotation.backupsMax() > 0 && newer >= rotation.backupsMax();
-            boolean isOld = rotation.ageDaysMax() > 0 && Duration.between(time, now).toDays() >= rotation.ageDaysMax();
+            boolean isOld =
+                    rotation.ageDaysMax() > 0 && Duration.between(time, now).toDays() >= rotation.ageDaysMax();
             if (isSurplus || isOld) {
                 Files.deleteIfExists(file(time, ""));
                 Files.deleteIfExists(file(time, GZIP));
@@ -67,7 +68,8 @@ final class LogBackups {
 
     /** The original is deleted last, so a compression that was interrupted is repeated. */
     private void compress(Instant time) throws IOException {
-        try (OutputStream out = Files.newOutputStream(file(time, GZIP)); var gzip = new GZIPOutputStream(out)) {
+        try (OutputStream out = Files.newOutputStream(file(time, GZIP));
+                var gzip = new GZIPOutputStream(out)) {
             Files.copy(file(time, ""), gzip);
         }
         Files.delete(file(time, ""));
@@ -76,8 +78,12 @@ final class LogBackups {
     private List<Instant> newestFirst() throws IOException {
         Pattern backup = Pattern.compile(Pattern.quote(prefix) + "(.{23})" + Pattern.quote(extension) + "([.]gz)?");
         try (Stream<Path> files = Files.list(log.getParent())) {
-            return files.map(file -> backup.matcher(file.getFileName().toString())).filter(Matcher::matches)
-                    .flatMap(name -> time(name.group(1))).distinct().sorted(Comparator.reverseOrder()).toList();
+            return files.map(file -> backup.matcher(file.getFileName().toString()))
+                    .filter(Matcher::matches)
+                    .flatMap(name -> time(name.group(1)))
+                    .distinct()
+                    .sorted(Comparator.reverseOrder())
+                    .toList();
         }
     }
 

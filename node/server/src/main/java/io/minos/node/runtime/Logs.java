@@ -97,7 +97,8 @@ final class Logs {
         String others = options.packageLevels().getOrDefault("*", options.level());
         PARTS.forEach((part, loggers) -> {
             Level level = level(options.packageLevels().getOrDefault(part, others));
-            loggers.forEach(logger -> ((ch.qos.logback.classic.Logger) LoggerFactory.getLogger(logger)).setLevel(level));
+            loggers.forEach(
+                    logger -> ((ch.qos.logback.classic.Logger) LoggerFactory.getLogger(logger)).setLevel(level));
         });
     }
 
@@ -123,7 +124,8 @@ final class Logs {
             } catch (IOException failed) {
                 throw new StartException("close " + output + ": " + failed.getMessage());
             }
-            return LogRotationPolicy.appender(Path.of(output), options.rotation().get(), encoder);
+            return LogRotationPolicy.appender(
+                    Path.of(output), options.rotation().get(), encoder);
         }
         OutputStreamAppender<ILoggingEvent> appender = new OutputStreamAppender<>();
         appender.setEncoder(encoder);
@@ -141,7 +143,10 @@ final class Logs {
         try {
             return new FileOutputStream(output, true); // to the end, also of one that is cut off meanwhile
         } catch (FileNotFoundException why) {
-            String words = String.valueOf(why.getMessage()).replace(output + " (", "").replace(")", "").toLowerCase(Locale.ROOT);
+            String words = String.valueOf(why.getMessage())
+                    .replace(output + " (", "")
+                    .replace(")", "")
+                    .toLowerCase(Locale.ROOT);
             throw new StartException("open sink \"" + output + "\": open " + output + ": " + words);
         }
     }

@@ -34,6 +34,7 @@ final class Loop extends Thread {
     private final Runnable stepInRound = this::stepInRound;
     /** Guards the replica and {@link #events}. A thread that releases it must then check for new events. */
     private final ReentrantLock stepping = new ReentrantLock();
+
     private final List<Event> events = new ArrayList<>();
     private volatile long nextTick;
     private volatile boolean started;

@@ -83,7 +83,8 @@ public final class Main {
 
     /** An ordinary member loads none of the proxy's classes. */
     private static boolean mayBeProxy(NodeConfig config) {
-        return config.proxy().isPresent() || config.discovery().isPresent()
+        return config.proxy().isPresent()
+                || config.discovery().isPresent()
                 || Files.isDirectory(config.dataDir().resolve("proxy"));
     }
 

@@ -10,6 +10,7 @@ final class MemberRemovedException extends Exception {
 
     /** etcd's words. */
     static String text(MemberIdentity self) {
-        return "the member has been permanently removed from the cluster: member " + self.member() + " of cluster " + self.cluster();
+        return "the member has been permanently removed from the cluster: member " + self.member() + " of cluster "
+                + self.cluster();
     }
 }

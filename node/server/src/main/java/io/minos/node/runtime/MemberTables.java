@@ -28,20 +28,34 @@ final class MemberTables {
     private MemberTables() {}
 
     static MemberTable of(MemberIdentity self, Published now) {
-        return MemberTable.newBuilder().setClusterId(self.clusterId()).setSelf(self.memberId()).setApplied(now.raft().applied())
-                .addAllMembers(now.members().values()).build();
+        return MemberTable.newBuilder()
+                .setClusterId(self.clusterId())
+                .setSelf(self.memberId())
+                .setApplied(now.raft().applied())
+                .addAllMembers(now.members().values())
+                .build();
     }
 
     /** The one with most of the log, of all that answer at these peer URLs; empty if none does. Unix sockets are not asked. */
     static Optional<MemberTable> newest(HttpClient http, Optional<Tls> tls, Collection<URI> peerUrls) {
-        List<CompletableFuture<Optional<MemberTable>>> asked = peerUrls.stream().filter(url -> !UnixUrls.isOne(url)).map(url -> ask(http, tls, url)).toList();
-        return asked.stream().map(CompletableFuture::join).flatMap(Optional::stream).max(Comparator.comparingLong(MemberTable::getApplied));
+        List<CompletableFuture<Optional<MemberTable>>> asked = peerUrls.stream()
+                .filter(url -> !UnixUrls.isOne(url))
+                .map(url -> ask(http, tls, url))
+                .toList();
+        return asked.stream()
+                .map(CompletableFuture::join)
+                .flatMap(Optional::stream)
+                .max(Comparator.comparingLong(MemberTable::getApplied));
     }
 
     private static CompletableFuture<Optional<MemberTable>> ask(HttpClient http, Optional<Tls> tls, URI url) {
-        HttpRequest request = HttpRequest.newBuilder(url.resolve(HttpPeerTransport.MEMBERS_PATH)).timeout(ANSWER_MAX).build();
-        return http.sendAsync(request, HttpResponse.BodyHandlers.ofByteArray()).handle((answer, failure) ->
-                failure == null && answer.statusCode() == 200 && isAdmitted(answer, tls) ? parse(answer.body()) : Optional.empty());
+        HttpRequest request = HttpRequest.newBuilder(url.resolve(HttpPeerTransport.MEMBERS_PATH))
+                .timeout(ANSWER_MAX)
+                .build();
+        return http.sendAsync(request, HttpResponse.BodyHandlers.ofByteArray())
+                .handle((answer, failure) -> failure == null && answer.statusCode() == 200 && isAdmitted(answer, tls)
+                        ? parse(answer.body())
+                        : Optional.empty());
     }
 
     private static boolean isAdmitted(HttpResponse<?> answer, Optional<Tls> tls) {
@@ -61,7 +75,9 @@ final class MemberTables {
 
     static SortedMap<Long, List<URI>> peerUrls(Collection<Member> members) {
         SortedMap<Long, List<URI>> urls = new TreeMap<>(Long::compareUnsigned);
-        members.forEach(member -> urls.put(member.getID(), member.getPeerURLsList().stream().map(URI::create).toList()));
+        members.forEach(member -> urls.put(
+                member.getID(),
+                member.getPeerURLsList().stream().map(URI::create).toList()));
         return urls;
     }
 }

@@ -11,11 +11,16 @@ final class Members {
     private Members() {}
 
     static List<Member> ofNewCluster(NodeConfig config) {
-        return config.initialCluster().entrySet().stream().map(member -> describe(member.getKey(), member.getValue(), config.initialClusterToken())).toList();
+        return config.initialCluster().entrySet().stream()
+                .map(member -> describe(member.getKey(), member.getValue(), config.initialClusterToken()))
+                .toList();
     }
 
     private static Member describe(String name, List<URI> peerUrls, String token) {
-        return Member.newBuilder().setID(ClusterIds.memberId(peerUrls, token)).setName(name)
-                .addAllPeerURLs(peerUrls.stream().map(URI::toString).sorted().toList()).build();
+        return Member.newBuilder()
+                .setID(ClusterIds.memberId(peerUrls, token))
+                .setName(name)
+                .addAllPeerURLs(peerUrls.stream().map(URI::toString).sorted().toList())
+                .build();
     }
 }

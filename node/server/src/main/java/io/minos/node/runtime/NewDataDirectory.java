@@ -34,7 +34,8 @@ record NewDataDirectory(Path path, Path wal) {
     void write(Boot boot, MemberIdentity identity) throws IOException, StartException {
         Path parent = Files.createDirectories(path.getParent());
         Path aside = Files.createTempDirectory(parent, path.getFileName() + ".making");
-        DataDirectory directory = DataDirectory.at(aside, wal.startsWith(path) ? aside.resolve(path.relativize(wal)) : wal);
+        DataDirectory directory =
+                DataDirectory.at(aside, wal.startsWith(path) ? aside.resolve(path.relativize(wal)) : wal);
         try {
             write(boot, identity, directory);
             Files.move(aside, path, StandardCopyOption.ATOMIC_MOVE);

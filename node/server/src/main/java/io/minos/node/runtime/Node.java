@@ -56,6 +56,7 @@ public final class Node implements AutoCloseable {
     private final List<AutoCloseable> opened = new ArrayList<>();
     /** What two lives must not have in common comes from it. */
     private final SplittableRandom random = new SplittableRandom(new SecureRandom().nextLong());
+
     private final Calls calls = new Calls();
     private final Metrics metrics;
     private final PeerStats peerStats = new PeerStats();
@@ -68,6 +69,7 @@ public final class Node implements AutoCloseable {
     private Announcements announcements;
     /** The state holds our publication: clients are served from then on. */
     private final CompletableFuture<Void> isKnown = new CompletableFuture<>();
+
     private volatile boolean isServing;
     private volatile Published published;
     private volatile boolean isFounding;
@@ -109,7 +111,9 @@ public final class Node implements AutoCloseable {
 
     private void open() throws IOException, StartException {
         NodeTls tls = NodeTls.of(config);
-        Tokens tokens = config.auth().jwt().isPresent() ? JwtTokens.of(config.auth().jwt().get()) : Tokens.SIMPLE;
+        Tokens tokens = config.auth().jwt().isPresent()
+                ? JwtTokens.of(config.auth().jwt().get())
+                : Tokens.SIMPLE;
         directory = DataDirectory.of(config);
         Optional<MemberIdentity> known = directory.identity();
         OpeningLog openingWal = OpeningLog.in(directory.wal(), settings.walBlockBytes());
@@ -117,7 +121,8 @@ public final class Node implements AutoCloseable {
         Beginning beginning = Beginning.of(config, known, openingWal, tls.peers());
         self = beginning.self();
         connect(beginning, tls); // while the log is read
-        FirstStartCalls firstStart = new FirstStartCalls(config.name(), self.memberId(), beginning.members().keySet(), !beginning.isFounding(), transport);
+        FirstStartCalls firstStart = new FirstStartCalls(
+                config.name(), self.memberId(), beginning.members().keySet(), !beginning.isFounding(), transport);
         firstStart.serve(this::answerToAsker);
         Wal wal = openingWal.await();
         FileSnapshotStore snapshots = FileSnapshotStore.open(directory.snapshots());
@@ -129,7 +134,13 @@ public final class Node implements AutoCloseable {
         if (isFirst || known.isEmpty()) { // a version that did not write it had the members of the flags
             directory.claim(self);
         }
-        run(isFirst ? Start.bootstrap(config, wal, snapshots) : Start.recover(config, self, wal, snapshots), isFirst, wal, snapshots, tls, tokens);
+        run(
+                isFirst ? Start.bootstrap(config, wal, snapshots) : Start.recover(config, self, wal, snapshots),
+                isFirst,
+                wal,
+                snapshots,
+                tls,
+                tokens);
     }
 
     private void connect(Beginning beginning, NodeTls tls) throws IOException {
@@ -140,34 +151,61 @@ public final class Node implements AutoCloseable {
         opened.add(transport);
     }
 
-    private void run(Boot boot, boolean isFirst, Wal wal, FileSnapshotStore snapshots, NodeTls tls, Tokens tokens) throws IOException, StartException {
-        Replica replica = new Replica(settings.replica(self), boot.hardState(), boot.snapshot(), boot.state(), boot.log(), random.split());
+    private void run(Boot boot, boolean isFirst, Wal wal, FileSnapshotStore snapshots, NodeTls tls, Tokens tokens)
+            throws IOException, StartException {
+        Replica replica = new Replica(
+                settings.replica(self), boot.hardState(), boot.snapshot(), boot.state(), boot.log(), random.split());
         published = replica.published();
         Effects begun = replica.step(System.nanoTime(), List.of()); // applies what is known to be committed
-        CorruptionCheck corruption = new CorruptionCheck(self, new HashCalls(transport, settings.requestTimeout()), workers.longReads, metrics);
+        CorruptionCheck corruption = new CorruptionCheck(
+                self, new HashCalls(transport, settings.requestTimeout()), workers.longReads, metrics);
         tellPeers();
         corruption.serve(replica.view(), replica.published());
         if (config.corruptionChecks().initial() && !isFirst) { // one that begins has nothing to compare
             corruption.initial(replica.view(), replica.published());
         }
         EffectExecutor effects = effects(wal, snapshots, boot.snapshot());
-        loop = new Loop(replica, settings.tickNanos(), (step, nanos) -> {
-            metrics.stepped(step.applied(), nanos);
-            carryOut(step, replica, effects);
-        }, this::fail);
+        loop = new Loop(
+                replica,
+                settings.tickNanos(),
+                (step, nanos) -> {
+                    metrics.stepped(step.applied(), nanos);
+                    carryOut(step, replica, effects);
+                },
+                this::fail);
         ReplicaCalls ways = ways();
-        NodeBackend backend = new NodeBackend(config, ways, streams, () -> published, new LeaderCalls(transport, settings.requestTimeout()), metrics,
-                new Passwords(config.auth().bcryptCost(), workers.passwords), tokens, random.split());
+        NodeBackend backend = new NodeBackend(
+                config,
+                ways,
+                streams,
+                () -> published,
+                new LeaderCalls(transport, settings.requestTimeout()),
+                metrics,
+                new Passwords(config.auth().bcryptCost(), workers.passwords),
+                tokens,
+                random.split());
         backend.serveFollowers();
         observe();
-        publication = new Publication(self.memberId(), config.name(), config.advertiseClientUrls().stream().map(URI::toString).toList());
+        publication = new Publication(
+                self.memberId(),
+                config.name(),
+                config.advertiseClientUrls().stream().map(URI::toString).toList());
         announcements = new Announcements(publication, settings.requestTimeout());
         carryOut(begun, replica, effects);
         walThread.start();
         loop.start();
         corruption.serve(ways);
-        front = ClientPort.bind(new Front.Options(config.listenClientUrls(), config.listenMetricsUrls(), config.requestBytesMax(), config.electionTimeout(),
-                config.clientConnections(), tls.clients()), backend, v2(), config.corsOrigins());
+        front = ClientPort.bind(
+                new Front.Options(
+                        config.listenClientUrls(),
+                        config.listenMetricsUrls(),
+                        config.requestBytesMax(),
+                        config.electionTimeout(),
+                        config.clientConnections(),
+                        tls.clients()),
+                backend,
+                v2(),
+                config.corsOrigins());
         metrics.observe(front);
         opened.add(streams::endAll);
         isKnown.thenRunAsync(this::serve, serving -> workers.once("serve", serving));
@@ -177,28 +215,39 @@ public final class Node implements AutoCloseable {
     /** Who the members are, for those that ask. */
     private void tellPeers() {
         transport.members(MemberTables.peerUrls(published.members().values()), published.removedMembers());
-        transport.describe(() -> Optional.of(published).filter(now -> !now.removed() && !now.members().isEmpty()).map(now -> MemberTables.of(self, now).toByteString()));
-        transport.show(() -> Optional.of(published).filter(now -> !now.members().isEmpty()).map(now -> MembersPage.json(now.members().values())));
+        transport.describe(() -> Optional.of(published)
+                .filter(now -> !now.removed() && !now.members().isEmpty())
+                .map(now -> MemberTables.of(self, now).toByteString()));
+        transport.show(() -> Optional.of(published)
+                .filter(now -> !now.members().isEmpty())
+                .map(now -> MembersPage.json(now.members().values())));
     }
 
     private EffectExecutor effects(Wal wal, FileSnapshotStore snapshots, SnapshotMark base) throws StartException {
-        SnapshotWork snapshotWork = new SnapshotWork(config.name(), self.memberId(), snapshots, transport, workers.snapshots, this::post, metrics);
+        SnapshotWork snapshotWork = new SnapshotWork(
+                config.name(), self.memberId(), snapshots, transport, workers.snapshots, this::post, metrics);
         Consumer<SnapshotMark> prune = mark -> snapshotWork.prune(mark, config.snapshotsMax());
         if (settings.retainsExtraFiles()) {
             prune = prune.andThen(new FileRetention(config, snapshots, base, settings.walBlockBytes()).start(workers));
         }
         walThread = new WalThread(wal, transport, this::post, prune, this::fail, metrics);
-        Heartbeats heartbeats = new Heartbeats(config.heartbeatInterval().multipliedBy(2).toNanos(), metrics::heartbeatLate);
-        return new EffectExecutor(config.name(), transport, peerStats, heartbeats, walThread, snapshotWork, deliveries());
+        Heartbeats heartbeats =
+                new Heartbeats(config.heartbeatInterval().multipliedBy(2).toNanos(), metrics::heartbeatLate);
+        return new EffectExecutor(
+                config.name(), transport, peerStats, heartbeats, walThread, snapshotWork, deliveries());
     }
 
     /** Watch events have a thread of their own, so that a write does not wait for a thousand watchers of its key. */
     private Consumer<Effects> deliveries() {
-        return new Deliveries(workers.replies, step -> step.replies().size() + step.v2Watches().size(), guarded(step -> {
-            calls.complete(step.replies());
-            v2Watches.tell(step.v2Watches());
-        })).andThen(new Deliveries(workers.events, step -> step.watches().size(),
-                guarded(step -> streams.send(step.watches()))));
+        return new Deliveries(
+                        workers.replies,
+                        step -> step.replies().size() + step.v2Watches().size(),
+                        guarded(step -> {
+                            calls.complete(step.replies());
+                            v2Watches.tell(step.v2Watches());
+                        }))
+                .andThen(new Deliveries(
+                        workers.events, step -> step.watches().size(), guarded(step -> streams.send(step.watches()))));
     }
 
     private Consumer<Effects> guarded(Consumer<Effects> deliver) {
@@ -212,8 +261,16 @@ public final class Node implements AutoCloseable {
     }
 
     private ReplicaCalls ways() {
-        return new ReplicaCalls(new ReplicaCalls.Shared(calls, Admission.ofThisProcess(), this::post, config.requestBytesMax(), workers.longReads, metrics,
-                () -> isLearner(published)), Claim.NOBODY);
+        return new ReplicaCalls(
+                new ReplicaCalls.Shared(
+                        calls,
+                        Admission.ofThisProcess(),
+                        this::post,
+                        config.requestBytesMax(),
+                        workers.longReads,
+                        metrics,
+                        () -> isLearner(published)),
+                Claim.NOBODY);
     }
 
     private void observe() {
@@ -223,8 +280,18 @@ public final class Node implements AutoCloseable {
     }
 
     private Optional<V2Backend> v2() {
-        return config.enableV2() ? Optional.of(new V2Service(config, self.clusterId(), calls, this::post, v2Watches, () -> published, workers.longReads, peerStats,
-                new Passwords(Passwords.V2_COST, workers.passwords))) : Optional.empty();
+        return config.enableV2()
+                ? Optional.of(new V2Service(
+                        config,
+                        self.clusterId(),
+                        calls,
+                        this::post,
+                        v2Watches,
+                        () -> published,
+                        workers.longReads,
+                        peerStats,
+                        new Passwords(Passwords.V2_COST, workers.passwords)))
+                : Optional.empty();
     }
 
     private void serve() {
@@ -246,18 +313,22 @@ public final class Node implements AutoCloseable {
     private CompletableFuture<FirstStart.Answer> answerToAsker(long asker) {
         Published now = published;
         if (now == null) {
-            return isFounding ? CompletableFuture.completedFuture(FirstStart.Answer.NOTHING_YET) : CompletableFuture.failedFuture(new IllegalStateException("starting"));
+            return isFounding
+                    ? CompletableFuture.completedFuture(FirstStart.Answer.NOTHING_YET)
+                    : CompletableFuture.failedFuture(new IllegalStateException("starting"));
         }
-        return FirstStart.atOnce(now, asker).map(CompletableFuture::completedFuture).orElseGet(() -> {
-            Calls.Opened read = calls.open();
-            post(new Event.Read(read.number()));
-            return read.outcome().thenApply(outcome -> {
-                if (outcome instanceof Outcome.Granted) {
-                    return FirstStart.afterReading(published, asker);
-                }
-                throw new IllegalStateException("cannot read: " + outcome);
-            });
-        });
+        return FirstStart.atOnce(now, asker)
+                .map(CompletableFuture::completedFuture)
+                .orElseGet(() -> {
+                    Calls.Opened read = calls.open();
+                    post(new Event.Read(read.number()));
+                    return read.outcome().thenApply(outcome -> {
+                        if (outcome instanceof Outcome.Granted) {
+                            return FirstStart.afterReading(published, asker);
+                        }
+                        throw new IllegalStateException("cannot read: " + outcome);
+                    });
+                });
     }
 
     /** What peers send before the loop is there is as lost as anything on a network may be. */
@@ -281,7 +352,8 @@ public final class Node implements AutoCloseable {
     private void carryOut(Effects step, Replica replica, EffectExecutor effects) {
         Published before = published;
         published = replica.published();
-        if (published.raft().leader() != before.raft().leader() && published.raft().leader() != 0) {
+        if (published.raft().leader() != before.raft().leader()
+                && published.raft().leader() != 0) {
             metrics.leaderChanged();
             peerStats.leaderChanged();
         }
@@ -316,31 +388,42 @@ public final class Node implements AutoCloseable {
     private void upkeep(Wal wal, CorruptionCheck corruption, ReplicaCalls ways) {
         workers.every("upkeep", Duration.ZERO, UPKEEP, () -> {
             reportDisk(wal);
-            post(new Event.V2Clock(V2Service.unixNanos())); // a leader that has --enable-v2 off expires what the others see
+            post(new Event.V2Clock(
+                    V2Service.unixNanos())); // a leader that has --enable-v2 off expires what the others see
         });
         PeerProbe probe = new PeerProbe(transport, metrics.peers());
         workers.every("probe", Duration.ZERO, PeerProbe.INTERVAL, () -> probe.probe(others()));
         Duration interval = config.corruptionChecks().interval();
         if (!interval.isZero()) {
-            workers.every("corruption-check", interval, interval, () -> corruption.check(() -> published, ways, this::post));
+            workers.every(
+                    "corruption-check", interval, interval, () -> corruption.check(() -> published, ways, this::post));
         }
     }
 
     private void reportDisk(Wal wal) {
         boolean enough = wal.hasReserve();
         if (enough == diskReported) {
-            LOG.warn("{} {}", config.name(), enough ? "the disk has room again for the next segment of the log" : "the disk has no room for the next segment of the log");
+            LOG.warn(
+                    "{} {}",
+                    config.name(),
+                    enough
+                            ? "the disk has room again for the next segment of the log"
+                            : "the disk has no room for the next segment of the log");
         }
         diskReported = !enough;
         post(new Event.DiskSpace(enough));
     }
 
     private Collection<Long> others() {
-        return published.members().keySet().stream().filter(member -> member != self.memberId()).toList();
+        return published.members().keySet().stream()
+                .filter(member -> member != self.memberId())
+                .toList();
     }
 
     private static boolean isLearner(Published now) {
-        return now.members().getOrDefault(now.stamp().memberId(), Member.getDefaultInstance()).getIsLearner();
+        return now.members()
+                .getOrDefault(now.stamp().memberId(), Member.getDefaultInstance())
+                .getIsLearner();
     }
 
     // ------------------------------------------------------------------ the end
@@ -390,7 +473,8 @@ public final class Node implements AutoCloseable {
     }
 
     private void stepAside() throws InterruptedException {
-        if (published.raft().leader() == self.memberId() && published.raft().membership().voters().size() > 1) {
+        if (published.raft().leader() == self.memberId()
+                && published.raft().membership().voters().size() > 1) {
             loop.post(new Event.StepAside());
             long deadline = System.nanoTime() + config.electionTimeout().toNanos();
             while (published.raft().leader() == self.memberId() && System.nanoTime() < deadline) {

@@ -53,8 +53,16 @@ final class NodeBackend implements Backend {
     private final Tokens tokens;
     private final RandomGenerator leaseIds;
 
-    NodeBackend(NodeConfig config, ReplicaCalls replica, Streams streams, Supplier<Published> published, LeaderCalls leader, Metrics metrics,
-            Passwords passwords, Tokens tokens, RandomGenerator leaseIds) {
+    NodeBackend(
+            NodeConfig config,
+            ReplicaCalls replica,
+            Streams streams,
+            Supplier<Published> published,
+            LeaderCalls leader,
+            Metrics metrics,
+            Passwords passwords,
+            Tokens tokens,
+            RandomGenerator leaseIds) {
         this.config = config;
         this.replica = replica;
         this.streams = streams;
@@ -73,17 +81,28 @@ final class NodeBackend implements Backend {
         if (caller.token().isPresent()) {
             return as(tokens.claim(caller.token().get()));
         }
-        return caller.commonName().isPresent() && config.auth().commonNames() ? as(new Claim.CommonName(caller.commonName().get())) : this;
+        return caller.commonName().isPresent() && config.auth().commonNames()
+                ? as(new Claim.CommonName(caller.commonName().get()))
+                : this;
     }
 
     @Override
     public Backend readingOn(Executor longReads) {
-        return new NodeBackend(config, replica.readingOn(longReads), streams, published, leader, metrics,
-                passwords.on(longReads), tokens, leaseIds);
+        return new NodeBackend(
+                config,
+                replica.readingOn(longReads),
+                streams,
+                published,
+                leader,
+                metrics,
+                passwords.on(longReads),
+                tokens,
+                leaseIds);
     }
 
     private Backend as(Claim claim) {
-        return new NodeBackend(config, replica.as(claim), streams, published, leader, metrics, passwords, tokens, leaseIds);
+        return new NodeBackend(
+                config, replica.as(claim), streams, published, leader, metrics, passwords, tokens, leaseIds);
     }
 
     @Override
@@ -100,7 +119,10 @@ final class NodeBackend implements Backend {
         if (invalid.isPresent()) {
             return refused(invalid.get());
         }
-        return replica.read(request.getSerializable(), !request.getRangeEnd().isEmpty(), access -> access.range(request),
+        return replica.read(
+                request.getSerializable(),
+                !request.getRangeEnd().isEmpty(),
+                access -> access.range(request),
                 granted -> {
                     metrics.rangesRead(1);
                     return Reads.range(granted.view(), request, granted.stamp());
@@ -114,7 +136,8 @@ final class NodeBackend implements Backend {
 
     @Override
     public CompletableFuture<DeleteRangeResponse> deleteRange(DeleteRangeRequest request) {
-        return replica.propose(Validation.deleteRange(request), Command.newBuilder().setDeleteRange(request));
+        return replica.propose(
+                Validation.deleteRange(request), Command.newBuilder().setDeleteRange(request));
     }
 
     @Override
@@ -122,7 +145,10 @@ final class NodeBackend implements Backend {
         // even one that only reads, and what this member has
         Optional<EtcdError> invalid = replica.refusalOfLearner().or(() -> Validation.txn(request, config.txnOpsMax()));
         if (invalid.isEmpty() && Reads.isReadOnly(request)) {
-            return replica.read(Reads.isSerializable(request), true, access -> access.txn(request, NodeBackend::noLease),
+            return replica.read(
+                    Reads.isSerializable(request),
+                    true,
+                    access -> access.txn(request, NodeBackend::noLease),
                     granted -> countRanges(Reads.txn(granted.view(), request, granted.stamp())));
         }
         return replica.propose(invalid, Command.newBuilder().setTxn(request));
@@ -149,7 +175,9 @@ final class NodeBackend implements Backend {
 
     @Override
     public CompletableFuture<LeaseGrantResponse> leaseGrant(LeaseGrantRequest request) {
-        return replica.propose(Optional.empty(), Command.newBuilder().setLeaseGrant(Proposals.leaseGrant(request, leaseTtlSecondsMin(), leaseIds)));
+        return replica.propose(
+                Optional.empty(),
+                Command.newBuilder().setLeaseGrant(Proposals.leaseGrant(request, leaseTtlSecondsMin(), leaseIds)));
     }
 
     /** etcd's: one and a half election timeouts, rounded up. */
@@ -164,7 +192,10 @@ final class NodeBackend implements Backend {
 
     @Override
     public CompletableFuture<LeaseKeepAliveResponse> leaseKeepAlive(LeaseKeepAliveRequest request) {
-        return atLeader(call -> new Event.RenewLease(call, request.getID()), this::renewed, leaderId -> leader.keepAlive(leaderId, request));
+        return atLeader(
+                call -> new Event.RenewLease(call, request.getID()),
+                this::renewed,
+                leaderId -> leader.keepAlive(leaderId, request));
     }
 
     private LeaseKeepAliveResponse renewed(Outcome outcome) {
@@ -177,14 +208,21 @@ final class NodeBackend implements Backend {
 
     @Override
     public CompletableFuture<LeaseTimeToLiveResponse> leaseTimeToLive(LeaseTimeToLiveRequest request) {
-        CompletableFuture<LeaseTimeToLiveResponse> answer =
-                atLeader(call -> new Event.LeaseTimeToLive(call, request.getID(), request.getKeys()), ReplicaCalls::answer, leaderId -> leader.timeToLive(leaderId, request));
-        return unwrapped(answer.thenCompose(told -> told.getKeysCount() == 0 ? CompletableFuture.completedFuture(told) : ifMayRead(told)));
+        CompletableFuture<LeaseTimeToLiveResponse> answer = atLeader(
+                call -> new Event.LeaseTimeToLive(call, request.getID(), request.getKeys()),
+                ReplicaCalls::answer,
+                leaderId -> leader.timeToLive(leaderId, request));
+        return unwrapped(answer.thenCompose(
+                told -> told.getKeysCount() == 0 ? CompletableFuture.completedFuture(told) : ifMayRead(told)));
     }
 
     /** Whoever's answer it is: a caller is told only of keys that it may read. etcd 3.4 tells anybody. */
     private CompletableFuture<LeaseTimeToLiveResponse> ifMayRead(LeaseTimeToLiveResponse answer) {
-        return replica.read(false, false, access -> access.leaseTimeToLive(answer.getKeysList()), granted -> io.minos.node.outcome.Outcome.done(answer));
+        return replica.read(
+                false,
+                false,
+                access -> access.leaseTimeToLive(answer.getKeysList()),
+                granted -> io.minos.node.outcome.Outcome.done(answer));
     }
 
     @Override
@@ -192,17 +230,21 @@ final class NodeBackend implements Backend {
         return unwrapped(replica.ask(Event.LeaseLeases::new).thenApply(ReplicaCalls::answer));
     }
 
-    private <R> CompletableFuture<R> atLeader(LongFunction<Event> event, Function<Outcome, R> here, LongFunction<CompletableFuture<R>> forward) {
-        return unwrapped(replica.ask(event).thenCompose(outcome -> outcome instanceof Outcome.AskLeader elsewhere
-                ? forward.apply(elsewhere.leader())
-                : CompletableFuture.completedFuture(here.apply(outcome))));
+    private <R> CompletableFuture<R> atLeader(
+            LongFunction<Event> event, Function<Outcome, R> here, LongFunction<CompletableFuture<R>> forward) {
+        return unwrapped(replica.ask(event)
+                .thenCompose(outcome -> outcome instanceof Outcome.AskLeader elsewhere
+                        ? forward.apply(elsewhere.leader())
+                        : CompletableFuture.completedFuture(here.apply(outcome))));
     }
 
     /** For a peer that took us for the leader: no second hop. */
     void serveFollowers() {
         leader.serve(
-                request -> replica.ask(call -> new Event.RenewLease(call, request.getID())).thenApply(this::renewed),
-                request -> replica.ask(call -> new Event.LeaseTimeToLive(call, request.getID(), request.getKeys())).thenApply(ReplicaCalls::answer));
+                request -> replica.ask(call -> new Event.RenewLease(call, request.getID()))
+                        .thenApply(this::renewed),
+                request -> replica.ask(call -> new Event.LeaseTimeToLive(call, request.getID(), request.getKeys()))
+                        .thenApply(ReplicaCalls::answer));
         cluster.serveFollowers();
     }
 
@@ -251,7 +293,8 @@ final class NodeBackend implements Backend {
 
     @Override
     public CompletableFuture<StatusResponse> status(StatusRequest request) {
-        return CompletableFuture.completedFuture(published.get().status(Version.ETCD, replica.refusalOfLearner().isPresent()));
+        return CompletableFuture.completedFuture(
+                published.get().status(Version.ETCD, replica.refusalOfLearner().isPresent()));
     }
 
     @Override
@@ -264,7 +307,8 @@ final class NodeBackend implements Backend {
         return upkeep(() -> {
             long begun = System.nanoTime();
             metrics.defragmentBegins();
-            return replica.ask(Event.Defragment::new).<DefragmentResponse>thenApply(ReplicaCalls::answer)
+            return replica.ask(Event.Defragment::new)
+                    .<DefragmentResponse>thenApply(ReplicaCalls::answer)
                     .whenComplete((response, failure) -> metrics.defragmented(System.nanoTime() - begun));
         });
     }
@@ -272,7 +316,10 @@ final class NodeBackend implements Backend {
     @Override
     public CompletableFuture<HashResponse> hash(HashRequest request) {
         return unwrapped(hashKv(false, HashKVRequest.getDefaultInstance())
-                .thenApply(kv -> HashResponse.newBuilder().setHeader(kv.getHeader()).setHash(kv.getHash()).build()));
+                .thenApply(kv -> HashResponse.newBuilder()
+                        .setHeader(kv.getHeader())
+                        .setHash(kv.getHash())
+                        .build()));
     }
 
     @Override
@@ -281,38 +328,49 @@ final class NodeBackend implements Backend {
     }
 
     private CompletableFuture<HashKVResponse> hashKv(boolean atRevision, HashKVRequest request) {
-        return upkeep(() -> replica.read(true, true, Access::admin,
+        return upkeep(() -> replica.read(
+                true,
+                true,
+                Access::admin,
                 granted -> metrics.hashing(atRevision, () -> Reads.hashKv(granted.view(), request, granted.stamp()))));
     }
 
     /** It is laid out where long reads are. */
     @Override
     public CompletableFuture<EtcdSnapshot> snapshot() {
-        return upkeep(() -> replica.ask(Event.Capture::new).thenApplyAsync(outcome -> {
-            if (outcome instanceof Outcome.Captured captured) {
-                return metrics.layingOutSnapshot(() -> {
-                    try {
-                        return EtcdSnapshot.of(captured.state());
-                    } catch (IOException neverFromMemory) {
-                        throw new UncheckedIOException(neverFromMemory);
-                    }
-                });
-            }
-            throw ReplicaCalls.error(outcome);
-        }, replica.longReads()));
+        return upkeep(() -> replica.ask(Event.Capture::new)
+                .thenApplyAsync(
+                        outcome -> {
+                            if (outcome instanceof Outcome.Captured captured) {
+                                return metrics.layingOutSnapshot(() -> {
+                                    try {
+                                        return EtcdSnapshot.of(captured.state());
+                                    } catch (IOException neverFromMemory) {
+                                        throw new UncheckedIOException(neverFromMemory);
+                                    }
+                                });
+                            }
+                            throw ReplicaCalls.error(outcome);
+                        },
+                        replica.longReads()));
     }
 
     @Override
     public CompletableFuture<Boolean> healthy(Set<String> alarmsExcluded) {
-        return isHealthy(alarmsExcluded).whenComplete((healthy, failure) -> metrics.healthChecked(failure == null && healthy));
+        return isHealthy(alarmsExcluded)
+                .whenComplete((healthy, failure) -> metrics.healthChecked(failure == null && healthy));
     }
 
     private CompletableFuture<Boolean> isHealthy(Set<String> alarmsExcluded) {
         Published now = published.get();
-        if (now.raft().leader() == 0 || now.alarms().stream().anyMatch(alarm -> !alarmsExcluded.contains(alarm.getAlarm().name()))) {
+        if (now.raft().leader() == 0
+                || now.alarms().stream()
+                        .anyMatch(alarm ->
+                                !alarmsExcluded.contains(alarm.getAlarm().name()))) {
             return CompletableFuture.completedFuture(false);
         }
-        return replica.askReplica(Event.Read::new).orTimeout(HEALTH_DEADLINE_MILLIS, TimeUnit.MILLISECONDS)
+        return replica.askReplica(Event.Read::new)
+                .orTimeout(HEALTH_DEADLINE_MILLIS, TimeUnit.MILLISECONDS)
                 .handle((outcome, late) -> outcome instanceof Outcome.Granted);
     }
 
@@ -340,6 +398,8 @@ final class NodeBackend implements Backend {
 
     /** Of this member alone, whether it has a leader or not. */
     private <R> CompletableFuture<R> upkeep(Supplier<CompletableFuture<R>> work) {
-        return replica.asAdmin(true, work).exceptionallyCompose(failure -> CompletableFuture.failedFuture(MaintenanceRefusal.of(RpcException.of(failure))));
+        return replica.asAdmin(true, work)
+                .exceptionallyCompose(
+                        failure -> CompletableFuture.failedFuture(MaintenanceRefusal.of(RpcException.of(failure))));
     }
 }

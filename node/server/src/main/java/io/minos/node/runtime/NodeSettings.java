@@ -48,7 +48,8 @@ record NodeSettings(NodeConfig config) {
             blockBytes *= 2;
         }
         if (ChronicleWal.entryBytesMax(blockBytes) < commandBytesMax) {
-            throw new StartException("--max-request-bytes=" + config.requestBytesMax() + " is more than the write-ahead log takes: at most "
+            throw new StartException("--max-request-bytes=" + config.requestBytesMax()
+                    + " is more than the write-ahead log takes: at most "
                     + (ChronicleWal.entryBytesMax(blockBytes) - COMMAND_OVERHEAD_BYTES));
         }
         return blockBytes;
@@ -56,7 +57,8 @@ record NodeSettings(NodeConfig config) {
 
     /** Returns whether more files than by default are retained, or were before this start. */
     boolean retainsExtraFiles() {
-        return config.walsMax() > 1 || config.snapshotsMax() > NodeConfig.SNAPSHOTS_DEFAULT
+        return config.walsMax() > 1
+                || config.snapshotsMax() > NodeConfig.SNAPSHOTS_DEFAULT
                 || Files.isDirectory(config.walDir().resolve(RetainedSegments.DIRECTORY));
     }
 
@@ -67,13 +69,33 @@ record NodeSettings(NodeConfig config) {
     ReplicaConfig replica(MemberIdentity self) {
         RaftConfig defaults = RaftConfig.of(self.memberId());
         int electionTicks = (int) (config.electionTimeout().toMillis() / tickMillis());
-        RaftConfig raft = new RaftConfig(self.memberId(), electionTicks, Math.max(1, electionTicks / 2),
-                (int) (config.heartbeatInterval().toMillis() / tickMillis()), config.preVote(), true, defaults.appendBytesMax(),
-                defaults.inflightMax(), defaults.uncommittedBytesMax());
-        return new ReplicaConfig(self.clusterId(), self.memberId(), raft, tickNanos(), config.electionTimeout().toNanos(),
-                requestTimeout().toNanos(), quota().bytes(), quota().heapBytes(), config.snapshotCount(), snapshotLogBytes(), config.catchUpEntries(),
-                config.requestBytesMax() + WATCH_FRAGMENT_OVERHEAD_BYTES, config.watchProgressInterval().toNanos(), autoCompaction(),
-                config.auth().simpleTokenTtl().toNanos(), config.strictReconfigCheck());
+        RaftConfig raft = new RaftConfig(
+                self.memberId(),
+                electionTicks,
+                Math.max(1, electionTicks / 2),
+                (int) (config.heartbeatInterval().toMillis() / tickMillis()),
+                config.preVote(),
+                true,
+                defaults.appendBytesMax(),
+                defaults.inflightMax(),
+                defaults.uncommittedBytesMax());
+        return new ReplicaConfig(
+                self.clusterId(),
+                self.memberId(),
+                raft,
+                tickNanos(),
+                config.electionTimeout().toNanos(),
+                requestTimeout().toNanos(),
+                quota().bytes(),
+                quota().heapBytes(),
+                config.snapshotCount(),
+                snapshotLogBytes(),
+                config.catchUpEntries(),
+                config.requestBytesMax() + WATCH_FRAGMENT_OVERHEAD_BYTES,
+                config.watchProgressInterval().toNanos(),
+                autoCompaction(),
+                config.auth().simpleTokenTtl().toNanos(),
+                config.strictReconfigCheck());
     }
 
     /** The log's entries since the last snapshot are in memory. */
@@ -88,7 +110,9 @@ record NodeSettings(NodeConfig config) {
         NodeConfig.AutoCompaction mode = config.autoCompaction().get();
         return mode instanceof NodeConfig.AutoCompaction.Revisions keep
                 ? new ReplicaConfig.AutoCompaction(ReplicaConfig.AutoCompaction.Mode.REVISION, keep.revisions())
-                : new ReplicaConfig.AutoCompaction(ReplicaConfig.AutoCompaction.Mode.PERIODIC, ((NodeConfig.AutoCompaction.Age) mode).age().toNanos());
+                : new ReplicaConfig.AutoCompaction(
+                        ReplicaConfig.AutoCompaction.Mode.PERIODIC,
+                        ((NodeConfig.AutoCompaction.Age) mode).age().toNanos());
     }
 
     /** A peer that does not take what was sent within an election timeout is given up, and its connection made anew. */
@@ -100,6 +124,14 @@ record NodeSettings(NodeConfig config) {
     HttpPeerTransport.Options transport(MemberIdentity self, SortedMap<Long, List<URI>> members, Optional<Tls> tls) {
         SortedMap<Long, List<URI>> peers = new TreeMap<>(members);
         peers.remove(self.memberId());
-        return new HttpPeerTransport.Options(self.clusterId(), self.memberId(), config.listenPeerUrls(), config.advertisePeerUrls(), peers, silence(), PEER_QUEUE_BYTES_MAX, tls);
+        return new HttpPeerTransport.Options(
+                self.clusterId(),
+                self.memberId(),
+                config.listenPeerUrls(),
+                config.advertisePeerUrls(),
+                peers,
+                silence(),
+                PEER_QUEUE_BYTES_MAX,
+                tls);
     }
 }

@@ -20,7 +20,9 @@ record NodeTls(Optional<Tls> clients, Optional<Tls> peers) {
 
     private static Optional<Tls> peers(NodeConfig config, Path made) throws TlsException, StartException {
         TlsOptions options = config.peerTls();
-        Stream<URI> urls = Stream.concat(config.listenPeerUrls().stream(), config.members().values().stream().flatMap(List::stream));
+        Stream<URI> urls = Stream.concat(
+                config.listenPeerUrls().stream(),
+                config.members().values().stream().flatMap(List::stream));
         if (options.isUnset() && urls.noneMatch(NodeTls::isSecure)) {
             return Optional.empty();
         }
@@ -31,13 +33,17 @@ record NodeTls(Optional<Tls> clients, Optional<Tls> peers) {
 
     private static Optional<Tls> clients(NodeConfig config, Path made) throws TlsException, StartException {
         Tls.checkCipherSuites(config.clientTls());
-        if (Stream.concat(config.listenClientUrls().stream(), config.listenMetricsUrls().stream()).noneMatch(NodeTls::isSecure) && !config.clientTls().auto()) {
+        if (Stream.concat(config.listenClientUrls().stream(), config.listenMetricsUrls().stream())
+                        .noneMatch(NodeTls::isSecure)
+                && !config.clientTls().auto()) {
             return Optional.empty();
         }
         Tls tls = Tls.open(config.clientTls(), made, config.listenClientUrls());
-        Optional<URI> url = config.listenClientUrls().stream().filter(NodeTls::isSecure).findFirst();
+        Optional<URI> url =
+                config.listenClientUrls().stream().filter(NodeTls::isSecure).findFirst();
         if (url.isPresent() && !tls.hasCertificate()) {
-            throw new StartException("TLS key/cert (--cert-file, --key-file) must be provided for client url " + url.get() + " with HTTPS scheme");
+            throw new StartException("TLS key/cert (--cert-file, --key-file) must be provided for client url "
+                    + url.get() + " with HTTPS scheme");
         }
         refuseIfAny(tls, config.listenMetricsUrls());
         return Optional.of(tls);
@@ -46,7 +52,8 @@ record NodeTls(Optional<Tls> clients, Optional<Tls> peers) {
     private static void refuseIfAny(Tls tls, List<URI> listened) throws StartException {
         Optional<URI> url = listened.stream().filter(NodeTls::isSecure).findFirst();
         if (url.isPresent() && !tls.hasCertificate()) {
-            throw new StartException("cannot listen on TLS for " + url.get().getAuthority() + ": KeyFile and CertFile are not presented");
+            throw new StartException("cannot listen on TLS for " + url.get().getAuthority()
+                    + ": KeyFile and CertFile are not presented");
         }
     }
 

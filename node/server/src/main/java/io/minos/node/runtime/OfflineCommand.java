@@ -19,7 +19,8 @@ import java.util.Set;
  * @param required those of them without which it is misused
  * @param switches flags that are {@code --name}, {@code --name=true} or {@code --name=false}
  */
-record OfflineCommand(String name, String usage, int files, Set<String> values, Set<String> required, Set<String> switches) {
+record OfflineCommand(
+        String name, String usage, int files, Set<String> values, Set<String> required, Set<String> switches) {
     private static final int DONE = 0;
     private static final int FAILED = 1;
     private static final int MISUSED = 254;
@@ -77,7 +78,12 @@ record OfflineCommand(String name, String usage, int files, Set<String> values, 
         if (given.files().size() > files) {
             return Optional.of("\"" + given.files().get(files) + "\" is one argument too many");
         }
-        return given.files().size() < files ? Optional.of("FILE is missing")
-                : required.stream().sorted().filter(flag -> !given.values().containsKey(flag)).findFirst().map(flag -> "--" + flag + " is missing");
+        return given.files().size() < files
+                ? Optional.of("FILE is missing")
+                : required.stream()
+                        .sorted()
+                        .filter(flag -> !given.values().containsKey(flag))
+                        .findFirst()
+                        .map(flag -> "--" + flag + " is missing");
     }
 }

@@ -16,13 +16,15 @@ final class OpeningLog implements AutoCloseable {
 
     static OpeningLog in(Path directory, long blockBytes) {
         OpeningLog log = new OpeningLog();
-        Thread thread = new Thread(() -> {
-            try {
-                log.opening.complete(ChronicleWal.open(directory, blockBytes));
-            } catch (Throwable failed) {
-                log.opening.completeExceptionally(failed);
-            }
-        }, "open");
+        Thread thread = new Thread(
+                () -> {
+                    try {
+                        log.opening.complete(ChronicleWal.open(directory, blockBytes));
+                    } catch (Throwable failed) {
+                        log.opening.completeExceptionally(failed);
+                    }
+                },
+                "open");
         thread.setDaemon(true);
         thread.start();
         return log;
@@ -45,7 +47,8 @@ final class OpeningLog implements AutoCloseable {
     /** Also when something else of the start fails meanwhile. */
     @Override
     public void close() throws IOException {
-        Optional<Wal> wal = opening.handle((opened, failed) -> Optional.ofNullable(opened)).join();
+        Optional<Wal> wal =
+                opening.handle((opened, failed) -> Optional.ofNullable(opened)).join();
         if (wal.isPresent()) {
             wal.get().close();
         }

@@ -37,13 +37,15 @@ final class Passwords {
 
     /** bcrypt knows 72 bytes; of a longer password a digest is taken, so that no two are alike (etcd's are, from there on). */
     CompletableFuture<ByteString> hash(String password) {
-        return later(() -> ByteString.copyFrom(
-                BCrypt.with(VERSION, RANDOM, LongPasswordStrategies.hashSha512(VERSION)).hash(cost, password.getBytes(StandardCharsets.UTF_8))));
+        return later(() -> ByteString.copyFrom(BCrypt.with(VERSION, RANDOM, LongPasswordStrategies.hashSha512(VERSION))
+                .hash(cost, password.getBytes(StandardCharsets.UTF_8))));
     }
 
     CompletableFuture<Boolean> isRight(String password, ByteString hash) {
-        return later(() -> !hash.isEmpty() && BCrypt.verifyer(VERSION, LongPasswordStrategies.hashSha512(VERSION))
-                .verify(password.getBytes(StandardCharsets.UTF_8), hash.toByteArray()).verified);
+        return later(() -> !hash.isEmpty()
+                && BCrypt.verifyer(VERSION, LongPasswordStrategies.hashSha512(VERSION))
+                        .verify(password.getBytes(StandardCharsets.UTF_8), hash.toByteArray())
+                        .verified);
     }
 
     private <T> CompletableFuture<T> later(Supplier<T> work) {

@@ -25,7 +25,9 @@ final class PeerProbe {
     void probe(Collection<Long> peers) {
         for (long peer : peers) {
             long begun = System.nanoTime();
-            transport.call(peer, METHOD, ByteString.EMPTY, INTERVAL).thenRun(() -> metrics.roundTrip(peer, System.nanoTime() - begun));
+            transport
+                    .call(peer, METHOD, ByteString.EMPTY, INTERVAL)
+                    .thenRun(() -> metrics.roundTrip(peer, System.nanoTime() - begun));
         }
     }
 }

@@ -43,8 +43,17 @@ final class PeerStats {
         String json() {
             double average = successes == 0 ? 0 : sum / successes;
             double deviation = successes == 0 ? 0 : Math.sqrt(Math.max(0, squares / successes - average * average));
-            return String.format(Locale.ROOT, "{\"latency\":{\"current\":%.6f,\"average\":%.6f,\"standardDeviation\":%.6f,\"minimum\":%.6f,\"maximum\":%.6f},"
-                    + "\"counts\":{\"fail\":%d,\"success\":%d}}", current, average, deviation, successes == 0 ? 0 : minimum, maximum, fails, successes);
+            return String.format(
+                    Locale.ROOT,
+                    "{\"latency\":{\"current\":%.6f,\"average\":%.6f,\"standardDeviation\":%.6f,\"minimum\":%.6f,\"maximum\":%.6f},"
+                            + "\"counts\":{\"fail\":%d,\"success\":%d}}",
+                    current,
+                    average,
+                    deviation,
+                    successes == 0 ? 0 : minimum,
+                    maximum,
+                    fails,
+                    successes);
         }
     }
 
@@ -64,10 +73,12 @@ final class PeerStats {
             if (message instanceof Message.Append append && !append.entries().isEmpty()) {
                 sent++;
                 Follower follower = followers.computeIfAbsent(append.to(), id -> new Follower());
-                boolean isGivenUp = follower.awaitedIndex != 0 && System.nanoTime() - follower.sentNanos > GIVEN_UP_NANOS;
+                boolean isGivenUp =
+                        follower.awaitedIndex != 0 && System.nanoTime() - follower.sentNanos > GIVEN_UP_NANOS;
                 follower.fails += isGivenUp ? 1 : 0;
                 if (isGivenUp || follower.awaitedIndex == 0) {
-                    follower.awaitedIndex = append.prevIndex() + append.entries().size();
+                    follower.awaitedIndex =
+                            append.prevIndex() + append.entries().size();
                     follower.sentNanos = System.nanoTime();
                 }
             }
@@ -86,8 +97,10 @@ final class PeerStats {
     }
 
     synchronized String self(String name, RaftStatus raft) {
-        return "{\"name\":" + JsonCodec.quoted(name) + ",\"id\":\"" + Long.toHexString(raft.id()) + "\",\"state\":\"" + state(raft.role()) + "\",\"startTime\":\"" + started
-                + "\",\"leaderInfo\":{\"leader\":\"" + (raft.leader() == 0 ? "" : Long.toHexString(raft.leader())) + "\",\"uptime\":\""
+        return "{\"name\":" + JsonCodec.quoted(name) + ",\"id\":\"" + Long.toHexString(raft.id()) + "\",\"state\":\""
+                + state(raft.role()) + "\",\"startTime\":\"" + started
+                + "\",\"leaderInfo\":{\"leader\":\"" + (raft.leader() == 0 ? "" : Long.toHexString(raft.leader()))
+                + "\",\"uptime\":\""
                 + goDuration(Duration.between(leaderSince, Instant.now())) + "\",\"startTime\":\"" + leaderSince
                 + "\"},\"recvAppendRequestCnt\":" + received + ",\"sendAppendRequestCnt\":" + sent + "}";
     }
@@ -97,8 +110,10 @@ final class PeerStats {
         if (raft.role() != Role.LEADER) {
             return Optional.empty();
         }
-        String each = followers.entrySet().stream().filter(follower -> follower.getKey() != raft.id())
-                .map((Map.Entry<Long, Follower> follower) -> "\"" + Long.toHexString(follower.getKey()) + "\":" + follower.getValue().json())
+        String each = followers.entrySet().stream()
+                .filter(follower -> follower.getKey() != raft.id())
+                .map((Map.Entry<Long, Follower> follower) -> "\"" + Long.toHexString(follower.getKey()) + "\":"
+                        + follower.getValue().json())
                 .collect(Collectors.joining(","));
         return Optional.of("{\"leader\":\"" + Long.toHexString(raft.id()) + "\",\"followers\":{" + each + "}}");
     }
@@ -114,8 +129,10 @@ final class PeerStats {
 
     /** As Go prints one: 1h2m3.004s. */
     static String goDuration(Duration duration) {
-        String seconds = new java.math.BigDecimal(duration.toSecondsPart()).add(new java.math.BigDecimal(duration.toNanosPart()).movePointLeft(9))
-                .stripTrailingZeros().toPlainString();
+        String seconds = new java.math.BigDecimal(duration.toSecondsPart())
+                .add(new java.math.BigDecimal(duration.toNanosPart()).movePointLeft(9))
+                .stripTrailingZeros()
+                .toPlainString();
         long hours = duration.toHours();
         long minutes = duration.toMinutesPart();
         return (hours > 0 ? hours + "h" : "") + (hours > 0 || minutes > 0 ? minutes + "m" : "") + seconds + "s";

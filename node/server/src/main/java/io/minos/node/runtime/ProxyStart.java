@@ -55,7 +55,8 @@ final class ProxyStart {
     static ProxyServer start(NodeConfig config) throws StartException, InterruptedException {
         try {
             Path made = config.dataDir().resolve("fixtures");
-            var certificates = new ProxyServer.Certificates(NodeTls.of(config).clients(),
+            var certificates = new ProxyServer.Certificates(
+                    NodeTls.of(config).clients(),
                     Tls.open(forClientUrls(config), made.resolve("client"), config.listenClientUrls()),
                     Tls.open(config.peerTls(), made.resolve("peer"), config.listenPeerUrls()));
             List<URI> peerUrls = peerUrls(config);
@@ -74,7 +75,9 @@ final class ProxyStart {
         TlsOptions client = config.clientTls();
         TlsOptions peer = config.peerTls();
         boolean hasOwn = !client.isEmpty() || !client.clientCertFile().isEmpty() || client.auto();
-        boolean peerHasFiles = !peer.isEmpty() || !peer.clientCertFile().isEmpty() || !peer.caFiles().isEmpty();
+        boolean peerHasFiles = !peer.isEmpty()
+                || !peer.clientCertFile().isEmpty()
+                || !peer.caFiles().isEmpty();
         return hasOwn || !peerHasFiles || peer.isEmpty() && peer.auto() ? client : peer;
     }
 

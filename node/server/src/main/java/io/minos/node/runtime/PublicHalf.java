@@ -23,7 +23,8 @@ final class PublicHalf {
     static PublicKey of(PrivateKey key, PrivateKeyInfo info) throws IOException {
         if (key instanceof RSAPrivateCrtKey rsa) {
             try {
-                return KeyFactory.getInstance("RSA").generatePublic(new RSAPublicKeySpec(rsa.getModulus(), rsa.getPublicExponent()));
+                return KeyFactory.getInstance("RSA")
+                        .generatePublic(new RSAPublicKeySpec(rsa.getModulus(), rsa.getPublicExponent()));
             } catch (GeneralSecurityException unusable) {
                 throw new IOException(unusable.getMessage(), unusable);
             }
@@ -31,7 +32,8 @@ final class PublicHalf {
         if (!key.getAlgorithm().startsWith("EC")) {
             throw new IOException("a key of another kind: " + key.getAlgorithm());
         }
-        ASN1ObjectIdentifier curve = ASN1ObjectIdentifier.getInstance(info.getPrivateKeyAlgorithm().getParameters());
+        ASN1ObjectIdentifier curve =
+                ASN1ObjectIdentifier.getInstance(info.getPrivateKeyAlgorithm().getParameters());
         X9ECParameters parameters = ECNamedCurveTable.getByOID(curve);
         BigInteger secret = ECPrivateKey.getInstance(info.parsePrivateKey()).getKey();
         byte[] point = parameters.getG().multiply(secret).normalize().getEncoded(false);

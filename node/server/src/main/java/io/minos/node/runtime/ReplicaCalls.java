@@ -27,7 +27,14 @@ final class ReplicaCalls {
     private static final int TRIES_MAX = 100;
 
     /** What all callers share. */
-    record Shared(Calls calls, Admission admission, Consumer<Event> events, int requestBytesMax, Executor longReads, Metrics metrics, BooleanSupplier isLearner) {}
+    record Shared(
+            Calls calls,
+            Admission admission,
+            Consumer<Event> events,
+            int requestBytesMax,
+            Executor longReads,
+            Metrics metrics,
+            BooleanSupplier isLearner) {}
 
     private final Shared shared;
     private final Claim claim;
@@ -42,8 +49,16 @@ final class ReplicaCalls {
     }
 
     ReplicaCalls readingOn(Executor longReads) {
-        return new ReplicaCalls(new Shared(shared.calls(), shared.admission(), shared.events(),
-                shared.requestBytesMax(), longReads, shared.metrics(), shared.isLearner()), claim);
+        return new ReplicaCalls(
+                new Shared(
+                        shared.calls(),
+                        shared.admission(),
+                        shared.events(),
+                        shared.requestBytesMax(),
+                        longReads,
+                        shared.metrics(),
+                        shared.isLearner()),
+                claim);
     }
 
     Claim claim() {
@@ -65,7 +80,9 @@ final class ReplicaCalls {
 
     private CompletableFuture<Outcome> ask(LongFunction<Event> event, int commandBytes) {
         Optional<EtcdError> refusal = refusalOfLearner();
-        return refusal.isPresent() ? CompletableFuture.completedFuture(new Outcome.Refused(refusal.get())) : askReplica(event, commandBytes);
+        return refusal.isPresent()
+                ? CompletableFuture.completedFuture(new Outcome.Refused(refusal.get()))
+                : askReplica(event, commandBytes);
     }
 
     CompletableFuture<Outcome> askReplica(LongFunction<Event> event) {
@@ -87,12 +104,14 @@ final class ReplicaCalls {
     <R extends Message> CompletableFuture<R> propose(Optional<EtcdError> invalid, Command.Builder builder) {
         Command command = builder.build();
         // a learner looks no further
-        Optional<EtcdError> refusal = refusalOfLearner().or(() -> invalid).or(() -> Validation.size(command, shared.requestBytesMax()));
+        Optional<EtcdError> refusal =
+                refusalOfLearner().or(() -> invalid).or(() -> Validation.size(command, shared.requestBytesMax()));
         if (refusal.isPresent()) {
             return refused(refusal.get());
         }
         return unwrapped(propose(command, 1).thenApply(outcome -> {
-            if (outcome instanceof Outcome.Refused refused && refused.error() == EtcdError.TIMEOUT) { // not what the state machine refused
+            if (outcome instanceof Outcome.Refused refused
+                    && refused.error() == EtcdError.TIMEOUT) { // not what the state machine refused
                 shared.metrics().proposalFailed();
             }
             return answer(outcome);
@@ -100,31 +119,37 @@ final class ReplicaCalls {
     }
 
     private CompletableFuture<Outcome> propose(Command command, int tries) {
-        return ask(call -> new Event.Propose(call, command, claim), command.getSerializedSize()).thenCompose(outcome -> mayTryAgain(outcome, tries)
-                ? propose(command, tries + 1)
-                : CompletableFuture.completedFuture(outcome));
+        return ask(call -> new Event.Propose(call, command, claim), command.getSerializedSize())
+                .thenCompose(outcome -> mayTryAgain(outcome, tries)
+                        ? propose(command, tries + 1)
+                        : CompletableFuture.completedFuture(outcome));
     }
 
     /** What was refused has had no effect. A token that carries its own revision would be refused again and again: its client needs a new one. */
     private boolean mayTryAgain(Outcome outcome, int tries) {
-        return outcome instanceof Outcome.Refused refused && refused.error() == EtcdError.AUTH_OLD_REVISION
-                && tries < TRIES_MAX && (claim instanceof Claim.Token || claim instanceof Claim.CommonName);
+        return outcome instanceof Outcome.Refused refused
+                && refused.error() == EtcdError.AUTH_OLD_REVISION
+                && tries < TRIES_MAX
+                && (claim instanceof Claim.Token || claim instanceof Claim.CommonName);
     }
 
     // Reading.
 
     /** Linearizable, or as this member has it. */
     CompletableFuture<Outcome.Granted> granted(boolean serializable) {
-        return unwrapped((serializable ? askReplica(call -> new Event.LocalRead(call, claim)) : ask(call -> new Event.Read(call, claim))).thenApply(outcome -> {
-            if (outcome instanceof Outcome.Granted granted) {
-                return granted;
-            }
-            RpcException refusal = error(outcome);
-            if (!serializable) {
-                count(refusal);
-            }
-            throw refusal;
-        }));
+        return unwrapped((serializable
+                        ? askReplica(call -> new Event.LocalRead(call, claim))
+                        : ask(call -> new Event.Read(call, claim)))
+                .thenApply(outcome -> {
+                    if (outcome instanceof Outcome.Granted granted) {
+                        return granted;
+                    }
+                    RpcException refusal = error(outcome);
+                    if (!serializable) {
+                        count(refusal);
+                    }
+                    throw refusal;
+                }));
     }
 
     /** A read without rights is no failure of ReadIndex. */
@@ -141,7 +166,10 @@ final class ReplicaCalls {
      *
      * @param right what it takes to be allowed to
      */
-    <R> CompletableFuture<R> read(boolean serializable, boolean isLong, Function<Access, Optional<EtcdError>> right,
+    <R> CompletableFuture<R> read(
+            boolean serializable,
+            boolean isLong,
+            Function<Access, Optional<EtcdError>> right,
             Function<Outcome.Granted, io.minos.node.outcome.Outcome<R>> evaluate) {
         return unwrapped(granted(serializable).thenCompose(granted -> {
             Optional<EtcdError> refusal = right.apply(granted.access());
@@ -205,8 +233,13 @@ final class ReplicaCalls {
             if (thrown == null) {
                 plain.complete(answer);
             } else {
-                Throwable cause = thrown instanceof CompletionException wrapped && wrapped.getCause() != null ? wrapped.getCause() : thrown;
-                plain.completeExceptionally(cause instanceof RpcException error ? error : new RpcException(EtcdError.Code.INTERNAL, String.valueOf(cause)));
+                Throwable cause = thrown instanceof CompletionException wrapped && wrapped.getCause() != null
+                        ? wrapped.getCause()
+                        : thrown;
+                plain.completeExceptionally(
+                        cause instanceof RpcException error
+                                ? error
+                                : new RpcException(EtcdError.Code.INTERNAL, String.valueOf(cause)));
             }
         });
         return plain;

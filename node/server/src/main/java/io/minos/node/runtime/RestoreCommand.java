@@ -32,9 +32,19 @@ final class RestoreCommand {
                 List of this member's peer URLs to advertise to the rest of the cluster.
               --skip-hash-check
                 Skip the snapshot's integrity hash check (required for a db file copied from a data directory).""";
-    private static final OfflineCommand COMMAND = new OfflineCommand("restore", USAGE, 1,
-            Set.of("name", "data-dir", "wal-dir", "initial-cluster", "initial-cluster-token", "initial-advertise-peer-urls"),
-            Set.of(), Set.of("skip-hash-check"));
+    private static final OfflineCommand COMMAND = new OfflineCommand(
+            "restore",
+            USAGE,
+            1,
+            Set.of(
+                    "name",
+                    "data-dir",
+                    "wal-dir",
+                    "initial-cluster",
+                    "initial-cluster-token",
+                    "initial-advertise-peer-urls"),
+            Set.of(),
+            Set.of("skip-hash-check"));
 
     private RestoreCommand() {}
 
@@ -42,18 +52,23 @@ final class RestoreCommand {
     static int run(List<String> args, PrintStream out, PrintStream err) {
         return COMMAND.run(args, out, err, given -> {
             NodeConfig config = config(given);
-            Boot boot = new Restore(Path.of(given.files().get(0)), given.switches().contains("skip-hash-check")).into(config);
-            err.println("restored revision " + boot.state().store().revision() + " to " + config.dataDir() + ": member " + Long.toHexString(config.memberId())
-                    + " of cluster " + Long.toHexString(config.clusterId()));
+            Boot boot = new Restore(
+                            Path.of(given.files().get(0)), given.switches().contains("skip-hash-check"))
+                    .into(config);
+            err.println("restored revision " + boot.state().store().revision() + " to " + config.dataDir() + ": member "
+                    + Long.toHexString(config.memberId()) + " of cluster " + Long.toHexString(config.clusterId()));
         });
     }
 
     /** The node's own reading of the flags, with its errors. */
     private static NodeConfig config(OfflineCommand.Given given) throws StartException {
-        List<String> flags = given.values().entrySet().stream().map(flag -> "--" + flag.getKey() + "=" + flag.getValue()).toList();
+        List<String> flags = given.values().entrySet().stream()
+                .map(flag -> "--" + flag.getKey() + "=" + flag.getValue())
+                .toList();
         Invocation invocation = NodeConfig.parse(flags, Map.of());
         if (!(invocation instanceof Invocation.Run run)) {
-            throw new StartException(invocation instanceof Invocation.Refuse refuse ? refuse.text() : invocation.toString());
+            throw new StartException(
+                    invocation instanceof Invocation.Refuse refuse ? refuse.text() : invocation.toString());
         }
         Optional<String> wrong = run.config().bootstrapError();
         if (wrong.isPresent()) {

@@ -20,21 +20,25 @@ final class ServiceManager {
 
     /** None, if nobody wants to know. */
     static Optional<ServiceManager> of(Map<String, String> environment) {
-        return Optional.ofNullable(environment.get("NOTIFY_SOCKET")).filter(socket -> !socket.isEmpty()).map(ServiceManager::new);
+        return Optional.ofNullable(environment.get("NOTIFY_SOCKET"))
+                .filter(socket -> !socket.isEmpty())
+                .map(ServiceManager::new);
     }
 
     /** As etcd: not when it listens, but when it has told the cluster its addresses. Does not wait for that. */
     void ready(BooleanSupplier isReady) {
-        Thread waiting = new Thread(() -> {
-            try {
-                while (!isReady.getAsBoolean()) {
-                    Thread.sleep(LOOK_MILLIS);
-                }
-                tell("READY=1");
-            } catch (InterruptedException stopped) {
-                Thread.currentThread().interrupt();
-            }
-        }, "notify");
+        Thread waiting = new Thread(
+                () -> {
+                    try {
+                        while (!isReady.getAsBoolean()) {
+                            Thread.sleep(LOOK_MILLIS);
+                        }
+                        tell("READY=1");
+                    } catch (InterruptedException stopped) {
+                        Thread.currentThread().interrupt();
+                    }
+                },
+                "notify");
         waiting.setDaemon(true);
         waiting.start();
     }

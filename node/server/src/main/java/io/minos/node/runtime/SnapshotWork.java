@@ -31,7 +31,14 @@ final class SnapshotWork {
     private final Consumer<Event> events;
     private final Metrics metrics;
 
-    SnapshotWork(String name, long memberId, FileSnapshotStore snapshots, PeerTransport transport, Executor thread, Consumer<Event> events, Metrics metrics) {
+    SnapshotWork(
+            String name,
+            long memberId,
+            FileSnapshotStore snapshots,
+            PeerTransport transport,
+            Executor thread,
+            Consumer<Event> events,
+            Metrics metrics) {
         this.name = name;
         this.memberId = memberId;
         this.snapshots = snapshots;
@@ -67,7 +74,11 @@ final class SnapshotWork {
             LOG.info("{} saved a snapshot at index {}", name, save.mark().index());
             events.accept(new Event.SnapshotSaved(save.mark()));
         } catch (IOException failed) {
-            LOG.warn("{} could not save a snapshot at index {}, will try again: {}", name, save.mark().index(), failed.getMessage());
+            LOG.warn(
+                    "{} could not save a snapshot at index {}, will try again: {}",
+                    name,
+                    save.mark().index(),
+                    failed.getMessage());
             events.accept(new Event.SnapshotFailed(save.mark()));
         }
     }
@@ -76,9 +87,14 @@ final class SnapshotWork {
         try {
             ByteString data = snapshots.read(send.mark(), send.offset(), PART_BYTES);
             boolean last = send.offset() + data.size() >= snapshots.fileBytes(send.mark());
-            transport.send(new Message.InstallSnapshot(memberId, send.to(), send.term(), send.mark(), send.offset(), data, last));
+            transport.send(new Message.InstallSnapshot(
+                    memberId, send.to(), send.term(), send.mark(), send.offset(), data, last));
         } catch (IOException gone) {
-            LOG.warn("{} could not read the snapshot at index {} for a peer: {}", name, send.mark().index(), gone.getMessage());
+            LOG.warn(
+                    "{} could not read the snapshot at index {} for a peer: {}",
+                    name,
+                    send.mark().index(),
+                    gone.getMessage());
             events.accept(new Event.SnapshotSendFailed(send.to()));
         }
     }
@@ -86,17 +102,25 @@ final class SnapshotWork {
     private void store(SnapshotPart part) {
         try {
             snapshots.receive(part.mark(), part.offset(), part.data(), part.last());
-            events.accept(new Event.SnapshotPartStored(part.mark(), part.offset() + part.data().size()));
+            events.accept(new Event.SnapshotPartStored(
+                    part.mark(), part.offset() + part.data().size()));
             if (part.last()) {
                 try (InputStream in = snapshots.open(part.mark())) {
                     StateMachine state = StateMachine.restore(in);
                     // The profile takes this line for the start of the installation.
-                    LOG.info("{} received a snapshot at index {}", name, part.mark().index());
+                    LOG.info(
+                            "{} received a snapshot at index {}",
+                            name,
+                            part.mark().index());
                     events.accept(new Event.SnapshotReceived(part.mark(), state));
                 }
             }
         } catch (IOException failed) {
-            LOG.warn("{} could not store a part of the snapshot at index {}: {}", name, part.mark().index(), failed.getMessage());
+            LOG.warn(
+                    "{} could not store a part of the snapshot at index {}: {}",
+                    name,
+                    part.mark().index(),
+                    failed.getMessage());
             events.accept(new Event.SnapshotPartFailed(part.mark()));
         }
     }

@@ -35,23 +35,37 @@ final class Start {
     }
 
     /** A later start: what the disk holds counts, whatever the flags say of the cluster's first members. */
-    static Boot recover(NodeConfig config, MemberIdentity self, Wal wal, SnapshotStore snapshots) throws IOException, StartException {
+    static Boot recover(NodeConfig config, MemberIdentity self, Wal wal, SnapshotStore snapshots)
+            throws IOException, StartException {
         Boot boot = recovered(config, wal, snapshots);
         if (!config.forceNewCluster()) {
             return boot;
         }
-        Boot alone = ForcedCluster.alone(boot, self.memberId(), wal).orElseThrow(() -> new StartException("--force-new-cluster: " + config.dataDir()
-                + " holds nothing of a cluster that member " + self.member() + " is part of: use the data of another member"));
-        LOG.warn("{} goes on alone, as --force-new-cluster says: the other members are removed; start without it from now on", config.name());
+        Boot alone = ForcedCluster.alone(boot, self.memberId(), wal)
+                .orElseThrow(() -> new StartException(
+                        "--force-new-cluster: " + config.dataDir() + " holds nothing of a cluster that member "
+                                + self.member() + " is part of: use the data of another member"));
+        LOG.warn(
+                "{} goes on alone, as --force-new-cluster says: the other members are removed; start without it from now on",
+                config.name());
         return alone;
     }
 
-    private static Boot recovered(NodeConfig config, Wal wal, SnapshotStore snapshots) throws IOException, StartException {
+    private static Boot recovered(NodeConfig config, Wal wal, SnapshotStore snapshots)
+            throws IOException, StartException {
         long firstIndex = wal.recovered().snapshot().map(SnapshotMark::index).orElse(0L);
         List<Member> founders = Members.ofNewCluster(config);
-        return Boot.recover(wal.recovered(), snapshots, founders, (mark, how) ->
-                LOG.warn("the snapshot at index {} is damaged, an older one is looked for: {}", mark.index(), how))
-                .orElseThrow(() -> new StartException("no whole snapshot fits the write-ahead log, which begins after index " + firstIndex
-                        + ": restore the member's snap directory, or start the member anew from an empty data directory"));
+        return Boot.recover(
+                        wal.recovered(),
+                        snapshots,
+                        founders,
+                        (mark, how) -> LOG.warn(
+                                "the snapshot at index {} is damaged, an older one is looked for: {}",
+                                mark.index(),
+                                how))
+                .orElseThrow(
+                        () -> new StartException(
+                                "no whole snapshot fits the write-ahead log, which begins after index " + firstIndex
+                                        + ": restore the member's snap directory, or start the member anew from an empty data directory"));
     }
 }

@@ -21,6 +21,8 @@ record StorageQuota(long bytes, long heapBytes) {
     /** For the operator. */
     String line() {
         String heap = "data takes " + (heapBytes >> 20) + " MiB of its memory (three eighths of -Xmx)";
-        return bytes < 0 ? "raises NOSPACE when " + heap : "raises NOSPACE at " + bytes + " bytes of data (--quota-backend-bytes), or when " + heap;
+        return bytes < 0
+                ? "raises NOSPACE when " + heap
+                : "raises NOSPACE at " + bytes + " bytes of data (--quota-backend-bytes), or when " + heap;
     }
 }

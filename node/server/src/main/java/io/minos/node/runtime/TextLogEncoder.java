@@ -11,8 +11,8 @@ import java.util.Locale;
 
 /** Encodes an event as plain text. Logback's pattern layout would load all of its converters at every start. */
 final class TextLogEncoder extends EncoderBase<ILoggingEvent> {
-    private static final DateTimeFormatter TIME =
-            DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSS", Locale.ROOT).withZone(ZoneId.systemDefault());
+    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSS", Locale.ROOT)
+            .withZone(ZoneId.systemDefault());
     private static final int LEVEL_COLUMNS = 6;
 
     @Override

@@ -25,7 +25,9 @@ final class UnixDatagrams implements AutoCloseable {
             throw new IOException(name + " is neither a path nor an abstract name");
         }
         try {
-            AFUNIXSocketAddress address = name.startsWith("@") ? AFUNIXSocketAddress.inAbstractNamespace(name.substring(1)) : AFUNIXSocketAddress.of(Path.of(name));
+            AFUNIXSocketAddress address = name.startsWith("@")
+                    ? AFUNIXSocketAddress.inAbstractNamespace(name.substring(1))
+                    : AFUNIXSocketAddress.of(Path.of(name));
             AFUNIXDatagramChannel channel = AFUNIXDatagramChannel.open();
             try {
                 channel.connect(address);

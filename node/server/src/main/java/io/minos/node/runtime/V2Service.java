@@ -43,7 +43,16 @@ final class V2Service implements V2Backend {
     private final LongAdder getsSuccess = new LongAdder();
     private final LongAdder getsFail = new LongAdder();
 
-    V2Service(NodeConfig config, long clusterId, Calls calls, Consumer<Event> events, V2Watches watches, Supplier<Published> published, Executor longReads, PeerStats stats, Passwords passwords) {
+    V2Service(
+            NodeConfig config,
+            long clusterId,
+            Calls calls,
+            Consumer<Event> events,
+            V2Watches watches,
+            Supplier<Published> published,
+            Executor longReads,
+            PeerStats stats,
+            Passwords passwords) {
         this.config = config;
         this.clusterId = clusterId;
         this.calls = calls;
@@ -71,17 +80,22 @@ final class V2Service implements V2Backend {
 
     private <A extends Message> CompletableFuture<A> propose(Command command) {
         Optional<EtcdError> tooLarge = Validation.size(command, config.requestBytesMax());
-        return tooLarge.isPresent() ? ReplicaCalls.refused(tooLarge.get()) : ask(call -> new Event.Propose(call, command), ReplicaCalls::answer);
+        return tooLarge.isPresent()
+                ? ReplicaCalls.refused(tooLarge.get())
+                : ask(call -> new Event.Propose(call, command), ReplicaCalls::answer);
     }
 
     @Override
     public CompletableFuture<V2Answer> get(String path, boolean recursive, boolean quorum) {
         LongFunction<Event> read = quorum ? Event.V2QuorumRead::new : Event.V2Read::new;
-        return ask(read, V2Service::granted).thenApplyAsync(granted -> {
-            V2Answer answer = granted.view().get(path, recursive, unixNanos());
-            (answer.hasError() ? getsFail : getsSuccess).increment();
-            return answer;
-        }, longReads);
+        return ask(read, V2Service::granted)
+                .thenApplyAsync(
+                        granted -> {
+                            V2Answer answer = granted.view().get(path, recursive, unixNanos());
+                            (answer.hasError() ? getsFail : getsSuccess).increment();
+                            return answer;
+                        },
+                        longReads);
     }
 
     @Override
@@ -96,11 +110,13 @@ final class V2Service implements V2Backend {
 
     @Override
     public CompletableFuture<V2AuthAnswer> changeAuth(V2AuthChange change, String password) {
-        return password.isEmpty() ? changeAuth(change) : passwords.hash(password).thenCompose(hash -> {
-            V2AuthChange.Builder hashed = change.toBuilder();
-            hashed.getPutUserBuilder().getUserBuilder().setPasswordHash(hash);
-            return changeAuth(hashed.build());
-        });
+        return password.isEmpty()
+                ? changeAuth(change)
+                : passwords.hash(password).thenCompose(hash -> {
+                    V2AuthChange.Builder hashed = change.toBuilder();
+                    hashed.getPutUserBuilder().getUserBuilder().setPasswordHash(hash);
+                    return changeAuth(hashed.build());
+                });
     }
 
     private CompletableFuture<V2AuthAnswer> changeAuth(V2AuthChange change) {
@@ -120,7 +136,13 @@ final class V2Service implements V2Backend {
     @Override
     public Facts facts() {
         Published now = published.get();
-        return new Facts(clusterId, now.raft().commit(), now.raft().term(), now.raft().leader(), now.members().values(), now.removedMembers());
+        return new Facts(
+                clusterId,
+                now.raft().commit(),
+                now.raft().term(),
+                now.raft().leader(),
+                now.members().values(),
+                now.removedMembers());
     }
 
     @Override
@@ -135,18 +157,28 @@ final class V2Service implements V2Backend {
 
     @Override
     public CompletableFuture<String> storeStats() {
-        return ask(Event.V2Read::new, V2Service::granted).thenApply(granted -> storeStats(granted.counters(), granted.watchers()));
+        return ask(Event.V2Read::new, V2Service::granted)
+                .thenApply(granted -> storeStats(granted.counters(), granted.watchers()));
     }
 
     private String storeStats(List<Long> counters, int watchers) {
-        StringBuilder json = new StringBuilder("{\"getsSuccess\":").append(getsSuccess.sum()).append(",\"getsFail\":").append(getsFail.sum());
+        StringBuilder json = new StringBuilder("{\"getsSuccess\":")
+                .append(getsSuccess.sum())
+                .append(",\"getsFail\":")
+                .append(getsFail.sum());
         for (Counter counter : Counter.values()) {
             long success = counters.get(2 * counter.ordinal());
             if (counter == Counter.EXPIRE) { // what expires cannot fail
                 json.append(",\"expireCount\":").append(success);
             } else {
-                json.append(",\"").append(counter.shown()).append("Success\":").append(success)
-                        .append(",\"").append(counter.shown()).append("Fail\":").append(counters.get(2 * counter.ordinal() + 1));
+                json.append(",\"")
+                        .append(counter.shown())
+                        .append("Success\":")
+                        .append(success)
+                        .append(",\"")
+                        .append(counter.shown())
+                        .append("Fail\":")
+                        .append(counters.get(2 * counter.ordinal() + 1));
             }
         }
         return json.append(",\"watchers\":").append(watchers).append('}').toString();

@@ -54,7 +54,13 @@ final class WalThread extends Thread {
     private final Round round = new Round();
     private boolean fullReported;
 
-    WalThread(Wal wal, PeerTransport transport, Consumer<Event> events, Consumer<SnapshotMark> released, Consumer<Throwable> failed, Metrics metrics) {
+    WalThread(
+            Wal wal,
+            PeerTransport transport,
+            Consumer<Event> events,
+            Consumer<SnapshotMark> released,
+            Consumer<Throwable> failed,
+            Metrics metrics) {
         super("wal");
         this.wal = wal;
         this.transport = transport;
@@ -140,7 +146,10 @@ final class WalThread extends Thread {
         }
         try {
             wal.append(persist.durable());
-            metrics.walWritten(persist.durable().entries().stream().map(Entry::data).mapToLong(ByteString::size).sum());
+            metrics.walWritten(persist.durable().entries().stream()
+                    .map(Entry::data)
+                    .mapToLong(ByteString::size)
+                    .sum());
             fullReported = false;
             return true;
         } catch (NoSpaceException full) {
@@ -186,7 +195,10 @@ final class WalThread extends Thread {
             wal.release(job.mark());
             released.accept(job.mark());
         } catch (NoSpaceException full) {
-            LOG.warn("no space to note the snapshot at {} in the log; it stays longer: {}", job.mark().index(), full.getMessage());
+            LOG.warn(
+                    "no space to note the snapshot at {} in the log; it stays longer: {}",
+                    job.mark().index(),
+                    full.getMessage());
         }
     }
 }

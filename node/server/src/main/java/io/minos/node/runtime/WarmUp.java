@@ -29,7 +29,7 @@ public final class WarmUp {
 
     public static void main(String[] arguments) throws Exception {
         Main.main(new String[] {"--version"});
-        DeadlySignals.after(() -> { });
+        DeadlySignals.after(() -> {});
         Path directory = Files.createTempDirectory("minos-warm-up");
         try {
             List<NodeConfig> configs = configs(directory);
@@ -37,7 +37,8 @@ public final class WarmUp {
             for (int start = 0; start < 2; start++) { // the second reads what the first has written
                 List<Node> nodes = new ArrayList<>();
                 try {
-                    for (CompletableFuture<Node> starting : configs.stream().map(WarmUp::starting).toList()) {
+                    for (CompletableFuture<Node> starting :
+                            configs.stream().map(WarmUp::starting).toList()) {
                         nodes.add(starting.get());
                     }
                     for (NodeConfig config : configs) {
@@ -57,13 +58,15 @@ public final class WarmUp {
 
     /** Side by side: members of a new cluster wait for each other. */
     private static CompletableFuture<Node> starting(NodeConfig config) {
-        return CompletableFuture.supplyAsync(() -> {
-            try {
-                return Node.start(config, Throwable::printStackTrace);
-            } catch (StartException refused) {
-                throw new CompletionException(refused);
-            }
-        }, work -> new Thread(work, "start").start());
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    try {
+                        return Node.start(config, Throwable::printStackTrace);
+                    } catch (StartException refused) {
+                        throw new CompletionException(refused);
+                    }
+                },
+                work -> new Thread(work, "start").start());
     }
 
     private static List<NodeConfig> configs(Path directory) throws IOException {
@@ -77,10 +80,18 @@ public final class WarmUp {
         List<NodeConfig> configs = new ArrayList<>();
         for (int i = 0; i < NODES; i++) {
             String client = "http://127.0.0.1:" + ports.get(NODES + i);
-            Invocation invocation = NodeConfig.parse(List.of("--name=n" + i, "--data-dir=" + directory.resolve("n" + i),
-                    "--listen-peer-urls=" + peers.get(i), "--initial-advertise-peer-urls=" + peers.get(i),
-                    "--listen-client-urls=" + client, "--advertise-client-urls=" + client,
-                    "--initial-cluster=" + cluster, "--initial-cluster-state=new", "--snapshot-count=20"), Map.of());
+            Invocation invocation = NodeConfig.parse(
+                    List.of(
+                            "--name=n" + i,
+                            "--data-dir=" + directory.resolve("n" + i),
+                            "--listen-peer-urls=" + peers.get(i),
+                            "--initial-advertise-peer-urls=" + peers.get(i),
+                            "--listen-client-urls=" + client,
+                            "--advertise-client-urls=" + client,
+                            "--initial-cluster=" + cluster,
+                            "--initial-cluster-state=new",
+                            "--snapshot-count=20"),
+                    Map.of());
             configs.add(((Invocation.Run) invocation).config());
         }
         return configs;
@@ -111,7 +122,10 @@ public final class WarmUp {
         }
         post(client, "/v3/kv/range", "{\"key\":\"YQ==\"}");
         post(client, "/v3/kv/range", "{\"key\":\"AA==\",\"range_end\":\"AA==\",\"serializable\":true}");
-        post(client, "/v3/kv/txn", "{\"compare\":[{\"key\":\"YQ==\",\"target\":\"VALUE\",\"value\":\"Yg==\"}],\"success\":[{\"request_put\":{\"key\":\"YQ==\",\"value\":\"Yw==\"}}]}");
+        post(
+                client,
+                "/v3/kv/txn",
+                "{\"compare\":[{\"key\":\"YQ==\",\"target\":\"VALUE\",\"value\":\"Yg==\"}],\"success\":[{\"request_put\":{\"key\":\"YQ==\",\"value\":\"Yw==\"}}]}");
         post(client, "/v3/kv/deleterange", "{\"key\":\"Yg==\"}");
         post(client, "/v3/maintenance/status", "{}");
         post(client, "/v3/cluster/member/list", "{}");
@@ -119,7 +133,8 @@ public final class WarmUp {
     }
 
     private static int post(URI client, String path, String body) throws IOException {
-        HttpURLConnection connection = (HttpURLConnection) client.resolve(path).toURL().openConnection();
+        HttpURLConnection connection =
+                (HttpURLConnection) client.resolve(path).toURL().openConnection();
         connection.setDoOutput(true);
         connection.setRequestProperty("Content-Type", "application/json");
         try (OutputStream out = connection.getOutputStream()) {

@@ -32,12 +32,34 @@ final class WarmUpCalls {
         ByteString key = ByteString.copyFromUtf8("a");
         var put = PutRequest.newBuilder().setKey(key).setValue(key).build();
         call(client, "KV/Put", put);
-        call(client, "KV/Range", RangeRequest.newBuilder().setKey(key).setRangeEnd(key.concat(key)).build());
-        call(client, "KV/Txn", TxnRequest.newBuilder().addSuccess(RequestOp.newBuilder().setRequestPut(put)).build());
-        call(client, "Watch/Watch", WatchRequest.newBuilder()
-                .setCreateRequest(WatchCreateRequest.newBuilder().setKey(key).setStartRevision(1)).build());
-        for (String method : List.of("Maintenance/Status", "Maintenance/HashKV", "Maintenance/Alarm",
-                "Cluster/MemberList", "Lease/LeaseKeepAlive", "KV/Compact", "KV/DeleteRange")) {
+        call(
+                client,
+                "KV/Range",
+                RangeRequest.newBuilder()
+                        .setKey(key)
+                        .setRangeEnd(key.concat(key))
+                        .build());
+        call(
+                client,
+                "KV/Txn",
+                TxnRequest.newBuilder()
+                        .addSuccess(RequestOp.newBuilder().setRequestPut(put))
+                        .build());
+        call(
+                client,
+                "Watch/Watch",
+                WatchRequest.newBuilder()
+                        .setCreateRequest(
+                                WatchCreateRequest.newBuilder().setKey(key).setStartRevision(1))
+                        .build());
+        for (String method : List.of(
+                "Maintenance/Status",
+                "Maintenance/HashKV",
+                "Maintenance/Alarm",
+                "Cluster/MemberList",
+                "Lease/LeaseKeepAlive",
+                "KV/Compact",
+                "KV/DeleteRange")) {
             call(client, method, Empty.getDefaultInstance());
         }
     }
@@ -53,8 +75,14 @@ final class WarmUpCalls {
             OutputStream out = socket.getOutputStream();
             out.write("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\4\0\0\0\0\0".getBytes(StandardCharsets.US_ASCII));
             out.write(frame(HEADERS, END_HEADERS, headers.getBytes(StandardCharsets.ISO_8859_1)));
-            out.write(frame(DATA, END_STREAM, ByteBuffer.allocate(5 + request.getSerializedSize()).put((byte) 0)
-                    .putInt(request.getSerializedSize()).put(request.toByteArray()).array()));
+            out.write(frame(
+                    DATA,
+                    END_STREAM,
+                    ByteBuffer.allocate(5 + request.getSerializedSize())
+                            .put((byte) 0)
+                            .putInt(request.getSerializedSize())
+                            .put(request.toByteArray())
+                            .array()));
             var in = new DataInputStream(socket.getInputStream());
             for (int lengthAndType = in.readInt(); (lengthAndType & 0xff) != HEADERS; lengthAndType = in.readInt()) {
                 in.skipNBytes(5L + (lengthAndType >>> 8));
@@ -63,7 +91,11 @@ final class WarmUpCalls {
     }
 
     private static byte[] frame(int type, int flags, byte[] payload) {
-        return ByteBuffer.allocate(9 + payload.length).putInt(payload.length << 8 | type).put((byte) flags).putInt(1)
-                .put(payload).array();
+        return ByteBuffer.allocate(9 + payload.length)
+                .putInt(payload.length << 8 | type)
+                .put((byte) flags)
+                .putInt(1)
+                .put(payload)
+                .array();
     }
 }

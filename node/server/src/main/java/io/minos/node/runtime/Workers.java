@@ -32,7 +32,8 @@ final class Workers implements AutoCloseable {
 
     /** On a thread of its own, the next time {@code interval} after the last. */
     void every(String name, Duration first, Duration interval, Runnable work) {
-        ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(threadsWork -> daemon(threadsWork, name));
+        ScheduledExecutorService thread =
+                Executors.newSingleThreadScheduledExecutor(threadsWork -> daemon(threadsWork, name));
         repeated.add(thread);
         thread.scheduleWithFixedDelay(guarded(work), first.toNanos(), interval.toNanos(), TimeUnit.NANOSECONDS);
     }
@@ -52,7 +53,13 @@ final class Workers implements AutoCloseable {
     }
 
     private ExecutorService executor(String name, int threads, int waitingMax) {
-        return new ThreadPoolExecutor(threads, threads, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(waitingMax), work -> daemon(work, name)) {
+        return new ThreadPoolExecutor(
+                threads,
+                threads,
+                0,
+                TimeUnit.SECONDS,
+                new LinkedBlockingQueue<>(waitingMax),
+                work -> daemon(work, name)) {
             @Override
             public void execute(Runnable work) {
                 super.execute(guarded(work));

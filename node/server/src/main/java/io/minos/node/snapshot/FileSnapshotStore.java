@@ -28,6 +28,7 @@ public final class FileSnapshotStore implements SnapshotStore {
     private static final String ENDING = ".snapshot";
     /** Of earlier versions: read, never written. */
     private static final String OLD_ENDING = ".snap";
+
     private static final String SAVING = ".saving";
     private static final String RECEIVING = ".receiving";
     private static final int BUFFER_BYTES = 256 << 10;
@@ -68,7 +69,8 @@ public final class FileSnapshotStore implements SnapshotStore {
     }
 
     private static void write(Path file, SnapshotMark mark, Body body) throws IOException {
-        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE)) {
+        try (FileChannel channel = FileChannel.open(
+                file, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE)) {
             channel.position(SnapshotHeader.bytes(mark));
             OutputStream buffered = new BufferedOutputStream(Channels.newOutputStream(channel), BUFFER_BYTES);
             BodyWriter counted = new BodyWriter(buffered);
@@ -165,7 +167,8 @@ public final class FileSnapshotStore implements SnapshotStore {
                 channel.truncate(0);
             }
             if (channel.size() != offset) {
-                throw new IOException("a part at " + offset + " of a snapshot of which " + channel.size() + " bytes are here");
+                throw new IOException(
+                        "a part at " + offset + " of a snapshot of which " + channel.size() + " bytes are here");
             }
             channel.position(offset);
             for (ByteBuffer part : data.asReadOnlyByteBufferList()) {
@@ -182,7 +185,11 @@ public final class FileSnapshotStore implements SnapshotStore {
     @Override
     public synchronized void prune(SnapshotMark durable, int keep) throws IOException {
         Path base = existing(durable);
-        List<Path> kept = list().stream().map(this::existing).filter(file -> file.compareTo(base) < 0).limit(keep).toList();
+        List<Path> kept = list().stream()
+                .map(this::existing)
+                .filter(file -> file.compareTo(base) < 0)
+                .limit(keep)
+                .toList();
         Path oldestKept = kept.isEmpty() ? base : kept.get(kept.size() - 1);
         for (Path file : snapshots()) {
             if (file.compareTo(oldestKept) < 0) {
@@ -195,7 +202,8 @@ public final class FileSnapshotStore implements SnapshotStore {
     /** Newest first: the names sort by index. */
     private List<Path> snapshots() throws IOException {
         return files(dir).stream()
-                .filter(file -> file.getFileName().toString().endsWith(ENDING) || file.getFileName().toString().endsWith(OLD_ENDING))
+                .filter(file -> file.getFileName().toString().endsWith(ENDING)
+                        || file.getFileName().toString().endsWith(OLD_ENDING))
                 .sorted(Comparator.reverseOrder())
                 .toList();
     }

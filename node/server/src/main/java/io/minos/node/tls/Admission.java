@@ -23,11 +23,14 @@ final class Admission {
         leaf.checkValidity();
         for (X509Certificate certificate : chain) {
             if (revoked.contains(certificate.getSerialNumber())) {
-                throw new CertificateException("transport: certificate serial " + certificate.getSerialNumber().toString(16) + " revoked");
+                throw new CertificateException("transport: certificate serial "
+                        + certificate.getSerialNumber().toString(16) + " revoked");
             }
         }
-        boolean named = options.allowedCn().isEmpty() || CommonName.of(leaf).filter(options.allowedCn()::equals).isPresent();
-        boolean placed = options.allowedHostname().isEmpty() || AlternativeNames.of(leaf).include(options.allowedHostname());
+        boolean named = options.allowedCn().isEmpty()
+                || CommonName.of(leaf).filter(options.allowedCn()::equals).isPresent();
+        boolean placed =
+                options.allowedHostname().isEmpty() || AlternativeNames.of(leaf).include(options.allowedHostname());
         if (!named || !placed) {
             throw new CertificateException("client certificate authentication failed");
         }

@@ -26,15 +26,18 @@ record AlternativeNames(List<String> dnsNames, List<String> addresses) {
     boolean include(String host) {
         if (isAddress(host)) {
             Optional<InetAddress> wanted = address(host);
-            return wanted.isPresent() && addresses.stream().anyMatch(address -> address(address).equals(wanted));
+            return wanted.isPresent()
+                    && addresses.stream().anyMatch(address -> address(address).equals(wanted));
         }
-        return dnsNames.stream().anyMatch(name -> matches(name.toLowerCase(Locale.ROOT), host.toLowerCase(Locale.ROOT)));
+        return dnsNames.stream()
+                .anyMatch(name -> matches(name.toLowerCase(Locale.ROOT), host.toLowerCase(Locale.ROOT)));
     }
 
     /** A star stands for one label, the first. */
     private static boolean matches(String name, String host) {
         int dot = host.indexOf('.');
-        return name.equals(host) || name.startsWith("*.") && dot > 0 && name.substring(1).equals(host.substring(dot));
+        return name.equals(host)
+                || name.startsWith("*.") && dot > 0 && name.substring(1).equals(host.substring(dot));
     }
 
     static boolean isAddress(String host) {

@@ -17,7 +17,8 @@ public final class CommonName {
      * in a subject's text.
      */
     public static Optional<String> of(X509Certificate certificate) {
-        RDN[] names = X500Name.getInstance(certificate.getSubjectX500Principal().getEncoded()).getRDNs(BCStyle.CN);
+        RDN[] names = X500Name.getInstance(certificate.getSubjectX500Principal().getEncoded())
+                .getRDNs(BCStyle.CN);
         Optional<String> last = Optional.empty();
         for (RDN name : names) {
             for (AttributeTypeAndValue attribute : name.getTypesAndValues()) {

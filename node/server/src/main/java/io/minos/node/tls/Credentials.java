@@ -22,17 +22,23 @@ import java.util.Set;
  * @param authorities empty: those that the JVM trusts
  * @param revoked serial numbers, whoever gave them out, as etcd takes them
  */
-record Credentials(Optional<Identity> identity, Optional<Identity> clientIdentity, List<X509Certificate> authorities,
+record Credentials(
+        Optional<Identity> identity,
+        Optional<Identity> clientIdentity,
+        List<X509Certificate> authorities,
         Set<BigInteger> revoked) {
 
     /** @param chain the leaf first, whose key {@code key} is */
     record Identity(PrivateKey key, List<X509Certificate> chain) {}
 
     static Credentials of(TlsOptions options, TlsFiles files) throws TlsException {
-        Optional<Identity> identity = options.isEmpty() ? Optional.empty()
+        Optional<Identity> identity = options.isEmpty()
+                ? Optional.empty()
                 : Optional.of(identity(options.certFile(), files.cert(), options.keyFile(), files.key()));
-        Optional<Identity> clientIdentity = options.clientCertFile().isEmpty() ? identity : Optional.of(
-                identity(options.clientCertFile(), files.clientCert(), options.clientKeyFile(), files.clientKey()));
+        Optional<Identity> clientIdentity = options.clientCertFile().isEmpty()
+                ? identity
+                : Optional.of(identity(
+                        options.clientCertFile(), files.clientCert(), options.clientKeyFile(), files.clientKey()));
         List<X509Certificate> authorities = new ArrayList<>(authorities(options.trustedCaFile(), files.trustedCa()));
         authorities.addAll(authorities(options.caFile(), files.ca()));
         Set<BigInteger> revoked = new HashSet<>();
@@ -56,7 +62,8 @@ record Credentials(Optional<Identity> identity, Optional<Identity> clientIdentit
         List<X509Certificate> chain = Pem.chain(certFile, certPem);
         PrivateKey key = Pem.key(keyFile, keyPem);
         PublicKey publicKey = chain.get(0).getPublicKey();
-        String what = !publicKey.getAlgorithm().equals(key.getAlgorithm()) ? "tls: private key type does not match public key type"
+        String what = !publicKey.getAlgorithm().equals(key.getAlgorithm())
+                ? "tls: private key type does not match public key type"
                 : areOnePair(key, publicKey) ? "" : "tls: private key does not match public key";
         if (!what.isEmpty()) {
             throw new TlsException(what + ": " + keyFile + ", " + certFile);
@@ -68,11 +75,12 @@ record Credentials(Optional<Identity> identity, Optional<Identity> clientIdentit
     private static boolean areOnePair(PrivateKey key, PublicKey publicKey) throws TlsException {
         byte[] text = {1, 2, 3};
         try {
-            Signature signature = Signature.getInstance(switch (key.getAlgorithm()) {
-                case "RSA" -> "SHA256withRSA";
-                case "EC" -> "SHA256withECDSA";
-                default -> key.getAlgorithm();
-            });
+            Signature signature = Signature.getInstance(
+                    switch (key.getAlgorithm()) {
+                        case "RSA" -> "SHA256withRSA";
+                        case "EC" -> "SHA256withECDSA";
+                        default -> key.getAlgorithm();
+                    });
             signature.initSign(key);
             signature.update(text);
             byte[] signed = signature.sign();

@@ -52,7 +52,8 @@ final class Doorkeeper implements SslHandshakeListener {
     /** In etcd's words. */
     @Override
     public void handshakeFailed(Event event, Throwable failure) {
-        String line = "rejected connection from \"" + remote(event).getHostAddress() + "\" (error \"" + Alerts.text(failure) + "\")";
+        String line = "rejected connection from \"" + remote(event).getHostAddress() + "\" (error \""
+                + Alerts.text(failure) + "\")";
         if (isNews(line)) {
             LOG.warn(line);
         }

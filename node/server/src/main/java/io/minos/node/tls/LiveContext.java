@@ -48,7 +48,12 @@ final class LiveContext {
             if (!now.equals(files)) {
                 reading = reading(now);
                 files = now;
-                LOG.info("certificates read anew: {} {} {} {}", options.certFile(), options.keyFile(), String.join(" ", options.caFiles()), options.crlFile());
+                LOG.info(
+                        "certificates read anew: {} {} {} {}",
+                        options.certFile(),
+                        options.keyFile(),
+                        String.join(" ", options.caFiles()),
+                        options.crlFile());
             }
             complaint = "";
         } catch (TlsException unusable) {
@@ -64,10 +69,15 @@ final class LiveContext {
         Credentials credentials = Credentials.of(options, contents);
         try {
             SSLContext context = SSLContext.getInstance("TLS");
-            KeyManager[] keys = credentials.clientIdentity()
-                    .map(client -> new KeyManager[] {new OwnKey(credentials.identity().orElse(client), client)})
+            KeyManager[] keys = credentials
+                    .clientIdentity()
+                    .map(client ->
+                            new KeyManager[] {new OwnKey(credentials.identity().orElse(client), client)})
                     .orElse(new KeyManager[0]);
-            context.init(keys, selfMade ? new TrustManager[] {new AnyServer(trusted(credentials))} : trusted(credentials), new SecureRandom());
+            context.init(
+                    keys,
+                    selfMade ? new TrustManager[] {new AnyServer(trusted(credentials))} : trusted(credentials),
+                    new SecureRandom());
             return new Reading(context, credentials);
         } catch (GeneralSecurityException | IOException e) {
             throw new TlsException("these certificates cannot be used: " + e.getMessage());

@@ -22,10 +22,12 @@ final class PeerAddress {
             return;
         }
         if (names.dnsNames().isEmpty()) {
-            throw new CertificateException("x509: certificate is valid for " + String.join(", ", names.addresses()) + ", not " + address);
+            throw new CertificateException(
+                    "x509: certificate is valid for " + String.join(", ", names.addresses()) + ", not " + address);
         }
         if (!isOneOf(names.dnsNames(), remote)) {
-            throw new CertificateException("tls: \"" + address + "\" does not match any of DNSNames " + names.dnsNames());
+            throw new CertificateException(
+                    "tls: \"" + address + "\" does not match any of DNSNames " + names.dnsNames());
         }
     }
 
@@ -37,7 +39,8 @@ final class PeerAddress {
             }
         }
         String host = remote.getCanonicalHostName();
-        return names.stream().anyMatch(name -> name.startsWith("*.") ? host.endsWith(name.substring(1)) : name.equals(host));
+        return names.stream()
+                .anyMatch(name -> name.startsWith("*.") ? host.endsWith(name.substring(1)) : name.equals(host));
     }
 
     private static List<InetAddress> addresses(String name) {

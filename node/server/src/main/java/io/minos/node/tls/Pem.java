@@ -46,9 +46,14 @@ final class Pem {
             return chain;
         }
         boolean switched = blocks.size() == 1 && blocks.get(0).getType().endsWith(PRIVATE_KEY);
-        throw new TlsException(blocks.isEmpty() ? "tls: failed to find any PEM data in certificate input: " + file
-                : switched ? "tls: failed to find certificate PEM data in certificate input, but did find a private key; PEM inputs may have been switched: " + file
-                : "tls: failed to find \"CERTIFICATE\" PEM block in certificate input after skipping PEM blocks of the following types: " + types(blocks) + ": " + file);
+        throw new TlsException(
+                blocks.isEmpty()
+                        ? "tls: failed to find any PEM data in certificate input: " + file
+                        : switched
+                                ? "tls: failed to find certificate PEM data in certificate input, but did find a private key; PEM inputs may have been switched: "
+                                        + file
+                                : "tls: failed to find \"CERTIFICATE\" PEM block in certificate input after skipping PEM blocks of the following types: "
+                                        + types(blocks) + ": " + file);
     }
 
     /** CAs. None at all would shut everybody out: that is refused, unlike in etcd. */
@@ -72,18 +77,27 @@ final class Pem {
             }
         }
         boolean certificate = blocks.size() == 1 && blocks.get(0).getType().equals(CERTIFICATE);
-        throw new TlsException(blocks.isEmpty() ? "tls: failed to find any PEM data in key input: " + file
-                : certificate ? "tls: found a certificate rather than a key in the PEM for the private key: " + file
-                : "tls: failed to find PEM block with type ending in \"PRIVATE KEY\" in key input after skipping PEM blocks of the following types: " + types(blocks) + ": " + file);
+        throw new TlsException(
+                blocks.isEmpty()
+                        ? "tls: failed to find any PEM data in key input: " + file
+                        : certificate
+                                ? "tls: found a certificate rather than a key in the PEM for the private key: " + file
+                                : "tls: failed to find PEM block with type ending in \"PRIVATE KEY\" in key input after skipping PEM blocks of the following types: "
+                                        + types(blocks) + ": " + file);
     }
 
     private static PrivateKey key(String file, PemObject block) throws TlsException {
         try {
             PrivateKeyInfo info = switch (block.getType()) {
                 case PRIVATE_KEY -> PrivateKeyInfo.getInstance(block.getContent());
-                case "RSA PRIVATE KEY" -> new PrivateKeyInfo(new AlgorithmIdentifier(PKCSObjectIdentifiers.rsaEncryption, DERNull.INSTANCE), RSAPrivateKey.getInstance(block.getContent()));
+                case "RSA PRIVATE KEY" ->
+                    new PrivateKeyInfo(
+                            new AlgorithmIdentifier(PKCSObjectIdentifiers.rsaEncryption, DERNull.INSTANCE),
+                            RSAPrivateKey.getInstance(block.getContent()));
                 case "EC PRIVATE KEY" -> elliptic(ECPrivateKey.getInstance(block.getContent()));
-                default -> throw new TlsException("tls: failed to parse private key: a key in a " + block.getType() + " block is not supported: " + file);
+                default ->
+                    throw new TlsException("tls: failed to parse private key: a key in a " + block.getType()
+                            + " block is not supported: " + file);
             };
             return new JcaPEMKeyConverter().getPrivateKey(info);
         } catch (TlsException e) {
@@ -119,7 +133,8 @@ final class Pem {
 
     private static X509Certificate certificate(String file, PemObject block) throws TlsException {
         try {
-            return (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(ByteString.copyFrom(block.getContent()).newInput());
+            return (X509Certificate) CertificateFactory.getInstance("X.509")
+                    .generateCertificate(ByteString.copyFrom(block.getContent()).newInput());
         } catch (CertificateException e) {
             throw new TlsException("x509: malformed certificate in " + file + ": " + firstLine(e));
         }

@@ -48,13 +48,16 @@ final class SelfSigned {
             return files;
         }
         try {
-            Files.createDirectories(directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            Files.createDirectories(
+                    directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
             KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
             generator.initialize(new ECGenParameterSpec("secp521r1"));
             KeyPair pair = generator.generateKeyPair();
             Files.deleteIfExists(files.key());
-            Files.createFile(files.key(), PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-            Files.writeString(files.key(), pem(new JcaPKCS8Generator(pair.getPrivate(), null)), StandardOpenOption.WRITE);
+            Files.createFile(
+                    files.key(), PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+            Files.writeString(
+                    files.key(), pem(new JcaPKCS8Generator(pair.getPrivate(), null)), StandardOpenOption.WRITE);
             Files.writeString(files.cert(), pem(certificate(pair, hosts)));
             return files;
         } catch (IOException | GeneralSecurityException | OperatorCreationException e) {
@@ -62,17 +65,25 @@ final class SelfSigned {
         }
     }
 
-    private static X509Certificate certificate(KeyPair pair, List<String> hosts) throws GeneralSecurityException, IOException, OperatorCreationException {
+    private static X509Certificate certificate(KeyPair pair, List<String> hosts)
+            throws GeneralSecurityException, IOException, OperatorCreationException {
         Instant now = Instant.now();
         X500Name name = new X500Name("O=etcd");
         GeneralName[] names = hosts.stream().distinct().map(SelfSigned::name).toArray(GeneralName[]::new);
-        var builder = new JcaX509v3CertificateBuilder(name, new BigInteger(SERIAL_BITS, new SecureRandom()), Date.from(now),
-                Date.from(now.atOffset(ZoneOffset.UTC).plusYears(1).toInstant()), name, pair.getPublic())
-                .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature | KeyUsage.keyEncipherment))
+        var builder = new JcaX509v3CertificateBuilder(
+                        name,
+                        new BigInteger(SERIAL_BITS, new SecureRandom()),
+                        Date.from(now),
+                        Date.from(now.atOffset(ZoneOffset.UTC).plusYears(1).toInstant()),
+                        name,
+                        pair.getPublic())
+                .addExtension(
+                        Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature | KeyUsage.keyEncipherment))
                 .addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(KeyPurposeId.id_kp_serverAuth))
                 .addExtension(Extension.basicConstraints, true, new BasicConstraints(false))
                 .addExtension(Extension.subjectAlternativeName, false, new GeneralNames(names));
-        return new JcaX509CertificateConverter().getCertificate(builder.build(new JcaContentSignerBuilder("SHA512withECDSA").build(pair.getPrivate())));
+        return new JcaX509CertificateConverter()
+                .getCertificate(builder.build(new JcaContentSignerBuilder("SHA512withECDSA").build(pair.getPrivate())));
     }
 
     private static GeneralName name(String host) {

@@ -38,16 +38,20 @@ public final class Tls {
     public static Tls open(TlsOptions options, Path made, List<URI> urls) throws TlsException {
         checkCipherSuites(options);
         if (!options.allowedCn().isEmpty() && !options.allowedHostname().isEmpty()) {
-            throw new TlsException("AllowedCN and AllowedHostname are mutually exclusive (cn=\"" + options.allowedCn() + "\", hostname=\"" + options.allowedHostname() + "\")");
+            throw new TlsException("AllowedCN and AllowedHostname are mutually exclusive (cn=\"" + options.allowedCn()
+                    + "\", hostname=\"" + options.allowedHostname() + "\")");
         }
         TlsOptions complete = options;
         boolean selfMade = options.isEmpty() && options.auto();
         if (selfMade) {
-            SelfSigned.Pair pair = SelfSigned.in(made, urls.stream().map(URI::getHost).toList());
+            SelfSigned.Pair pair =
+                    SelfSigned.in(made, urls.stream().map(URI::getHost).toList());
             complete = options.with(pair.cert().toString(), pair.key().toString());
         }
-        if (!complete.isEmpty() && (complete.certFile().isEmpty() || complete.keyFile().isEmpty())) {
-            throw new TlsException("KeyFile and CertFile must both be present[key: " + complete.keyFile() + ", cert: " + complete.certFile() + "]");
+        if (!complete.isEmpty()
+                && (complete.certFile().isEmpty() || complete.keyFile().isEmpty())) {
+            throw new TlsException("KeyFile and CertFile must both be present[key: " + complete.keyFile() + ", cert: "
+                    + complete.certFile() + "]");
         }
         return new Tls(complete, selfMade);
     }

@@ -9,12 +9,23 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
 /** The contents of the files that the options name; empty where they name none. Equal when nothing has changed. */
-record TlsFiles(ByteString cert, ByteString key, ByteString trustedCa, ByteString ca, ByteString crl,
-        ByteString clientCert, ByteString clientKey) {
+record TlsFiles(
+        ByteString cert,
+        ByteString key,
+        ByteString trustedCa,
+        ByteString ca,
+        ByteString crl,
+        ByteString clientCert,
+        ByteString clientKey) {
 
     static TlsFiles read(TlsOptions options) throws TlsException {
-        return new TlsFiles(read(options.certFile()), read(options.keyFile()), read(options.trustedCaFile()),
-                read(options.caFile()), read(options.crlFile()), read(options.clientCertFile()),
+        return new TlsFiles(
+                read(options.certFile()),
+                read(options.keyFile()),
+                read(options.trustedCaFile()),
+                read(options.caFile()),
+                read(options.crlFile()),
+                read(options.clientCertFile()),
                 read(options.clientKeyFile()));
     }
 

@@ -27,7 +27,8 @@ final class TlsVersions {
         if (!options.cipherSuites().isEmpty()) {
             List<String> supported = List.of(context.getSupportedSSLParameters().getCipherSuites());
             parameters.setCipherSuites(Stream.of(CipherSuites.forJvm(options.cipherSuites()))
-                    .filter(supported::contains).toArray(String[]::new));
+                    .filter(supported::contains)
+                    .toArray(String[]::new));
         }
         return parameters;
     }

@@ -22,8 +22,10 @@ final class EtcdSnapshotStatus {
         try (EtcdSnapshotFile file = EtcdSnapshotFile.open(path)) {
             EtcdSnapshotFile.Status status = file.status();
             switch (format) {
-                case "json" -> out.println("{\"hash\":" + Integer.toUnsignedString(status.hash()) + ",\"revision\":" + status.revision()
-                        + ",\"totalKey\":" + status.totalKeys() + ",\"totalSize\":" + status.totalBytes() + "}");
+                case "json" ->
+                    out.println("{\"hash\":" + Integer.toUnsignedString(status.hash()) + ",\"revision\":"
+                            + status.revision() + ",\"totalKey\":" + status.totalKeys() + ",\"totalSize\":"
+                            + status.totalBytes() + "}");
                 case "table" -> table(cells(status), out);
                 default -> out.println(String.join(", ", cells(status)));
             }
@@ -31,7 +33,11 @@ final class EtcdSnapshotStatus {
     }
 
     private static List<String> cells(EtcdSnapshotFile.Status status) {
-        return List.of(Integer.toHexString(status.hash()), Long.toString(status.revision()), Long.toString(status.totalKeys()), size(status.totalBytes()));
+        return List.of(
+                Integer.toHexString(status.hash()),
+                Long.toString(status.revision()),
+                Long.toString(status.totalKeys()),
+                size(status.totalBytes()));
     }
 
     /** Three digits at most: "987 B", "2.1 MB", "25 kB". */
@@ -54,9 +60,18 @@ final class EtcdSnapshotStatus {
             int width = Math.max(HEADINGS.get(i).length(), cells.get(i).length());
             int margin = width - HEADINGS.get(i).length();
             line += "-".repeat(width + 2) + "+";
-            head.append(' ').append(" ".repeat(margin - margin / 2)).append(HEADINGS.get(i)).append(" ".repeat(margin / 2)).append(" |");
-            row.append(' ').append(" ".repeat(width - cells.get(i).length())).append(cells.get(i)).append(" |");
+            head.append(' ')
+                    .append(" ".repeat(margin - margin / 2))
+                    .append(HEADINGS.get(i))
+                    .append(" ".repeat(margin / 2))
+                    .append(" |");
+            row.append(' ')
+                    .append(" ".repeat(width - cells.get(i).length()))
+                    .append(cells.get(i))
+                    .append(" |");
         }
-        out.println(List.of(line, head, line, row, line).stream().map(Object::toString).collect(Collectors.joining("\n")));
+        out.println(List.of(line, head, line, row, line).stream()
+                .map(Object::toString)
+                .collect(Collectors.joining("\n")));
     }
 }

@@ -98,7 +98,10 @@ public final class LogDigest {
     private void become(HardState next) {
         boolean votes = next.term() == state.term() ? next.vote() != state.vote() : next.vote() != 0;
         if (votes) {
-            this.votes.add(new Vote(next.term(), next.vote(), Optional.ofNullable(memberships.lastEntry()).map(Map.Entry::getValue)));
+            this.votes.add(new Vote(
+                    next.term(),
+                    next.vote(),
+                    Optional.ofNullable(memberships.lastEntry()).map(Map.Entry::getValue)));
         }
         state = next;
         since = since == 0 ? next.term() : since;

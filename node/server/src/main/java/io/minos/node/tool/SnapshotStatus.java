@@ -61,15 +61,18 @@ public final class SnapshotStatus {
                 format = rest.remove(at + 1);
                 rest.remove(at);
             }
-            boolean fits = rest.size() == 1 && !rest.get(0).startsWith("-") && List.of("simple", "json", "table").contains(format);
+            boolean fits = rest.size() == 1
+                    && !rest.get(0).startsWith("-")
+                    && List.of("simple", "json", "table").contains(format);
             return fits ? Optional.of(new Request(Path.of(rest.get(0)), format)) : Optional.empty();
         }
     }
 
     private static String simple(SnapshotFile file) {
         Membership membership = file.mark().membership();
-        return "index " + file.mark().index() + ", term " + file.mark().term() + ", voters " + WalDump.hex(membership.voters())
-                + ", learners " + WalDump.hex(membership.learners()) + ", " + file.fileBytes() + " bytes, checksum ok";
+        return "index " + file.mark().index() + ", term " + file.mark().term() + ", voters "
+                + WalDump.hex(membership.voters()) + ", learners " + WalDump.hex(membership.learners()) + ", "
+                + file.fileBytes() + " bytes, checksum ok";
     }
 
     private static String json(SnapshotFile file) throws IOException {

@@ -38,7 +38,8 @@ public final class WalDigest {
     private static void write(LogDigest log, JsonGenerator json) throws IOException {
         json.writeStartObject();
         json.writeNumberField("commit", log.commit());
-        json.writeNumberField("first", log.entries().isEmpty() ? 1 : log.entries().firstKey());
+        json.writeNumberField(
+                "first", log.entries().isEmpty() ? 1 : log.entries().firstKey());
         json.writeArrayFieldStart("terms");
         StringBuilder digests = new StringBuilder();
         long term = 0;
@@ -66,7 +67,10 @@ public final class WalDigest {
             json.writeStartObject();
             json.writeNumberField("term", vote.term());
             json.writeStringField("for", Long.toHexString(vote.candidate()));
-            ids("learners", vote.membership().map(Membership::learners).map(Set::copyOf).orElse(Set.of()), json);
+            ids(
+                    "learners",
+                    vote.membership().map(Membership::learners).map(Set::copyOf).orElse(Set.of()),
+                    json);
             json.writeEndObject();
         }
         json.writeEndArray();

@@ -123,7 +123,10 @@ public final class WalDump {
                 line(damage.offset(), "DAMAGED: " + damage.what());
                 isDamaged = true;
             } else {
-                line(damage.offset(), "ends here: " + damage.what() + " (a torn tail, which the next open cuts, or a record being written)");
+                line(
+                        damage.offset(),
+                        "ends here: " + damage.what()
+                                + " (a torn tail, which the next open cuts, or a record being written)");
             }
         }
 
@@ -137,15 +140,17 @@ public final class WalDump {
         }
 
         private void summary() {
-            out.println(segments + " segments, " + records + " records" + end.map(last -> "; " + text(last)).orElse(""));
+            out.println(segments + " segments, " + records + " records"
+                    + end.map(last -> "; " + text(last)).orElse(""));
         }
     }
 
     private static String text(WalRecord record) {
         if (record instanceof WalRecord.EntryAppended appended) {
             Entry entry = appended.entry();
-            return "entry " + entry.index() + " term " + entry.term() + " " + entry.kind().name().toLowerCase(Locale.ROOT)
-                    + " " + entry.data().size() + " bytes";
+            return "entry " + entry.index() + " term " + entry.term() + " "
+                    + entry.kind().name().toLowerCase(Locale.ROOT) + " "
+                    + entry.data().size() + " bytes";
         } else if (record instanceof WalRecord.HardStateSaved saved) {
             return text(saved.state());
         } else if (record instanceof WalRecord.SnapshotInstalled installed) {
@@ -159,16 +164,19 @@ public final class WalDump {
     }
 
     private static String text(LogEnd end) {
-        return text(end.hardState()) + ", log ends at " + end.lastIndex() + end.snapshot().map(mark -> ", " + text(mark)).orElse("");
+        return text(end.hardState()) + ", log ends at " + end.lastIndex()
+                + end.snapshot().map(mark -> ", " + text(mark)).orElse("");
     }
 
     private static String text(HardState state) {
-        return "hard state term " + state.term() + " vote " + Long.toHexString(state.vote()) + " commit " + state.commit();
+        return "hard state term " + state.term() + " vote " + Long.toHexString(state.vote()) + " commit "
+                + state.commit();
     }
 
     private static String text(SnapshotMark mark) {
-        return "snapshot " + mark.index() + " term " + mark.term() + " voters " + hex(mark.membership().voters())
-                + " learners " + hex(mark.membership().learners());
+        return "snapshot " + mark.index() + " term " + mark.term() + " voters "
+                + hex(mark.membership().voters()) + " learners "
+                + hex(mark.membership().learners());
     }
 
     static String hex(SortedSet<Long> ids) {

@@ -25,8 +25,9 @@ public final class ConnectionAccount {
 
     /** Returns the account that {@link ConnectionLimits} keeps for the request's connection. */
     public static ConnectionAccount of(Request request) {
-        return request.getConnectionMetaData().getAttribute(ATTRIBUTE) instanceof ConnectionAccount account ? account
-                : new ConnectionAccount(change -> { });
+        return request.getConnectionMetaData().getAttribute(ATTRIBUTE) instanceof ConnectionAccount account
+                ? account
+                : new ConnectionAccount(change -> {});
     }
 
     /** @param change negative for memory that is free again */

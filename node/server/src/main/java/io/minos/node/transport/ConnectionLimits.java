@@ -38,6 +38,7 @@ public final class ConnectionLimits extends Handler.Wrapper implements Connectio
     private static final int CONNECTION_BYTES = 32 << 10;
     /** A buffer that grows with a request can be so many times as large as its content. */
     private static final int BUFFER_GROWTH = 2;
+
     private static final long WARNING_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final long connectionsMax;
@@ -59,8 +60,8 @@ public final class ConnectionLimits extends Handler.Wrapper implements Connectio
      */
     public static void serve(Server server, Handler handler, double shareOfFiles) {
         long bytesMax = Runtime.getRuntime().maxMemory() / 3;
-        var limits = new ConnectionLimits(handler,
-                Math.min((long) (shareOfFiles * filesMax()), bytesMax / CONNECTION_BYTES), bytesMax);
+        var limits = new ConnectionLimits(
+                handler, Math.min((long) (shareOfFiles * filesMax()), bytesMax / CONNECTION_BYTES), bytesMax);
         for (Connector connector : server.getConnectors()) connector.addBean(limits, false);
         server.setHandler(limits);
     }
@@ -106,9 +107,12 @@ public final class ConnectionLimits extends Handler.Wrapper implements Connectio
 
     private synchronized void closeLargest() {
         if (bytes.get() <= bytesMax) return;
-        accounts.entrySet().stream().max(Comparator.comparingLong(one -> one.getValue().burden())).ifPresent(one ->
-                close(one.getKey(), "unfinished requests and unread responses hold more than " + (bytesMax >> 20)
-                        + " MiB, and it holds the most"));
+        accounts.entrySet().stream()
+                .max(Comparator.comparingLong(one -> one.getValue().burden()))
+                .ifPresent(one -> close(
+                        one.getKey(),
+                        "unfinished requests and unread responses hold more than " + (bytesMax >> 20)
+                                + " MiB, and it holds the most"));
     }
 
     private synchronized void closeIdlest() {
@@ -116,10 +120,17 @@ public final class ConnectionLimits extends Handler.Wrapper implements Connectio
         accounts.keySet().stream().filter(socket -> !socket.isOpen()).forEach(this::forget);
         if (accounts.size() <= connectionsMax) return;
         // A quiet watch is spared, unless such connections leave newcomers no room.
-        boolean spares = 4 * accounts.values().stream().filter(one -> one.served.get() > 0).count() < 3 * connectionsMax;
-        accounts.entrySet().stream().filter(one -> !spares || one.getValue().served.get() == 0).map(Map.Entry::getKey)
-                .max(Comparator.comparingLong(socket -> ((IdleTimeout) socket).getIdleFor())).ifPresent(socket ->
-                        close(socket, "there are more than " + connectionsMax + ", and it is the most idle"));
+        boolean spares = 4
+                        * accounts.values().stream()
+                                .filter(one -> one.served.get() > 0)
+                                .count()
+                < 3 * connectionsMax;
+        accounts.entrySet().stream()
+                .filter(one -> !spares || one.getValue().served.get() == 0)
+                .map(Map.Entry::getKey)
+                .max(Comparator.comparingLong(socket -> ((IdleTimeout) socket).getIdleFor()))
+                .ifPresent(
+                        socket -> close(socket, "there are more than " + connectionsMax + ", and it is the most idle"));
     }
 
     private void close(EndPoint socket, String why) {
@@ -197,13 +208,19 @@ public final class ConnectionLimits extends Handler.Wrapper implements Connectio
             // A single response may be as large as the store.
             long held = content == null ? 0 : Math.min(content.capacity(), bytesMax / 2);
             request.account.add(held - request.read.getAndSet(0));
-            super.write(last, content, Callback.from(callback.getInvocationType(), () -> {
-                request.account.add(-held);
-                callback.succeeded();
-            }, failure -> {
-                request.account.add(-held);
-                callback.failed(failure);
-            }));
+            super.write(
+                    last,
+                    content,
+                    Callback.from(
+                            callback.getInvocationType(),
+                            () -> {
+                                request.account.add(-held);
+                                callback.succeeded();
+                            },
+                            failure -> {
+                                request.account.add(-held);
+                                callback.failed(failure);
+                            }));
         }
     }
 }

@@ -19,6 +19,7 @@ public class FairEndPoint extends SocketChannelEndPoint {
     private static final long TURN_NANOS = TimeUnit.MICROSECONDS.toNanos(300);
     /** A reader that polls is never selected. */
     private static final long WAIT_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(100);
+
     private static final int READ_BYTES_MIN = 128;
     private static final int READ_BYTES_FIRST = 1 << 10;
     private static final int READ_BYTES_MAX = 64 << 10;
@@ -28,6 +29,7 @@ public class FairEndPoint extends SocketChannelEndPoint {
     private long readNanos;
     /** A buffer may hold a thousand requests, so a read takes only as much as this client's turns have sufficed for. */
     private int readBytes = READ_BYTES_FIRST;
+
     private int lastFilled;
 
     public FairEndPoint(SocketChannel channel, ManagedSelector selector, SelectionKey key, Scheduler scheduler) {
@@ -63,7 +65,8 @@ public class FairEndPoint extends SocketChannelEndPoint {
     private int fillAtMost(int bytes, ByteBuffer buffer) throws IOException {
         int start = BufferUtil.flipToFill(buffer);
         try {
-            int filled = super.fill(buffer.slice(buffer.position(), Math.min(bytes, buffer.remaining())).limit(0));
+            int filled = super.fill(buffer.slice(buffer.position(), Math.min(bytes, buffer.remaining()))
+                    .limit(0));
             buffer.position(buffer.position() + Math.max(0, filled));
             return filled;
         } finally {

@@ -49,6 +49,7 @@ import org.jspecify.annotations.Nullable;
 public final class HttpPeerTransport implements PeerTransport {
     /** Answers a GET with {@link #describe}; asks for no name. */
     public static final String MEMBERS_PATH = PeerPort.MEMBERS;
+
     private static final int THREADS_MAX = 24;
     private static final double SHARE_OF_FILES = 0.125;
     private static final long STOP_MILLIS = 1_000;
@@ -63,7 +64,14 @@ public final class HttpPeerTransport implements PeerTransport {
      * @param queueBytesMax what may wait for one peer on one lane; beyond it messages are dropped
      * @param tls for the https URLs, ours and the peers'
      */
-    public record Options(long clusterId, long self, List<URI> listenUrls, List<URI> advertised, SortedMap<Long, List<URI>> peers, Duration silence, int queueBytesMax,
+    public record Options(
+            long clusterId,
+            long self,
+            List<URI> listenUrls,
+            List<URI> advertised,
+            SortedMap<Long, List<URI>> peers,
+            Duration silence,
+            int queueBytesMax,
             Optional<Tls> tls) {
         public Options {
             listenUrls = List.copyOf(listenUrls);
@@ -87,6 +95,7 @@ public final class HttpPeerTransport implements PeerTransport {
     private final Receiver receiver;
     /** Never changed, but replaced: others may be reading it. */
     private volatile Map<Long, Peer> peers = Map.of();
+
     private SortedSet<Long> removed = Collections.emptySortedSet();
 
     private record Peer(List<URI> urls, Map<Lane, PeerLink> links) {}
@@ -142,7 +151,8 @@ public final class HttpPeerTransport implements PeerTransport {
 
     /** @return empty for a message to a member that is none of our peers: it is lost */
     private Optional<PeerLink> enqueue(Message message) {
-        Optional<PeerLink> link = Optional.ofNullable(peers.get(message.to())).map(peer -> peer.links().get(Lane.of(message)));
+        Optional<PeerLink> link = Optional.ofNullable(peers.get(message.to()))
+                .map(peer -> peer.links().get(Lane.of(message)));
         link.ifPresent(l -> l.enqueue(MessageCodec.frame(message)));
         return link;
     }
@@ -164,21 +174,28 @@ public final class HttpPeerTransport implements PeerTransport {
                         if (result.isSucceeded() && result.getResponse().getStatus() == HttpStatus.OK_200) {
                             answer.complete(ByteString.copyFrom(getContent()));
                         } else {
-                            answer.completeExceptionally(new PeerCallException(reason(peer, method, result, getContentAsString())));
+                            answer.completeExceptionally(
+                                    new PeerCallException(reason(peer, method, result, getContentAsString())));
                         }
                     }
                 });
         // Jetty can lose a request together with its timeout if the connection closes just as the request is sent.
-        answer.handle((response, failure) -> true).completeOnTimeout(false, 2 * timeout.toNanos(), TimeUnit.NANOSECONDS).thenAccept(ended -> {
-            if (!ended) {
-                answer.completeExceptionally(new PeerCallException("call of " + method + " at " + Long.toHexString(peer) + ": timeout"));
-            }
-        });
+        answer.handle((response, failure) -> true)
+                .completeOnTimeout(false, 2 * timeout.toNanos(), TimeUnit.NANOSECONDS)
+                .thenAccept(ended -> {
+                    if (!ended) {
+                        answer.completeExceptionally(new PeerCallException(
+                                "call of " + method + " at " + Long.toHexString(peer) + ": timeout"));
+                    }
+                });
         return answer;
     }
 
     private static String reason(long peer, String method, Result result, @Nullable String text) {
-        String why = result.isFailed() ? Loss.inShort(result.getFailure(), result.getRequest().getScheme().equals("https")) : result.getResponse().getStatus() + " " + String.valueOf(text).strip();
+        String why = result.isFailed()
+                ? Loss.inShort(
+                        result.getFailure(), result.getRequest().getScheme().equals("https"))
+                : result.getResponse().getStatus() + " " + String.valueOf(text).strip();
         return "call of " + method + " at " + Long.toHexString(peer) + ": " + why;
     }
 
@@ -189,7 +206,10 @@ public final class HttpPeerTransport implements PeerTransport {
 
     /** Each lane to each peer. */
     public List<PeerStatus> status() {
-        return peers.values().stream().flatMap(peer -> peer.links().values().stream()).map(PeerLink::status).toList();
+        return peers.values().stream()
+                .flatMap(peer -> peer.links().values().stream())
+                .map(PeerLink::status)
+                .toList();
     }
 
     /** Bytes of messages that arrived, by who sent them. */
@@ -219,7 +239,8 @@ public final class HttpPeerTransport implements PeerTransport {
         Map<Long, Peer> next = new TreeMap<>(peers);
         members.forEach((id, urls) -> {
             if (id != options.self() && !urls.isEmpty()) {
-                next.compute(id, (same, known) -> known == null ? new Peer(urls, linksTo(id, urls)) : moved(known, urls));
+                next.compute(
+                        id, (same, known) -> known == null ? new Peer(urls, linksTo(id, urls)) : moved(known, urls));
             }
         });
         removed = removedIds;
@@ -268,7 +289,18 @@ public final class HttpPeerTransport implements PeerTransport {
         Runnable gone = () -> receiver.received(new Message.Removed(peer, options.self(), 0));
         Map<Lane, PeerLink> lanes = new EnumMap<>(Lane.class);
         for (Lane lane : Lane.values()) {
-            lanes.put(lane, new PeerLink(client, identityFor(peer), boot, lane, urls, ours, options.silence(), options.queueBytesMax(), gone));
+            lanes.put(
+                    lane,
+                    new PeerLink(
+                            client,
+                            identityFor(peer),
+                            boot,
+                            lane,
+                            urls,
+                            ours,
+                            options.silence(),
+                            options.queueBytesMax(),
+                            gone));
         }
         return lanes;
     }
@@ -302,8 +334,10 @@ public final class HttpPeerTransport implements PeerTransport {
         }
         ServerConnector connector;
         if (url.getScheme().equals("https")) {
-            Tls tls = options.tls().orElseThrow(() -> new IllegalArgumentException("an https URL without a certificate"));
-            connector = new RoundConnector(server, new SslConnectionFactory(tls.server(), cleartext.getProtocol()), cleartext);
+            Tls tls =
+                    options.tls().orElseThrow(() -> new IllegalArgumentException("an https URL without a certificate"));
+            connector = new RoundConnector(
+                    server, new SslConnectionFactory(tls.server(), cleartext.getProtocol()), cleartext);
             connector.addBean(tls.doorkeeper());
         } else {
             connector = new RoundConnector(server, cleartext);

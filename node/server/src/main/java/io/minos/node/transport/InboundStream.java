@@ -37,7 +37,15 @@ final class InboundStream implements Invocable.Task {
     private boolean telling;
     private boolean done;
 
-    InboundStream(Inbox inbox, Identity identity, Lane lane, long boot, long dial, Request request, Response response, Callback callback) {
+    InboundStream(
+            Inbox inbox,
+            Identity identity,
+            Lane lane,
+            long boot,
+            long dial,
+            Request request,
+            Response response,
+            Callback callback) {
         this.inbox = inbox;
         this.identity = identity;
         this.lane = lane;
@@ -113,7 +121,8 @@ final class InboundStream implements Invocable.Task {
     private boolean deliver(ByteBuffer frame) throws InvalidProtocolBufferException {
         Message message = MessageCodec.parse(frame);
         if (message.from() != identity.from() || message.to() != identity.to()) {
-            throw new InvalidProtocolBufferException("from " + Long.toHexString(message.from()) + " to " + Long.toHexString(message.to()));
+            throw new InvalidProtocolBufferException(
+                    "from " + Long.toHexString(message.from()) + " to " + Long.toHexString(message.to()));
         }
         return inbox.deliver(this, message);
     }

@@ -7,7 +7,8 @@ import io.minos.node.raft.Message;
  * rest shares one, as an append that overtakes another would be refused for the gap.
  */
 enum Lane {
-    MESSAGES("messages"), SNAPSHOTS("snapshots");
+    MESSAGES("messages"),
+    SNAPSHOTS("snapshots");
 
     final String path;
 

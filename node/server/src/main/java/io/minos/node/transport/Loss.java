@@ -12,7 +12,9 @@ final class Loss {
     /** @param overTls and the peer had not accepted the connection yet: one that does not like our certificate says so by closing, after the handshake */
     static String inShort(Throwable why, boolean overTls) {
         if (why instanceof EOFException) {
-            return overTls ? "closed by the peer right after the handshake, as for \"" + Alerts.BAD_CERTIFICATE + "\"" : "closed by the peer";
+            return overTls
+                    ? "closed by the peer right after the handshake, as for \"" + Alerts.BAD_CERTIFICATE + "\""
+                    : "closed by the peer";
         }
         if (why instanceof SSLException && why.getMessage() != null) {
             return Alerts.text(why);

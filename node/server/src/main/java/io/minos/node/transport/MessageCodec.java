@@ -37,27 +37,47 @@ final class MessageCodec {
     }
 
     private static PeerProto.Message toProto(Message message) {
-        PeerProto.Message.Builder proto = PeerProto.Message.newBuilder().setFrom(message.from()).setTo(message.to()).setTerm(message.term());
+        PeerProto.Message.Builder proto = PeerProto.Message.newBuilder()
+                .setFrom(message.from())
+                .setTo(message.to())
+                .setTerm(message.term());
         if (message instanceof Message.Append m) {
             proto.setAppend(append(m));
         } else if (message instanceof Message.AppendReply m) {
-            proto.setAppendReply(PeerProto.AppendReply.newBuilder().setSuccess(m.success()).setPrevIndex(m.prevIndex())
-                    .setMatchIndex(m.matchIndex()).setHintTerm(m.hintTerm()).setReadContext(m.readContext()));
+            proto.setAppendReply(PeerProto.AppendReply.newBuilder()
+                    .setSuccess(m.success())
+                    .setPrevIndex(m.prevIndex())
+                    .setMatchIndex(m.matchIndex())
+                    .setHintTerm(m.hintTerm())
+                    .setReadContext(m.readContext()));
         } else if (message instanceof Message.RequestVote m) {
-            proto.setRequestVote(PeerProto.RequestVote.newBuilder().setPreVote(m.preVote()).setLastLogIndex(m.lastLogIndex())
-                    .setLastLogTerm(m.lastLogTerm()).setLeaderTransfer(m.leaderTransfer()));
+            proto.setRequestVote(PeerProto.RequestVote.newBuilder()
+                    .setPreVote(m.preVote())
+                    .setLastLogIndex(m.lastLogIndex())
+                    .setLastLogTerm(m.lastLogTerm())
+                    .setLeaderTransfer(m.leaderTransfer()));
         } else if (message instanceof Message.VoteReply m) {
-            proto.setVoteReply(PeerProto.VoteReply.newBuilder().setPreVote(m.preVote()).setGranted(m.granted()));
+            proto.setVoteReply(
+                    PeerProto.VoteReply.newBuilder().setPreVote(m.preVote()).setGranted(m.granted()));
         } else if (message instanceof Message.InstallSnapshot m) {
-            proto.setInstallSnapshot(PeerProto.InstallSnapshot.newBuilder().setMark(mark(m.mark())).setOffset(m.offset()).setData(m.data()).setLast(m.last()));
+            proto.setInstallSnapshot(PeerProto.InstallSnapshot.newBuilder()
+                    .setMark(mark(m.mark()))
+                    .setOffset(m.offset())
+                    .setData(m.data())
+                    .setLast(m.last()));
         } else if (message instanceof Message.InstallSnapshotReply m) {
-            proto.setInstallSnapshotReply(PeerProto.InstallSnapshotReply.newBuilder().setSnapshotIndex(m.snapshotIndex()).setNextOffset(m.nextOffset()).setDone(m.done()));
+            proto.setInstallSnapshotReply(PeerProto.InstallSnapshotReply.newBuilder()
+                    .setSnapshotIndex(m.snapshotIndex())
+                    .setNextOffset(m.nextOffset())
+                    .setDone(m.done()));
         } else if (message instanceof Message.Propose m) {
             proto.setPropose(PeerProto.Propose.newBuilder().setData(m.data()));
         } else if (message instanceof Message.ReadIndex m) {
             proto.setReadIndex(PeerProto.ReadIndex.newBuilder().setContext(m.context()));
         } else if (message instanceof Message.ReadIndexReply m) {
-            proto.setReadIndexReply(PeerProto.ReadIndexReply.newBuilder().setContext(m.context()).setIndex(m.index()));
+            proto.setReadIndexReply(PeerProto.ReadIndexReply.newBuilder()
+                    .setContext(m.context())
+                    .setIndex(m.index()));
         } else if (message instanceof Message.TimeoutNow) {
             proto.setTimeoutNow(PeerProto.TimeoutNow.getDefaultInstance());
         } else if (message instanceof Message.Removed) {
@@ -69,18 +89,29 @@ final class MessageCodec {
     }
 
     private static PeerProto.Append.Builder append(Message.Append m) {
-        PeerProto.Append.Builder append = PeerProto.Append.newBuilder().setPrevIndex(m.prevIndex()).setPrevTerm(m.prevTerm())
-                .setCommit(m.commit()).setReadContext(m.readContext());
+        PeerProto.Append.Builder append = PeerProto.Append.newBuilder()
+                .setPrevIndex(m.prevIndex())
+                .setPrevTerm(m.prevTerm())
+                .setCommit(m.commit())
+                .setReadContext(m.readContext());
         for (Entry entry : m.entries()) {
-            PeerProto.Entry.Kind kind = entry.kind() == Entry.Kind.COMMAND ? PeerProto.Entry.Kind.COMMAND : PeerProto.Entry.Kind.MEMBERSHIP;
-            append.addEntries(PeerProto.Entry.newBuilder().setTerm(entry.term()).setIndex(entry.index()).setKind(kind).setData(entry.data()));
+            PeerProto.Entry.Kind kind =
+                    entry.kind() == Entry.Kind.COMMAND ? PeerProto.Entry.Kind.COMMAND : PeerProto.Entry.Kind.MEMBERSHIP;
+            append.addEntries(PeerProto.Entry.newBuilder()
+                    .setTerm(entry.term())
+                    .setIndex(entry.index())
+                    .setKind(kind)
+                    .setData(entry.data()));
         }
         return append;
     }
 
     private static PeerProto.SnapshotMark.Builder mark(SnapshotMark mark) {
-        return PeerProto.SnapshotMark.newBuilder().setIndex(mark.index()).setTerm(mark.term())
-                .addAllVoters(mark.membership().voters()).addAllLearners(mark.membership().learners());
+        return PeerProto.SnapshotMark.newBuilder()
+                .setIndex(mark.index())
+                .setTerm(mark.term())
+                .addAllVoters(mark.membership().voters())
+                .addAllLearners(mark.membership().learners());
     }
 
     private static Message fromProto(PeerProto.Message p) throws InvalidProtocolBufferException {
@@ -91,31 +122,57 @@ final class MessageCodec {
             case APPEND -> append(from, to, term, p.getAppend());
             case APPEND_REPLY -> {
                 PeerProto.AppendReply b = p.getAppendReply();
-                yield new Message.AppendReply(from, to, term, b.getSuccess(), b.getPrevIndex(), b.getMatchIndex(), b.getHintTerm(), b.getReadContext());
+                yield new Message.AppendReply(
+                        from,
+                        to,
+                        term,
+                        b.getSuccess(),
+                        b.getPrevIndex(),
+                        b.getMatchIndex(),
+                        b.getHintTerm(),
+                        b.getReadContext());
             }
             case REQUEST_VOTE -> {
                 PeerProto.RequestVote b = p.getRequestVote();
-                yield new Message.RequestVote(from, to, term, b.getPreVote(), b.getLastLogIndex(), b.getLastLogTerm(), b.getLeaderTransfer());
+                yield new Message.RequestVote(
+                        from, to, term, b.getPreVote(), b.getLastLogIndex(), b.getLastLogTerm(), b.getLeaderTransfer());
             }
-            case VOTE_REPLY -> new Message.VoteReply(from, to, term, p.getVoteReply().getPreVote(), p.getVoteReply().getGranted());
+            case VOTE_REPLY ->
+                new Message.VoteReply(
+                        from,
+                        to,
+                        term,
+                        p.getVoteReply().getPreVote(),
+                        p.getVoteReply().getGranted());
             case INSTALL_SNAPSHOT -> {
                 PeerProto.InstallSnapshot b = p.getInstallSnapshot();
-                yield new Message.InstallSnapshot(from, to, term, mark(b.getMark()), b.getOffset(), b.getData(), b.getLast());
+                yield new Message.InstallSnapshot(
+                        from, to, term, mark(b.getMark()), b.getOffset(), b.getData(), b.getLast());
             }
             case INSTALL_SNAPSHOT_REPLY -> {
                 PeerProto.InstallSnapshotReply b = p.getInstallSnapshotReply();
-                yield new Message.InstallSnapshotReply(from, to, term, b.getSnapshotIndex(), b.getNextOffset(), b.getDone());
+                yield new Message.InstallSnapshotReply(
+                        from, to, term, b.getSnapshotIndex(), b.getNextOffset(), b.getDone());
             }
             case PROPOSE -> new Message.Propose(from, to, term, p.getPropose().getData());
-            case READ_INDEX -> new Message.ReadIndex(from, to, term, p.getReadIndex().getContext());
-            case READ_INDEX_REPLY -> new Message.ReadIndexReply(from, to, term, p.getReadIndexReply().getContext(), p.getReadIndexReply().getIndex());
+            case READ_INDEX ->
+                new Message.ReadIndex(from, to, term, p.getReadIndex().getContext());
+            case READ_INDEX_REPLY ->
+                new Message.ReadIndexReply(
+                        from,
+                        to,
+                        term,
+                        p.getReadIndexReply().getContext(),
+                        p.getReadIndexReply().getIndex());
             case TIMEOUT_NOW -> new Message.TimeoutNow(from, to, term);
             case REMOVED -> new Message.Removed(from, to, term);
-            case BODY_NOT_SET -> throw new InvalidProtocolBufferException("a message without a body, or of a kind unknown here");
+            case BODY_NOT_SET ->
+                throw new InvalidProtocolBufferException("a message without a body, or of a kind unknown here");
         };
     }
 
-    private static Message.Append append(long from, long to, long term, PeerProto.Append b) throws InvalidProtocolBufferException {
+    private static Message.Append append(long from, long to, long term, PeerProto.Append b)
+            throws InvalidProtocolBufferException {
         List<Entry> entries = new ArrayList<>(b.getEntriesCount());
         for (PeerProto.Entry entry : b.getEntriesList()) {
             Entry.Kind kind = switch (entry.getKind()) {
@@ -125,10 +182,14 @@ final class MessageCodec {
             };
             entries.add(new Entry(entry.getTerm(), entry.getIndex(), kind, entry.getData()));
         }
-        return new Message.Append(from, to, term, b.getPrevIndex(), b.getPrevTerm(), entries, b.getCommit(), b.getReadContext());
+        return new Message.Append(
+                from, to, term, b.getPrevIndex(), b.getPrevTerm(), entries, b.getCommit(), b.getReadContext());
     }
 
     private static SnapshotMark mark(PeerProto.SnapshotMark mark) {
-        return new SnapshotMark(mark.getIndex(), mark.getTerm(), new Membership(new TreeSet<>(mark.getVotersList()), new TreeSet<>(mark.getLearnersList())));
+        return new SnapshotMark(
+                mark.getIndex(),
+                mark.getTerm(),
+                new Membership(new TreeSet<>(mark.getVotersList()), new TreeSet<>(mark.getLearnersList())));
     }
 }

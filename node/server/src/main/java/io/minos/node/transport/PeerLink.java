@@ -53,6 +53,7 @@ final class PeerLink {
     private long failures;
     /** Why it was lost, since it last worked. */
     private final Set<String> said = new HashSet<>();
+
     private long notBefore = System.nanoTime();
     private boolean closed;
     private long sentMessages;
@@ -64,7 +65,16 @@ final class PeerLink {
      * @param ourUrls told to the peer, who may not know us yet
      * @param gone called when the peer says that we are no member any more
      */
-    PeerLink(HttpClient client, Identity identity, long boot, Lane lane, List<URI> urls, String ourUrls, Duration silence, int queueBytesMax, Runnable gone) {
+    PeerLink(
+            HttpClient client,
+            Identity identity,
+            long boot,
+            Lane lane,
+            List<URI> urls,
+            String ourUrls,
+            Duration silence,
+            int queueBytesMax,
+            Runnable gone) {
         this.client = client;
         this.identity = identity;
         this.boot = boot;
@@ -199,16 +209,24 @@ final class PeerLink {
             List<URI> now = urls;
             URI url = now.get((int) (failures % now.size()));
             this.overTls = url.getScheme().equals("https");
-            this.request = UnixUrls.post(client, url, lane.path).body(content).headers(headers -> {
-                identity.putInto(headers);
-                headers.add(new HttpField(URLS_HEADER, ourUrls));
-                headers.add(new HttpField(BOOT_HEADER, Long.toHexString(boot)));
-                headers.add(new HttpField(DIAL_HEADER, Long.toString(number)));
-            }).onResponseHeaders(this::answered).onResponseContent((response, bytes) -> counted(bytes));
+            this.request = UnixUrls.post(client, url, lane.path)
+                    .body(content)
+                    .headers(headers -> {
+                        identity.putInto(headers);
+                        headers.add(new HttpField(URLS_HEADER, ourUrls));
+                        headers.add(new HttpField(BOOT_HEADER, Long.toHexString(boot)));
+                        headers.add(new HttpField(DIAL_HEADER, Long.toString(number)));
+                    })
+                    .onResponseHeaders(this::answered)
+                    .onResponseContent((response, bytes) -> counted(bytes));
         }
 
         void dial() {
-            request.send(result -> lost(this, result.getFailure() == null ? new IllegalStateException("ended by the peer") : result.getFailure()));
+            request.send(result -> lost(
+                    this,
+                    result.getFailure() == null
+                            ? new IllegalStateException("ended by the peer")
+                            : result.getFailure()));
             client.getScheduler().schedule(this::checkSilence, silence.toMillis() / 4, TimeUnit.MILLISECONDS);
         }
 

@@ -38,6 +38,7 @@ final class PeerPort extends Handler.Abstract.NonBlocking {
     static final String MEMBERS = "/raft/members";
     /** etcd's own, read by its tools and by nobody of ours. */
     private static final String MEMBERS_PAGE = "/members";
+
     private static final String JSON = "application/json";
     private static final String TEXT = "text/plain; charset=utf-8";
     private static final int CALL_BYTES_MAX = 4 << 20;
@@ -106,7 +107,9 @@ final class PeerPort extends Handler.Abstract.NonBlocking {
             return false;
         }
         Optional<Identity> identity = Identity.of(request.getHeaders());
-        if (identity.isEmpty() || identity.get().cluster() != cluster || identity.get().to() != self) {
+        if (identity.isEmpty()
+                || identity.get().cluster() != cluster
+                || identity.get().to() != self) {
             refuse(identity, response, callback);
         } else if (lane.isPresent()) {
             stream(lane.get(), identity.get(), request, response, callback);
@@ -128,12 +131,17 @@ final class PeerPort extends Handler.Abstract.NonBlocking {
     private void showMembers(Request request, Response response, Callback callback) {
         Optional<String> json = membersPage.get();
         if (!HttpMethod.GET.is(request.getMethod())) {
-            response.getHeaders().add(HttpHeader.ALLOW, "GET").add(HttpHeader.CONTENT_TYPE, TEXT).add("X-Content-Type-Options", "nosniff");
+            response.getHeaders()
+                    .add(HttpHeader.ALLOW, "GET")
+                    .add(HttpHeader.CONTENT_TYPE, TEXT)
+                    .add("X-Content-Type-Options", "nosniff");
             answer(response, HttpStatus.METHOD_NOT_ALLOWED_405, "Method Not Allowed\n", callback);
         } else if (json.isEmpty()) {
             answer(response, HttpStatus.SERVICE_UNAVAILABLE_503, "knows no members yet\n", callback);
         } else {
-            response.getHeaders().add(HttpHeader.CONTENT_TYPE, JSON).add("X-Etcd-Cluster-Id", Long.toHexString(cluster));
+            response.getHeaders()
+                    .add(HttpHeader.CONTENT_TYPE, JSON)
+                    .add("X-Etcd-Cluster-Id", Long.toHexString(cluster));
             answer(response, HttpStatus.OK_200, json.get(), callback);
         }
     }
@@ -148,9 +156,11 @@ final class PeerPort extends Handler.Abstract.NonBlocking {
     }
 
     private void refuse(Optional<Identity> identity, Response response, Callback callback) {
-        String theirs = identity.map(i -> "from member " + Long.toHexString(i.from()) + " of cluster " + Long.toHexString(i.cluster())
-                + " for member " + Long.toHexString(i.to())).orElse("without its sender's name");
-        String text = "refused a peer connection " + theirs + ": this is member " + Long.toHexString(self) + " of cluster " + Long.toHexString(cluster);
+        String theirs = identity.map(i -> "from member " + Long.toHexString(i.from()) + " of cluster "
+                        + Long.toHexString(i.cluster()) + " for member " + Long.toHexString(i.to()))
+                .orElse("without its sender's name");
+        String text = "refused a peer connection " + theirs + ": this is member " + Long.toHexString(self)
+                + " of cluster " + Long.toHexString(cluster);
         if (refused.size() < COMPLAINTS_MAX && refused.add(theirs)) {
             LOG.warn(text);
         }
@@ -159,7 +169,11 @@ final class PeerPort extends Handler.Abstract.NonBlocking {
 
     private void stream(Lane lane, Identity identity, Request request, Response response, Callback callback) {
         if (removed.contains(identity.from())) {
-            answer(response, HttpStatus.GONE_410, "the member has been permanently removed from the cluster\n", callback);
+            answer(
+                    response,
+                    HttpStatus.GONE_410,
+                    "the member has been permanently removed from the cluster\n",
+                    callback);
             return;
         }
         introduce(identity.from(), request.getHeaders().get(PeerLink.URLS_HEADER));
@@ -168,7 +182,14 @@ final class PeerPort extends Handler.Abstract.NonBlocking {
         String dial = String.valueOf(request.getHeaders().get(PeerLink.DIAL_HEADER));
         try {
             InboundStream stream = new InboundStream(
-                    inbox, identity, lane, Long.parseUnsignedLong(boot, 16), Long.parseLong(dial), request, response, callback);
+                    inbox,
+                    identity,
+                    lane,
+                    Long.parseUnsignedLong(boot, 16),
+                    Long.parseLong(dial),
+                    request,
+                    response,
+                    callback);
             if (inbox.register(stream)) {
                 stream.start();
             } else {
@@ -183,7 +204,8 @@ final class PeerPort extends Handler.Abstract.NonBlocking {
     private void introduce(long from, @Nullable String urls) {
         if (urls != null && !urls.isEmpty()) {
             try {
-                stranger.accept(from, Arrays.stream(urls.split(",")).map(URI::create).toList());
+                stranger.accept(
+                        from, Arrays.stream(urls.split(",")).map(URI::create).toList());
             } catch (IllegalArgumentException malformed) {
                 LOG.warn("peer {} says it is at {}, which is no URL", Long.toHexString(from), urls);
             }
@@ -197,7 +219,11 @@ final class PeerPort extends Handler.Abstract.NonBlocking {
             return;
         }
         if (request.getLength() < 0 || request.getLength() > CALL_BYTES_MAX) {
-            answer(response, HttpStatus.PAYLOAD_TOO_LARGE_413, "a call of at most " + CALL_BYTES_MAX + " bytes, its length given\n", callback);
+            answer(
+                    response,
+                    HttpStatus.PAYLOAD_TOO_LARGE_413,
+                    "a call of at most " + CALL_BYTES_MAX + " bytes, its length given\n",
+                    callback);
             return;
         }
         Content.Source.asByteBuffer(request, new Promise.Invocable.NonBlocking<>() {
@@ -219,7 +245,8 @@ final class PeerPort extends Handler.Abstract.NonBlocking {
         });
     }
 
-    private static CompletableFuture<ByteString> answered(Function<ByteString, CompletableFuture<ByteString>> method, ByteString body) {
+    private static CompletableFuture<ByteString> answered(
+            Function<ByteString, CompletableFuture<ByteString>> method, ByteString body) {
         try {
             return method.apply(body);
         } catch (RejectedExecutionException noMoreWork) {

@@ -22,7 +22,8 @@ public class RoundConnector extends ServerConnector {
 
     public RoundConnector(Server server, ConnectionFactory... protocols) {
         super(server, 0, 1, protocols);
-        setAcceptQueueSize(Integer.MAX_VALUE); // The kernel lowers it to somaxconn, which etcd uses. Java's default is 50.
+        setAcceptQueueSize(
+                Integer.MAX_VALUE); // The kernel lowers it to somaxconn, which etcd uses. Java's default is 50.
     }
 
     @Override

@@ -36,13 +36,18 @@ public final class UnixUrls {
 
     /** And nothing else that has its name. */
     private static void deleteSocket(Path path) throws IOException {
-        if (Files.exists(path, LinkOption.NOFOLLOW_LINKS) && Files.readAttributes(path, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS).isOther()) {
+        if (Files.exists(path, LinkOption.NOFOLLOW_LINKS)
+                && Files.readAttributes(path, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS)
+                        .isOther()) {
             Files.delete(path);
         }
     }
 
     /** A request to a path at a peer's URL, of whichever kind. */
     static Request post(HttpClient client, URI url, String path) {
-        return isOne(url) ? client.POST("http://" + url.getAuthority() + path).transport(new Transport.TCPUnix(Path.of(url.getAuthority()))) : client.POST(url.resolve(path));
+        return isOne(url)
+                ? client.POST("http://" + url.getAuthority() + path)
+                        .transport(new Transport.TCPUnix(Path.of(url.getAuthority())))
+                : client.POST(url.resolve(path));
     }
 }

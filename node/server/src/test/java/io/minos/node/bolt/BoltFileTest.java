@@ -50,7 +50,9 @@ class BoltFileTest {
 
     private void expect(ByteBuffer damaged, String message) throws IOException {
         Files.write(file, damaged.array());
-        assertThatThrownBy(() -> Contents.lines(file)).isInstanceOf(IOException.class).hasMessageContaining(message);
+        assertThatThrownBy(() -> Contents.lines(file))
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining(message);
     }
 
     @Test
@@ -71,7 +73,11 @@ class BoltFileTest {
             assertThatThrownBy(read::buckets).isInstanceOf(IOException.class);
         }
         Meta newer = new Meta(PAGE, rootOf(whole), 2, whole.length / PAGE, 3);
-        Files.write(file, copy().put(16, older.encode().array()).put(PAGE + 16, newer.encode().array()).array());
+        Files.write(
+                file,
+                copy().put(16, older.encode().array())
+                        .put(PAGE + 16, newer.encode().array())
+                        .array());
         assertThat(Contents.lines(file)).isEqualTo(lines);
     }
 
@@ -97,7 +103,9 @@ class BoltFileTest {
     @Test
     void a_page_that_goes_on_too_far_is_refused_before_it_is_read() throws IOException {
         expect(copy().putInt(3 * PAGE + 12, Integer.MAX_VALUE), "page 3 is damaged: it goes on for 2147483647 pages");
-        expect(copy().putInt(3 * PAGE + 12, whole.length / PAGE), "page 3 is damaged: it goes on for " + whole.length / PAGE + " pages");
+        expect(
+                copy().putInt(3 * PAGE + 12, whole.length / PAGE),
+                "page 3 is damaged: it goes on for " + whole.length / PAGE + " pages");
         expect(copy().putInt(3 * PAGE + 12, -1), "page 3 is damaged: it goes on for 4294967295 pages");
     }
 
@@ -128,7 +136,9 @@ class BoltFileTest {
         long second = ByteBuffer.wrap(whole).order(ByteOrder.LITTLE_ENDIAN).getLong(branch * PAGE + 32 + 8);
         expect(copy().putLong(branch * PAGE + 16 + 8, second), "page " + second + " is damaged: it is reached twice");
         expect(copy().putLong(branch * PAGE + 16 + 8, 1 << 20), "the file is damaged: it refers to page 1048576 of");
-        expect(copy().putLong(branch * PAGE + 16 + 8, -1), "the file is damaged: it refers to page 18446744073709551615 of");
+        expect(
+                copy().putLong(branch * PAGE + 16 + 8, -1),
+                "the file is damaged: it refers to page 18446744073709551615 of");
     }
 
     private int branchPage() {
@@ -147,7 +157,9 @@ class BoltFileTest {
         ByteBuffer swapped = copy();
         long first = swapped.getLong(branch * PAGE + 16 + 8);
         long second = swapped.getLong(branch * PAGE + 32 + 8);
-        expect(swapped.putLong(branch * PAGE + 16 + 8, second).putLong(branch * PAGE + 32 + 8, first), "page " + first + " is damaged: its keys are out of order");
+        expect(
+                swapped.putLong(branch * PAGE + 16 + 8, second).putLong(branch * PAGE + 32 + 8, first),
+                "page " + first + " is damaged: its keys are out of order");
     }
 
     @Test
@@ -166,7 +178,8 @@ class BoltFileTest {
             try {
                 Contents.lines(file);
                 try (BoltFile read = BoltFile.open(file)) {
-                    read.bucket("large").ifPresent(bucket -> assertThat(bucket.name()).isEqualTo("large"));
+                    read.bucket("large")
+                            .ifPresent(bucket -> assertThat(bucket.name()).isEqualTo("large"));
                 }
             } catch (IOException expected) {
                 refused++;

@@ -52,7 +52,8 @@ class BoltImageTest {
     @Test
     void a_meta_that_etcd_wrote_is_read_and_written_alike() throws IOException {
         // of a file that etcdctl 3.4.23 saved
-        byte[] etcds = HEX.parseHex("edda0ced0200000000100000000000001e000000000000000000000000000000ffffffffffffffff1f000000000000000e000000000000005c9f1dd65ed55d0c");
+        byte[] etcds = HEX.parseHex(
+                "edda0ced0200000000100000000000001e000000000000000000000000000000ffffffffffffffff1f000000000000000e000000000000005c9f1dd65ed55d0c");
         Meta meta = Meta.decode(ByteBuffer.wrap(etcds));
         assertThat(meta).isEqualTo(new Meta(4096, 30, -1, 31, 14));
         // the second word of the root bucket, its sequence, is 0 in etcd's, too
@@ -64,14 +65,19 @@ class BoltImageTest {
         TreeMap<byte[], byte[]> entries = Contents.entries();
         entries.put("k".getBytes(StandardCharsets.UTF_8), "vw".getBytes(StandardCharsets.UTF_8));
         byte[] file = Contents.bytes(Contents.bucket("b", entries));
-        assertThat(heads(file)).containsExactly(new Head(4, 0, 0), new Head(4, 0, 0), new Head(0x10, 0, 0), new Head(2, 1, 0));
+        assertThat(heads(file))
+                .containsExactly(new Head(4, 0, 0), new Head(4, 0, 0), new Head(0x10, 0, 0), new Head(2, 1, 0));
         // meta 0: root 3, freelist 2, pages 4, transaction 2; meta 1: transaction 1
-        assertThat(hex(file, 16, 56)).isEqualTo("edda0ced020000000010000000000000" + "03000000000000000000000000000000" + "0200000000000000" + "0400000000000000" + "0200000000000000");
+        assertThat(hex(file, 16, 56))
+                .isEqualTo("edda0ced020000000010000000000000" + "03000000000000000000000000000000" + "0200000000000000"
+                        + "0400000000000000" + "0200000000000000");
         assertThat(hex(file, 4096 + 64, 8)).isEqualTo("0100000000000000");
         // the element: a bucket, 16 on, 1 byte of key, 51 of value
         assertThat(hex(file, 3 * 4096 + 16, 16)).isEqualTo("01000000100000000100000033000000");
         // "b", root 0 and sequence 0, a leaf page without a number, its element, "k", "vw", and then nothing
-        assertThat(hex(file, 3 * 4096 + 32, 53)).isEqualTo("62" + "00".repeat(16) + "00000000000000000200010000000000" + "00000000100000000100000002000000" + "6b7677" + "00");
+        assertThat(hex(file, 3 * 4096 + 32, 53))
+                .isEqualTo("62" + "00".repeat(16) + "00000000000000000200010000000000"
+                        + "00000000100000000100000002000000" + "6b7677" + "00");
         assertThat(file).hasSize(4 * 4096);
     }
 
@@ -85,10 +91,16 @@ class BoltImageTest {
     @Test
     void what_is_too_large_for_a_page_goes_on_in_the_next_ones() {
         // 16 of header, 16 of element, 8 of key: 4056 of value fill the page, and one more does not fit
-        assertThat(heads(Contents.bytes(Contents.bucket("b", entries(1, 4056)))).get(3)).isEqualTo(new Head(2, 1, 0));
-        assertThat(heads(Contents.bytes(Contents.bucket("b", entries(1, 4057)))).get(3)).isEqualTo(new Head(2, 1, 1));
-        assertThat(heads(Contents.bytes(Contents.bucket("b", entries(1, 4056 + 4096)))).get(3)).isEqualTo(new Head(2, 1, 1));
-        assertThat(heads(Contents.bytes(Contents.bucket("b", entries(1, 4056 + 4097)))).get(3)).isEqualTo(new Head(2, 1, 2));
+        assertThat(heads(Contents.bytes(Contents.bucket("b", entries(1, 4056)))).get(3))
+                .isEqualTo(new Head(2, 1, 0));
+        assertThat(heads(Contents.bytes(Contents.bucket("b", entries(1, 4057)))).get(3))
+                .isEqualTo(new Head(2, 1, 1));
+        assertThat(heads(Contents.bytes(Contents.bucket("b", entries(1, 4056 + 4096))))
+                        .get(3))
+                .isEqualTo(new Head(2, 1, 1));
+        assertThat(heads(Contents.bytes(Contents.bucket("b", entries(1, 4056 + 4097))))
+                        .get(3))
+                .isEqualTo(new Head(2, 1, 2));
     }
 
     @Test
@@ -97,11 +109,16 @@ class BoltImageTest {
         byte[] file = Contents.bytes(Contents.bucket("b", entries(400, 2000)));
         List<Head> heads = heads(file);
         assertThat(heads.subList(3, 203)).containsOnly(new Head(2, 2, 0));
-        assertThat(heads.subList(203, heads.size())).containsExactly(new Head(1, 170, 0), new Head(1, 30, 0), new Head(1, 2, 0), new Head(2, 1, 0));
+        assertThat(heads.subList(203, heads.size()))
+                .containsExactly(new Head(1, 170, 0), new Head(1, 30, 0), new Head(1, 2, 0), new Head(2, 1, 0));
         ByteBuffer in = ByteBuffer.wrap(file).order(ByteOrder.LITTLE_ENDIAN);
-        assertThat(in.getLong(206 * 4096 + 16 + 16 + 1)).as("the bucket's root is the upper branch").isEqualTo(205);
-        assertThat(hex(file, 205 * 4096 + 16, 48)).as("two children, pages 203 and 204, by their first keys")
-                .isEqualTo("2000000008000000cb00000000000000" + "1800000008000000cc00000000000000" + HEX.formatHex(key(0)) + HEX.formatHex(key(340)));
+        assertThat(in.getLong(206 * 4096 + 16 + 16 + 1))
+                .as("the bucket's root is the upper branch")
+                .isEqualTo(205);
+        assertThat(hex(file, 205 * 4096 + 16, 48))
+                .as("two children, pages 203 and 204, by their first keys")
+                .isEqualTo("2000000008000000cb00000000000000" + "1800000008000000cc00000000000000"
+                        + HEX.formatHex(key(0)) + HEX.formatHex(key(340)));
     }
 
     @Test
@@ -110,7 +127,8 @@ class BoltImageTest {
         List<Head> heads = heads(Contents.bytes(Contents.bucket("b", entries(342, 2000))));
         assertThat(heads.subList(174, heads.size())).containsExactly(new Head(1, 171, 1), new Head(2, 1, 0));
         for (int leaves = 2; leaves < 700; leaves += 13) {
-            assertThat(heads(Contents.bytes(Contents.bucket("b", entries(leaves, 4000))))).noneMatch(head -> head.flags() == Format.BRANCH && head.count() < 2);
+            assertThat(heads(Contents.bytes(Contents.bucket("b", entries(leaves, 4000)))))
+                    .noneMatch(head -> head.flags() == Format.BRANCH && head.count() < 2);
         }
     }
 
@@ -120,9 +138,12 @@ class BoltImageTest {
             sink.accept(key(1), Entries.Value.of(key(1)));
             sink.accept(key(1), Entries.Value.of(key(1)));
         };
-        assertThatThrownBy(() -> BoltImage.of(List.of(new BoltImage.Bucket("b", twice)))).isInstanceOf(IllegalArgumentException.class).hasMessageContaining("ascend");
+        assertThatThrownBy(() -> BoltImage.of(List.of(new BoltImage.Bucket("b", twice))))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("ascend");
         Entries empty = sink -> sink.accept(new byte[0], Entries.Value.of(key(1)));
-        assertThatThrownBy(() -> BoltImage.of(List.of(new BoltImage.Bucket("b", empty)))).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> BoltImage.of(List.of(new BoltImage.Bucket("b", empty))))
+                .isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test
@@ -135,6 +156,7 @@ class BoltImageTest {
             }
         };
         BoltImage image = BoltImage.of(List.of(new BoltImage.Bucket("b", growing)));
-        assertThatThrownBy(() -> image.writeTo(OutputStream.nullOutputStream())).isInstanceOf(IllegalStateException.class);
+        assertThatThrownBy(() -> image.writeTo(OutputStream.nullOutputStream()))
+                .isInstanceOf(IllegalStateException.class);
     }
 }

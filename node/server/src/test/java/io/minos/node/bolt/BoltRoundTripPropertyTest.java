@@ -34,7 +34,8 @@ class BoltRoundTripPropertyTest {
         Files.delete(file);
     }
 
-    private static TreeMap<byte[], byte[]> random(SplittableRandom random, int count, int keyBytesMax, int valueBytesMax) {
+    private static TreeMap<byte[], byte[]> random(
+            SplittableRandom random, int count, int keyBytesMax, int valueBytesMax) {
         TreeMap<byte[], byte[]> entries = Contents.entries();
         for (int i = 0; i < count; i++) {
             byte[] key = new byte[1 + random.nextInt(keyBytesMax)];
@@ -47,20 +48,27 @@ class BoltRoundTripPropertyTest {
     }
 
     private static void check(TreeMap<byte[], byte[]> a, TreeMap<byte[], byte[]> b) throws IOException {
-        Contents.write(file, Contents.bucket("b", b), Contents.bucket("a", a), Contents.bucket("none", Contents.entries()));
+        Contents.write(
+                file, Contents.bucket("b", b), Contents.bucket("a", a), Contents.bucket("none", Contents.entries()));
         List<String> expected = new ArrayList<>(Contents.lines("a", a));
         expected.addAll(Contents.lines("b", b));
         assertThat(Contents.lines(file)).isEqualTo(expected);
         try (BoltFile read = BoltFile.open(file)) {
             assertThat(read.bytes()).isEqualTo(Files.size(file));
             assertThat(read.buckets().stream().map(BoltFile.Bucket::name)).containsExactly("a", "b", "none");
-            assertThat(read.bucket("a").orElseThrow().lastKey().orElse(new byte[0])).isEqualTo(a.isEmpty() ? new byte[0] : a.lastKey());
+            assertThat(read.bucket("a").orElseThrow().lastKey().orElse(new byte[0]))
+                    .isEqualTo(a.isEmpty() ? new byte[0] : a.lastKey());
         }
     }
 
     @Property(tries = 150, seed = "1")
-    void small_and_large(@ForAll long seed, @ForAll @IntRange(max = 300) int countA, @ForAll @IntRange(max = 40) int countB,
-            @ForAll @IntRange(min = 1, max = 3000) int keyBytes, @ForAll @IntRange(max = 20_000) int valueBytes) throws IOException {
+    void small_and_large(
+            @ForAll long seed,
+            @ForAll @IntRange(max = 300) int countA,
+            @ForAll @IntRange(max = 40) int countB,
+            @ForAll @IntRange(min = 1, max = 3000) int keyBytes,
+            @ForAll @IntRange(max = 20_000) int valueBytes)
+            throws IOException {
         SplittableRandom random = new SplittableRandom(seed);
         check(random(random, countA, 40, 300), random(random, countB, keyBytes, valueBytes));
     }
@@ -86,7 +94,9 @@ class BoltRoundTripPropertyTest {
     private static void use(long page, ByteBuffer in, Set<Long> used) {
         int at = (int) page * 4096;
         for (int i = 0; i <= in.getInt(at + 12); i++) {
-            assertThat(used.add(page + i)).as("page " + (page + i) + " is used once").isTrue();
+            assertThat(used.add(page + i))
+                    .as("page " + (page + i) + " is used once")
+                    .isTrue();
         }
         for (int element = at + 16, left = in.getShort(at + 10); left > 0; left--, element += 16) {
             if (in.getShort(at + 8) == 1) {

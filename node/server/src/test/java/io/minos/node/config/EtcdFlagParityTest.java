@@ -34,7 +34,8 @@ class EtcdFlagParityTest {
 
     @BeforeAll
     static void needs_etcd() {
-        boolean found = Arrays.stream(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator)).anyMatch(place -> Files.isExecutable(Path.of(place, "etcd")));
+        boolean found = Arrays.stream(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
+                .anyMatch(place -> Files.isExecutable(Path.of(place, "etcd")));
         assumeTrue(found, "etcd is not on the PATH: parity with it is not checked");
     }
 
@@ -42,11 +43,16 @@ class EtcdFlagParityTest {
     private Outcome etcd(List<String> arguments) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of("etcd"));
         command.addAll(arguments);
-        ProcessBuilder builder = new ProcessBuilder(command).directory(dir.toFile()).redirectErrorStream(true).redirectOutput(dir.resolve("out").toFile());
+        ProcessBuilder builder = new ProcessBuilder(command)
+                .directory(dir.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(dir.resolve("out").toFile());
         builder.environment().keySet().removeIf(key -> key.startsWith("ETCD_"));
         Process process = builder.start();
         try {
-            assertThat(process.waitFor(30, TimeUnit.SECONDS)).as("etcd %s ends by itself", arguments).isTrue();
+            assertThat(process.waitFor(30, TimeUnit.SECONDS))
+                    .as("etcd %s ends by itself", arguments)
+                    .isTrue();
             return new Outcome(process.exitValue(), Files.readString(dir.resolve("out"), StandardCharsets.UTF_8));
         } finally {
             process.destroyForcibly().waitFor();

@@ -6,10 +6,38 @@ import java.util.SplittableRandom;
 /** What all random requests are made of. */
 final class Choice {
     /** Twelve: of more, Go's sorting (3.4: not stable) would decide which of equals comes first. */
-    private static final ByteString[] KEYS = {text("a"), text("aa"), text("ab"), text("b"), text("b\u0000"), text("ba"), text("c"), text("zz"),
-        bytes(0), bytes(0xff), bytes(0xff, 0xfe), bytes(0x80, 'x')};
-    private static final ByteString[] ENDS = {ByteString.EMPTY, ByteString.EMPTY, ByteString.EMPTY, bytes(0), bytes(0), text("b"), text("c"), text("ab"), text("a"), text("e"),
-        text("b\u0000"), bytes(0xff), bytes(0xff, 0xff), bytes(0, 0), text("a\u0000")};
+    private static final ByteString[] KEYS = {
+        text("a"),
+        text("aa"),
+        text("ab"),
+        text("b"),
+        text("b\u0000"),
+        text("ba"),
+        text("c"),
+        text("zz"),
+        bytes(0),
+        bytes(0xff),
+        bytes(0xff, 0xfe),
+        bytes(0x80, 'x')
+    };
+
+    private static final ByteString[] ENDS = {
+        ByteString.EMPTY,
+        ByteString.EMPTY,
+        ByteString.EMPTY,
+        bytes(0),
+        bytes(0),
+        text("b"),
+        text("c"),
+        text("ab"),
+        text("a"),
+        text("e"),
+        text("b\u0000"),
+        bytes(0xff),
+        bytes(0xff, 0xff),
+        bytes(0, 0),
+        text("a\u0000")
+    };
     private static final int HUGE_BYTES = 1_572_864;
 
     private final SplittableRandom random;
@@ -65,7 +93,9 @@ final class Choice {
     }
 
     ByteString value() {
-        return random.nextInt(2000) == 0 ? huge() : text(String.valueOf(random.nextInt(6)).repeat(random.nextInt(3)));
+        return random.nextInt(2000) == 0
+                ? huge()
+                : text(String.valueOf(random.nextInt(6)).repeat(random.nextInt(3)));
     }
 
     /** Around the largest request and the largest message, but not so near that the length of an id decides. */

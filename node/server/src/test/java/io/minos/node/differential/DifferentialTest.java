@@ -28,7 +28,9 @@ class DifferentialTest {
         Optional<Path> binary = RealEtcd.binary();
         assumeTrue(binary.isPresent(), "skipped: there is no etcd on the PATH to compare with");
         String version = RealEtcd.version(binary.get());
-        assumeTrue(VERSION.equals(version), "skipped: the etcd on the PATH is " + version + ", its answers are known to differ from " + VERSION);
+        assumeTrue(
+                VERSION.equals(version),
+                "skipped: the etcd on the PATH is " + version + ", its answers are known to differ from " + VERSION);
         return binary.get();
     }
 
@@ -44,14 +46,19 @@ class DifferentialTest {
 
     private static void same(long seed) throws Exception {
         Path etcd = etcdBinary();
-        System.out.println("differential seed " + seed + ", " + REQUESTS + " requests (another: -Dminos.seed=N -Dminos.requests=N)");
+        System.out.println("differential seed " + seed + ", " + REQUESTS
+                + " requests (another: -Dminos.seed=N -Dminos.requests=N)");
         List<Step> steps = RandomSteps.of(seed, REQUESTS);
         Optional<Duel.Difference> difference;
-        try (Servers servers = new Servers(etcd); Duel duel = new Duel(servers, PATIENCE)) {
+        try (Servers servers = new Servers(etcd);
+                Duel duel = new Duel(servers, PATIENCE)) {
             difference = duel.run(steps);
             if (difference.isEmpty()) {
-                System.out.println("differential seed " + seed + ": " + duel.refused() + " refused, " + duel.events() + " events");
-                assertThat(duel.refused()).as("both kinds of answers were compared").isBetween(REQUESTS / 50, REQUESTS / 2);
+                System.out.println(
+                        "differential seed " + seed + ": " + duel.refused() + " refused, " + duel.events() + " events");
+                assertThat(duel.refused())
+                        .as("both kinds of answers were compared")
+                        .isBetween(REQUESTS / 50, REQUESTS / 2);
                 assertThat(duel.events()).as("watches were told something").isGreaterThan(REQUESTS / 50);
             }
         }
@@ -61,15 +68,18 @@ class DifferentialTest {
     }
 
     private static String report(Path etcd, long seed, List<Step> steps, Duel.Difference first) throws Exception {
-        List<Step> shrunk = new Shrinker(fewer -> differ(etcd, fewer).isPresent(), SHRINKING).shrunk(steps.subList(0, first.at() + 1));
-        StringBuilder text = new StringBuilder("seed " + seed + ": the node differs from etcd at " + first + "\nso it does on these " + shrunk.size() + " steps:\n");
+        List<Step> shrunk = new Shrinker(fewer -> differ(etcd, fewer).isPresent(), SHRINKING)
+                .shrunk(steps.subList(0, first.at() + 1));
+        StringBuilder text = new StringBuilder("seed " + seed + ": the node differs from etcd at " + first
+                + "\nso it does on these " + shrunk.size() + " steps:\n");
         shrunk.stream().limit(40).forEach(step -> text.append("  ").append(step).append('\n'));
         differ(etcd, shrunk).ifPresent(difference -> text.append("at ").append(difference));
         return text.toString();
     }
 
     private static Optional<Duel.Difference> differ(Path etcd, List<Step> steps) throws Exception {
-        try (Servers servers = new Servers(etcd); Duel duel = new Duel(servers, PATIENCE_SHRINKING)) {
+        try (Servers servers = new Servers(etcd);
+                Duel duel = new Duel(servers, PATIENCE_SHRINKING)) {
             return duel.run(steps);
         }
     }

@@ -25,9 +25,11 @@ import java.util.regex.Pattern;
 /** Takes both servers through the same steps, until they differ. */
 final class Duel implements AutoCloseable {
     /** What is wrong with bytes, each library says in words of its own. */
-    private static final Pattern UNREADABLE = Pattern.compile("(INTERNAL grpc: (error unmarshalling request:|failed to unmarshal the received message) ).*");
+    private static final Pattern UNREADABLE = Pattern.compile(
+            "(INTERNAL grpc: (error unmarshalling request:|failed to unmarshal the received message) ).*");
     /** Each side chooses ids of leases of its own, which may be a byte longer or shorter in a request. */
     private static final Pattern SIZED = Pattern.compile("(message larger than max \\()\\d+ ");
+
     private static final int STEPS_BETWEEN_LOOKS = 100;
     private static final long TTL_TOLERANCE_SECONDS = 3;
 
@@ -45,6 +47,7 @@ final class Duel implements AutoCloseable {
     private final Side node;
     /** As the answers of etcd have it. */
     private long current = 1;
+
     private long compacted;
     /** The keys that existed at each compacted revision. */
     private final Map<Long, List<ByteString>> keysAtCompaction = new HashMap<>();
@@ -52,6 +55,7 @@ final class Duel implements AutoCloseable {
     private final Map<Integer, Long> awaited = new HashMap<>();
     /** Since etcd was waited for, a watch has been created from the past. */
     private boolean readsHistory;
+
     private int refused;
     private int events;
 
@@ -79,7 +83,8 @@ final class Duel implements AutoCloseable {
                 difference = look();
             }
             if (difference.isPresent()) {
-                return Optional.of(new Difference(i, steps.get(i), difference.get()[0], difference.get()[1]));
+                return Optional.of(new Difference(
+                        i, steps.get(i), difference.get()[0], difference.get()[1]));
             }
         }
         Optional<String[]> last = look();
@@ -96,7 +101,9 @@ final class Duel implements AutoCloseable {
         } else if (step instanceof Step.Raw raw) {
             return raw(raw);
         } else if (step instanceof Step.KeepAlive alive) {
-            return compare(etcd.call(Methods.KEEP_ALIVE, renewals(etcd, alive)), node.call(Methods.KEEP_ALIVE, renewals(node, alive)));
+            return compare(
+                    etcd.call(Methods.KEEP_ALIVE, renewals(etcd, alive)),
+                    node.call(Methods.KEEP_ALIVE, renewals(node, alive)));
         } else if (step instanceof Step.Watch watch) {
             return watch(watch);
         }
@@ -124,7 +131,10 @@ final class Duel implements AutoCloseable {
         }
         String path = Methods.path(request);
         CompletableFuture<Side.Answer> expected = etcd.call(path, List.of(theirs.toByteArray()));
-        Optional<String[]> difference = compare(expected, node.call(path, List.of(node.resolved(request, current, compacted).toByteArray())));
+        Optional<String[]> difference = compare(
+                expected,
+                node.call(
+                        path, List.of(node.resolved(request, current, compacted).toByteArray())));
         boolean isDone = expected.get().status().startsWith("OK");
         refused += isDone ? 0 : 1;
         if (isDone && theirs instanceof CompactionRequest compaction) {
@@ -136,8 +146,16 @@ final class Duel implements AutoCloseable {
 
     private List<ByteString> keysAt(long revision) throws Exception {
         ByteString zero = ByteString.copyFrom(new byte[1]);
-        RangeRequest all = RangeRequest.newBuilder().setKey(zero).setRangeEnd(zero).setRevision(revision).setKeysOnly(true).build();
-        RangeResponse response = (RangeResponse) etcd.call(Methods.path(all), List.of(all.toByteArray())).get().messages().get(0);
+        RangeRequest all = RangeRequest.newBuilder()
+                .setKey(zero)
+                .setRangeEnd(zero)
+                .setRevision(revision)
+                .setKeysOnly(true)
+                .build();
+        RangeResponse response = (RangeResponse) etcd.call(Methods.path(all), List.of(all.toByteArray()))
+                .get()
+                .messages()
+                .get(0);
         return response.getKvsList().stream().map(kv -> kv.getKey()).toList();
     }
 
@@ -153,7 +171,8 @@ final class Duel implements AutoCloseable {
         }
         List<byte[]> messages = List.of(raw.body().toByteArray());
         Side.Answer expected = etcd.call(raw.method(), messages).get();
-        Side.Answer actual = withNearTimes(expected, node.call(raw.method(), messages).get());
+        Side.Answer actual =
+                withNearTimes(expected, node.call(raw.method(), messages).get());
         learn(expected);
         refused += expected.status().startsWith("OK") ? 0 : 1;
         return different(withoutDetails(expected), withoutDetails(actual));
@@ -168,10 +187,15 @@ final class Duel implements AutoCloseable {
     }
 
     private List<byte[]> renewals(Side side, Step.KeepAlive alive) {
-        return alive.leases().stream().map(lease -> side.resolved(LeaseKeepAliveRequest.newBuilder().setID(lease).build(), current, compacted).toByteArray()).toList();
+        return alive.leases().stream()
+                .map(lease -> side.resolved(
+                                LeaseKeepAliveRequest.newBuilder().setID(lease).build(), current, compacted)
+                        .toByteArray())
+                .toList();
     }
 
-    private Optional<String[]> compare(CompletableFuture<Side.Answer> theirs, CompletableFuture<Side.Answer> ours) throws Exception {
+    private Optional<String[]> compare(CompletableFuture<Side.Answer> theirs, CompletableFuture<Side.Answer> ours)
+            throws Exception {
         Side.Answer expected = theirs.get();
         learn(expected);
         return different(withoutSizes(expected), withoutSizes(withNearTimes(expected, ours.get())));
@@ -179,21 +203,27 @@ final class Duel implements AutoCloseable {
 
     private void learn(Side.Answer answer) {
         for (Message message : answer.messages()) {
-            ResponseHeader header = (ResponseHeader) message.getField(message.getDescriptorForType().findFieldByName("header"));
+            ResponseHeader header = (ResponseHeader)
+                    message.getField(message.getDescriptorForType().findFieldByName("header"));
             current = Math.max(current, header.getRevision());
         }
     }
 
     private static Optional<String[]> different(Object expected, Object actual) {
-        return expected.equals(actual) ? Optional.empty() : Optional.of(new String[] {expected.toString(), actual.toString()});
+        return expected.equals(actual)
+                ? Optional.empty()
+                : Optional.of(new String[] {expected.toString(), actual.toString()});
     }
 
     private static Side.Answer withNearTimes(Side.Answer expected, Side.Answer actual) {
         List<Message> messages = new ArrayList<>();
         for (int i = 0; i < actual.messages().size(); i++) {
             Message message = actual.messages().get(i);
-            if (message instanceof LeaseTimeToLiveResponse ours && i < expected.messages().size() && expected.messages().get(i) instanceof LeaseTimeToLiveResponse theirs
-                    && Math.abs(ours.getTTL() - theirs.getTTL()) <= TTL_TOLERANCE_SECONDS && ours.getTTL() > TTL_TOLERANCE_SECONDS) {
+            if (message instanceof LeaseTimeToLiveResponse ours
+                    && i < expected.messages().size()
+                    && expected.messages().get(i) instanceof LeaseTimeToLiveResponse theirs
+                    && Math.abs(ours.getTTL() - theirs.getTTL()) <= TTL_TOLERANCE_SECONDS
+                    && ours.getTTL() > TTL_TOLERANCE_SECONDS) {
                 message = ours.toBuilder().setTTL(theirs.getTTL()).build();
             }
             messages.add(message);
@@ -247,7 +277,9 @@ final class Duel implements AutoCloseable {
         }
         etcd.stream(stream).ask(request);
         node.stream(stream).ask(request);
-        return different(brief(etcd.stream(stream).oneAnswer(deadline())), brief(node.stream(stream).oneAnswer(deadline())));
+        return different(
+                brief(etcd.stream(stream).oneAnswer(deadline())),
+                brief(node.stream(stream).oneAnswer(deadline())));
     }
 
     private long deadline() {
@@ -270,7 +302,10 @@ final class Duel implements AutoCloseable {
             Optional<String[]> difference = different(comparable(expected), comparable(actual))
                     .or(() -> different(theirs.end() + brief(theirs.unasked()), ours.end() + brief(ours.unasked())));
             if (difference.isPresent()) {
-                return Optional.of(new String[] {"stream " + stream + " " + difference.get()[0], "stream " + stream + " " + difference.get()[1]});
+                return Optional.of(new String[] {
+                    "stream " + stream + " " + difference.get()[0],
+                    "stream " + stream + " " + difference.get()[1]
+                });
             }
             events += expected.values().stream().mapToInt(List::size).sum();
             theirs.forget(expected);
@@ -299,7 +334,10 @@ final class Duel implements AutoCloseable {
     private Map<Long, List<String>> comparable(Map<Long, List<WatchTape.Told>> told) {
         Map<Long, List<String>> comparable = new TreeMap<>();
         told.forEach((watch, tellings) -> {
-            List<String> texts = tellings.stream().filter(telling -> !isDeletedAtCompaction(telling.event())).map(WatchTape.Told::text).toList();
+            List<String> texts = tellings.stream()
+                    .filter(telling -> !isDeletedAtCompaction(telling.event()))
+                    .map(WatchTape.Told::text)
+                    .toList();
             if (!texts.isEmpty()) {
                 comparable.put(watch, texts);
             }
@@ -310,7 +348,10 @@ final class Duel implements AutoCloseable {
     /** A transaction may put a key and then delete it. etcd's compaction at that revision drops the put too. */
     private boolean isDeletedAtCompaction(Event event) {
         List<ByteString> keys = keysAtCompaction.get(event.getKv().getModRevision());
-        return event.hasKv() && keys != null && (event.getType() == Event.EventType.DELETE || !keys.contains(event.getKv().getKey()));
+        return event.hasKv()
+                && keys != null
+                && (event.getType() == Event.EventType.DELETE
+                        || !keys.contains(event.getKv().getKey()));
     }
 
     @Override

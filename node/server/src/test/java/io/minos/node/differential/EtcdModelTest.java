@@ -28,7 +28,11 @@ class EtcdModelTest {
             Integer.getInteger("minos.requests", Boolean.getBoolean("minos.deep") ? 20_000 : 2_000);
     private static final int DEADLINE_SECONDS = 30;
     /** As {@link Side} leaves them. */
-    private static final ResponseHeader HEADER = ResponseHeader.newBuilder().setClusterId(1).setMemberId(1).setRaftTerm(1).build();
+    private static final ResponseHeader HEADER = ResponseHeader.newBuilder()
+            .setClusterId(1)
+            .setMemberId(1)
+            .setRaftTerm(1)
+            .build();
 
     private final Prediction prediction = new Prediction();
     private int asked;
@@ -48,8 +52,12 @@ class EtcdModelTest {
     @Test
     void etcd_and_the_node_answer_as_the_model_predicts() throws Exception {
         Optional<Path> binary = RealEtcd.binary();
-        assumeTrue(binary.isPresent() && VERSION.equals(RealEtcd.version(binary.get())), "skipped: there is no etcd " + VERSION + " on the PATH to predict");
-        try (Servers servers = new Servers(binary.get()); Side etcd = servers.etcd(); Side node = servers.node()) {
+        assumeTrue(
+                binary.isPresent() && VERSION.equals(RealEtcd.version(binary.get())),
+                "skipped: there is no etcd " + VERSION + " on the PATH to predict");
+        try (Servers servers = new Servers(binary.get());
+                Side etcd = servers.etcd();
+                Side node = servers.node()) {
             for (Message request : requests()) {
                 Optional<Message> sendable = prediction.sendable(request);
                 if (sendable.isEmpty()) {
@@ -61,8 +69,12 @@ class EtcdModelTest {
                     answers.add(side.call(Methods.path(request), List.of(resolved.toByteArray())));
                 }
                 Side.Answer expected = expected(sendable.get(), HEADER);
-                assertThat(answers.get(0).get(DEADLINE_SECONDS, TimeUnit.SECONDS)).as("etcd, %s", where(request)).isEqualTo(expected);
-                assertThat(answers.get(1).get(DEADLINE_SECONDS, TimeUnit.SECONDS)).as("the node, %s", where(request)).isEqualTo(expected);
+                assertThat(answers.get(0).get(DEADLINE_SECONDS, TimeUnit.SECONDS))
+                        .as("etcd, %s", where(request))
+                        .isEqualTo(expected);
+                assertThat(answers.get(1).get(DEADLINE_SECONDS, TimeUnit.SECONDS))
+                        .as("the node, %s", where(request))
+                        .isEqualTo(expected);
             }
         }
         reckon();
@@ -74,13 +86,18 @@ class EtcdModelTest {
         for (Message request : requests()) {
             Optional<Message> sendable = prediction.sendable(request);
             // ids, and times that are too short, are seen to before they reach the state machine
-            if (sendable.isEmpty() || sendable.get() instanceof LeaseGrantRequest grant && (grant.getID() == 0 || grant.getTTL() < 2)) {
+            if (sendable.isEmpty()
+                    || sendable.get() instanceof LeaseGrantRequest grant
+                            && (grant.getID() == 0 || grant.getTTL() < 2)) {
                 continue;
             }
             Outcome<? extends Message> outcome = node.call(sendable.get());
-            Side.Answer answer = outcome instanceof Outcome.Done<? extends Message> done ? new Side.Answer("OK ", List.of(done.response()))
+            Side.Answer answer = outcome instanceof Outcome.Done<? extends Message> done
+                    ? new Side.Answer("OK ", List.of(done.response()))
                     : refusal((Outcome.Refused<? extends Message>) outcome);
-            assertThat(answer).as("the state machine, %s", where(request)).isEqualTo(expected(sendable.get(), OneNode.STAMP.header(0)));
+            assertThat(answer)
+                    .as("the state machine, %s", where(request))
+                    .isEqualTo(expected(sendable.get(), OneNode.STAMP.header(0)));
         }
         reckon();
     }
@@ -101,7 +118,8 @@ class EtcdModelTest {
     }
 
     private void reckon() {
-        System.out.println("seed " + SEED + ": " + asked + " answers predicted, " + refused + " of them errors (another: -Dminos.seed=N -Dminos.requests=N)");
+        System.out.println("seed " + SEED + ": " + asked + " answers predicted, " + refused
+                + " of them errors (another: -Dminos.seed=N -Dminos.requests=N)");
         assertThat(asked).as("most requests were put").isGreaterThan(REQUESTS * 3 / 4);
         assertThat(refused).as("both kinds of answers were predicted").isBetween(REQUESTS / 50, REQUESTS / 2);
     }

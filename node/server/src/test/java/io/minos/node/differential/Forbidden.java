@@ -19,7 +19,8 @@ final class Forbidden {
         if (request instanceof RangeRequest range) {
             return sortsByNothing(range);
         }
-        return request instanceof TxnRequest txn && (anyRangeSortsByNothing(txn) || deletesAllFrom(txn) && keepsSomething(txn));
+        return request instanceof TxnRequest txn
+                && (anyRangeSortsByNothing(txn) || deletesAllFrom(txn) && keepsSomething(txn));
     }
 
     /** A target that is none: a nil pointer is sorted by (apply.go, Range). */
@@ -28,7 +29,9 @@ final class Forbidden {
     }
 
     private static boolean anyRangeSortsByNothing(TxnRequest txn) {
-        return operations(txn).stream().anyMatch(operation -> sortsByNothing(operation.getRequestRange()) || anyRangeSortsByNothing(operation.getRequestTxn()));
+        return operations(txn).stream()
+                .anyMatch(operation -> sortsByNothing(operation.getRequestRange())
+                        || anyRangeSortsByNothing(operation.getRequestTxn()));
     }
 
     /**
@@ -36,15 +39,22 @@ final class Forbidden {
      * of a key may find it gone: "unexpected error during txn" (apply.go, applyTxn).
      */
     private static boolean deletesAllFrom(TxnRequest txn) {
-        return operations(txn).stream().anyMatch(operation -> operation.getRequestDeleteRange().getRangeEnd().equals(ENDLESS) || deletesAllFrom(operation.getRequestTxn()));
+        return operations(txn).stream()
+                .anyMatch(operation ->
+                        operation.getRequestDeleteRange().getRangeEnd().equals(ENDLESS)
+                                || deletesAllFrom(operation.getRequestTxn()));
     }
 
     private static boolean keepsSomething(TxnRequest txn) {
-        return operations(txn).stream().anyMatch(operation -> operation.getRequestPut().getIgnoreValue() || operation.getRequestPut().getIgnoreLease() || keepsSomething(operation.getRequestTxn()));
+        return operations(txn).stream()
+                .anyMatch(operation -> operation.getRequestPut().getIgnoreValue()
+                        || operation.getRequestPut().getIgnoreLease()
+                        || keepsSomething(operation.getRequestTxn()));
     }
 
     private static List<RequestOp> operations(TxnRequest txn) {
-        return Stream.concat(txn.getSuccessList().stream(), txn.getFailureList().stream()).toList();
+        return Stream.concat(txn.getSuccessList().stream(), txn.getFailureList().stream())
+                .toList();
     }
 
     /**

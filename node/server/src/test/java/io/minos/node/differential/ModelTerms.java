@@ -45,11 +45,20 @@ final class ModelTerms {
         if (message instanceof RangeRequest range) {
             return range(range);
         } else if (message instanceof PutRequest put) {
-            return new Request.Put(text(put.getKey()), text(put.getValue()), put.getLease(), put.getPrevKv(), put.getIgnoreValue(), put.getIgnoreLease());
+            return new Request.Put(
+                    text(put.getKey()),
+                    text(put.getValue()),
+                    put.getLease(),
+                    put.getPrevKv(),
+                    put.getIgnoreValue(),
+                    put.getIgnoreLease());
         } else if (message instanceof DeleteRangeRequest delete) {
             return new Request.DeleteRange(range(delete.getKey(), delete.getRangeEnd()), delete.getPrevKv());
         } else if (message instanceof TxnRequest txn) {
-            return new Request.Txn(txn.getCompareList().stream().map(ModelTerms::compare).toList(), operations(txn.getSuccessList()), operations(txn.getFailureList()));
+            return new Request.Txn(
+                    txn.getCompareList().stream().map(ModelTerms::compare).toList(),
+                    operations(txn.getSuccessList()),
+                    operations(txn.getFailureList()));
         } else if (message instanceof CompactionRequest compaction) {
             return new Request.Compaction(compaction.getRevision());
         } else if (message instanceof LeaseGrantRequest grant) {
@@ -61,19 +70,31 @@ final class ModelTerms {
     }
 
     private static List<Request> operations(List<RequestOp> operations) {
-        return operations.stream().map(operation -> switch (operation.getRequestCase()) {
-            case REQUEST_RANGE -> of(operation.getRequestRange());
-            case REQUEST_PUT -> of(operation.getRequestPut());
-            case REQUEST_DELETE_RANGE -> of(operation.getRequestDeleteRange());
-            case REQUEST_TXN -> of(operation.getRequestTxn());
-            case REQUEST_NOT_SET -> new Request.Nothing();
-        }).toList();
+        return operations.stream()
+                .map(operation -> switch (operation.getRequestCase()) {
+                    case REQUEST_RANGE -> of(operation.getRequestRange());
+                    case REQUEST_PUT -> of(operation.getRequestPut());
+                    case REQUEST_DELETE_RANGE -> of(operation.getRequestDeleteRange());
+                    case REQUEST_TXN -> of(operation.getRequestTxn());
+                    case REQUEST_NOT_SET -> new Request.Nothing();
+                })
+                .toList();
     }
 
     private static Request range(RangeRequest range) {
-        return new Request.Range(range(range.getKey(), range.getRangeEnd()), range.getRevision(), range.getLimit(),
-                named(Request.SortOrder.class, range.getSortOrder()), named(Request.SortTarget.class, range.getSortTarget()), range.getKeysOnly(), range.getCountOnly(),
-                new Request.Bounds(range.getMinModRevision(), range.getMaxModRevision(), range.getMinCreateRevision(), range.getMaxCreateRevision()));
+        return new Request.Range(
+                range(range.getKey(), range.getRangeEnd()),
+                range.getRevision(),
+                range.getLimit(),
+                named(Request.SortOrder.class, range.getSortOrder()),
+                named(Request.SortTarget.class, range.getSortTarget()),
+                range.getKeysOnly(),
+                range.getCountOnly(),
+                new Request.Bounds(
+                        range.getMinModRevision(),
+                        range.getMaxModRevision(),
+                        range.getMinCreateRevision(),
+                        range.getMaxCreateRevision()));
     }
 
     /** An operand of another kind than the target's counts as none, which is 0. */
@@ -86,7 +107,12 @@ final class ModelTerms {
             case LEASE -> compare.getLease();
             case VALUE -> 0;
         };
-        return new Compare(range(compare.getKey(), compare.getRangeEnd()), target, named(Compare.Result.class, compare.getResult()), number, text(compare.getValue()));
+        return new Compare(
+                range(compare.getKey(), compare.getRangeEnd()),
+                target,
+                named(Compare.Result.class, compare.getResult()),
+                number,
+                text(compare.getValue()));
     }
 
     private static <E extends Enum<E>> E named(Class<E> type, Enum<?> wire) {
@@ -113,20 +139,36 @@ final class ModelTerms {
     static Message answer(Answer answer, ResponseHeader.Builder header) {
         header.setRevision(answer.revision());
         if (answer instanceof Answer.Range range) {
-            return RangeResponse.newBuilder().setHeader(header).addAllKvs(kvs(range.kvs())).setMore(range.more()).setCount(range.count()).build();
+            return RangeResponse.newBuilder()
+                    .setHeader(header)
+                    .addAllKvs(kvs(range.kvs()))
+                    .setMore(range.more())
+                    .setCount(range.count())
+                    .build();
         } else if (answer instanceof Answer.Put put) {
             PutResponse.Builder response = PutResponse.newBuilder().setHeader(header);
-            return put.prev() == null ? response.build() : response.setPrevKv(kv(put.prev())).build();
+            return put.prev() == null
+                    ? response.build()
+                    : response.setPrevKv(kv(put.prev())).build();
         } else if (answer instanceof Answer.DeleteRange delete) {
-            return DeleteRangeResponse.newBuilder().setHeader(header).setDeleted(delete.deleted()).addAllPrevKvs(kvs(delete.prevs())).build();
+            return DeleteRangeResponse.newBuilder()
+                    .setHeader(header)
+                    .setDeleted(delete.deleted())
+                    .addAllPrevKvs(kvs(delete.prevs()))
+                    .build();
         } else if (answer instanceof Answer.Txn txn) {
-            TxnResponse.Builder response = TxnResponse.newBuilder().setHeader(header).setSucceeded(txn.succeeded());
+            TxnResponse.Builder response =
+                    TxnResponse.newBuilder().setHeader(header).setSucceeded(txn.succeeded());
             txn.answers().forEach(each -> response.addResponses(operation(answer(each, ResponseHeader.newBuilder()))));
             return response.build();
         } else if (answer instanceof Answer.Compaction) {
             return CompactionResponse.newBuilder().setHeader(header).build();
         } else if (answer instanceof Answer.LeaseGrant grant) {
-            return LeaseGrantResponse.newBuilder().setHeader(header).setID(grant.id()).setTTL(grant.ttlSeconds()).build();
+            return LeaseGrantResponse.newBuilder()
+                    .setHeader(header)
+                    .setID(grant.id())
+                    .setTTL(grant.ttlSeconds())
+                    .build();
         }
         return LeaseRevokeResponse.newBuilder().setHeader(header).build();
     }
@@ -148,7 +190,13 @@ final class ModelTerms {
     }
 
     private static io.minos.etcd.api.KeyValue kv(KeyValue kv) {
-        return io.minos.etcd.api.KeyValue.newBuilder().setKey(bytes(kv.key())).setValue(bytes(kv.value()))
-                .setCreateRevision(kv.create()).setModRevision(kv.mod()).setVersion(kv.version()).setLease(kv.lease()).build();
+        return io.minos.etcd.api.KeyValue.newBuilder()
+                .setKey(bytes(kv.key()))
+                .setValue(bytes(kv.value()))
+                .setCreateRevision(kv.create())
+                .setModRevision(kv.mod())
+                .setVersion(kv.version())
+                .setLease(kv.lease())
+                .build();
     }
 }

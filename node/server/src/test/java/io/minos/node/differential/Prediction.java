@@ -34,7 +34,9 @@ final class Prediction {
     /** The request as it is put to the model, if it can be and etcd survives it. */
     Optional<Message> sendable(Message request) {
         Message resolved = Symbols.map(request, value -> Symbols.resolve(value, current(), compacted(), chosenLeases));
-        boolean sendable = !Forbidden.call(resolved) && !huge(resolved) && ModelTerms.request(resolved).isPresent();
+        boolean sendable = !Forbidden.call(resolved)
+                && !huge(resolved)
+                && ModelTerms.request(resolved).isPresent();
         return sendable ? Optional.of(resolved) : Optional.empty();
     }
 
@@ -42,8 +44,11 @@ final class Prediction {
         if (request instanceof PutRequest put) {
             return put.getValue().size() > VALUE_BYTES_MAX;
         }
-        return request instanceof TxnRequest txn && (txn.getCompareList().stream().anyMatch(compare -> compare.getValue().size() > VALUE_BYTES_MAX)
-                || Stream.concat(txn.getSuccessList().stream(), txn.getFailureList().stream()).anyMatch(Prediction::huge));
+        return request instanceof TxnRequest txn
+                && (txn.getCompareList().stream()
+                                .anyMatch(compare -> compare.getValue().size() > VALUE_BYTES_MAX)
+                        || Stream.concat(txn.getSuccessList().stream(), txn.getFailureList().stream())
+                                .anyMatch(Prediction::huge));
     }
 
     private static boolean huge(RequestOp operation) {
@@ -54,11 +59,17 @@ final class Prediction {
     Side.Answer next(Message sendable, ResponseHeader header) {
         boolean chooses = sendable instanceof LeaseGrantRequest grant && grant.getID() == 0;
         long chosen = Symbols.CHOSEN_LEASE + chosenLeases.size();
-        Request request = ModelTerms.request(chooses ? ((LeaseGrantRequest) sendable).toBuilder().setID(chosen).build() : sendable).orElseThrow();
+        Request request = ModelTerms.request(
+                        chooses
+                                ? ((LeaseGrantRequest) sendable)
+                                        .toBuilder().setID(chosen).build()
+                                : sendable)
+                .orElseThrow();
         Etcd.Step step = Etcd.step(store, request).orElseThrow();
         store = step.after();
         if (step.answer() instanceof Answer.Refused refused) {
-            return new Side.Answer(refused.error().status() + " " + refused.error().text(), List.of());
+            return new Side.Answer(
+                    refused.error().status() + " " + refused.error().text(), List.of());
         }
         if (chooses) {
             chosenLeases.add(chosen);

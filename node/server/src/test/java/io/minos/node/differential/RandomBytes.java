@@ -5,7 +5,9 @@ import io.minos.etcd.api.RangeRequest;
 
 /** Requests that are none: cut off, flipped, followed by something, to a method that is not there. What reads may be harmed anywhere. */
 final class RandomBytes {
-    private static final String[] UNKNOWN = {"etcdserverpb.KV/Nope", "etcdserverpb.Nope/Range", "nope/nope", "etcdserverpb.KV/range"};
+    private static final String[] UNKNOWN = {
+        "etcdserverpb.KV/Nope", "etcdserverpb.Nope/Range", "nope/nope", "etcdserverpb.KV/range"
+    };
 
     private final Choice choice;
     private final RandomKv kv;
@@ -17,12 +19,21 @@ final class RandomBytes {
 
     Step next() {
         return switch (choice.below(7)) {
-            case 0 -> new Step.Raw(UNKNOWN[choice.below(UNKNOWN.length)], kv.range().toByteString());
+            case 0 ->
+                new Step.Raw(UNKNOWN[choice.below(UNKNOWN.length)], kv.range().toByteString());
             case 1 -> new Step.Raw("etcdserverpb.KV/Put", cut(kv.put().toByteString()));
-            case 2 -> new Step.Raw("etcdserverpb.KV/DeleteRange", kv.delete().toByteString().concat(tail()));
-            case 3 -> new Step.Raw("etcdserverpb.Lease/LeaseTimeToLive", cut(ByteString.copyFrom(new byte[] {8, 1, 16, 1})).concat(tail()));
+            case 2 ->
+                new Step.Raw(
+                        "etcdserverpb.KV/DeleteRange",
+                        kv.delete().toByteString().concat(tail()));
+            case 3 ->
+                new Step.Raw(
+                        "etcdserverpb.Lease/LeaseTimeToLive",
+                        cut(ByteString.copyFrom(new byte[] {8, 1, 16, 1})).concat(tail()));
             case 4 -> new Step.Raw(choice.chance(50) ? Methods.WATCH : Methods.KEEP_ALIVE, malformed());
-            default -> new Step.Raw("etcdserverpb.KV/Range", flipped(absolute(kv.range()).toByteString()));
+            default ->
+                new Step.Raw(
+                        "etcdserverpb.KV/Range", flipped(absolute(kv.range()).toByteString()));
         };
     }
 
@@ -37,8 +48,20 @@ final class RandomBytes {
 
     /** Fields that nobody knows, well formed and not. */
     private ByteString tail() {
-        byte[][] tails = {{}, {120, 1}, {(byte) 0xf2, 1, 1, 'x'}, {0, 1}, {123, 124}, {124}, {7}, {(byte) 0xff}, {(byte) 0xfd, 1, 1, 2, 3, 4},
-            {(byte) 0xf9, 1, 1, 2, 3}, {123}, {123, 8, 1, 124}};
+        byte[][] tails = {
+            {},
+            {120, 1},
+            {(byte) 0xf2, 1, 1, 'x'},
+            {0, 1},
+            {123, 124},
+            {124},
+            {7},
+            {(byte) 0xff},
+            {(byte) 0xfd, 1, 1, 2, 3, 4},
+            {(byte) 0xf9, 1, 1, 2, 3},
+            {123},
+            {123, 8, 1, 124}
+        };
         return ByteString.copyFrom(tails[choice.below(tails.length)]);
     }
 

@@ -19,7 +19,10 @@ final class RandomKv {
     }
 
     PutRequest put() {
-        PutRequest.Builder put = PutRequest.newBuilder().setKey(choice.key()).setPrevKv(choice.chance(30)).setIgnoreValue(choice.chance(10));
+        PutRequest.Builder put = PutRequest.newBuilder()
+                .setKey(choice.key())
+                .setPrevKv(choice.chance(30))
+                .setIgnoreValue(choice.chance(10));
         if (!put.getIgnoreValue() || choice.chance(10)) {
             put.setValue(choice.value());
         }
@@ -31,16 +34,24 @@ final class RandomKv {
     }
 
     DeleteRangeRequest delete() {
-        return DeleteRangeRequest.newBuilder().setKey(choice.key()).setRangeEnd(choice.end()).setPrevKv(choice.chance(50)).build();
+        return DeleteRangeRequest.newBuilder()
+                .setKey(choice.key())
+                .setRangeEnd(choice.end())
+                .setPrevKv(choice.chance(50))
+                .build();
     }
 
     RangeRequest range() {
-        RangeRequest.Builder range = RangeRequest.newBuilder().setKey(choice.key()).setRangeEnd(choice.end());
+        RangeRequest.Builder range =
+                RangeRequest.newBuilder().setKey(choice.key()).setRangeEnd(choice.end());
         if (choice.chance(40)) {
             range.setRevision(choice.revision());
         }
         if (choice.chance(30)) {
-            range.setLimit(choice.chance(5) ? choice.oneOf(Long.MIN_VALUE, Long.MAX_VALUE, Long.MAX_VALUE - 1, Integer.MAX_VALUE) : choice.below(5) - 1);
+            range.setLimit(
+                    choice.chance(5)
+                            ? choice.oneOf(Long.MIN_VALUE, Long.MAX_VALUE, Long.MAX_VALUE - 1, Integer.MAX_VALUE)
+                            : choice.below(5) - 1);
         }
         if (choice.chance(35)) {
             range.setSortOrderValue(choice.chance(5) ? 7 : choice.below(3)).setSortTargetValue(choice.below(5));
@@ -49,9 +60,13 @@ final class RandomKv {
             range.setMinModRevision(choice.revision()).setMaxModRevision(choice.chance(50) ? 0 : choice.revision());
         }
         if (choice.chance(15)) {
-            range.setMaxCreateRevision(choice.revision()).setMinCreateRevision(choice.chance(50) ? 0 : choice.revision());
+            range.setMaxCreateRevision(choice.revision())
+                    .setMinCreateRevision(choice.chance(50) ? 0 : choice.revision());
         }
-        return range.setSerializable(choice.chance(30)).setKeysOnly(choice.chance(15)).setCountOnly(choice.chance(15)).build();
+        return range.setSerializable(choice.chance(30))
+                .setKeysOnly(choice.chance(15))
+                .setCountOnly(choice.chance(15))
+                .build();
     }
 
     TxnRequest txn() {
@@ -81,7 +96,10 @@ final class RandomKv {
         TxnRequest.Builder txn = TxnRequest.newBuilder();
         int list = choice.below(3);
         for (int i = TXN_OPS_MAX + choice.below(2); i > 0; i--) {
-            RequestOp range = RequestOp.newBuilder().setRequestRange(RangeRequest.newBuilder().setKey(choice.key().concat(choice.end()))).build();
+            RequestOp range = RequestOp.newBuilder()
+                    .setRequestRange(
+                            RangeRequest.newBuilder().setKey(choice.key().concat(choice.end())))
+                    .build();
             if (list == 0) {
                 txn.addCompare(compare());
             } else if (list == 1) {
@@ -95,9 +113,13 @@ final class RandomKv {
 
     /** Nested as deep as is allowed, about. */
     private TxnRequest deep() {
-        TxnRequest txn = TxnRequest.newBuilder().addSuccess(RequestOp.newBuilder().setRequestPut(put())).build();
+        TxnRequest txn = TxnRequest.newBuilder()
+                .addSuccess(RequestOp.newBuilder().setRequestPut(put()))
+                .build();
         for (int depth = (int) choice.oneOf(4, 90, TXN_OPS_MAX - 2, TXN_OPS_MAX - 1, TXN_OPS_MAX); depth > 1; depth--) {
-            txn = TxnRequest.newBuilder().addSuccess(RequestOp.newBuilder().setRequestTxn(txn)).build();
+            txn = TxnRequest.newBuilder()
+                    .addSuccess(RequestOp.newBuilder().setRequestTxn(txn))
+                    .build();
         }
         return txn;
     }
@@ -106,22 +128,32 @@ final class RandomKv {
         RequestOp.Builder operation = RequestOp.newBuilder();
         int kind = choice.weighted(45, 20, 15, 18, 1);
         if (kind == 0) {
-            // one with a lease or an ignore that makes the whole fail is rarer here: most transactions should go through
-            PutRequest plain = PutRequest.newBuilder().setKey(choice.key()).setValue(choice.value()).build();
+            // one with a lease or an ignore that makes the whole fail is rarer here: most transactions should go
+            // through
+            PutRequest plain = PutRequest.newBuilder()
+                    .setKey(choice.key())
+                    .setValue(choice.value())
+                    .build();
             return operation.setRequestPut(choice.chance(70) ? plain : put()).build();
         } else if (kind == 1) {
             RangeRequest range = range();
-            return operation.setRequestRange(choice.chance(70) ? range.toBuilder().setRevision(0).build() : range).build();
+            return operation
+                    .setRequestRange(
+                            choice.chance(70) ? range.toBuilder().setRevision(0).build() : range)
+                    .build();
         } else if (kind == 2) {
             return operation.setRequestDeleteRange(delete()).build();
         } else if (kind == 3 && depth < 3) {
             return operation.setRequestTxn(txn(depth + 1)).build();
         }
-        return choice.chance(30) ? operation.build() : operation.setRequestRange(range().toBuilder().setRevision(0)).build();
+        return choice.chance(30)
+                ? operation.build()
+                : operation.setRequestRange(range().toBuilder().setRevision(0)).build();
     }
 
     private Compare compare() {
-        Compare.Builder compare = Compare.newBuilder().setKey(choice.key()).setResultValue(choice.chance(2) ? 9 : choice.below(4));
+        Compare.Builder compare =
+                Compare.newBuilder().setKey(choice.key()).setResultValue(choice.chance(2) ? 9 : choice.below(4));
         if (choice.chance(20)) {
             compare.setRangeEnd(choice.end());
         }
@@ -131,7 +163,9 @@ final class RandomKv {
             case 2 -> compare.setModRevision(choice.chance(30) ? 0 : choice.revision());
             case 3 -> compare.setValue(choice.value());
             // which of two ids that servers chose is greater is theirs to know
-            default -> compare.setLease(choice.chance(50) ? 0 : isOrder(compare.getResult()) ? choice.explicitLease() : choice.lease());
+            default ->
+                compare.setLease(
+                        choice.chance(50) ? 0 : isOrder(compare.getResult()) ? choice.explicitLease() : choice.lease());
         }
         int target = switch (compare.getTargetUnionCase()) {
             case VERSION -> 0;
@@ -141,7 +175,8 @@ final class RandomKv {
             default -> 4;
         };
         // now and then the operand is another kind's, or the target none at all
-        return compare.setTargetValue(choice.chance(4) ? (int) choice.oneOf(0, 1, 2, 3, 4, 9) : target).build();
+        return compare.setTargetValue(choice.chance(4) ? (int) choice.oneOf(0, 1, 2, 3, 4, 9) : target)
+                .build();
     }
 
     private static boolean isOrder(Compare.CompareResult result) {

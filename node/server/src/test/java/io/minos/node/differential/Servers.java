@@ -27,17 +27,25 @@ final class Servers implements AutoCloseable {
     private final RealEtcd etcd;
     private final Node node;
     private final URI nodeUrl;
-    private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final HttpClient http =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     Servers(Path etcdBinary) throws Exception {
         directory = Files.createTempDirectory("differential");
         etcd = new RealEtcd(etcdBinary);
         nodeUrl = URI.create("http://127.0.0.1:" + Ports.free());
         String peer = "http://127.0.0.1:" + Ports.free();
-        List<String> flags = List.of("--name=n", "--data-dir=" + directory.resolve("n"), "--listen-peer-urls=" + peer, "--initial-advertise-peer-urls=" + peer,
-                "--listen-client-urls=" + nodeUrl, "--advertise-client-urls=" + nodeUrl, "--initial-cluster=n=" + peer);
+        List<String> flags = List.of(
+                "--name=n",
+                "--data-dir=" + directory.resolve("n"),
+                "--listen-peer-urls=" + peer,
+                "--initial-advertise-peer-urls=" + peer,
+                "--listen-client-urls=" + nodeUrl,
+                "--advertise-client-urls=" + nodeUrl,
+                "--initial-cluster=n=" + peer);
         try {
-            node = Node.start(((Invocation.Run) NodeConfig.parse(flags, Map.of())).config(), Throwable::printStackTrace);
+            node = Node.start(
+                    ((Invocation.Run) NodeConfig.parse(flags, Map.of())).config(), Throwable::printStackTrace);
         } catch (Exception refused) {
             etcd.close();
             throw refused;
@@ -72,8 +80,13 @@ final class Servers implements AutoCloseable {
 
     /** It reads history ten times a second. */
     private boolean etcdIsBehind() throws IOException, InterruptedException {
-        HttpRequest request = HttpRequest.newBuilder(URI.create(etcd.url() + "/metrics")).timeout(PATIENCE).build();
-        return http.send(request, HttpResponse.BodyHandlers.ofString()).body().lines().noneMatch("etcd_debugging_mvcc_slow_watcher_total 0"::equals);
+        HttpRequest request = HttpRequest.newBuilder(URI.create(etcd.url() + "/metrics"))
+                .timeout(PATIENCE)
+                .build();
+        return http.send(request, HttpResponse.BodyHandlers.ofString())
+                .body()
+                .lines()
+                .noneMatch("etcd_debugging_mvcc_slow_watcher_total 0"::equals);
     }
 
     @Override

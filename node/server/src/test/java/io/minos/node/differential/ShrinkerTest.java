@@ -21,16 +21,20 @@ class ShrinkerTest {
     void what_is_not_needed_is_left_out() throws Exception {
         AtomicInteger trials = new AtomicInteger();
         List<Step> needed = List.of(new Step.HangUp(300), new Step.HangUp(977), new Step.HangUp(999));
-        List<Step> shrunk = new Shrinker(fewer -> {
-            trials.incrementAndGet();
-            return fewer.containsAll(needed);
-        }, Duration.ofMinutes(1)).shrunk(steps(1000));
+        List<Step> shrunk = new Shrinker(
+                        fewer -> {
+                            trials.incrementAndGet();
+                            return fewer.containsAll(needed);
+                        },
+                        Duration.ofMinutes(1))
+                .shrunk(steps(1000));
         assertThat(shrunk).isEqualTo(needed);
         assertThat(trials.get()).as("each takes new servers").isLessThan(150);
     }
 
     @Test
     void without_time_what_is_left_still_fails() throws Exception {
-        assertThat(new Shrinker(fewer -> false, Duration.ZERO).shrunk(steps(10))).isEqualTo(steps(10));
+        assertThat(new Shrinker(fewer -> false, Duration.ZERO).shrunk(steps(10)))
+                .isEqualTo(steps(10));
     }
 }

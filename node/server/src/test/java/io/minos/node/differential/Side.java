@@ -48,7 +48,8 @@ final class Side implements AutoCloseable {
     }
 
     WatchTape stream(int number) {
-        return streams.computeIfAbsent(number, none -> new WatchTape(wire, response -> (WatchResponse) normal(response)));
+        return streams.computeIfAbsent(
+                number, none -> new WatchTape(wire, response -> (WatchResponse) normal(response)));
     }
 
     void hangUp(int stream) {
@@ -73,15 +74,34 @@ final class Side implements AutoCloseable {
     /** Without what differs between any two servers: ids, sizes, Raft's numbers, the order of what is in no order. */
     private Message normal(Message response) {
         Message known = response;
-        if (response instanceof LeaseGrantResponse granted && granted.getID() > Integer.MAX_VALUE && granted.getID() != Long.MAX_VALUE) {
+        if (response instanceof LeaseGrantResponse granted
+                && granted.getID() > Integer.MAX_VALUE
+                && granted.getID() != Long.MAX_VALUE) {
             chosenLeases.add(granted.getID());
         } else if (response instanceof LeaseLeasesResponse leases) {
-            known = leases.toBuilder().clearLeases().addAllLeases(leases.getLeasesList().stream()
-                    .sorted(Comparator.comparingLong((LeaseStatus lease) -> Symbols.unresolve(lease.getID(), chosenLeases))).toList()).build();
+            known = leases.toBuilder()
+                    .clearLeases()
+                    .addAllLeases(leases.getLeasesList().stream()
+                            .sorted(Comparator.comparingLong(
+                                    (LeaseStatus lease) -> Symbols.unresolve(lease.getID(), chosenLeases)))
+                            .toList())
+                    .build();
         } else if (response instanceof LeaseTimeToLiveResponse lease) {
-            known = lease.toBuilder().clearKeys().addAllKeys(lease.getKeysList().stream().sorted(ByteString.unsignedLexicographicalComparator()).toList()).build();
+            known = lease.toBuilder()
+                    .clearKeys()
+                    .addAllKeys(lease.getKeysList().stream()
+                            .sorted(ByteString.unsignedLexicographicalComparator())
+                            .toList())
+                    .build();
         } else if (response instanceof StatusResponse status) {
-            known = status.toBuilder().clearDbSize().clearDbSizeInUse().setLeader(1).clearRaftIndex().clearRaftAppliedIndex().clearRaftTerm().build();
+            known = status.toBuilder()
+                    .clearDbSize()
+                    .clearDbSizeInUse()
+                    .setLeader(1)
+                    .clearRaftIndex()
+                    .clearRaftAppliedIndex()
+                    .clearRaftTerm()
+                    .build();
         } else if (response instanceof HashKVResponse hash) {
             known = hash.toBuilder().clearHash().build(); // of ids of leases, too
         }
@@ -95,8 +115,11 @@ final class Side implements AutoCloseable {
             return response;
         }
         ResponseHeader header = (ResponseHeader) response.getField(field);
-        ResponseHeader anonymous = header.toBuilder().setClusterId(header.getClusterId() == 0 ? 0 : 1)
-                .setMemberId(header.getMemberId() == 0 ? 0 : 1).setRaftTerm(header.getRaftTerm() == 0 ? 0 : 1).build();
+        ResponseHeader anonymous = header.toBuilder()
+                .setClusterId(header.getClusterId() == 0 ? 0 : 1)
+                .setMemberId(header.getMemberId() == 0 ? 0 : 1)
+                .setRaftTerm(header.getRaftTerm() == 0 ? 0 : 1)
+                .build();
         return response.toBuilder().setField(field, anonymous).build();
     }
 

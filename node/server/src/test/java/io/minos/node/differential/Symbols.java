@@ -26,7 +26,9 @@ final class Symbols {
     }
 
     static String name(long value) {
-        for (Map.Entry<Long, String> symbol : Map.of(CURRENT, "current", COMPACTED, "compacted", CHOSEN_LEASE, "chosen-lease").entrySet()) {
+        for (Map.Entry<Long, String> symbol : Map.of(
+                        CURRENT, "current", COMPACTED, "compacted", CHOSEN_LEASE, "chosen-lease")
+                .entrySet()) {
             if (isNear(value, symbol.getKey())) {
                 return symbol.getValue() + String.format("%+d", value - symbol.getKey());
             }
@@ -40,7 +42,9 @@ final class Symbols {
         } else if (isNear(value, COMPACTED)) {
             return compacted + value - COMPACTED;
         } else if (isNear(value, CHOSEN_LEASE)) {
-            return chosenLeases.isEmpty() ? NO_SUCH_LEASE : chosenLeases.get((int) ((value - CHOSEN_LEASE) % chosenLeases.size()));
+            return chosenLeases.isEmpty()
+                    ? NO_SUCH_LEASE
+                    : chosenLeases.get((int) ((value - CHOSEN_LEASE) % chosenLeases.size()));
         }
         return value;
     }

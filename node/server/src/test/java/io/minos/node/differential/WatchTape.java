@@ -25,8 +25,11 @@ final class WatchTape extends ClientCall.Listener<byte[]> {
 
     private static final String EMPTY_RANGE = "mvcc: watcher range is empty";
     /** Always answered, and after what was asked before: watching nothing is refused. */
-    private static final WatchRequest FENCE = WatchRequest.newBuilder().setCreateRequest(WatchCreateRequest.newBuilder()
-            .setKey(ByteString.copyFromUtf8("z")).setRangeEnd(ByteString.copyFromUtf8("a"))).build();
+    private static final WatchRequest FENCE = WatchRequest.newBuilder()
+            .setCreateRequest(WatchCreateRequest.newBuilder()
+                    .setKey(ByteString.copyFromUtf8("z"))
+                    .setRangeEnd(ByteString.copyFromUtf8("a")))
+            .build();
 
     private final ClientCall<byte[], byte[]> call;
     private final Function<WatchResponse, WatchResponse> normal;
@@ -68,8 +71,10 @@ final class WatchTape extends ClientCall.Listener<byte[]> {
         } else {
             List<Told> ofWatch = told.computeIfAbsent(response.getWatchId(), id -> new ArrayList<>());
             if (isCompacted) {
-                ofWatch.add(new Told("revision " + response.getHeader().getRevision() + ", canceled " + response.getCanceled()
-                        + ", compacted at " + response.getCompactRevision() + " " + response.getCancelReason(), Event.getDefaultInstance()));
+                ofWatch.add(new Told(
+                        "revision " + response.getHeader().getRevision() + ", canceled " + response.getCanceled()
+                                + ", compacted at " + response.getCompactRevision() + " " + response.getCancelReason(),
+                        Event.getDefaultInstance()));
             }
             response.getEventsList().forEach(event -> ofWatch.add(telling(response, event)));
         }
@@ -78,7 +83,9 @@ final class WatchTape extends ClientCall.Listener<byte[]> {
 
     private static Told telling(WatchResponse response, Event event) {
         boolean isEarly = response.getHeader().getRevision() < event.getKv().getModRevision();
-        String text = (isEarly ? "in a response of revision " + response.getHeader().getRevision() + ": " : "") + Brief.of(event);
+        String text =
+                (isEarly ? "in a response of revision " + response.getHeader().getRevision() + ": " : "")
+                        + Brief.of(event);
         return new Told(text, event);
     }
 
@@ -90,7 +97,12 @@ final class WatchTape extends ClientCall.Listener<byte[]> {
 
     /** Takes the answers up to the fence's, which is the last of so many refusals of an empty range. */
     synchronized List<WatchResponse> answersToFence(int emptyRanges, long deadlineNanos) throws InterruptedException {
-        while (end.isEmpty() && answers.stream().filter(answer -> answer.getCancelReason().equals(EMPTY_RANGE)).count() < emptyRanges && remains(deadlineNanos)) {
+        while (end.isEmpty()
+                && answers.stream()
+                                .filter(answer -> answer.getCancelReason().equals(EMPTY_RANGE))
+                                .count()
+                        < emptyRanges
+                && remains(deadlineNanos)) {
             waitUntil(deadlineNanos);
         }
         return taken();
@@ -143,6 +155,9 @@ final class WatchTape extends ClientCall.Listener<byte[]> {
         ByteString key = create.getKey().isEmpty() ? ByteString.copyFrom(new byte[1]) : create.getKey();
         ByteString end = create.getRangeEnd();
         boolean isEndless = end.size() == 1 && end.byteAt(0) == 0;
-        return request.hasCreateRequest() && !end.isEmpty() && !isEndless && ByteString.unsignedLexicographicalComparator().compare(key, end) >= 0;
+        return request.hasCreateRequest()
+                && !end.isEmpty()
+                && !isEndless
+                && ByteString.unsignedLexicographicalComparator().compare(key, end) >= 0;
     }
 }

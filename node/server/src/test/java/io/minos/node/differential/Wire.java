@@ -24,7 +24,10 @@ final class Wire implements AutoCloseable {
     private final ManagedChannel channel;
 
     Wire(String host, int port) {
-        channel = NettyChannelBuilder.forAddress(host, port).usePlaintext().maxInboundMessageSize(Integer.MAX_VALUE).build();
+        channel = NettyChannelBuilder.forAddress(host, port)
+                .usePlaintext()
+                .maxInboundMessageSize(Integer.MAX_VALUE)
+                .build();
     }
 
     private static final class Bytes implements MethodDescriptor.Marshaller<byte[]> {
@@ -48,9 +51,14 @@ final class Wire implements AutoCloseable {
         return started(path, MethodDescriptor.MethodType.BIDI_STREAMING, CallOptions.DEFAULT, listener);
     }
 
-    private ClientCall<byte[], byte[]> started(String path, MethodDescriptor.MethodType type, CallOptions options, ClientCall.Listener<byte[]> listener) {
+    private ClientCall<byte[], byte[]> started(
+            String path, MethodDescriptor.MethodType type, CallOptions options, ClientCall.Listener<byte[]> listener) {
         MethodDescriptor<byte[], byte[]> method = MethodDescriptor.<byte[], byte[]>newBuilder()
-                .setType(type).setFullMethodName(path).setRequestMarshaller(new Bytes()).setResponseMarshaller(new Bytes()).build();
+                .setType(type)
+                .setFullMethodName(path)
+                .setRequestMarshaller(new Bytes())
+                .setResponseMarshaller(new Bytes())
+                .build();
         ClientCall<byte[], byte[]> call = channel.newCall(method, options);
         call.start(listener, new Metadata());
         return call;
@@ -60,18 +68,24 @@ final class Wire implements AutoCloseable {
     CompletableFuture<Outcome> call(String path, List<byte[]> messages, int deadlineSeconds) {
         CompletableFuture<Outcome> outcome = new CompletableFuture<>();
         List<byte[]> received = new ArrayList<>();
-        ClientCall<byte[], byte[]> call = started(path, MethodDescriptor.MethodType.BIDI_STREAMING,
-                CallOptions.DEFAULT.withDeadlineAfter(deadlineSeconds, TimeUnit.SECONDS), new ClientCall.Listener<>() {
-            @Override
-            public void onMessage(byte[] message) {
-                received.add(message);
-            }
+        ClientCall<byte[], byte[]> call = started(
+                path,
+                MethodDescriptor.MethodType.BIDI_STREAMING,
+                CallOptions.DEFAULT.withDeadlineAfter(deadlineSeconds, TimeUnit.SECONDS),
+                new ClientCall.Listener<>() {
+                    @Override
+                    public void onMessage(byte[] message) {
+                        received.add(message);
+                    }
 
-            @Override
-            public void onClose(Status status, Metadata trailers) {
-                outcome.complete(new Outcome(status.getCode(), status.getDescription() == null ? "" : status.getDescription(), received));
-            }
-        });
+                    @Override
+                    public void onClose(Status status, Metadata trailers) {
+                        outcome.complete(new Outcome(
+                                status.getCode(),
+                                status.getDescription() == null ? "" : status.getDescription(),
+                                received));
+                    }
+                });
         call.request(Integer.MAX_VALUE);
         messages.forEach(call::sendMessage);
         call.halfClose();

@@ -9,6 +9,8 @@ class CallerTest {
     @Test
     void who_shows_nothing_is_nobody() {
         assertThat(Caller.of(Optional.empty(), Optional.empty())).isSameAs(Caller.NOBODY);
-        assertThat(Caller.of(Optional.of(""), Optional.empty())).as("an empty token is a token, and no good one").isNotEqualTo(Caller.NOBODY);
+        assertThat(Caller.of(Optional.of(""), Optional.empty()))
+                .as("an empty token is a token, and no good one")
+                .isNotEqualTo(Caller.NOBODY);
     }
 }

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class FakeBackend implements Backend {
     /** Another than that of an empty state. */
     volatile @Nullable EtcdSnapshot snapshot;
+
     static final long CLUSTER = 0xcdf818194e3a8c32L;
     static final long MEMBER = 0x8e9e05c52164694dL;
 
@@ -31,6 +32,7 @@ public final class FakeBackend implements Backend {
     final List<FakeWatch> watches = new CopyOnWriteArrayList<>();
     /** Set to have answers wait until they are completed by the test. */
     volatile boolean holding;
+
     final List<CompletableFuture<?>> held = new CopyOnWriteArrayList<>();
     volatile boolean health = true;
     volatile int healthAsked;
@@ -39,10 +41,15 @@ public final class FakeBackend implements Backend {
     volatile Traffic traffic = Traffic.NONE;
     /** Called before a watch is returned. */
     volatile Consumer<WatchSink> opening = out -> {};
+
     private long revision = 1;
 
     ResponseHeader.Builder header() {
-        return ResponseHeader.newBuilder().setClusterId(CLUSTER).setMemberId(MEMBER).setRevision(revision).setRaftTerm(2);
+        return ResponseHeader.newBuilder()
+                .setClusterId(CLUSTER)
+                .setMemberId(MEMBER)
+                .setRevision(revision)
+                .setRaftTerm(2);
     }
 
     private <A> CompletableFuture<A> answer(A answer) {
@@ -70,8 +77,11 @@ public final class FakeBackend implements Backend {
 
     @Override
     public AuthApi auth() {
-        return (AuthApi) Proxy.newProxyInstance(AuthApi.class.getClassLoader(), new Class<?>[] {AuthApi.class},
-                (proxy, method, arguments) -> CompletableFuture.failedFuture(new RpcException(EtcdError.AUTH_NOT_ENABLED)));
+        return (AuthApi) Proxy.newProxyInstance(
+                AuthApi.class.getClassLoader(),
+                new Class<?>[] {AuthApi.class},
+                (proxy, method, arguments) ->
+                        CompletableFuture.failedFuture(new RpcException(EtcdError.AUTH_NOT_ENABLED)));
     }
 
     @Override
@@ -106,9 +116,18 @@ public final class FakeBackend implements Backend {
             return refuse(Code.NOT_FOUND, "etcdserver: requested lease not found");
         }
         revision++;
-        KeyValue before = keys.getOrDefault(request.getKey(), KeyValue.newBuilder().setKey(request.getKey()).setCreateRevision(revision).build());
-        KeyValue now = before.toBuilder().setModRevision(revision).setVersion(before.getVersion() + 1)
-                .setValue(request.getValue()).setLease(request.getLease()).build();
+        KeyValue before = keys.getOrDefault(
+                request.getKey(),
+                KeyValue.newBuilder()
+                        .setKey(request.getKey())
+                        .setCreateRevision(revision)
+                        .build());
+        KeyValue now = before.toBuilder()
+                .setModRevision(revision)
+                .setVersion(before.getVersion() + 1)
+                .setValue(request.getValue())
+                .setLease(request.getLease())
+                .build();
         keys.put(request.getKey(), now);
         watches.forEach(watch -> watch.saw(Event.newBuilder().setKv(now).build()));
         PutResponse.Builder response = PutResponse.newBuilder().setHeader(header());
@@ -125,8 +144,14 @@ public final class FakeBackend implements Backend {
         if (before != null) {
             revision++;
             response.setDeleted(1).addPrevKvs(before);
-            KeyValue gone = KeyValue.newBuilder().setKey(request.getKey()).setModRevision(revision).build();
-            watches.forEach(watch -> watch.saw(Event.newBuilder().setType(Event.EventType.DELETE).setKv(gone).build()));
+            KeyValue gone = KeyValue.newBuilder()
+                    .setKey(request.getKey())
+                    .setModRevision(revision)
+                    .build();
+            watches.forEach(watch -> watch.saw(Event.newBuilder()
+                    .setType(Event.EventType.DELETE)
+                    .setKv(gone)
+                    .build()));
         }
         if (!request.getPrevKv()) {
             response.clearPrevKvs();
@@ -138,14 +163,19 @@ public final class FakeBackend implements Backend {
     @Override
     public synchronized CompletableFuture<TxnResponse> txn(TxnRequest request) {
         boolean succeeded = request.getCompareList().stream()
-                .allMatch(c -> keys.getOrDefault(c.getKey(), KeyValue.getDefaultInstance()).getVersion() == c.getVersion());
+                .allMatch(c -> keys.getOrDefault(c.getKey(), KeyValue.getDefaultInstance())
+                                .getVersion()
+                        == c.getVersion());
         TxnResponse.Builder response = TxnResponse.newBuilder().setSucceeded(succeeded);
         for (RequestOp op : succeeded ? request.getSuccessList() : request.getFailureList()) {
             ResponseOp.Builder made = ResponseOp.newBuilder();
             switch (op.getRequestCase()) {
                 case REQUEST_PUT -> made.setResponsePut(put(op.getRequestPut()).join());
-                case REQUEST_DELETE_RANGE -> made.setResponseDeleteRange(deleteRange(op.getRequestDeleteRange()).join());
-                case REQUEST_RANGE -> made.setResponseRange(range(op.getRequestRange()).join());
+                case REQUEST_DELETE_RANGE ->
+                    made.setResponseDeleteRange(
+                            deleteRange(op.getRequestDeleteRange()).join());
+                case REQUEST_RANGE ->
+                    made.setResponseRange(range(op.getRequestRange()).join());
                 default -> throw new IllegalArgumentException("unknown to this fake: " + op);
             }
             response.addResponses(onlyRevision(made));
@@ -155,7 +185,8 @@ public final class FakeBackend implements Backend {
 
     /** In a txn's parts etcd fills in nothing of the header but the revision. */
     private ResponseOp onlyRevision(ResponseOp.Builder op) {
-        ResponseHeader header = ResponseHeader.newBuilder().setRevision(revision).build();
+        ResponseHeader header =
+                ResponseHeader.newBuilder().setRevision(revision).build();
         switch (op.getResponseCase()) {
             case RESPONSE_PUT -> op.getResponsePutBuilder().setHeader(header);
             case RESPONSE_DELETE_RANGE -> op.getResponseDeleteRangeBuilder().setHeader(header);
@@ -175,7 +206,11 @@ public final class FakeBackend implements Backend {
             return refuse(Code.FAILED_PRECONDITION, "etcdserver: lease already exists");
         }
         leases.put(request.getID(), request.getTTL());
-        return answer(LeaseGrantResponse.newBuilder().setHeader(header()).setID(request.getID()).setTTL(request.getTTL()).build());
+        return answer(LeaseGrantResponse.newBuilder()
+                .setHeader(header())
+                .setID(request.getID())
+                .setTTL(request.getTTL())
+                .build());
     }
 
     @Override
@@ -192,46 +227,79 @@ public final class FakeBackend implements Backend {
             return CompletableFuture.failedFuture(new RpcException(EtcdError.NO_LEADER));
         }
         long ttl = leases.getOrDefault(request.getID(), 0L);
-        return answer(LeaseKeepAliveResponse.newBuilder().setHeader(header()).setID(request.getID()).setTTL(ttl).build());
+        return answer(LeaseKeepAliveResponse.newBuilder()
+                .setHeader(header())
+                .setID(request.getID())
+                .setTTL(ttl)
+                .build());
     }
 
     @Override
     public synchronized CompletableFuture<LeaseTimeToLiveResponse> leaseTimeToLive(LeaseTimeToLiveRequest request) {
-        LeaseTimeToLiveResponse.Builder response = LeaseTimeToLiveResponse.newBuilder().setHeader(header()).setID(request.getID());
+        LeaseTimeToLiveResponse.Builder response =
+                LeaseTimeToLiveResponse.newBuilder().setHeader(header()).setID(request.getID());
         Long ttl = leases.get(request.getID());
-        return answer(ttl == null ? response.setTTL(-1).build() : response.setTTL(ttl - 1).setGrantedTTL(ttl).build());
+        return answer(
+                ttl == null
+                        ? response.setTTL(-1).build()
+                        : response.setTTL(ttl - 1).setGrantedTTL(ttl).build());
     }
 
     @Override
     public synchronized CompletableFuture<LeaseLeasesResponse> leaseLeases(LeaseLeasesRequest request) {
         LeaseLeasesResponse.Builder response = LeaseLeasesResponse.newBuilder().setHeader(header());
-        leases.keySet().forEach(id -> response.addLeases(LeaseStatus.newBuilder().setID(id)));
+        leases.keySet()
+                .forEach(id -> response.addLeases(LeaseStatus.newBuilder().setID(id)));
         return answer(response.build());
     }
 
     @Override
     public CompletableFuture<MemberListResponse> memberList(MemberListRequest request) {
-        Member self = Member.newBuilder().setID(MEMBER).setName("default").addPeerURLs("http://127.0.0.1:2380").addClientURLs("http://127.0.0.1:2379").build();
-        return answer(MemberListResponse.newBuilder().setHeader(header().clearRevision()).addMembers(self).build());
+        Member self = Member.newBuilder()
+                .setID(MEMBER)
+                .setName("default")
+                .addPeerURLs("http://127.0.0.1:2380")
+                .addClientURLs("http://127.0.0.1:2379")
+                .build();
+        return answer(MemberListResponse.newBuilder()
+                .setHeader(header().clearRevision())
+                .addMembers(self)
+                .build());
     }
 
     @Override
     public CompletableFuture<MemberAddResponse> memberAdd(MemberAddRequest request) {
-        Member added = Member.newBuilder().setID(7).addAllPeerURLs(request.getPeerURLsList()).setIsLearner(request.getIsLearner()).build();
-        return answer(MemberAddResponse.newBuilder().setHeader(header().clearRevision()).setMember(added).addMembers(added).build());
+        Member added = Member.newBuilder()
+                .setID(7)
+                .addAllPeerURLs(request.getPeerURLsList())
+                .setIsLearner(request.getIsLearner())
+                .build();
+        return answer(MemberAddResponse.newBuilder()
+                .setHeader(header().clearRevision())
+                .setMember(added)
+                .addMembers(added)
+                .build());
     }
 
     @Override
     public CompletableFuture<MemberRemoveResponse> memberRemove(MemberRemoveRequest request) {
         return request.getID() == MEMBER
-                ? answer(MemberRemoveResponse.newBuilder().setHeader(header().clearRevision()).build())
+                ? answer(MemberRemoveResponse.newBuilder()
+                        .setHeader(header().clearRevision())
+                        .build())
                 : CompletableFuture.failedFuture(new RpcException(EtcdError.MEMBER_NOT_FOUND));
     }
 
     @Override
     public CompletableFuture<MemberUpdateResponse> memberUpdate(MemberUpdateRequest request) {
-        Member updated = Member.newBuilder().setID(request.getID()).addAllPeerURLs(request.getPeerURLsList()).build();
-        return answer(MemberUpdateResponse.newBuilder().setHeader(header().clearRevision()).addMembers(updated).build());
+        Member updated = Member.newBuilder()
+                .setID(request.getID())
+                .addAllPeerURLs(request.getPeerURLsList())
+                .build();
+        return answer(MemberUpdateResponse.newBuilder()
+                .setHeader(header().clearRevision())
+                .addMembers(updated)
+                .build());
     }
 
     @Override
@@ -246,8 +314,16 @@ public final class FakeBackend implements Backend {
 
     @Override
     public CompletableFuture<StatusResponse> status(StatusRequest request) {
-        return answer(StatusResponse.newBuilder().setHeader(header()).setVersion("3.4.23").setDbSize(20480).setLeader(MEMBER)
-                .setRaftIndex(13).setRaftTerm(2).setRaftAppliedIndex(13).setDbSizeInUse(16384).build());
+        return answer(StatusResponse.newBuilder()
+                .setHeader(header())
+                .setVersion("3.4.23")
+                .setDbSize(20480)
+                .setLeader(MEMBER)
+                .setRaftIndex(13)
+                .setRaftTerm(2)
+                .setRaftAppliedIndex(13)
+                .setDbSizeInUse(16384)
+                .build());
     }
 
     @Override
@@ -262,12 +338,18 @@ public final class FakeBackend implements Backend {
 
     @Override
     public CompletableFuture<HashResponse> hash(HashRequest request) {
-        return answer(HashResponse.newBuilder().setHeader(header()).setHash(0xfedcba98).build());
+        return answer(HashResponse.newBuilder()
+                .setHeader(header())
+                .setHash(0xfedcba98)
+                .build());
     }
 
     @Override
     public CompletableFuture<HashKVResponse> hashKv(HashKVRequest request) {
-        return answer(HashKVResponse.newBuilder().setHeader(header()).setHash(0xfedcba98).build());
+        return answer(HashKVResponse.newBuilder()
+                .setHeader(header())
+                .setHash(0xfedcba98)
+                .build());
     }
 
     @Override
@@ -328,7 +410,10 @@ public final class FakeBackend implements Backend {
         public void request(WatchRequest request) {
             switch (request.getRequestUnionCase()) {
                 case CREATE_REQUEST -> create(request.getCreateRequest());
-                case CANCEL_REQUEST -> out.send(response(request.getCancelRequest().getWatchId()).setCanceled(true).build());
+                case CANCEL_REQUEST ->
+                    out.send(response(request.getCancelRequest().getWatchId())
+                            .setCanceled(true)
+                            .build());
                 default -> out.send(response(-1).build());
             }
         }
@@ -339,7 +424,9 @@ public final class FakeBackend implements Backend {
             out.send(response(id).setCreated(true).build());
             synchronized (FakeBackend.this) {
                 if (request.getStartRevision() > 0) {
-                    List<KeyValue> past = keys.values().stream().sorted(Comparator.comparing(KeyValue::getModRevision)).toList();
+                    List<KeyValue> past = keys.values().stream()
+                            .sorted(Comparator.comparing(KeyValue::getModRevision))
+                            .toList();
                     WatchResponse.Builder replay = response(id);
                     past.forEach(kv -> replay.addEvents(Event.newBuilder().setKv(kv)));
                     out.send(replay.build());

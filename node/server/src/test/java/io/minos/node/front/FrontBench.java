@@ -19,7 +19,10 @@ public final class FrontBench {
         int seconds = args.length > 1 ? Integer.parseInt(args[1]) : 5;
         long begin = System.nanoTime();
         FakeBackend backend = new FakeBackend();
-        Front front = Fronts.start(Fronts.cleartext(List.of(URI.create("http://127.0.0.1:0")), List.of(), 1 << 20, java.time.Duration.ofSeconds(1)), backend);
+        Front front = Fronts.start(
+                Fronts.cleartext(
+                        List.of(URI.create("http://127.0.0.1:0")), List.of(), 1 << 20, java.time.Duration.ofSeconds(1)),
+                backend);
         System.out.printf("started in %d ms%n", TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin));
         InetSocketAddress address = front.clientAddresses().get(0);
         if (clients == 0) {
@@ -29,19 +32,25 @@ public final class FrontBench {
         }
         AtomicLong done = new AtomicLong();
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
-        List<Thread> threads = java.util.stream.IntStream.range(0, clients).mapToObj(i -> new Thread(() -> client(address, end, done))).toList();
+        List<Thread> threads = java.util.stream.IntStream.range(0, clients)
+                .mapToObj(i -> new Thread(() -> client(address, end, done)))
+                .toList();
         threads.forEach(Thread::start);
         for (Thread thread : threads) {
             thread.join();
         }
-        long cpu = ProcessHandle.current().info().totalCpuDuration().orElseThrow().toNanos();
-        System.out.printf("%d clients: %d puts/s, %.1f µs of CPU a put, clients included%n", clients, done.get() / seconds, cpu / 1e3 / done.get());
+        long cpu =
+                ProcessHandle.current().info().totalCpuDuration().orElseThrow().toNanos();
+        System.out.printf(
+                "%d clients: %d puts/s, %.1f µs of CPU a put, clients included%n",
+                clients, done.get() / seconds, cpu / 1e3 / done.get());
         front.close();
     }
 
     private static void client(InetSocketAddress address, long end, AtomicLong done) {
         String body = "{\"key\":\"Zm9v\",\"value\":\"" + "YWFh".repeat(85) + "\"}";
-        byte[] request = ("POST /v3/kv/put HTTP/1.1\r\nHost: x\r\nContent-Length: " + body.length() + "\r\n\r\n" + body).getBytes(StandardCharsets.US_ASCII);
+        byte[] request = ("POST /v3/kv/put HTTP/1.1\r\nHost: x\r\nContent-Length: " + body.length() + "\r\n\r\n" + body)
+                .getBytes(StandardCharsets.US_ASCII);
         byte[] response = new byte[4096];
         try (Socket socket = new Socket(address.getAddress(), address.getPort())) {
             socket.setTcpNoDelay(true);

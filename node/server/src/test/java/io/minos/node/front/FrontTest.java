@@ -35,7 +35,8 @@ class FrontTest {
     @BeforeEach
     void start() throws IOException {
         List<URI> anyPort = List.of(URI.create("http://127.0.0.1:0"));
-        front = Fronts.start(Fronts.cleartext(anyPort, anyPort, REQUEST_BYTES_MAX, java.time.Duration.ofSeconds(1)), backend);
+        front = Fronts.start(
+                Fronts.cleartext(anyPort, anyPort, REQUEST_BYTES_MAX, java.time.Duration.ofSeconds(1)), backend);
         address = front.clientAddresses().get(0);
     }
 
@@ -52,10 +53,21 @@ class FrontTest {
     void a_put_and_a_range_go_through() throws IOException {
         Answer put = post("/v3/kv/put", "{\"key\":\"Zm9v\",\"value\":\"YmFy\"}");
         assertThat(put.status()).isEqualTo(200);
-        assertThat(put.body()).isEqualTo("{\"header\":{\"cluster_id\":\"14841639068965178418\",\"member_id\":\"10276657743932975437\",\"revision\":\"2\",\"raft_term\":\"2\"}}");
-        assertThat(put.headers().keySet()).containsExactlyInAnyOrder("access-control-allow-headers", "access-control-allow-methods", "access-control-allow-origin",
-                "content-type", "grpc-metadata-content-type", "date", "content-length");
-        assertThat(post("/v3beta/kv/range", "{\"key\":\"Zm9v\"}").body()).contains("\"kvs\":[{\"key\":\"Zm9v\",\"create_revision\":\"2\"").endsWith("\"count\":\"1\"}");
+        assertThat(put.body())
+                .isEqualTo(
+                        "{\"header\":{\"cluster_id\":\"14841639068965178418\",\"member_id\":\"10276657743932975437\",\"revision\":\"2\",\"raft_term\":\"2\"}}");
+        assertThat(put.headers().keySet())
+                .containsExactlyInAnyOrder(
+                        "access-control-allow-headers",
+                        "access-control-allow-methods",
+                        "access-control-allow-origin",
+                        "content-type",
+                        "grpc-metadata-content-type",
+                        "date",
+                        "content-length");
+        assertThat(post("/v3beta/kv/range", "{\"key\":\"Zm9v\"}").body())
+                .contains("\"kvs\":[{\"key\":\"Zm9v\",\"create_revision\":\"2\"")
+                .endsWith("\"count\":\"1\"}");
     }
 
     @Test
@@ -98,7 +110,8 @@ class FrontTest {
             out.fail(new RpcException(EtcdError.NOT_SUPPORTED_FOR_LEARNER));
             told.join();
         };
-        assertThat(post("/v3/watch", "{\"create_request\":{\"key\":\"Zm9v\"}}").body()).contains(EtcdError.NOT_SUPPORTED_FOR_LEARNER.text());
+        assertThat(post("/v3/watch", "{\"create_request\":{\"key\":\"Zm9v\"}}").body())
+                .contains(EtcdError.NOT_SUPPORTED_FOR_LEARNER.text());
         told.complete(null);
         await().until(() -> backend.watches.isEmpty() && front.streamCount() == 0);
     }
@@ -107,8 +120,10 @@ class FrontTest {
     void one_connection_serves_many_calls() throws IOException {
         try (HttpWire wire = new HttpWire(address)) {
             for (int i = 2; i < 50; i++) {
-                assertThat(wire.ask("POST", "/v3/kv/put", "{\"key\":\"Zm9v\"}").body()).contains("\"revision\":\"" + i + "\"");
-                assertThat(wire.ask("POST", "/v3/kv/put", "{\"key\":5}").status()).isEqualTo(400);
+                assertThat(wire.ask("POST", "/v3/kv/put", "{\"key\":\"Zm9v\"}").body())
+                        .contains("\"revision\":\"" + i + "\"");
+                assertThat(wire.ask("POST", "/v3/kv/put", "{\"key\":5}").status())
+                        .isEqualTo(400);
             }
         }
     }
@@ -116,17 +131,21 @@ class FrontTest {
     @Test
     void an_answer_that_comes_later_from_another_thread_is_delivered() throws Exception {
         backend.holding = true;
-        CompletableFuture<Answer> answer = CompletableFuture.supplyAsync(() -> {
-            try {
-                return post("/v3/kv/put", "{\"key\":\"Zm9v\"}");
-            } catch (IOException e) {
-                throw new java.io.UncheckedIOException(e);
-            }
-        }, Thread.ofPlatform().daemon()::start);
+        CompletableFuture<Answer> answer = CompletableFuture.supplyAsync(
+                () -> {
+                    try {
+                        return post("/v3/kv/put", "{\"key\":\"Zm9v\"}");
+                    } catch (IOException e) {
+                        throw new java.io.UncheckedIOException(e);
+                    }
+                },
+                Thread.ofPlatform().daemon()::start);
         await().until(() -> !backend.held.isEmpty());
         @SuppressWarnings("unchecked")
         CompletableFuture<PutResponse> held = (CompletableFuture<PutResponse>) backend.held.get(0);
-        held.complete(PutResponse.newBuilder().setPrevKv(KeyValue.newBuilder().setVersion(9)).build());
+        held.complete(PutResponse.newBuilder()
+                .setPrevKv(KeyValue.newBuilder().setVersion(9))
+                .build());
         assertThat(answer.get(10, TimeUnit.SECONDS).body()).isEqualTo("{\"prev_kv\":{\"version\":\"9\"}}");
     }
 
@@ -134,11 +153,14 @@ class FrontTest {
     void an_error_of_the_backend_has_etcds_shape_and_no_trailer() throws IOException {
         Answer answer = post("/v3/kv/put", "{}");
         assertThat(answer.status()).isEqualTo(400);
-        assertThat(answer.body()).isEqualTo("{\"error\":\"etcdserver: key is not provided\",\"message\":\"etcdserver: key is not provided\",\"code\":3}");
+        assertThat(answer.body())
+                .isEqualTo(
+                        "{\"error\":\"etcdserver: key is not provided\",\"message\":\"etcdserver: key is not provided\",\"code\":3}");
         assertThat(answer.header("Trailer")).isEmpty();
         assertThat(answer.trailers()).isEmpty();
         assertThat(answer.header("Grpc-Metadata-Content-Type")).isEmpty();
-        assertThat(post("/v3/kv/put", "{\"key\":\"Zm9v\",\"lease\":\"5\"}").status()).isEqualTo(404);
+        assertThat(post("/v3/kv/put", "{\"key\":\"Zm9v\",\"lease\":\"5\"}").status())
+                .isEqualTo(404);
     }
 
     @Test
@@ -163,7 +185,9 @@ class FrontTest {
         int messageMax = REQUEST_BYTES_MAX + (512 << 10);
         Answer farTooLarge = post("/v3/kv/put", putOf(messageMax));
         assertThat(farTooLarge.status()).isEqualTo(429);
-        assertThat(farTooLarge.body()).contains("grpc: received message larger than max (" + (messageMax + 9) + " vs. " + messageMax + ")").contains("\"code\":8");
+        assertThat(farTooLarge.body())
+                .contains("grpc: received message larger than max (" + (messageMax + 9) + " vs. " + messageMax + ")")
+                .contains("\"code\":8");
     }
 
     private static String putOf(int valueBytes) {
@@ -198,11 +222,19 @@ class FrontTest {
 
     @Test
     void other_methods_and_paths_get_etcds_answers() throws IOException {
-        assertThat(HttpWire.ask(address, "GET", "/v3/kv/put", "")).extracting(Answer::status, Answer::body).containsExactly(405, "Method Not Allowed\n");
+        assertThat(HttpWire.ask(address, "GET", "/v3/kv/put", ""))
+                .extracting(Answer::status, Answer::body)
+                .containsExactly(405, "Method Not Allowed\n");
         assertThat(HttpWire.ask(address, "HEAD", "/v3/kv/put", "").status()).isEqualTo(405);
-        assertThat(post("/v3/nope", "{}")).extracting(Answer::status, Answer::body).containsExactly(404, "Not Found\n");
-        assertThat(post("/v3/maintenance/hashkv", "{}").status()).as("etcd 3.4 has no such path").isEqualTo(404);
-        assertThat(HttpWire.ask(address, "GET", "/nope", "")).extracting(Answer::status, Answer::body).containsExactly(404, "404 page not found\n");
+        assertThat(post("/v3/nope", "{}"))
+                .extracting(Answer::status, Answer::body)
+                .containsExactly(404, "Not Found\n");
+        assertThat(post("/v3/maintenance/hashkv", "{}").status())
+                .as("etcd 3.4 has no such path")
+                .isEqualTo(404);
+        assertThat(HttpWire.ask(address, "GET", "/nope", ""))
+                .extracting(Answer::status, Answer::body)
+                .containsExactly(404, "404 page not found\n");
         Answer options = HttpWire.ask(address, "OPTIONS", "/v3/kv/put", "");
         assertThat(options.status()).isEqualTo(200);
         assertThat(options.header("Access-Control-Allow-Origin")).isEqualTo("*");
@@ -225,7 +257,8 @@ class FrontTest {
     @Test
     void health_version_and_metrics_are_on_the_client_port() throws IOException {
         assertThat(HttpWire.ask(address, "GET", "/health", "").body()).isEqualTo("{\"health\":\"true\"}");
-        assertThat(HttpWire.ask(address, "GET", "/version", "").body()).isEqualTo("{\"etcdserver\":\"3.4.23\",\"etcdcluster\":\"3.4.0\"}");
+        assertThat(HttpWire.ask(address, "GET", "/version", "").body())
+                .isEqualTo("{\"etcdserver\":\"3.4.23\",\"etcdcluster\":\"3.4.0\"}");
         Answer metrics = HttpWire.ask(address, "GET", "/metrics", "");
         assertThat(metrics.header("Content-Type")).isEqualTo("text/plain; version=0.0.4; charset=utf-8");
         assertThat(metrics.body()).contains("\netcd_server_has_leader 1\n");
@@ -255,8 +288,11 @@ class FrontTest {
     @Test
     void a_port_that_is_taken_is_named() {
         URI taken = URI.create("http://127.0.0.1:" + address.getPort());
-        assertThat(org.assertj.core.api.Assertions.catchThrowable(() -> Fronts.start(Fronts.cleartext(List.of(taken), List.of(), 1, java.time.Duration.ofSeconds(1)), backend)))
-                .isInstanceOf(IOException.class).hasMessageContaining(String.valueOf(address.getPort())).hasMessageContaining("in use");
+        assertThat(org.assertj.core.api.Assertions.catchThrowable(() -> Fronts.start(
+                        Fronts.cleartext(List.of(taken), List.of(), 1, java.time.Duration.ofSeconds(1)), backend)))
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining(String.valueOf(address.getPort()))
+                .hasMessageContaining("in use");
     }
 
     // ---- streams
@@ -272,7 +308,9 @@ class FrontTest {
             assertThat(start.header("Grpc-Metadata-Content-Type")).isEqualTo("application/grpc");
             assertThat(wire.chunk()).startsWith("{\"result\":{\"header\":{").endsWith(",\"created\":true}}\n");
             post("/v3/kv/put", "{\"key\":\"Zm9v\",\"value\":\"YmFy\"}");
-            assertThat(wire.chunk()).endsWith("\"events\":[{\"kv\":{\"key\":\"Zm9v\",\"create_revision\":\"2\",\"mod_revision\":\"2\",\"version\":\"1\",\"value\":\"YmFy\"}}]}}\n");
+            assertThat(wire.chunk())
+                    .endsWith(
+                            "\"events\":[{\"kv\":{\"key\":\"Zm9v\",\"create_revision\":\"2\",\"mod_revision\":\"2\",\"version\":\"1\",\"value\":\"YmFy\"}}]}}\n");
         }
     }
 
@@ -287,8 +325,10 @@ class FrontTest {
             wire.sendChunk("request\":{}}\n\n{\"cancel_request\":{\"watch_id\":\"0\"}}");
             String rest = wire.chunk();
             rest = rest.lines().count() < 2 ? rest + wire.chunk() : rest;
-            assertThat(rest.lines().toList()).satisfiesExactly(
-                    progress -> assertThat(progress).contains("\"watch_id\":\"-1\""), cancel -> assertThat(cancel).contains("\"canceled\":true"));
+            assertThat(rest.lines().toList())
+                    .satisfiesExactly(
+                            progress -> assertThat(progress).contains("\"watch_id\":\"-1\""),
+                            cancel -> assertThat(cancel).contains("\"canceled\":true"));
         }
     }
 
@@ -344,17 +384,23 @@ class FrontTest {
             wire.start();
             wire.chunk();
             FakeBackend.FakeWatch watch = backend.watches.get(0);
-            WatchResponse large = WatchResponse.newBuilder().addEvents(Event.newBuilder().setKv(KeyValue.newBuilder().setValue(ByteString.copyFrom(new byte[60_000])))).build();
+            WatchResponse large = WatchResponse.newBuilder()
+                    .addEvents(Event.newBuilder()
+                            .setKv(KeyValue.newBuilder().setValue(ByteString.copyFrom(new byte[60_000]))))
+                    .build();
             int sent = 0;
             // ready again and again while the sockets' buffers fill; not for ever
-            for (long quiet = System.nanoTime(); sent < 1_000 && System.nanoTime() - quiet < TimeUnit.MILLISECONDS.toNanos(300); ) {
+            for (long quiet = System.nanoTime();
+                    sent < 1_000 && System.nanoTime() - quiet < TimeUnit.MILLISECONDS.toNanos(300); ) {
                 if (watch.out.isReady()) {
                     watch.out.send(large);
                     sent++;
                     quiet = System.nanoTime();
                 }
             }
-            assertThat(sent).as("60 kB each; the sockets' buffers hold a few MB").isBetween(1, 999);
+            assertThat(sent)
+                    .as("60 kB each; the sockets' buffers hold a few MB")
+                    .isBetween(1, 999);
             int readyBefore = watch.readyCalls;
             for (long read = 0, lines = 0; lines < sent; ) {
                 String chunk = wire.chunk();
@@ -374,7 +420,9 @@ class FrontTest {
             wire.start();
             wire.chunk();
             backend.watches.get(0).out.fail(new RpcException(io.minos.node.outcome.EtcdError.NO_LEADER));
-            assertThat(wire.chunk()).isEqualTo("{\"error\":{\"grpc_code\":14,\"http_code\":503,\"message\":\"etcdserver: no leader\",\"http_status\":\"Service Unavailable\"}}");
+            assertThat(wire.chunk())
+                    .isEqualTo(
+                            "{\"error\":{\"grpc_code\":14,\"http_code\":503,\"message\":\"etcdserver: no leader\",\"http_status\":\"Service Unavailable\"}}");
             assertThat(wire.chunk()).isEmpty();
         }
     }
@@ -385,9 +433,12 @@ class FrontTest {
         Answer answer = post("/v3/lease/keepalive", "{\"ID\":\"77\"}{\"ID\":77}\n{\"ID\":5}");
         assertThat(answer.header("Transfer-Encoding")).isEqualTo("chunked");
         assertThat(answer.header("Grpc-Metadata-Content-Type")).isEqualTo("application/grpc");
-        assertThat(answer.body().lines()).hasSize(3).satisfiesExactly(
-                first -> assertThat(first).endsWith("\"ID\":\"77\",\"TTL\":\"60\"}}"), second -> assertThat(second).endsWith("\"ID\":\"77\",\"TTL\":\"60\"}}"),
-                third -> assertThat(third).endsWith("\"ID\":\"5\"}}"));
+        assertThat(answer.body().lines())
+                .hasSize(3)
+                .satisfiesExactly(
+                        first -> assertThat(first).endsWith("\"ID\":\"77\",\"TTL\":\"60\"}}"),
+                        second -> assertThat(second).endsWith("\"ID\":\"77\",\"TTL\":\"60\"}}"),
+                        third -> assertThat(third).endsWith("\"ID\":\"5\"}}"));
     }
 
     @Test
@@ -401,7 +452,8 @@ class FrontTest {
 
     @Test
     void keep_alives_end_at_something_malformed() throws IOException {
-        assertThat(post("/v3/lease/keepalive", "{\"ID\":\"77\"}{\"ID\":").body().lines()).hasSize(1);
+        assertThat(post("/v3/lease/keepalive", "{\"ID\":\"77\"}{\"ID\":").body().lines())
+                .hasSize(1);
         assertThat(post("/v3/lease/keepalive", "{\"ID\":").status()).isEqualTo(500);
     }
 

@@ -12,10 +12,10 @@ import java.util.Optional;
 final class Fronts {
     private Fronts() {}
 
-    static Front.Options cleartext(List<URI> clientUrls, List<URI> metricsUrls, int requestBytesMax,
-            Duration electionTimeout) {
-        return new Front.Options(clientUrls, metricsUrls, requestBytesMax, electionTimeout, ClientConnections.DEFAULT,
-                Optional.empty());
+    static Front.Options cleartext(
+            List<URI> clientUrls, List<URI> metricsUrls, int requestBytesMax, Duration electionTimeout) {
+        return new Front.Options(
+                clientUrls, metricsUrls, requestBytesMax, electionTimeout, ClientConnections.DEFAULT, Optional.empty());
     }
 
     /** Returns a front that serves, without the v2 API. */

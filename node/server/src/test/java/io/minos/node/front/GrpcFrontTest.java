@@ -46,7 +46,9 @@ class GrpcFrontTest {
     private static final int MESSAGE_BYTES_MAX = REQUEST_BYTES_MAX + (512 << 10);
     private static final Duration ELECTION_TIMEOUT = Duration.ofMillis(50);
     private static final ByteString KEY = ByteString.copyFromUtf8("foo");
-    private static final WatchRequest CREATE = WatchRequest.newBuilder().setCreateRequest(WatchCreateRequest.newBuilder().setKey(KEY)).build();
+    private static final WatchRequest CREATE = WatchRequest.newBuilder()
+            .setCreateRequest(WatchCreateRequest.newBuilder().setKey(KEY))
+            .build();
 
     private final FakeBackend backend = new FakeBackend();
     private Front front;
@@ -56,7 +58,10 @@ class GrpcFrontTest {
 
     @BeforeEach
     void start() throws IOException {
-        front = Fronts.start(Fronts.cleartext(List.of(URI.create("http://127.0.0.1:0")), List.of(), REQUEST_BYTES_MAX, ELECTION_TIMEOUT), backend);
+        front = Fronts.start(
+                Fronts.cleartext(
+                        List.of(URI.create("http://127.0.0.1:0")), List.of(), REQUEST_BYTES_MAX, ELECTION_TIMEOUT),
+                backend);
         address = front.clientAddresses().get(0);
         channel = channelTo(address.getPort());
         kv = KVGrpc.newBlockingStub(channel);
@@ -69,7 +74,10 @@ class GrpcFrontTest {
     }
 
     private static ManagedChannel channelTo(int port) {
-        return NettyChannelBuilder.forAddress("127.0.0.1", port).usePlaintext().maxInboundMessageSize(64 << 20).build();
+        return NettyChannelBuilder.forAddress("127.0.0.1", port)
+                .usePlaintext()
+                .maxInboundMessageSize(64 << 20)
+                .build();
     }
 
     private static Status failure(Runnable call) {
@@ -91,8 +99,10 @@ class GrpcFrontTest {
     @Test
     void a_snapshot_that_cannot_be_made_ends_with_an_error() throws IOException {
         backend.snapshot = FailingSnapshot.with(new IllegalStateException("a bug"));
-        Status status = failure(() -> MaintenanceGrpc.newBlockingStub(channel).withDeadlineAfter(10, TimeUnit.SECONDS)
-                .snapshot(SnapshotRequest.getDefaultInstance()).forEachRemaining(piece -> { }));
+        Status status = failure(() -> MaintenanceGrpc.newBlockingStub(channel)
+                .withDeadlineAfter(10, TimeUnit.SECONDS)
+                .snapshot(SnapshotRequest.getDefaultInstance())
+                .forEachRemaining(piece -> {}));
         assertThat(status.getCode()).isEqualTo(Status.Code.INTERNAL);
         assertThat(status.getDescription()).isEqualTo("etcdserver: internal error");
     }
@@ -101,8 +111,13 @@ class GrpcFrontTest {
 
     @Test
     void a_put_and_a_range_go_through() {
-        assertThat(put(ByteString.copyFromUtf8("bar")).getHeader()).isEqualTo(backend.header().build());
-        assertThat(kv.range(RangeRequest.newBuilder().setKey(KEY).build()).getKvs(0).getValue().toStringUtf8()).isEqualTo("bar");
+        assertThat(put(ByteString.copyFromUtf8("bar")).getHeader())
+                .isEqualTo(backend.header().build());
+        assertThat(kv.range(RangeRequest.newBuilder().setKey(KEY).build())
+                        .getKvs(0)
+                        .getValue()
+                        .toStringUtf8())
+                .isEqualTo("bar");
     }
 
     /** Jetty would send the trailers of a large answer too early, if it were written at once. */
@@ -112,7 +127,10 @@ class GrpcFrontTest {
             ByteString large = ByteString.copyFrom(new byte[bytes]);
             put(large);
             for (int i = 0; i < 20; i++) {
-                assertThat(kv.range(RangeRequest.newBuilder().setKey(KEY).build()).getKvs(0).getValue()).isEqualTo(large);
+                assertThat(kv.range(RangeRequest.newBuilder().setKey(KEY).build())
+                                .getKvs(0)
+                                .getValue())
+                        .isEqualTo(large);
             }
         }
     }
@@ -120,7 +138,8 @@ class GrpcFrontTest {
     @Test
     void an_answer_that_comes_later_from_another_thread_is_delivered() throws Exception {
         backend.holding = true;
-        Future<PutResponse> answer = KVGrpc.newFutureStub(channel).put(PutRequest.newBuilder().setKey(KEY).build());
+        Future<PutResponse> answer = KVGrpc.newFutureStub(channel)
+                .put(PutRequest.newBuilder().setKey(KEY).build());
         await().until(() -> !backend.held.isEmpty());
         assertThat(answer.isDone()).isFalse();
         completeHeld(PutResponse.newBuilder().setHeader(backend.header()).build());
@@ -140,10 +159,13 @@ class GrpcFrontTest {
         Status noKey = failure(() -> kv.put(PutRequest.getDefaultInstance()));
         assertThat(noKey.getCode()).isEqualTo(Status.Code.INVALID_ARGUMENT);
         assertThat(noKey.getDescription()).isEqualTo("etcdserver: key is not provided");
-        Status full = failure(() -> kv.put(PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("one too many")).build()));
+        Status full = failure(() -> kv.put(PutRequest.newBuilder()
+                .setKey(ByteString.copyFromUtf8("one too many"))
+                .build()));
         assertThat(full.getCode()).isEqualTo(Status.Code.RESOURCE_EXHAUSTED);
         assertThat(full.getDescription()).isEqualTo("etcdserver: too many requests");
-        Status auth = failure(() -> AuthGrpc.newBlockingStub(channel).authenticate(AuthenticateRequest.getDefaultInstance()));
+        Status auth =
+                failure(() -> AuthGrpc.newBlockingStub(channel).authenticate(AuthenticateRequest.getDefaultInstance()));
         assertThat(auth.getCode()).isEqualTo(Status.Code.FAILED_PRECONDITION);
         assertThat(auth.getDescription()).isEqualTo("etcdserver: authentication is not enabled");
     }
@@ -163,7 +185,9 @@ class GrpcFrontTest {
         Status malformed = failure(() -> raw("etcdserverpb.KV/Put", new byte[] {(byte) 0xff, 1, 2}));
         assertThat(malformed.getCode()).isEqualTo(Status.Code.INTERNAL);
         assertThat(malformed.getDescription()).startsWith("grpc: error unmarshalling request: ");
-        assertThat(put(KEY).getHeader().getRevision()).as("the connection goes on").isEqualTo(2);
+        assertThat(put(KEY).getHeader().getRevision())
+                .as("the connection goes on")
+                .isEqualTo(2);
     }
 
     @Test
@@ -171,7 +195,12 @@ class GrpcFrontTest {
         byte[] unknownField = new byte[MESSAGE_BYTES_MAX];
         // field 15, a string that takes the rest
         int length = MESSAGE_BYTES_MAX - 4;
-        System.arraycopy(new byte[] {0x7a, (byte) (length | 0x80), (byte) (length >> 7 | 0x80), (byte) (length >> 14)}, 0, unknownField, 0, 4);
+        System.arraycopy(
+                new byte[] {0x7a, (byte) (length | 0x80), (byte) (length >> 7 | 0x80), (byte) (length >> 14)},
+                0,
+                unknownField,
+                0,
+                4);
         raw("etcdserverpb.Maintenance/Status", unknownField);
         Status tooLarge = failure(() -> raw("etcdserverpb.Maintenance/Status", new byte[MESSAGE_BYTES_MAX + 1]));
         assertThat(tooLarge.getCode()).isEqualTo(Status.Code.RESOURCE_EXHAUSTED);
@@ -186,13 +215,21 @@ class GrpcFrontTest {
         KVGrpc.KVBlockingStub zipped = kv.withCompression("gzip").withInterceptors(capture);
         ByteString value = ByteString.copyFrom(new byte[3000]);
         zipped.put(PutRequest.newBuilder().setKey(KEY).setValue(value).build());
-        assertThat(zipped.range(RangeRequest.newBuilder().setKey(KEY).build()).getKvs(0).getValue()).isEqualTo(value);
-        assertThat(headers.get().get(Metadata.Key.of("grpc-encoding", Metadata.ASCII_STRING_MARSHALLER))).isEqualTo("gzip");
+        assertThat(zipped.range(RangeRequest.newBuilder().setKey(KEY).build())
+                        .getKvs(0)
+                        .getValue())
+                .isEqualTo(value);
+        assertThat(headers.get().get(Metadata.Key.of("grpc-encoding", Metadata.ASCII_STRING_MARSHALLER)))
+                .isEqualTo("gzip");
     }
 
     @Test
     void a_small_message_that_unfolds_to_a_large_one_is_refused() {
-        Status bomb = failure(() -> kv.withCompression("gzip").put(PutRequest.newBuilder().setKey(KEY).setValue(ByteString.copyFrom(new byte[50 << 20])).build()));
+        Status bomb = failure(() -> kv.withCompression("gzip")
+                .put(PutRequest.newBuilder()
+                        .setKey(KEY)
+                        .setValue(ByteString.copyFrom(new byte[50 << 20]))
+                        .build()));
         assertThat(bomb.getCode()).isEqualTo(Status.Code.RESOURCE_EXHAUSTED);
         assertThat(bomb.getDescription()).startsWith("grpc: received message larger than max (");
     }
@@ -211,23 +248,31 @@ class GrpcFrontTest {
                 return plain;
             }
         });
-        ManagedChannel snappy = NettyChannelBuilder.forAddress("127.0.0.1", address.getPort()).usePlaintext().compressorRegistry(registry).build();
-        Status refused = failure(() -> KVGrpc.newBlockingStub(snappy).withCompression("snappy").range(RangeRequest.newBuilder().setKey(KEY).build()));
+        ManagedChannel snappy = NettyChannelBuilder.forAddress("127.0.0.1", address.getPort())
+                .usePlaintext()
+                .compressorRegistry(registry)
+                .build();
+        Status refused = failure(() -> KVGrpc.newBlockingStub(snappy)
+                .withCompression("snappy")
+                .range(RangeRequest.newBuilder().setKey(KEY).build()));
         snappy.shutdownNow();
         assertThat(refused.getCode()).isEqualTo(Status.Code.UNIMPLEMENTED);
-        assertThat(refused.getDescription()).isEqualTo("grpc: Decompressor is not installed for grpc-encoding \"snappy\"");
+        assertThat(refused.getDescription())
+                .isEqualTo("grpc: Decompressor is not installed for grpc-encoding \"snappy\"");
     }
 
     /** The header alone: grpc-java does not know of this deadline, so it is the server's. */
     @Test
     void a_deadline_ends_the_wait() throws Exception {
         backend.holding = true;
-        Status late = failure(() -> with(kv, "grpc-timeout", "50m").put(PutRequest.newBuilder().setKey(KEY).build()));
+        Status late = failure(() -> with(kv, "grpc-timeout", "50m")
+                .put(PutRequest.newBuilder().setKey(KEY).build()));
         assertThat(late.getCode()).isEqualTo(Status.Code.DEADLINE_EXCEEDED);
         assertThat(late.getDescription()).isEqualTo("context deadline exceeded");
         await().until(() -> front.streamCount() == 0);
         await().until(() -> backend.held.get(0).isCancelled());
-        Status malformed = failure(() -> with(kv, "grpc-timeout", "soon").put(PutRequest.newBuilder().setKey(KEY).build()));
+        Status malformed = failure(() -> with(kv, "grpc-timeout", "soon")
+                .put(PutRequest.newBuilder().setKey(KEY).build()));
         assertThat(malformed.getCode()).isEqualTo(Status.Code.INTERNAL);
     }
 
@@ -246,7 +291,8 @@ class GrpcFrontTest {
         requests.onCompleted();
         for (int i = 0; i < 3; i++) {
             put(ByteString.copyFromUtf8("v" + i));
-            assertThat(heard.message().getEvents(0).getKv().getValue().toStringUtf8()).isEqualTo("v" + i);
+            assertThat(heard.message().getEvents(0).getKv().getValue().toStringUtf8())
+                    .isEqualTo("v" + i);
         }
         backend.watches.get(0).out.fail(new RpcException(io.minos.node.outcome.EtcdError.WATCH_CANCELED));
         Status end = heard.end();
@@ -297,7 +343,8 @@ class GrpcFrontTest {
         halfClosed.message();
         keptAlive.message(); // or it would be held as well
         backend.holding = true;
-        Future<PutResponse> waiting = KVGrpc.newFutureStub(through).put(PutRequest.newBuilder().setKey(KEY).build());
+        Future<PutResponse> waiting = KVGrpc.newFutureStub(through)
+                .put(PutRequest.newBuilder().setKey(KEY).build());
         await().until(() -> backend.held.size() == 1 && front.streamCount() == 4);
         relay.close();
         await().until(() -> backend.watches.isEmpty() && front.streamCount() == 0);
@@ -308,20 +355,27 @@ class GrpcFrontTest {
 
     @Test
     void a_client_that_does_not_read_holds_its_watch_back_and_is_caught_up_later() throws Exception {
-        io.grpc.ClientCall<WatchRequest, WatchResponse> call = channel.newCall(WatchGrpc.getWatchMethod(), CallOptions.DEFAULT);
+        io.grpc.ClientCall<WatchRequest, WatchResponse> call =
+                channel.newCall(WatchGrpc.getWatchMethod(), CallOptions.DEFAULT);
         Heard<WatchResponse> heard = new Heard<>();
-        call.start(new io.grpc.ClientCall.Listener<>() {
-            @Override
-            public void onMessage(WatchResponse message) {
-                heard.onNext(message);
-            }
-        }, new Metadata());
+        call.start(
+                new io.grpc.ClientCall.Listener<>() {
+                    @Override
+                    public void onMessage(WatchResponse message) {
+                        heard.onNext(message);
+                    }
+                },
+                new Metadata());
         call.sendMessage(CREATE);
         await().until(() -> !backend.watches.isEmpty());
         FakeBackend.FakeWatch watch = backend.watches.get(0);
-        WatchResponse large = WatchResponse.newBuilder().addEvents(Event.newBuilder().setKv(KeyValue.newBuilder().setValue(ByteString.copyFrom(new byte[60_000])))).build();
+        WatchResponse large = WatchResponse.newBuilder()
+                .addEvents(
+                        Event.newBuilder().setKv(KeyValue.newBuilder().setValue(ByteString.copyFrom(new byte[60_000]))))
+                .build();
         int sent = 0;
-        for (long quiet = System.nanoTime(); sent < 1_000 && System.nanoTime() - quiet < TimeUnit.MILLISECONDS.toNanos(300); ) {
+        for (long quiet = System.nanoTime();
+                sent < 1_000 && System.nanoTime() - quiet < TimeUnit.MILLISECONDS.toNanos(300); ) {
             if (watch.out.isReady()) {
                 watch.out.send(large);
                 sent++;
@@ -340,14 +394,20 @@ class GrpcFrontTest {
 
     @Test
     void keep_alives_are_answered_in_turn_until_the_requests_end() throws Exception {
-        LeaseGrpc.newBlockingStub(channel).leaseGrant(LeaseGrantRequest.newBuilder().setTTL(60).setID(77).build());
+        LeaseGrpc.newBlockingStub(channel)
+                .leaseGrant(LeaseGrantRequest.newBuilder().setTTL(60).setID(77).build());
         Heard<LeaseKeepAliveResponse> heard = new Heard<>();
-        StreamObserver<LeaseKeepAliveRequest> requests = LeaseGrpc.newStub(channel).leaseKeepAlive(heard);
+        StreamObserver<LeaseKeepAliveRequest> requests =
+                LeaseGrpc.newStub(channel).leaseKeepAlive(heard);
         for (long id : new long[] {77, 5, 77}) {
             requests.onNext(LeaseKeepAliveRequest.newBuilder().setID(id).build());
         }
         requests.onCompleted();
-        assertThat(List.of(heard.message().getTTL(), heard.message().getTTL(), heard.message().getTTL())).containsExactly(60L, 0L, 60L);
+        assertThat(List.of(
+                        heard.message().getTTL(),
+                        heard.message().getTTL(),
+                        heard.message().getTTL()))
+                .containsExactly(60L, 0L, 60L);
         assertThat(heard.end().isOk()).isTrue();
         await().until(() -> front.streamCount() == 0);
     }
@@ -355,7 +415,9 @@ class GrpcFrontTest {
     @Test
     void a_keep_alive_that_fails_ends_the_stream() throws Exception {
         Heard<LeaseKeepAliveResponse> heard = new Heard<>();
-        LeaseGrpc.newStub(channel).leaseKeepAlive(heard).onNext(LeaseKeepAliveRequest.newBuilder().setID(666).build());
+        LeaseGrpc.newStub(channel)
+                .leaseKeepAlive(heard)
+                .onNext(LeaseKeepAliveRequest.newBuilder().setID(666).build());
         assertThat(heard.end().getDescription()).isEqualTo("etcdserver: no leader");
     }
 
@@ -364,13 +426,16 @@ class GrpcFrontTest {
     @Test
     void who_requires_a_leader_is_refused_without_one() throws Exception {
         backend.leader = false;
-        Status unary = failure(() -> with(kv, "hasleader", "true").range(RangeRequest.newBuilder().setKey(KEY).build()));
+        Status unary = failure(() -> with(kv, "hasleader", "true")
+                .range(RangeRequest.newBuilder().setKey(KEY).build()));
         assertThat(unary.getCode()).isEqualTo(Status.Code.UNAVAILABLE);
         assertThat(unary.getDescription()).isEqualTo("etcdserver: no leader");
         Heard<WatchResponse> heard = new Heard<>();
         with(WatchGrpc.newStub(channel), "hasleader", "true").watch(heard).onNext(CREATE);
         assertThat(heard.end().getDescription()).isEqualTo("etcdserver: no leader");
-        assertThat(kv.range(RangeRequest.newBuilder().setKey(KEY).build()).getCount()).as("who does not mind is served").isZero();
+        assertThat(kv.range(RangeRequest.newBuilder().setKey(KEY).build()).getCount())
+                .as("who does not mind is served")
+                .isZero();
     }
 
     @Test
@@ -406,7 +471,9 @@ class GrpcFrontTest {
     @Test
     void json_is_answered_as_before_on_the_same_port() throws IOException {
         put(KEY);
-        assertThat(HttpWire.ask(address, "POST", "/v3/kv/range", "{\"key\":\"Zm9v\"}").body()).contains("\"count\":\"1\"");
+        assertThat(HttpWire.ask(address, "POST", "/v3/kv/range", "{\"key\":\"Zm9v\"}")
+                        .body())
+                .contains("\"count\":\"1\"");
     }
 
     /** A call of any method with any bytes. */
@@ -427,7 +494,11 @@ class GrpcFrontTest {
             }
         };
         MethodDescriptor<byte[], byte[]> descriptor = MethodDescriptor.<byte[], byte[]>newBuilder()
-                .setType(MethodDescriptor.MethodType.UNARY).setFullMethodName(method).setRequestMarshaller(bytes).setResponseMarshaller(bytes).build();
+                .setType(MethodDescriptor.MethodType.UNARY)
+                .setFullMethodName(method)
+                .setRequestMarshaller(bytes)
+                .setResponseMarshaller(bytes)
+                .build();
         return ClientCalls.blockingUnaryCall(channel, descriptor, CallOptions.DEFAULT, request);
     }
 }

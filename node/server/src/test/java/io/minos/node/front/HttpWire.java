@@ -66,7 +66,11 @@ final class HttpWire implements AutoCloseable {
             return new Answer(status, headers, "", Map.of());
         }
         if (!"chunked".equals(headers.get("transfer-encoding"))) {
-            return new Answer(status, headers, new String(bytes(Integer.parseInt(headers.get("content-length"))), StandardCharsets.UTF_8), Map.of());
+            return new Answer(
+                    status,
+                    headers,
+                    new String(bytes(Integer.parseInt(headers.get("content-length"))), StandardCharsets.UTF_8),
+                    Map.of());
         }
         StringBuilder body = new StringBuilder();
         for (String chunk = chunk(); !chunk.isEmpty(); chunk = chunk()) {
@@ -103,7 +107,9 @@ final class HttpWire implements AutoCloseable {
         Map<String, String> headers = new TreeMap<>();
         for (String line = line(); !line.isEmpty(); line = line()) {
             int colon = line.indexOf(':');
-            headers.put(line.substring(0, colon).toLowerCase(java.util.Locale.ROOT), line.substring(colon + 1).strip());
+            headers.put(
+                    line.substring(0, colon).toLowerCase(java.util.Locale.ROOT),
+                    line.substring(colon + 1).strip());
         }
         return headers;
     }

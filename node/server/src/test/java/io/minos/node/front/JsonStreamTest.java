@@ -25,7 +25,9 @@ class JsonStreamTest {
 
     @BeforeEach
     void start() throws IOException {
-        front = Fronts.start(Fronts.cleartext(List.of(URI.create("http://127.0.0.1:0")), List.of(), 4096, Duration.ofSeconds(1)), backend);
+        front = Fronts.start(
+                Fronts.cleartext(List.of(URI.create("http://127.0.0.1:0")), List.of(), 4096, Duration.ofSeconds(1)),
+                backend);
         InetSocketAddress address = front.clientAddresses().get(0);
         wire = new HttpWire(address);
     }
@@ -53,9 +55,13 @@ class JsonStreamTest {
         wire.start();
         String line = wire.line();
         assertThat(wire.bytes(Integer.parseInt(line, 16))).endsWith((byte) '\n');
-        assertThat(wire.bytes(2)).as("its line end, though nothing follows for now").containsExactly('\r', '\n');
+        assertThat(wire.bytes(2))
+                .as("its line end, though nothing follows for now")
+                .containsExactly('\r', '\n');
         backend.watches.get(0).out.send(WatchResponse.newBuilder().setWatchId(7).build());
-        assertThat(wire.line()).as("the next begins with its length").isEqualToIgnoringCase(Integer.toHexString("{\"result\":{\"watch_id\":\"7\"}}\n".length()));
+        assertThat(wire.line())
+                .as("the next begins with its length")
+                .isEqualToIgnoringCase(Integer.toHexString("{\"result\":{\"watch_id\":\"7\"}}\n".length()));
     }
 
     @Test
@@ -77,7 +83,8 @@ class JsonStreamTest {
         for (int i = 0; i < 3; i++) {
             ask("/v3/lease/keepalive", "{\"ID\":\"77\"}{\"ID\":\"78\"}");
             assertThat(wire.answer(true).body().lines()).hasSize(2);
-            assertThat(wire.ask("POST", "/v3/kv/put", "{\"key\":\"Zm9v\"}").status()).isEqualTo(200);
+            assertThat(wire.ask("POST", "/v3/kv/put", "{\"key\":\"Zm9v\"}").status())
+                    .isEqualTo(200);
             ask("/v3/kv/put", "{}");
             assertThat(wire.answer(true).status()).isEqualTo(400);
             ask("/v3/lease/keepalive", "");

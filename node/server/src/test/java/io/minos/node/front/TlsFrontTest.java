@@ -58,15 +58,32 @@ class TlsFrontTest {
     }
 
     private TlsOptions options(String hostname, List<String> suites) {
-        return new TlsOptions(cert.toString(), key.toString(), CA.writeTo(dir.resolve("ca.pem")).toString(), crl.toString(), true, "", hostname, false, false, suites);
+        return new TlsOptions(
+                cert.toString(),
+                key.toString(),
+                CA.writeTo(dir.resolve("ca.pem")).toString(),
+                crl.toString(),
+                true,
+                "",
+                hostname,
+                false,
+                false,
+                suites);
     }
 
     private void serve(TlsOptions options, String... urls) throws IOException {
         stop();
         Tls tls = Tls.open(options, dir, List.of());
         List<URI> metrics = List.of(URI.create("https://127.0.0.1:0"));
-        front = Fronts.start(new Front.Options(List.of(urls).stream().map(URI::create).toList(), metrics, 1 << 20, Duration.ofSeconds(1),
-                io.minos.node.config.ClientConnections.DEFAULT, Optional.of(tls)), backend);
+        front = Fronts.start(
+                new Front.Options(
+                        List.of(urls).stream().map(URI::create).toList(),
+                        metrics,
+                        1 << 20,
+                        Duration.ofSeconds(1),
+                        io.minos.node.config.ClientConnections.DEFAULT,
+                        Optional.of(tls)),
+                backend);
         address = front.clientAddresses().get(0);
     }
 
@@ -108,8 +125,12 @@ class TlsFrontTest {
 
     @Test
     void http_2_is_chosen_by_who_offers_it() throws Exception {
-        HttpClient client = HttpClient.newBuilder().sslContext(CA.client(GOOD)).version(HttpClient.Version.HTTP_2).build();
-        HttpRequest request = HttpRequest.newBuilder(URI.create("https://127.0.0.1:" + address.getPort() + "/health")).build();
+        HttpClient client = HttpClient.newBuilder()
+                .sslContext(CA.client(GOOD))
+                .version(HttpClient.Version.HTTP_2)
+                .build();
+        HttpRequest request = HttpRequest.newBuilder(URI.create("https://127.0.0.1:" + address.getPort() + "/health"))
+                .build();
         HttpResponse<String> answer = client.send(request, HttpResponse.BodyHandlers.ofString());
         assertThat(answer.version()).isEqualTo(HttpClient.Version.HTTP_2);
         assertThat(answer.body()).isEqualTo("{\"health\":\"true\"}");
@@ -125,14 +146,28 @@ class TlsFrontTest {
     @Test
     void a_ca_alone_asks_for_certificates_as_well() throws IOException {
         TlsOptions with = options("", List.of());
-        serve(new TlsOptions(with.certFile(), with.keyFile(), with.trustedCaFile(), "", false, "", "", false, false, List.of()), "https://127.0.0.1:0");
+        serve(
+                new TlsOptions(
+                        with.certFile(),
+                        with.keyFile(),
+                        with.trustedCaFile(),
+                        "",
+                        false,
+                        "",
+                        "",
+                        false,
+                        false,
+                        List.of()),
+                "https://127.0.0.1:0");
         assertGetsNothing(CA.client());
         health(CA.client(GOOD));
     }
 
     @Test
     void without_a_ca_nobody_is_asked() throws IOException {
-        serve(new TlsOptions(cert.toString(), key.toString(), "", "", false, "", "", false, false, List.of()), "https://127.0.0.1:0");
+        serve(
+                new TlsOptions(cert.toString(), key.toString(), "", "", false, "", "", false, false, List.of()),
+                "https://127.0.0.1:0");
         assertThat(health(CA.client())).contains("true");
     }
 
@@ -158,7 +193,9 @@ class TlsFrontTest {
             assertGetsNothing(client);
             assertGetsNothing(CA.client(other));
             assertThat(health(CA.client(GOOD))).contains("true");
-            assertThat(connected.ask("GET", "/health", "").body()).as("a connection of before").contains("true");
+            assertThat(connected.ask("GET", "/health", "").body())
+                    .as("a connection of before")
+                    .contains("true");
         }
     }
 
@@ -203,10 +240,11 @@ class TlsFrontTest {
             assertThat(wire.ask("GET", "/metrics", "").body()).contains("etcd_server_has_leader 1");
         }
         assertThatThrownBy(() -> {
-            try (HttpWire wire = new HttpWire(dial(CA.client(), metrics))) {
-                wire.ask("GET", "/metrics", "");
-            }
-        }).isInstanceOf(IOException.class);
+                    try (HttpWire wire = new HttpWire(dial(CA.client(), metrics))) {
+                        wire.ask("GET", "/metrics", "");
+                    }
+                })
+                .isInstanceOf(IOException.class);
     }
 
     @Test

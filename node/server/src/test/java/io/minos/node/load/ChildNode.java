@@ -30,25 +30,59 @@ final class ChildNode implements AutoCloseable {
     private final int port;
     private final int metricsPort;
     private final int peerPort = Ports.free();
-    private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final HttpClient http =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     /** What a node holds of, and for, its clients. */
-    record Held(long connections, long streams, long watchStreams, long watchers, long unsentBytes, long threads, long files, long heapMib, long directMib) {}
+    record Held(
+            long connections,
+            long streams,
+            long watchStreams,
+            long watchers,
+            long unsentBytes,
+            long threads,
+            long files,
+            long heapMib,
+            long directMib) {}
 
     private ChildNode(Path directory, int heapMib, String... flags) throws IOException {
         this.directory = directory;
         port = Ports.free();
         metricsPort = Ports.free();
         String peer = "http://127.0.0.1:" + peerPort;
-        List<String> command = new ArrayList<>(List.of(JAVA_BIN.resolve("java").toString(), "-Xmx" + heapMib + "m", "-XX:+UseG1GC", "-XX:TieredStopAtLevel=1", "-XX:+ExitOnOutOfMemoryError",
-                "-XX:-UsePerfData", "-XX:+IgnoreUnrecognizedVMOptions", "-XX:+UseTransparentHugePages", "-XX:MetaspaceSize=256m", "-XX:G1HeapRegionSize=4m",
-                "--add-opens=java.base/java.lang.reflect=ALL-UNNAMED", "--add-exports=java.base/sun.nio.ch=ALL-UNNAMED", "--add-exports=java.base/jdk.internal.ref=ALL-UNNAMED",
-                "-Dchronicle.analytics.disable=true", "-Dchronicle.announcer.disable=true", "-Dchronicle.disk.monitor.disable=true",
-                "-cp", System.getProperty("java.class.path"), "io.minos.node.runtime.Main",
-                "--name=n0", "--data-dir=" + directory.resolve("data"), "--listen-peer-urls=" + peer, "--initial-advertise-peer-urls=" + peer, "--initial-cluster=n0=" + peer,
-                "--listen-client-urls=http://127.0.0.1:" + port, "--advertise-client-urls=http://127.0.0.1:" + port, "--listen-metrics-urls=http://127.0.0.1:" + metricsPort));
+        List<String> command = new ArrayList<>(List.of(
+                JAVA_BIN.resolve("java").toString(),
+                "-Xmx" + heapMib + "m",
+                "-XX:+UseG1GC",
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+ExitOnOutOfMemoryError",
+                "-XX:-UsePerfData",
+                "-XX:+IgnoreUnrecognizedVMOptions",
+                "-XX:+UseTransparentHugePages",
+                "-XX:MetaspaceSize=256m",
+                "-XX:G1HeapRegionSize=4m",
+                "--add-opens=java.base/java.lang.reflect=ALL-UNNAMED",
+                "--add-exports=java.base/sun.nio.ch=ALL-UNNAMED",
+                "--add-exports=java.base/jdk.internal.ref=ALL-UNNAMED",
+                "-Dchronicle.analytics.disable=true",
+                "-Dchronicle.announcer.disable=true",
+                "-Dchronicle.disk.monitor.disable=true",
+                "-cp",
+                System.getProperty("java.class.path"),
+                "io.minos.node.runtime.Main",
+                "--name=n0",
+                "--data-dir=" + directory.resolve("data"),
+                "--listen-peer-urls=" + peer,
+                "--initial-advertise-peer-urls=" + peer,
+                "--initial-cluster=n0=" + peer,
+                "--listen-client-urls=http://127.0.0.1:" + port,
+                "--advertise-client-urls=http://127.0.0.1:" + port,
+                "--listen-metrics-urls=http://127.0.0.1:" + metricsPort));
         command.addAll(List.of(flags));
-        process = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(directory.resolve("log").toFile()).start();
+        process = new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(directory.resolve("log").toFile())
+                .start();
     }
 
     /** Serves at return. */
@@ -87,17 +121,25 @@ final class ChildNode implements AutoCloseable {
     }
 
     static ManagedChannel connectThrough(int port) {
-        return NettyChannelBuilder.forAddress("127.0.0.1", port).usePlaintext().directExecutor().maxInboundMessageSize(64 << 20).build();
+        return NettyChannelBuilder.forAddress("127.0.0.1", port)
+                .usePlaintext()
+                .directExecutor()
+                .maxInboundMessageSize(64 << 20)
+                .build();
     }
 
     private String get(String path) throws IOException, InterruptedException {
-        HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + metricsPort + path)).timeout(Duration.ofSeconds(10)).build();
+        HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + metricsPort + path))
+                .timeout(Duration.ofSeconds(10))
+                .build();
         return http.send(request, HttpResponse.BodyHandlers.ofString()).body();
     }
 
     long metric(String name) throws IOException, InterruptedException {
         String metrics = get("/metrics");
-        return metrics.lines().filter(line -> line.startsWith(name + " ")).findFirst()
+        return metrics.lines()
+                .filter(line -> line.startsWith(name + " "))
+                .findFirst()
                 .map(line -> (long) Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
                 .orElseThrow(() -> new AssertionError("no metric " + name));
     }
@@ -105,10 +147,18 @@ final class ChildNode implements AutoCloseable {
     /** After a collection of garbage. */
     Held held() throws Exception {
         jcmd("GC.run");
-        try (Stream<Path> files = Files.list(Path.of("/proc/" + process.pid() + "/fd")); Stream<Path> threads = Files.list(Path.of("/proc/" + process.pid() + "/task"))) {
-            return new Held(metric("minos_client_connections"), metric("minos_client_streams"), metric("etcd_debugging_mvcc_watch_stream_total"),
-                    metric("etcd_debugging_mvcc_watcher_total"), metric("minos_client_unsent_bytes"), threads.filter(ChildNode::isOutsidePools).count(), files.count(),
-                    metric("jvm_memory_used_bytes{area=\"heap\"}") >> 20, metric("jvm_buffer_pool_used_bytes{pool=\"direct\"}") >> 20);
+        try (Stream<Path> files = Files.list(Path.of("/proc/" + process.pid() + "/fd"));
+                Stream<Path> threads = Files.list(Path.of("/proc/" + process.pid() + "/task"))) {
+            return new Held(
+                    metric("minos_client_connections"),
+                    metric("minos_client_streams"),
+                    metric("etcd_debugging_mvcc_watch_stream_total"),
+                    metric("etcd_debugging_mvcc_watcher_total"),
+                    metric("minos_client_unsent_bytes"),
+                    threads.filter(ChildNode::isOutsidePools).count(),
+                    files.count(),
+                    metric("jvm_memory_used_bytes{area=\"heap\"}") >> 20,
+                    metric("jvm_buffer_pool_used_bytes{pool=\"direct\"}") >> 20);
         }
     }
 
@@ -123,11 +173,16 @@ final class ChildNode implements AutoCloseable {
 
     /** Of the node's threads, how many are called so. */
     long threads(String name) throws Exception {
-        return jcmd("Thread.print").lines().filter(line -> line.startsWith("\"" + name)).count();
+        return jcmd("Thread.print")
+                .lines()
+                .filter(line -> line.startsWith("\"" + name))
+                .count();
     }
 
     private String jcmd(String command) throws Exception {
-        Process jcmd = new ProcessBuilder(JAVA_BIN.resolve("jcmd").toString(), Long.toString(process.pid()), command).redirectErrorStream(true).start();
+        Process jcmd = new ProcessBuilder(JAVA_BIN.resolve("jcmd").toString(), Long.toString(process.pid()), command)
+                .redirectErrorStream(true)
+                .start();
         String said = new String(jcmd.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         if (!jcmd.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS) || jcmd.exitValue() != 0) {
             throw new IOException("jcmd " + command + ": " + said + "; " + log());
@@ -155,7 +210,12 @@ final class ChildNode implements AutoCloseable {
 
     /** Whatever clients did, nothing of them is left. */
     void awaitNothingHeld() throws Exception {
-        for (String gauge : List.of("minos_client_connections", "minos_client_streams", "minos_client_unsent_bytes", "etcd_debugging_mvcc_watch_stream_total", "etcd_debugging_mvcc_watcher_total")) {
+        for (String gauge : List.of(
+                "minos_client_connections",
+                "minos_client_streams",
+                "minos_client_unsent_bytes",
+                "etcd_debugging_mvcc_watch_stream_total",
+                "etcd_debugging_mvcc_watcher_total")) {
             await(gauge + " is 0", () -> metric(gauge) == 0);
         }
     }

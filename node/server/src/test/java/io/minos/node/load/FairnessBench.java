@@ -66,19 +66,33 @@ public final class FairnessBench {
     private static Process start(String[] server, Path directory, int port, int peerPort) throws IOException {
         String peer = "http://127.0.0.1:" + peerPort;
         List<String> command = new ArrayList<>(List.of(server));
-        command.addAll(List.of("--name=n0", "--data-dir=" + directory.resolve("data"), "--listen-peer-urls=" + peer,
-                "--initial-advertise-peer-urls=" + peer, "--initial-cluster=n0=" + peer,
-                "--listen-client-urls=http://127.0.0.1:" + port, "--advertise-client-urls=http://127.0.0.1:" + port));
-        return new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(directory.resolve("log").toFile())
+        command.addAll(List.of(
+                "--name=n0",
+                "--data-dir=" + directory.resolve("data"),
+                "--listen-peer-urls=" + peer,
+                "--initial-advertise-peer-urls=" + peer,
+                "--initial-cluster=n0=" + peer,
+                "--listen-client-urls=http://127.0.0.1:" + port,
+                "--advertise-client-urls=http://127.0.0.1:" + port));
+        return new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(directory.resolve("log").toFile())
                 .start();
     }
 
     private static void report(String name, long[] alone, long[] beside, Process server) throws IOException {
         long residentPages = Long.parseLong(
                 Files.readString(Path.of("/proc/" + server.pid() + "/statm")).split(" ", -1)[1]);
-        System.out.printf(Locale.ROOT, "%-36s p99 %5.1f ms alone, %7.1f ms beside it (%6.1f times), %5d requests,"
-                + " longest %7.1f ms, resident %5d MiB%n", name, p99Millis(alone), p99Millis(beside),
-                p99Millis(beside) / p99Millis(alone), beside.length, beside[beside.length - 1] / 1e6,
+        System.out.printf(
+                Locale.ROOT,
+                "%-36s p99 %5.1f ms alone, %7.1f ms beside it (%6.1f times), %5d requests,"
+                        + " longest %7.1f ms, resident %5d MiB%n",
+                name,
+                p99Millis(alone),
+                p99Millis(beside),
+                p99Millis(beside) / p99Millis(alone),
+                beside.length,
+                beside[beside.length - 1] / 1e6,
                 residentPages >> 8);
     }
 

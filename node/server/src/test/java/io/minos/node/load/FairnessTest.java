@@ -35,6 +35,7 @@ class FairnessTest {
 
     @TempDir
     static Path directory;
+
     private static ChildNode node;
 
     @BeforeAll
@@ -64,19 +65,26 @@ class FairnessTest {
 
     private static void serveBeside(BadClient bad, int port) throws Exception {
         Future<?> misbehaving;
-        try (var raw = new RawClient(port); var peer = new RawClient(node.peerPort());
+        try (var raw = new RawClient(port);
+                var peer = new RawClient(node.peerPort());
                 var good = new GoodClient(node.address().getPort())) {
             misbehaving = bad.start(raw);
 
             assertThat(good.latencies(Duration.ofSeconds(2))).isNotEmpty();
 
             try (var newcomer = new GoodClient(node.address().getPort())) {
-                assertThat(newcomer.kv().range(GoodClient.BULK.toBuilder().setLimit(1_000).build()).getKvsCount())
+                assertThat(newcomer.kv()
+                                .range(GoodClient.BULK.toBuilder()
+                                        .setLimit(1_000)
+                                        .build())
+                                .getKvsCount())
                         .isEqualTo(1_000);
             }
             Socket members = peer.connect("GET /members HTTP/1.0\r\n\r\n");
             members.setSoTimeout(20_000);
-            assertThat(members.getInputStream()).asString(StandardCharsets.UTF_8).contains("200 OK", "n0");
+            assertThat(members.getInputStream())
+                    .asString(StandardCharsets.UTF_8)
+                    .contains("200 OK", "n0");
         }
         misbehaving.get(20, TimeUnit.SECONDS);
         node.awaitNothingHeld();
@@ -84,27 +92,51 @@ class FairnessTest {
 
     @Test
     void a_login_does_not_wait_for_the_logins_of_another_connection(@TempDir Path own) throws Exception {
-        try (ChildNode secured = ChildNode.start(own, HEAP_MIB); var raw = new RawClient(secured.address().getPort());
+        try (ChildNode secured = ChildNode.start(own, HEAP_MIB);
+                var raw = new RawClient(secured.address().getPort());
                 var good = new GoodClient(secured.address().getPort())) {
-            good.auth().userAdd(AuthUserAddRequest.newBuilder().setName("root").setPassword("secret").build());
-            good.auth().userGrantRole(AuthUserGrantRoleRequest.newBuilder().setUser("root").setRole("root").build());
+            good.auth()
+                    .userAdd(AuthUserAddRequest.newBuilder()
+                            .setName("root")
+                            .setPassword("secret")
+                            .build());
+            good.auth()
+                    .userGrantRole(AuthUserGrantRoleRequest.newBuilder()
+                            .setUser("root")
+                            .setRole("root")
+                            .build());
             good.auth().authEnable(AuthEnableRequest.getDefaultInstance());
             AuthenticateRequest.Builder login = AuthenticateRequest.newBuilder().setName("root");
 
             // These take minutes to check, and the good client waits for 20 s.
-            BadClient.streams(raw.http2(true), 5_000, id -> List.of(RawClient.call(id, "Auth/Authenticate"),
-                    RawClient.message(id, RawClient.END_STREAM, login.setPassword("wrong").build())));
+            BadClient.streams(
+                    raw.http2(true),
+                    5_000,
+                    id -> List.of(
+                            RawClient.call(id, "Auth/Authenticate"),
+                            RawClient.message(
+                                    id,
+                                    RawClient.END_STREAM,
+                                    login.setPassword("wrong").build())));
             secured.await("the logins wait", () -> secured.metric("minos_client_streams") > 2_000);
 
-            assertThat(good.auth().authenticate(login.setPassword("secret").build()).getToken()).isNotEmpty();
+            assertThat(good.auth()
+                            .authenticate(login.setPassword("secret").build())
+                            .getToken())
+                    .isNotEmpty();
         }
     }
 
     @Test
     void a_response_that_the_heap_cannot_hold_is_refused() {
         try (var client = new GoodClient(node.address().getPort())) {
-            TxnRequest everythingOften = TxnRequest.newBuilder().addAllSuccess(
-                    Collections.nCopies(50, RequestOp.newBuilder().setRequestRange(GoodClient.BULK).build())).build();
+            TxnRequest everythingOften = TxnRequest.newBuilder()
+                    .addAllSuccess(Collections.nCopies(
+                            50,
+                            RequestOp.newBuilder()
+                                    .setRequestRange(GoodClient.BULK)
+                                    .build()))
+                    .build();
 
             assertThatThrownBy(() -> client.kv().txn(everythingOften)).hasMessageContaining("set a limit");
             assertThat(client.kv().range(GoodClient.BULK).getKvsCount()).isEqualTo(20_000);
@@ -113,7 +145,8 @@ class FairnessTest {
 
     @Test
     void idle_connections_are_closed_at_the_limit_and_a_quiet_watch_is_not() throws Exception {
-        try (var raw = new RawClient(node.address().getPort()); var watch = new JsonWatching(node.address(), 0)) {
+        try (var raw = new RawClient(node.address().getPort());
+                var watch = new JsonWatching(node.address(), 0)) {
             node.await("the watch is there", () -> node.metric("etcd_debugging_mvcc_watcher_total") == 1);
             Socket first = raw.connect("");
             first.setSoTimeout(20_000);

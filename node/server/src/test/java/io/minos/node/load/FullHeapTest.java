@@ -32,6 +32,7 @@ class FullHeapTest {
     private static final int HEAP_MIB = 128;
     /** The dearest size there is: of its last region, the collector gives nobody else the rest. */
     private static final ByteString VALUE = ByteString.copyFrom(new byte[(1 << 20) + 1024]);
+
     private static final ByteString ALL = ByteString.copyFrom(new byte[1]);
 
     @TempDir
@@ -47,15 +48,29 @@ class FullHeapTest {
 
             assertThat(putsUntilRefused(keys)).isBetween(20, 24);
             assertThat(node.metric("etcd_server_quota_backend_bytes")).isEqualTo(8L << 30);
-            AlarmRequest ofSpace = AlarmRequest.newBuilder().setAlarm(AlarmType.NOSPACE).build();
+            AlarmRequest ofSpace =
+                    AlarmRequest.newBuilder().setAlarm(AlarmType.NOSPACE).build();
             List<AlarmMember> alarms = upkeep.alarm(ofSpace).getAlarmsList();
             assertThat(alarms).hasSize(1);
 
-            long revision = keys.deleteRange(DeleteRangeRequest.newBuilder().setKey(ALL).setRangeEnd(ALL).build()).getHeader().getRevision();
-            keys.compact(CompactionRequest.newBuilder().setRevision(revision).setPhysical(true).build());
+            long revision = keys.deleteRange(DeleteRangeRequest.newBuilder()
+                            .setKey(ALL)
+                            .setRangeEnd(ALL)
+                            .build())
+                    .getHeader()
+                    .getRevision();
+            keys.compact(CompactionRequest.newBuilder()
+                    .setRevision(revision)
+                    .setPhysical(true)
+                    .build());
             upkeep.defragment(DefragmentRequest.getDefaultInstance());
-            upkeep.alarm(ofSpace.toBuilder().setMemberID(alarms.get(0).getMemberID()).setAction(AlarmAction.DEACTIVATE).build());
-            assertThat(putsUntilRefused(keys)).as("puts after compaction, defragmentation and disarming").isBetween(20, 24);
+            upkeep.alarm(ofSpace.toBuilder()
+                    .setMemberID(alarms.get(0).getMemberID())
+                    .setAction(AlarmAction.DEACTIVATE)
+                    .build());
+            assertThat(putsUntilRefused(keys))
+                    .as("puts after compaction, defragmentation and disarming")
+                    .isBetween(20, 24);
             channel.shutdownNow();
         }
     }
@@ -63,9 +78,14 @@ class FullHeapTest {
     private static int putsUntilRefused(KVBlockingStub keys) {
         for (int puts = 0; ; puts++) {
             try {
-                keys.put(PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("k" + puts)).setValue(VALUE).build());
+                keys.put(PutRequest.newBuilder()
+                        .setKey(ByteString.copyFromUtf8("k" + puts))
+                        .setValue(VALUE)
+                        .build());
             } catch (StatusRuntimeException refused) {
-                assertThat(refused.getStatus().getCode()).as(refused.toString()).isEqualTo(Status.Code.RESOURCE_EXHAUSTED);
+                assertThat(refused.getStatus().getCode())
+                        .as(refused.toString())
+                        .isEqualTo(Status.Code.RESOURCE_EXHAUSTED);
                 assertThat(refused).hasMessageContaining("database space exceeded");
                 return puts;
             }

@@ -60,7 +60,8 @@ final class Gate implements AutoCloseable {
 
     private void pump(Socket from, Socket to, boolean toNode) throws IOException, InterruptedException {
         byte[] bytes = new byte[16 << 10];
-        try (InputStream in = from.getInputStream(); OutputStream out = to.getOutputStream()) {
+        try (InputStream in = from.getInputStream();
+                OutputStream out = to.getOutputStream()) {
             while (true) {
                 pass(toNode);
                 int read = in.read(bytes);
@@ -87,13 +88,15 @@ final class Gate implements AutoCloseable {
     }
 
     private static void daemon(Pumping pumping) {
-        Thread thread = new Thread(() -> {
-            try {
-                pumping.run();
-            } catch (IOException | InterruptedException cut) {
-                // the end of it
-            }
-        }, "gate");
+        Thread thread = new Thread(
+                () -> {
+                    try {
+                        pumping.run();
+                    } catch (IOException | InterruptedException cut) {
+                        // the end of it
+                    }
+                },
+                "gate");
         thread.setDaemon(true);
         thread.start();
     }

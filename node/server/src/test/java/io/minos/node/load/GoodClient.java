@@ -14,7 +14,9 @@ import java.util.stream.LongStream;
 /** A client that sends one small request at a time, and expects a response to each. */
 final class GoodClient implements AutoCloseable {
     /** The range of what {@link #storeBulk} writes, which takes about 6 MB. */
-    static final RangeRequest BULK = RangeRequest.newBuilder().setKey(bytes("b")).setRangeEnd(bytes("c")).build();
+    static final RangeRequest BULK =
+            RangeRequest.newBuilder().setKey(bytes("b")).setRangeEnd(bytes("c")).build();
+
     static final int BULK_REVISIONS = 200;
 
     private final ManagedChannel channel;
@@ -39,7 +41,9 @@ final class GoodClient implements AutoCloseable {
         for (int revision = 0; revision < BULK_REVISIONS; revision++) {
             TxnRequest.Builder txn = TxnRequest.newBuilder();
             for (int key = 0; key < 100; key++) {
-                txn.addSuccessBuilder().getRequestPutBuilder().setKey(bytes("b" + revision + "/" + key))
+                txn.addSuccessBuilder()
+                        .getRequestPutBuilder()
+                        .setKey(bytes("b" + revision + "/" + key))
                         .setValue(bytes("v".repeat(256)));
             }
             kv().txn(txn.build());
@@ -52,8 +56,17 @@ final class GoodClient implements AutoCloseable {
         long endNanos = System.nanoTime() + time.toNanos();
         for (boolean writes = true; System.nanoTime() < endNanos; writes = !writes) {
             long startNanos = System.nanoTime();
-            if (writes) kv().put(PutRequest.newBuilder().setKey(bytes("good")).setValue(bytes("v")).build());
-            else kv().range(RangeRequest.newBuilder().setKey(bytes("g")).setRangeEnd(bytes("h")).build());
+            if (writes) {
+                kv().put(PutRequest.newBuilder()
+                        .setKey(bytes("good"))
+                        .setValue(bytes("v"))
+                        .build());
+            } else {
+                kv().range(RangeRequest.newBuilder()
+                        .setKey(bytes("g"))
+                        .setRangeEnd(bytes("h"))
+                        .build());
+            }
             nanos.add(System.nanoTime() - startNanos);
             TimeUnit.MILLISECONDS.sleep(1);
         }

@@ -45,9 +45,11 @@ final class History {
         revisions.forEach((revision, events) -> {
             for (Event event : events) {
                 ByteString key = event.getKv().getKey();
-                KeyValue previous = event.getType() == Event.EventType.DELETE ? before.remove(key) : before.put(key, event.getKv());
+                KeyValue previous =
+                        event.getType() == Event.EventType.DELETE ? before.remove(key) : before.put(key, event.getKv());
                 if (revision >= from && keys.test(key)) {
-                    told.add(revision, event, withPrevious && previous != null ? previous.getValue() : ByteString.EMPTY);
+                    told.add(
+                            revision, event, withPrevious && previous != null ? previous.getValue() : ByteString.EMPTY);
                 }
             }
         });
@@ -63,7 +65,13 @@ final class History {
         void add(long revision, Event event, ByteString previousValue) {
             count++;
             lastRevision = revision;
-            for (int part : new int[] {Long.hashCode(revision), event.getTypeValue(), event.getKv().getKey().hashCode(), event.getKv().getValue().hashCode(), previousValue.hashCode()}) {
+            for (int part : new int[] {
+                Long.hashCode(revision),
+                event.getTypeValue(),
+                event.getKv().getKey().hashCode(),
+                event.getKv().getValue().hashCode(),
+                previousValue.hashCode()
+            }) {
                 hash = hash * 1_000_003 + part;
             }
         }

@@ -24,16 +24,23 @@ final class JsonWatching implements AutoCloseable {
 
     JsonWatching(InetSocketAddress node, long startRevision) throws IOException {
         socket = new Socket(node.getAddress(), node.getPort());
-        String body = "{\"create_request\":{\"key\":\"AA==\",\"range_end\":\"AA==\",\"start_revision\":\"" + startRevision + "\"}}";
-        socket.getOutputStream().write(("POST /v3/watch HTTP/1.1\r\nHost: n\r\nContent-Length: " + body.length() + "\r\n\r\n" + body).getBytes(StandardCharsets.US_ASCII));
-        Thread reading = new Thread(() -> {
-            try (InputStream in = socket.getInputStream(); BufferedReader lines = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8))) {
-                read(lines);
-            } catch (IOException closed) {
-                // the end of it
-            }
-            ended = true;
-        }, "json-watch");
+        String body = "{\"create_request\":{\"key\":\"AA==\",\"range_end\":\"AA==\",\"start_revision\":\""
+                + startRevision + "\"}}";
+        socket.getOutputStream()
+                .write(("POST /v3/watch HTTP/1.1\r\nHost: n\r\nContent-Length: " + body.length() + "\r\n\r\n" + body)
+                        .getBytes(StandardCharsets.US_ASCII));
+        Thread reading = new Thread(
+                () -> {
+                    try (InputStream in = socket.getInputStream();
+                            BufferedReader lines =
+                                    new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8))) {
+                        read(lines);
+                    } catch (IOException closed) {
+                        // the end of it
+                    }
+                    ended = true;
+                },
+                "json-watch");
         reading.setDaemon(true);
         reading.start();
     }
@@ -50,8 +57,12 @@ final class JsonWatching implements AutoCloseable {
 
     private synchronized void add(boolean isDelete, String kv) {
         ByteString key = bytes(kv, "key");
-        KeyValue pair = KeyValue.newBuilder().setKey(key).setValue(bytes(kv, "value")).build();
-        Event event = Event.newBuilder().setType(isDelete ? Event.EventType.DELETE : Event.EventType.PUT).setKv(pair).build();
+        KeyValue pair =
+                KeyValue.newBuilder().setKey(key).setValue(bytes(kv, "value")).build();
+        Event event = Event.newBuilder()
+                .setType(isDelete ? Event.EventType.DELETE : Event.EventType.PUT)
+                .setKv(pair)
+                .build();
         told.add(Long.parseLong(field(kv, "mod_revision")), event, ByteString.EMPTY);
     }
 

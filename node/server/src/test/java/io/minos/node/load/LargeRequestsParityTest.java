@@ -39,9 +39,11 @@ class LargeRequestsParityTest {
     void large_requests_are_taken_and_refused_as_by_etcd() throws Exception {
         Optional<Path> binary = RealEtcd.binary();
         assumeTrue(binary.isPresent(), "etcd is not on the PATH");
-        try (ChildNode node = ChildNode.start(directory, 256); RealEtcd etcd = new RealEtcd(binary.get())) {
+        try (ChildNode node = ChildNode.start(directory, 256);
+                RealEtcd etcd = new RealEtcd(binary.get())) {
             ManagedChannel ours = node.connect();
-            ManagedChannel theirs = ChildNode.connectThrough(URI.create(etcd.url()).getPort());
+            ManagedChannel theirs =
+                    ChildNode.connectThrough(URI.create(etcd.url()).getPort());
             try {
                 assertThat(answers(ours)).isEqualTo(answers(theirs));
             } finally {
@@ -58,15 +60,27 @@ class LargeRequestsParityTest {
     private static List<String> answers(ManagedChannel channel) throws InterruptedException {
         List<String> answers = new ArrayList<>();
         Watching watching = new Watching(channel, Watching.EAGERLY);
-        watching.create(WatchCreateRequest.newBuilder().setKey(ByteString.copyFromUtf8("k")).setPrevKv(true));
+        watching.create(WatchCreateRequest.newBuilder()
+                .setKey(ByteString.copyFromUtf8("k"))
+                .setPrevKv(true));
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
         while (watching.created() == 0 && System.nanoTime() < end) {
             TimeUnit.MILLISECONDS.sleep(5);
         }
         KVGrpc.KVBlockingStub kv = KVGrpc.newBlockingStub(channel);
         int taken = 0;
-        for (int bytes : List.of(1 << 20, REQUEST_BYTES_MAX - 64, REQUEST_BYTES_MAX - 20, REQUEST_BYTES_MAX - 19, REQUEST_BYTES_MAX - 18,
-                REQUEST_BYTES_MAX, REQUEST_BYTES_MAX + 1, MESSAGE_BYTES_MAX - 1, MESSAGE_BYTES_MAX, MESSAGE_BYTES_MAX + 1, 4 << 20)) {
+        for (int bytes : List.of(
+                1 << 20,
+                REQUEST_BYTES_MAX - 64,
+                REQUEST_BYTES_MAX - 20,
+                REQUEST_BYTES_MAX - 19,
+                REQUEST_BYTES_MAX - 18,
+                REQUEST_BYTES_MAX,
+                REQUEST_BYTES_MAX + 1,
+                MESSAGE_BYTES_MAX - 1,
+                MESSAGE_BYTES_MAX,
+                MESSAGE_BYTES_MAX + 1,
+                4 << 20)) {
             PutRequest put = put(bytes);
             String answer = answer(() -> kv.put(put).getHeader().getRevision());
             taken += answer.startsWith("OK") ? 1 : 0;
@@ -75,10 +89,18 @@ class LargeRequestsParityTest {
             answer = answer(() -> kv.txn(txn).getHeader().getRevision());
             taken += answer.startsWith("OK") ? 1 : 0;
             answers.add("txn of " + bytes + ": " + answer);
-            RangeRequest range = RangeRequest.newBuilder().setKey(put.getValue()).build();
-            answers.add("range with a key of " + bytes + ": " + answer(() -> kv.range(range).getCount()));
+            RangeRequest range =
+                    RangeRequest.newBuilder().setKey(put.getValue()).build();
+            answers.add("range with a key of " + bytes + ": "
+                    + answer(() -> kv.range(range).getCount()));
         }
-        answers.add("read back: " + kv.range(RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("k")).build()).getKvs(0).getValue().size());
+        answers.add("read back: "
+                + kv.range(RangeRequest.newBuilder()
+                                .setKey(ByteString.copyFromUtf8("k"))
+                                .build())
+                        .getKvs(0)
+                        .getValue()
+                        .size());
         while (watching.events() < taken && System.nanoTime() < end) {
             TimeUnit.MILLISECONDS.sleep(5);
         }
@@ -111,7 +133,9 @@ class LargeRequestsParityTest {
 
     private static TxnRequest txn(int bytes) {
         for (int under = 0; ; under++) {
-            TxnRequest txn = TxnRequest.newBuilder().addSuccess(RequestOp.newBuilder().setRequestPut(put(bytes - under))).build();
+            TxnRequest txn = TxnRequest.newBuilder()
+                    .addSuccess(RequestOp.newBuilder().setRequestPut(put(bytes - under)))
+                    .build();
             if (txn.getSerializedSize() <= bytes) {
                 return txn;
             }

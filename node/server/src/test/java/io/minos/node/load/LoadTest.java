@@ -49,17 +49,21 @@ class LoadTest {
         }
 
         void watch(int number, long from) {
-            WatchCreateRequest.Builder request = WatchCreateRequest.newBuilder().setWatchId(number + 1).setStartRevision(from);
+            WatchCreateRequest.Builder request =
+                    WatchCreateRequest.newBuilder().setWatchId(number + 1).setStartRevision(from);
             Predicate<ByteString> keys;
             if (number == 0) {
-                request.setKey(ByteString.copyFrom(new byte[1])).setRangeEnd(ByteString.copyFrom(new byte[1])).setPrevKv(true);
+                request.setKey(ByteString.copyFrom(new byte[1]))
+                        .setRangeEnd(ByteString.copyFrom(new byte[1]))
+                        .setPrevKv(true);
                 keys = any -> true;
             } else if (number % 2 == 0) {
                 int first = number * 7 % Writer.KEYS;
                 ByteString start = Writer.key(first);
                 ByteString end = Writer.key(first + 20);
                 request.setKey(start).setRangeEnd(end);
-                keys = key -> ByteString.unsignedLexicographicalComparator().compare(key, start) >= 0 && ByteString.unsignedLexicographicalComparator().compare(key, end) < 0;
+                keys = key -> ByteString.unsignedLexicographicalComparator().compare(key, start) >= 0
+                        && ByteString.unsignedLexicographicalComparator().compare(key, end) < 0;
             } else {
                 ByteString only = Writer.key(number * 11 % Writer.KEYS);
                 request.setKey(only);
@@ -80,8 +84,11 @@ class LoadTest {
                 round(node, history, round);
             }
             ChildNode.Held after = node.held();
-            System.out.println("load: " + CLIENTS + " clients, " + CLIENTS * WATCHES + " watches, " + history.size() + " revisions; after the first round " + warm + ", after the third " + after);
-            assertThat(after.heapMib()).as("heap; the history has grown by less than 2 MiB").isLessThan(warm.heapMib() + 12);
+            System.out.println("load: " + CLIENTS + " clients, " + CLIENTS * WATCHES + " watches, " + history.size()
+                    + " revisions; after the first round " + warm + ", after the third " + after);
+            assertThat(after.heapMib())
+                    .as("heap; the history has grown by less than 2 MiB")
+                    .isLessThan(warm.heapMib() + 12);
             assertThat(after.directMib()).as("direct memory").isLessThan(warm.directMib() + 8);
             assertThat(after.files()).as("files and sockets").isLessThanOrEqualTo(warm.files() + 3);
             assertThat(after.threads()).as("threads").isLessThanOrEqualTo(warm.threads() + 5);
@@ -104,7 +111,9 @@ class LoadTest {
             for (int i = 0; i < JSON_WATCHES; i++) {
                 json.add(new JsonWatching(node.address(), 2));
             }
-            node.await("all watches are there", () -> node.metric("etcd_debugging_mvcc_watcher_total") == CLIENTS * WATCHES + JSON_WATCHES);
+            node.await(
+                    "all watches are there",
+                    () -> node.metric("etcd_debugging_mvcc_watcher_total") == CLIENTS * WATCHES + JSON_WATCHES);
             for (Client client : clients) {
                 node.await("their clients know", () -> client.stream.created() == WATCHES);
             }
@@ -121,8 +130,14 @@ class LoadTest {
             history.mustBeWhole();
             long events = allTold(node, history, clients, json, from);
             long told = System.nanoTime();
-            System.out.printf("load: round %d: watches made in %d ms; %d writes in %d ms; %d events, the last %d ms later%n",
-                    round, (writing - began) / 1_000_000, CLIENTS * WRITES, (written - writing) / 1_000_000, events, (told - written) / 1_000_000);
+            System.out.printf(
+                    "load: round %d: watches made in %d ms; %d writes in %d ms; %d events, the last %d ms later%n",
+                    round,
+                    (writing - began) / 1_000_000,
+                    CLIENTS * WRITES,
+                    (written - writing) / 1_000_000,
+                    events,
+                    (told - written) / 1_000_000);
         } finally {
             threads.shutdownNow();
             for (Client client : clients) {
@@ -136,7 +151,9 @@ class LoadTest {
     }
 
     /** @param from what those were told that watched from now */
-    private static long allTold(ChildNode node, History history, List<Client> clients, List<JsonWatching> json, long from) throws Exception {
+    private static long allTold(
+            ChildNode node, History history, List<Client> clients, List<JsonWatching> json, long from)
+            throws Exception {
         long events = 0;
         for (Client client : clients) {
             for (Watch watch : client.watches) {

@@ -56,33 +56,49 @@ final class RawClient implements AutoCloseable {
     }
 
     static void discard(Socket socket) {
-        var reader = new Thread(new FutureTask<>(
-                () -> socket.getInputStream().transferTo(OutputStream.nullOutputStream())));
+        var reader =
+                new Thread(new FutureTask<>(() -> socket.getInputStream().transferTo(OutputStream.nullOutputStream())));
         reader.setDaemon(true);
         reader.start();
     }
 
     static byte[] frame(int type, int flags, int stream, byte[] payload) {
-        return ByteBuffer.allocate(9 + payload.length).putInt(payload.length << 8 | type).put((byte) flags)
-                .putInt(stream).put(payload).array();
+        return ByteBuffer.allocate(9 + payload.length)
+                .putInt(payload.length << 8 | type)
+                .put((byte) flags)
+                .putInt(stream)
+                .put(payload)
+                .array();
     }
 
     /** Returns a whole request for "/". */
     static byte[] get(int stream) {
-        return frame(HEADERS, END_HEADERS | END_STREAM, stream,
-                new byte[] {(byte) 0x82, (byte) 0x86, (byte) 0x84, 1, 1, 'n'});
+        return frame(
+                HEADERS, END_HEADERS | END_STREAM, stream, new byte[] {(byte) 0x82, (byte) 0x86, (byte) 0x84, 1, 1, 'n'
+                });
     }
 
     /** Returns the headers of a gRPC call, as HPACK's literals without indexing. */
     static byte[] call(int stream, String method) {
         String path = "/etcdserverpb." + method;
-        return frame(HEADERS, END_HEADERS, stream, ("\203\206\1\1n\4" + (char) path.length() + path
-                + "\17\20\20application/grpc").getBytes(StandardCharsets.ISO_8859_1));
+        return frame(
+                HEADERS,
+                END_HEADERS,
+                stream,
+                ("\203\206\1\1n\4" + (char) path.length() + path + "\17\20\20application/grpc")
+                        .getBytes(StandardCharsets.ISO_8859_1));
     }
 
     static byte[] message(int stream, int flags, Message message) {
-        return frame(DATA, flags, stream, ByteBuffer.allocate(5 + message.getSerializedSize()).put((byte) 0)
-                .putInt(message.getSerializedSize()).put(message.toByteArray()).array());
+        return frame(
+                DATA,
+                flags,
+                stream,
+                ByteBuffer.allocate(5 + message.getSerializedSize())
+                        .put((byte) 0)
+                        .putInt(message.getSerializedSize())
+                        .put(message.toByteArray())
+                        .array());
     }
 
     synchronized boolean isClosed() {

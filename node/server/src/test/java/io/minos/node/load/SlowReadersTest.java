@@ -25,7 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 class SlowReadersTest {
     private static final int SLOW = 20;
-    private static final int VALUE_BYTES = (1 << 20) - 1024; // with its command, no more than a region of the collector's
+    private static final int VALUE_BYTES =
+            (1 << 20) - 1024; // with its command, no more than a region of the collector's
 
     @TempDir
     Path directory;
@@ -53,7 +54,9 @@ class SlowReadersTest {
 
     private Watching watching(int responses) throws Exception {
         Watching watching = new Watching(connect(), responses);
-        watching.create(WatchCreateRequest.newBuilder().setKey(ByteString.copyFrom(new byte[1])).setRangeEnd(ByteString.copyFrom(new byte[1])));
+        watching.create(WatchCreateRequest.newBuilder()
+                .setKey(ByteString.copyFrom(new byte[1]))
+                .setRangeEnd(ByteString.copyFrom(new byte[1])));
         node.await("the watch is there", () -> watching.created() == 1);
         return watching;
     }
@@ -66,12 +69,20 @@ class SlowReadersTest {
             random.nextBytes(value);
             KVGrpc.KVBlockingStub kv = KVGrpc.newBlockingStub(writer).withDeadlineAfter(30, TimeUnit.SECONDS);
             long before = fast.events();
-            long revision = kv.put(PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("big")).setValue(ByteString.copyFrom(value)).build()).getHeader().getRevision();
+            long revision = kv.put(PutRequest.newBuilder()
+                            .setKey(ByteString.copyFromUtf8("big"))
+                            .setValue(ByteString.copyFrom(value))
+                            .build())
+                    .getHeader()
+                    .getRevision();
             long written = System.nanoTime();
             node.await("it is told", () -> fast.events() > before);
             slowestNanos = Math.max(slowestNanos, System.nanoTime() - written);
             if (compacting && i % 5 == 4) {
-                kv.compact(CompactionRequest.newBuilder().setRevision(revision).setPhysical(true).build());
+                kv.compact(CompactionRequest.newBuilder()
+                        .setRevision(revision)
+                        .setPhysical(true)
+                        .build());
             }
         }
         return TimeUnit.NANOSECONDS.toMillis(slowestNanos);
@@ -90,9 +101,12 @@ class SlowReadersTest {
         }
         long slowestMillis = write(writer, fast, 150, true);
         ChildNode.Held after = node.held();
-        System.out.println("slow readers: " + before + " before, " + after + " with " + SLOW + " of them and 150 MiB written; a watcher that reads waited " + slowestMillis + " ms at most");
+        System.out.println("slow readers: " + before + " before, " + after + " with " + SLOW
+                + " of them and 150 MiB written; a watcher that reads waited " + slowestMillis + " ms at most");
         assertThat(node.metric("etcd_debugging_mvcc_slow_watcher_total")).isEqualTo(SLOW);
-        assertThat(after.heapMib()).as("heap").isLessThan(before.heapMib() + 5L * SLOW); // two responses, one of them encoded as well
+        assertThat(after.heapMib())
+                .as("heap")
+                .isLessThan(before.heapMib() + 5L * SLOW); // two responses, one of them encoded as well
         assertThat(slowestMillis).as("a watcher that reads waits for the slow").isLessThan(5_000);
         for (Watching late : slow) {
             late.readOn(Watching.EAGERLY);

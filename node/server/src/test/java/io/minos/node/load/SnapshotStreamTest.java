@@ -38,8 +38,10 @@ class SnapshotStreamTest {
     private static final int STORE_MIB = "full".equals(System.getProperty("minos.load")) ? 256 : 32;
     /** The least for which the node takes that much data. */
     private static final int HEAP_MIB = STORE_MIB * 8 + 16;
+
     private static final int SLOW = 4;
-    private static final int VALUE_BYTES = (1 << 20) - 1024; // with its command, no more than a region of the collector's
+    private static final int VALUE_BYTES =
+            (1 << 20) - 1024; // with its command, no more than a region of the collector's
 
     @TempDir
     Path directory;
@@ -55,22 +57,24 @@ class SnapshotStreamTest {
         Reading(ManagedChannel channel, int pieces) throws Exception {
             digest = MessageDigest.getInstance("SHA-256");
             call = channel.newCall(MaintenanceGrpc.getSnapshotMethod(), CallOptions.DEFAULT);
-            call.start(new ClientCall.Listener<>() {
-                @Override
-                public void onMessage(SnapshotResponse piece) {
-                    if (piece.getBlob().size() == 32 && piece.getRemainingBytes() == 0) {
-                        hash = piece.getBlob().toByteArray();
-                    } else {
-                        digest.update(piece.getBlob().asReadOnlyByteBuffer());
-                    }
-                    bytes.addAndGet(piece.getBlob().size());
-                }
+            call.start(
+                    new ClientCall.Listener<>() {
+                        @Override
+                        public void onMessage(SnapshotResponse piece) {
+                            if (piece.getBlob().size() == 32 && piece.getRemainingBytes() == 0) {
+                                hash = piece.getBlob().toByteArray();
+                            } else {
+                                digest.update(piece.getBlob().asReadOnlyByteBuffer());
+                            }
+                            bytes.addAndGet(piece.getBlob().size());
+                        }
 
-                @Override
-                public void onClose(Status status, Metadata trailers) {
-                    ended.complete(status);
-                }
-            }, new Metadata());
+                        @Override
+                        public void onClose(Status status, Metadata trailers) {
+                            ended.complete(status);
+                        }
+                    },
+                    new Metadata());
             call.sendMessage(SnapshotRequest.getDefaultInstance());
             call.halfClose();
             call.request(pieces);
@@ -93,7 +97,8 @@ class SnapshotStreamTest {
                 node.await("it has begun", () -> one.bytes.get() >= 1 << 20);
             }
             ChildNode.Held during = node.held();
-            System.out.println("snapshot of " + STORE_MIB + " MiB with -Xmx" + HEAP_MIB + "m: " + before + " before, " + during + " with " + SLOW + " slow readers");
+            System.out.println("snapshot of " + STORE_MIB + " MiB with -Xmx" + HEAP_MIB + "m: " + before + " before, "
+                    + during + " with " + SLOW + " slow readers");
             assertThat(during.heapMib()).as("heap").isLessThan(before.heapMib() + 8);
             assertThat(node.threads("front-snapshot")).isEqualTo(SLOW);
             for (int i = 1; i < SLOW; i++) {
@@ -121,8 +126,12 @@ class SnapshotStreamTest {
         byte[] value = new byte[VALUE_BYTES];
         for (int i = 0; i < STORE_MIB; i++) {
             random.nextBytes(value);
-            KVGrpc.newBlockingStub(channel).withDeadlineAfter(60, TimeUnit.SECONDS)
-                    .put(PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("key" + i)).setValue(ByteString.copyFrom(value)).build());
+            KVGrpc.newBlockingStub(channel)
+                    .withDeadlineAfter(60, TimeUnit.SECONDS)
+                    .put(PutRequest.newBuilder()
+                            .setKey(ByteString.copyFromUtf8("key" + i))
+                            .setValue(ByteString.copyFrom(value))
+                            .build());
         }
         channel.shutdownNow();
     }
@@ -130,25 +139,33 @@ class SnapshotStreamTest {
     /** Log segments come and go; what is named a snapshot or temporary stays if nobody removes it. */
     private static long dataFiles(ChildNode node) throws Exception {
         try (Stream<Path> files = Files.walk(node.directory().resolve("data"))) {
-            return files.filter(file -> file.toString().contains("snap") && Files.isRegularFile(file)).count();
+            return files.filter(file -> file.toString().contains("snap") && Files.isRegularFile(file))
+                    .count();
         }
     }
 
     private void etcdctlTakesIt(ChildNode node) throws Exception {
-        Optional<Path> etcdctl = Arrays.stream(System.getenv("PATH").split(File.pathSeparator)).map(entry -> Path.of(entry, "etcdctl")).filter(Files::isExecutable).findFirst();
+        Optional<Path> etcdctl = Arrays.stream(System.getenv("PATH").split(File.pathSeparator))
+                .map(entry -> Path.of(entry, "etcdctl"))
+                .filter(Files::isExecutable)
+                .findFirst();
         assumeTrue(etcdctl.isPresent(), "etcdctl is not on the PATH");
         Path file = directory.resolve("saved.db");
         long began = System.nanoTime();
         String saved = run(etcdctl.get(), "--endpoints=" + node.url(""), "snapshot", "save", file.toString());
         long millis = (System.nanoTime() - began) / 1_000_000;
         String status = run(etcdctl.get(), "snapshot", "status", file.toString());
-        System.out.println("etcdctl snapshot save: " + (Files.size(file) >> 20) + " MiB in " + millis + " ms; status: " + status.strip());
+        System.out.println("etcdctl snapshot save: " + (Files.size(file) >> 20) + " MiB in " + millis + " ms; status: "
+                + status.strip());
         assertThat(saved).contains("Snapshot saved");
         assertThat(status).contains(", " + (STORE_MIB + 1) + ", "); // its revision
     }
 
     private static String run(Path command, String... arguments) throws Exception {
-        ProcessBuilder builder = new ProcessBuilder(Stream.concat(Stream.of(command.toString()), Arrays.stream(arguments)).toList()).redirectErrorStream(true);
+        ProcessBuilder builder = new ProcessBuilder(
+                        Stream.concat(Stream.of(command.toString()), Arrays.stream(arguments))
+                                .toList())
+                .redirectErrorStream(true);
         builder.environment().put("ETCDCTL_API", "3");
         Process process = builder.start();
         String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

@@ -53,6 +53,7 @@ class VanishedClientsTest {
     private static final int STREAMS_MAX = 10_000;
     /** So small that the window of the connection holds as many puts as may be under way. */
     private static final int VALUE_BYTES = 20;
+
     private static final int FLOOD = "full".equals(System.getProperty("minos.load")) ? 100_000 : 25_000;
     private static final String PREFACE = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n";
 
@@ -111,21 +112,28 @@ class VanishedClientsTest {
     }
 
     private void keepAlive(ManagedChannel channel) {
-        long lease = LeaseGrpc.newBlockingStub(channel).leaseGrant(LeaseGrantRequest.newBuilder().setTTL(600).build()).getID();
-        LeaseGrpc.newStub(channel).leaseKeepAlive(new StreamObserver<LeaseKeepAliveResponse>() {
-            @Override
-            public void onNext(LeaseKeepAliveResponse response) {}
+        long lease = LeaseGrpc.newBlockingStub(channel)
+                .leaseGrant(LeaseGrantRequest.newBuilder().setTTL(600).build())
+                .getID();
+        LeaseGrpc.newStub(channel)
+                .leaseKeepAlive(new StreamObserver<LeaseKeepAliveResponse>() {
+                    @Override
+                    public void onNext(LeaseKeepAliveResponse response) {}
 
-            @Override
-            public void onError(Throwable failure) {}
+                    @Override
+                    public void onError(Throwable failure) {}
 
-            @Override
-            public void onCompleted() {}
-        }).onNext(LeaseKeepAliveRequest.newBuilder().setID(lease).build());
+                    @Override
+                    public void onCompleted() {}
+                })
+                .onNext(LeaseKeepAliveRequest.newBuilder().setID(lease).build());
     }
 
     private static PutRequest put(int valueBytes) {
-        return PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("k")).setValue(ByteString.copyFrom(new byte[valueBytes])).build();
+        return PutRequest.newBuilder()
+                .setKey(ByteString.copyFromUtf8("k"))
+                .setValue(ByteString.copyFrom(new byte[valueBytes]))
+                .build();
     }
 
     @Test
@@ -138,11 +146,17 @@ class VanishedClientsTest {
                 watch(channel);
                 keepAlive(channel);
             }
-            node.await("all are there", () -> node.metric("minos_client_connections") == CLIENTS + 1 && node.metric("minos_client_streams") == 2 * CLIENTS + 1);
+            node.await(
+                    "all are there",
+                    () -> node.metric("minos_client_connections") == CLIENTS + 1
+                            && node.metric("minos_client_streams") == 2 * CLIENTS + 1);
             gate.shut();
             long gone = System.nanoTime();
-            node.await("only the one that answers is left", () -> node.metric("minos_client_streams") == 1 && node.metric("minos_client_connections") == 1);
-            System.out.println("vanished: " + CLIENTS + " clients were forgotten after " + (System.nanoTime() - gone) / 1_000_000 + " ms");
+            node.await(
+                    "only the one that answers is left",
+                    () -> node.metric("minos_client_streams") == 1 && node.metric("minos_client_connections") == 1);
+            System.out.println("vanished: " + CLIENTS + " clients were forgotten after "
+                    + (System.nanoTime() - gone) / 1_000_000 + " ms");
             assertThat(node.metric("etcd_debugging_mvcc_watcher_total")).isEqualTo(1);
         }
         TimeUnit.SECONDS.sleep(3); // some intervals: it has said nothing of its own accord
@@ -185,7 +199,10 @@ class VanishedClientsTest {
             }
             watching.forEach(Watching::cancel);
         }
-        node.await("all streams have ended", () -> node.metric("minos_client_streams") == 0 && node.metric("etcd_debugging_mvcc_watch_stream_total") == 0);
+        node.await(
+                "all streams have ended",
+                () -> node.metric("minos_client_streams") == 0
+                        && node.metric("etcd_debugging_mvcc_watch_stream_total") == 0);
         assertThat(node.metric("minos_client_connections")).isEqualTo(1);
         channel.shutdownNow();
         node.awaitNothingHeld();
@@ -197,11 +214,18 @@ class VanishedClientsTest {
         List<Socket> sockets = new ArrayList<>();
         List<JsonWatching> halfOpen = new ArrayList<>();
         try {
-            for (String said : List.of("", "P", PREFACE.substring(0, 12), PREFACE, PREFACE + "\0\0\0",
-                    "POST /v3/kv/put HTTP/1.1\r\nHost: n\r\nContent-Le", "POST /v3/kv/put HTTP/1.1\r\nHost: n\r\nContent-Length: 1000000\r\n\r\n{\"key\"",
+            for (String said : List.of(
+                    "",
+                    "P",
+                    PREFACE.substring(0, 12),
+                    PREFACE,
+                    PREFACE + "\0\0\0",
+                    "POST /v3/kv/put HTTP/1.1\r\nHost: n\r\nContent-Le",
+                    "POST /v3/kv/put HTTP/1.1\r\nHost: n\r\nContent-Length: 1000000\r\n\r\n{\"key\"",
                     "POST /v3/watch HTTP/1.1\r\nHost: n\r\nTransfer-Encoding: chunked\r\n\r\n5\r\n{\"cre")) {
                 for (int i = 0; i < CLIENTS; i++) {
-                    Socket socket = new Socket(node.address().getAddress(), node.address().getPort());
+                    Socket socket = new Socket(
+                            node.address().getAddress(), node.address().getPort());
                     sockets.add(socket);
                     socket.getOutputStream().write(said.getBytes(StandardCharsets.US_ASCII));
                 }
@@ -211,13 +235,17 @@ class VanishedClientsTest {
             }
             ManagedChannel channel = connect(node.address().getPort());
             Watching watching = watch(channel);
-            KVGrpc.newBlockingStub(channel).withDeadlineAfter(10, TimeUnit.SECONDS).put(put(1));
+            KVGrpc.newBlockingStub(channel)
+                    .withDeadlineAfter(10, TimeUnit.SECONDS)
+                    .put(put(1));
             node.await("it is told", () -> watching.events() == 1);
             node.await("the watches are there", () -> node.metric("etcd_debugging_mvcc_watcher_total") == CLIENTS + 1);
             for (JsonWatching watch : halfOpen) {
                 watch.shutdownOutput();
             }
-            node.await("who will say nothing more is taken for gone, as by Go's server", () -> node.metric("etcd_debugging_mvcc_watcher_total") == 1);
+            node.await(
+                    "who will say nothing more is taken for gone, as by Go's server",
+                    () -> node.metric("etcd_debugging_mvcc_watcher_total") == 1);
         } finally {
             for (Socket socket : sockets) {
                 socket.close();
@@ -235,13 +263,19 @@ class VanishedClientsTest {
     @EnabledOnOs(OS.LINUX)
     void a_machine_that_is_gone_is_asked_for_by_its_kernel() throws Exception {
         share();
-        try (Socket silent = new Socket(node.address().getAddress(), node.address().getPort())) {
+        try (Socket silent =
+                new Socket(node.address().getAddress(), node.address().getPort())) {
             node.await("it is connected", () -> node.metric("minos_client_connections") == 1);
             String server = String.format(":%04X", silent.getPort());
             String client = String.format(":%04X", silent.getLocalPort());
-            node.await("its kernel will ask", () -> java.util.stream.Stream.of("tcp", "tcp6").flatMap(table -> lines("/proc/net/" + table))
-                    .map(line -> line.trim().split("\\s+"))
-                    .anyMatch(columns -> columns[1].endsWith(server) && columns[2].endsWith(client) && columns[5].startsWith("02:")));
+            node.await(
+                    "its kernel will ask",
+                    () -> java.util.stream.Stream.of("tcp", "tcp6")
+                            .flatMap(table -> lines("/proc/net/" + table))
+                            .map(line -> line.trim().split("\\s+"))
+                            .anyMatch(columns -> columns[1].endsWith(server)
+                                    && columns[2].endsWith(client)
+                                    && columns[5].startsWith("02:")));
         }
     }
 
@@ -268,7 +302,8 @@ class VanishedClientsTest {
 
         @Override
         public void onError(Throwable failure) {
-            (Status.fromThrowable(failure).getCode() == Status.Code.RESOURCE_EXHAUSTED ? refused : otherwise).incrementAndGet();
+            (Status.fromThrowable(failure).getCode() == Status.Code.RESOURCE_EXHAUSTED ? refused : otherwise)
+                    .incrementAndGet();
         }
 
         @Override
@@ -318,8 +353,11 @@ class VanishedClientsTest {
                 return last[0] > 1_000 && last[0] == seen;
             });
             ChildNode.Held flooded = node.held();
-            System.out.println("flood: " + last[0] + " written, " + flooded + " while nothing is read, " + before + " before");
-            assertThat(node.metric("etcd_debugging_mvcc_current_revision")).as("the rest waits in the client").isLessThanOrEqualTo(STREAMS_MAX + 2);
+            System.out.println(
+                    "flood: " + last[0] + " written, " + flooded + " while nothing is read, " + before + " before");
+            assertThat(node.metric("etcd_debugging_mvcc_current_revision"))
+                    .as("the rest waits in the client")
+                    .isLessThanOrEqualTo(STREAMS_MAX + 2);
             assertThat(flooded.heapMib()).isLessThan(before.heapMib() + 60);
             gate.open();
             node.await("all have an end", () -> outcome.all() == puts);
@@ -347,10 +385,11 @@ class VanishedClientsTest {
             out.write((PREFACE + "\0\0\0\4\0\0\0\0\0").getBytes(StandardCharsets.US_ASCII)); // and empty settings
             long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(120);
             assertThatThrownBy(() -> {
-                for (int stream = 1; System.nanoTime() < deadline; stream += 2) {
-                    out.write(getOf(stream));
-                }
-            }).isInstanceOf(IOException.class);
+                        for (int stream = 1; System.nanoTime() < deadline; stream += 2) {
+                            out.write(getOf(stream));
+                        }
+                    })
+                    .isInstanceOf(IOException.class);
         }
         node.awaitNothingHeld();
         assertThat(node.held().heapMib()).isLessThan(before.heapMib() + 20);
@@ -359,7 +398,12 @@ class VanishedClientsTest {
     /** A frame of headers on this stream: the whole of a request for "/". */
     private static byte[] getOf(int stream) {
         byte[] hpack = {(byte) 0x82, (byte) 0x86, (byte) 0x84, 0x41, 1, 'n'}; // GET, http, /, and the authority
-        return ByteBuffer.allocate(9 + hpack.length).putInt(hpack.length << 8 | 1).put((byte) 5).putInt(stream).put(hpack).array();
+        return ByteBuffer.allocate(9 + hpack.length)
+                .putInt(hpack.length << 8 | 1)
+                .put((byte) 5)
+                .putInt(stream)
+                .put(hpack)
+                .array();
     }
 
     /** Each answer is a tenth of the memory. */
@@ -368,9 +412,16 @@ class VanishedClientsTest {
         start();
         ManagedChannel writer = connect(node.address().getPort());
         for (int i = 0; i < 16; i++) {
-            KVGrpc.newBlockingStub(writer).put(PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("big" + i)).setValue(ByteString.copyFrom(new byte[1 << 20])).build());
+            KVGrpc.newBlockingStub(writer)
+                    .put(PutRequest.newBuilder()
+                            .setKey(ByteString.copyFromUtf8("big" + i))
+                            .setValue(ByteString.copyFrom(new byte[1 << 20]))
+                            .build());
         }
-        RangeRequest everything = RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("big")).setRangeEnd(ByteString.copyFromUtf8("bih")).build();
+        RangeRequest everything = RangeRequest.newBuilder()
+                .setKey(ByteString.copyFromUtf8("big"))
+                .setRangeEnd(ByteString.copyFromUtf8("bih"))
+                .build();
         AtomicInteger ended = new AtomicInteger();
         AtomicInteger refused = new AtomicInteger();
         CountDownLatch all = new CountDownLatch(200);
@@ -379,16 +430,18 @@ class VanishedClientsTest {
         for (int i = 0; i < 200; i++) {
             ClientCall<RangeRequest, RangeResponse> call = reader.newCall(KVGrpc.getRangeMethod(), CallOptions.DEFAULT);
             calls.add(call);
-            call.start(new ClientCall.Listener<>() {
-                @Override
-                public void onClose(Status status, Metadata trailers) {
-                    ended.incrementAndGet();
-                    if (status.getCode() == Status.Code.RESOURCE_EXHAUSTED) {
-                        refused.incrementAndGet();
-                    }
-                    all.countDown();
-                }
-            }, new Metadata());
+            call.start(
+                    new ClientCall.Listener<>() {
+                        @Override
+                        public void onClose(Status status, Metadata trailers) {
+                            ended.incrementAndGet();
+                            if (status.getCode() == Status.Code.RESOURCE_EXHAUSTED) {
+                                refused.incrementAndGet();
+                            }
+                            all.countDown();
+                        }
+                    },
+                    new Metadata());
             call.sendMessage(everything);
             call.halfClose(); // no answer is asked for: the window of each stays shut
         }
@@ -400,7 +453,9 @@ class VanishedClientsTest {
         calls.forEach(call -> call.cancel("enough", null));
         assertThat(all.await(30, TimeUnit.SECONDS)).isTrue();
         node.await("memory is free again", () -> node.metric("minos_client_unsent_bytes") == 0);
-        RangeResponse whole = KVGrpc.newBlockingStub(writer).withDeadlineAfter(30, TimeUnit.SECONDS).range(everything);
+        RangeResponse whole = KVGrpc.newBlockingStub(writer)
+                .withDeadlineAfter(30, TimeUnit.SECONDS)
+                .range(everything);
         assertThat(whole.getCount()).isEqualTo(16);
     }
 }

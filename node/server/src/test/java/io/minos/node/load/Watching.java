@@ -30,17 +30,19 @@ final class Watching {
     /** @param responses how many are read before {@link #readOn} */
     Watching(ManagedChannel channel, int responses) {
         call = channel.newCall(WatchGrpc.getWatchMethod(), CallOptions.DEFAULT);
-        call.start(new ClientCall.Listener<>() {
-            @Override
-            public void onMessage(WatchResponse response) {
-                heard(response);
-            }
+        call.start(
+                new ClientCall.Listener<>() {
+                    @Override
+                    public void onMessage(WatchResponse response) {
+                        heard(response);
+                    }
 
-            @Override
-            public void onClose(Status status, Metadata trailers) {
-                closed(status);
-            }
-        }, new Metadata());
+                    @Override
+                    public void onClose(Status status, Metadata trailers) {
+                        closed(status);
+                    }
+                },
+                new Metadata());
         call.request(responses);
     }
 
@@ -65,7 +67,10 @@ final class Watching {
         History.Told sofar = told.computeIfAbsent(response.getWatchId(), first -> new History.Told());
         for (Event event : response.getEventsList()) {
             events++;
-            sofar.add(event.getKv().getModRevision(), event, event.hasPrevKv() ? event.getPrevKv().getValue() : ByteString.EMPTY);
+            sofar.add(
+                    event.getKv().getModRevision(),
+                    event,
+                    event.hasPrevKv() ? event.getPrevKv().getValue() : ByteString.EMPTY);
         }
     }
 

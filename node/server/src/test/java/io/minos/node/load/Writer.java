@@ -47,7 +47,8 @@ final class Writer implements Runnable {
             } else if (kind == 1) {
                 putTwo(key, key(random.nextInt(KEYS)), value);
             } else {
-                PutRequest put = PutRequest.newBuilder().setKey(key).setValue(value).build();
+                PutRequest put =
+                        PutRequest.newBuilder().setKey(key).setValue(value).build();
                 history.wrote(patient().put(put).getHeader().getRevision(), List.of(event(put)));
             }
         }
@@ -58,17 +59,23 @@ final class Writer implements Runnable {
     }
 
     private void delete(ByteString key) {
-        DeleteRangeResponse deleted = patient().deleteRange(DeleteRangeRequest.newBuilder().setKey(key).build());
+        DeleteRangeResponse deleted = patient()
+                .deleteRange(DeleteRangeRequest.newBuilder().setKey(key).build());
         if (deleted.getDeleted() > 0) {
-            Event event = Event.newBuilder().setType(Event.EventType.DELETE).setKv(KeyValue.newBuilder().setKey(key)).build();
+            Event event = Event.newBuilder()
+                    .setType(Event.EventType.DELETE)
+                    .setKv(KeyValue.newBuilder().setKey(key))
+                    .build();
             history.wrote(deleted.getHeader().getRevision(), List.of(event));
         }
     }
 
     private void putTwo(ByteString one, ByteString other, ByteString value) {
         PutRequest first = PutRequest.newBuilder().setKey(one).setValue(value).build();
-        PutRequest second = PutRequest.newBuilder().setKey(other).setValue(value).build();
-        TxnRequest.Builder txn = TxnRequest.newBuilder().addSuccess(RequestOp.newBuilder().setRequestPut(first));
+        PutRequest second =
+                PutRequest.newBuilder().setKey(other).setValue(value).build();
+        TxnRequest.Builder txn =
+                TxnRequest.newBuilder().addSuccess(RequestOp.newBuilder().setRequestPut(first));
         if (!one.equals(other)) {
             txn.addSuccess(RequestOp.newBuilder().setRequestPut(second));
         }
@@ -77,6 +84,8 @@ final class Writer implements Runnable {
     }
 
     private static Event event(PutRequest put) {
-        return Event.newBuilder().setKv(KeyValue.newBuilder().setKey(put.getKey()).setValue(put.getValue())).build();
+        return Event.newBuilder()
+                .setKv(KeyValue.newBuilder().setKey(put.getKey()).setValue(put.getValue()))
+                .build();
     }
 }

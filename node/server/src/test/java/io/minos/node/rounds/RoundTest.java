@@ -17,7 +17,8 @@ class RoundTest {
         Runnable step = () -> done.add("step");
         round.begin();
 
-        assertThat(List.of(Round.defer(step), Round.defer(step), Round.defer(() -> done.add("reply")))).containsOnly(true);
+        assertThat(List.of(Round.defer(step), Round.defer(step), Round.defer(() -> done.add("reply"))))
+                .containsOnly(true);
         assertThat(done).isEmpty();
         round.end();
 
@@ -30,7 +31,8 @@ class RoundTest {
         round.begin();
         Round.defer(() -> done.add("step"));
 
-        CompletableFuture.runAsync(round::end, Thread.ofPlatform().daemon()::start).get(10, TimeUnit.SECONDS);
+        CompletableFuture.runAsync(round::end, Thread.ofPlatform().daemon()::start)
+                .get(10, TimeUnit.SECONDS);
 
         assertThat(done).containsExactly("step");
         assertThat(Round.defer(() -> done.add("lost"))).isFalse();

@@ -43,9 +43,11 @@ class AcceptanceScriptsTest {
 
         String node = nodeCommand();
         // etcdctl would write and read etcd's data directories, whose format is not the node's.
-        int exitCode = run(List.of("bash", scripts.resolve(name + ".sh").toString()),
+        int exitCode = run(
+                List.of("bash", scripts.resolve(name + ".sh").toString()),
                 Map.of("NODE_CMD", node, "RESTORE_CMD", node + " restore", "BACKUP_CMD", node + " backup"));
-        List<String> lines = output().lines().filter(line -> !line.startsWith("PASS ")).toList();
+        List<String> lines =
+                output().lines().filter(line -> !line.startsWith("PASS ")).toList();
         assertThat(lines).anyMatch(line -> line.matches(name + ": [1-9][0-9]* passed, 0 failed .*"));
         assertThat(exitCode).as("the exit code after %s", lines).isZero();
         System.out.println(lines.get(lines.size() - 1));
@@ -55,7 +57,8 @@ class AcceptanceScriptsTest {
     private static Path scripts() {
         assumeTrue(Boolean.getBoolean("minos.deep"), "only the deep tests run the acceptance scripts");
         String named = System.getProperty(PROPERTY);
-        Path scripts = CHECKOUT.resolve(named == null ? "../shared/acceptance" : named).normalize();
+        Path scripts =
+                CHECKOUT.resolve(named == null ? "../shared/acceptance" : named).normalize();
         assumeTrue(named != null || Files.isDirectory(scripts), "there are no acceptance scripts at " + scripts);
         assertThat(scripts).as("-D%s", PROPERTY).isDirectory();
         return scripts;
@@ -63,7 +66,8 @@ class AcceptanceScriptsTest {
 
     /** The scripts split the command at spaces and put it into patterns of sed, so it must be one short word. */
     private String nodeCommand() throws IOException {
-        String words = ChildJvm.command(Main.class).stream().map(word -> "'" + word.replace("'", "'\\''") + "'")
+        String words = ChildJvm.command(Main.class).stream()
+                .map(word -> "'" + word.replace("'", "'\\''") + "'")
                 .collect(Collectors.joining(" "));
         Path command = Files.writeString(dir.resolve("node"), "#!/bin/sh\nexec " + words + " \"$@\"\n");
         assertThat(command.toFile().setExecutable(true)).isTrue();
@@ -71,7 +75,9 @@ class AcceptanceScriptsTest {
     }
 
     private int run(List<String> command, Map<String, String> environment) throws IOException, InterruptedException {
-        var builder = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(dir.resolve("out").toFile());
+        var builder = new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(dir.resolve("out").toFile());
         // Other variables could select an existing cluster, or make the scripts overwrite their transcripts.
         builder.environment().keySet().retainAll(List.of("HOME", "LANG"));
         builder.environment().putAll(Map.of("PATH", System.getenv("PATH") + ":/usr/sbin", "TMPDIR", dir.toString()));

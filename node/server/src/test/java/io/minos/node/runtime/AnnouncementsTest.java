@@ -30,12 +30,39 @@ class AnnouncementsTest {
     private String version = "";
 
     private List<Command.RequestCase> due(long term, long leader, long millis) {
-        var raft = new RaftStatus(SELF, leader == SELF ? Role.LEADER : Role.FOLLOWER, term, leader, 0, 0, 0, 0,
+        var raft = new RaftStatus(
+                SELF,
+                leader == SELF ? Role.LEADER : Role.FOLLOWER,
+                term,
+                leader,
+                0,
+                0,
+                0,
+                0,
                 Membership.ofVoters(List.of(SELF, OTHER)));
-        var members = new TreeMap<>(Map.of(SELF, Member.newBuilder().setID(SELF).setName(publishedName).build()));
-        var now = new Published(raft, 1, 0, 0, new Stamp(0, SELF, term), List.of(), members, new TreeSet<>(),
-                V2Auth.INITIAL, 0, 0, 0, 0, 0, 0, false, List.of());
-        return announcements.due(now, version, millis * 1_000_000).stream().map(Command::getRequestCase).toList();
+        var members = new TreeMap<>(Map.of(
+                SELF, Member.newBuilder().setID(SELF).setName(publishedName).build()));
+        var now = new Published(
+                raft,
+                1,
+                0,
+                0,
+                new Stamp(0, SELF, term),
+                List.of(),
+                members,
+                new TreeSet<>(),
+                V2Auth.INITIAL,
+                0,
+                0,
+                0,
+                0,
+                0,
+                0,
+                false,
+                List.of());
+        return announcements.due(now, version, millis * 1_000_000).stream()
+                .map(Command::getRequestCase)
+                .toList();
     }
 
     @Test

@@ -25,12 +25,19 @@ class AuthTest {
                 for (int other = 0; other < 3; other++) {
                     assertThat(put(cluster, other, BASE64_A, alice).status()).isEqualTo(200);
                     assertThat(get(cluster, other, BASE64_A, alice).status()).isEqualTo(200);
-                    assertThat(put(cluster, other, BASE64_B, alice)).isEqualTo(error(403, 7, "etcdserver: permission denied"));
-                    assertThat(get(cluster, other, BASE64_B, alice)).isEqualTo(error(403, 7, "etcdserver: permission denied"));
-                    assertThat(get(cluster, other, BASE64_A, "")).isEqualTo(error(400, 3, "etcdserver: user name is empty"));
-                    assertThat(get(cluster, other, BASE64_A, "bogus")).isEqualTo(error(401, 16, "etcdserver: invalid auth token"));
-                    assertThat(cluster.post(other, "/v3/maintenance/defragment", "{}", alice)).isEqualTo(error(500, 2, "auth: permission denied"));
-                    assertThat(cluster.post(other, "/v3/cluster/member/add", "{\"peerURLs\":[\"http://127.0.0.1:1\"]}", alice)).isEqualTo(error(403, 7, "etcdserver: permission denied"));
+                    assertThat(put(cluster, other, BASE64_B, alice))
+                            .isEqualTo(error(403, 7, "etcdserver: permission denied"));
+                    assertThat(get(cluster, other, BASE64_B, alice))
+                            .isEqualTo(error(403, 7, "etcdserver: permission denied"));
+                    assertThat(get(cluster, other, BASE64_A, ""))
+                            .isEqualTo(error(400, 3, "etcdserver: user name is empty"));
+                    assertThat(get(cluster, other, BASE64_A, "bogus"))
+                            .isEqualTo(error(401, 16, "etcdserver: invalid auth token"));
+                    assertThat(cluster.post(other, "/v3/maintenance/defragment", "{}", alice))
+                            .isEqualTo(error(500, 2, "auth: permission denied"));
+                    assertThat(cluster.post(
+                                    other, "/v3/cluster/member/add", "{\"peerURLs\":[\"http://127.0.0.1:1\"]}", alice))
+                            .isEqualTo(error(403, 7, "etcdserver: permission denied"));
                 }
             }
         }
@@ -63,15 +70,19 @@ class AuthTest {
 
     @Test
     void users_survive_a_restart_and_tokens_do_not() throws Exception {
-        try (LocalCluster cluster = new LocalCluster(directory, 1, "--bcrypt-cost=4", "--snapshot-count=5").startAll()) {
+        try (LocalCluster cluster =
+                new LocalCluster(directory, 1, "--bcrypt-cost=4", "--snapshot-count=5").startAll()) {
             withUsers(cluster);
             String alice = login(cluster, 0, "alice", "apw");
             cluster.stop(0);
             cluster.start(0);
             cluster.leader();
             assertThat(get(cluster, 0, BASE64_A, alice)).isEqualTo(error(401, 16, "etcdserver: invalid auth token"));
-            assertThat(get(cluster, 0, BASE64_A, login(cluster, 0, "alice", "apw")).status()).isEqualTo(200);
-            assertThat(authenticate(cluster, 0, "alice", "wrong")).isEqualTo(error(400, 3, "etcdserver: authentication failed, invalid user ID or password"));
+            assertThat(get(cluster, 0, BASE64_A, login(cluster, 0, "alice", "apw"))
+                            .status())
+                    .isEqualTo(200);
+            assertThat(authenticate(cluster, 0, "alice", "wrong"))
+                    .isEqualTo(error(400, 3, "etcdserver: authentication failed, invalid user ID or password"));
         }
     }
 
@@ -84,28 +95,42 @@ class AuthTest {
             String alice = login(cluster, follower, "alice", "apw");
             cluster.post(follower, "/v3/lease/grant", "{\"ID\":7,\"TTL\":60}", root);
             cluster.post(follower, "/v3/kv/put", "{\"key\":\"" + BASE64_A + "\",\"lease\":7}", alice);
-            assertThat(cluster.post(follower, "/v3/lease/timetolive", "{\"ID\":7,\"keys\":true}", alice).body()).contains("\"keys\":[\"YQ==\"]");
-            assertThat(cluster.post(follower, "/v3/lease/timetolive", "{\"ID\":7,\"keys\":true}")).isEqualTo(error(400, 3, "etcdserver: user name is empty"));
+            assertThat(cluster.post(follower, "/v3/lease/timetolive", "{\"ID\":7,\"keys\":true}", alice)
+                            .body())
+                    .contains("\"keys\":[\"YQ==\"]");
+            assertThat(cluster.post(follower, "/v3/lease/timetolive", "{\"ID\":7,\"keys\":true}"))
+                    .isEqualTo(error(400, 3, "etcdserver: user name is empty"));
             cluster.post(follower, "/v3/kv/put", "{\"key\":\"" + BASE64_B + "\",\"lease\":7}", root);
-            assertThat(cluster.post(follower, "/v3/lease/timetolive", "{\"ID\":7,\"keys\":true}", alice)).isEqualTo(error(403, 7, "etcdserver: permission denied"));
-            assertThat(cluster.post(follower, "/v3/lease/timetolive", "{\"ID\":7}", alice).status()).isEqualTo(200);
+            assertThat(cluster.post(follower, "/v3/lease/timetolive", "{\"ID\":7,\"keys\":true}", alice))
+                    .isEqualTo(error(403, 7, "etcdserver: permission denied"));
+            assertThat(cluster.post(follower, "/v3/lease/timetolive", "{\"ID\":7}", alice)
+                            .status())
+                    .isEqualTo(200);
         }
     }
 
     @Test
     void a_signed_token_ends_with_the_next_change_of_users() throws Exception {
         Path secret = Files.writeString(directory.resolve("secret"), "not so secret");
-        try (LocalCluster cluster = new LocalCluster(directory, 3, "--bcrypt-cost=4", "--auth-token=jwt,sign-method=HS256,priv-key=" + secret).startAll()) {
+        try (LocalCluster cluster = new LocalCluster(
+                        directory, 3, "--bcrypt-cost=4", "--auth-token=jwt,sign-method=HS256,priv-key=" + secret)
+                .startAll()) {
             withUsers(cluster);
             String root = login(cluster, 0, "root", "rpw");
             String alice = login(cluster, 0, "alice", "apw");
             for (int node = 0; node < 3; node++) {
                 assertThat(put(cluster, node, BASE64_A, alice).status()).isEqualTo(200);
-                assertThat(put(cluster, node, BASE64_B, alice)).isEqualTo(error(403, 7, "etcdserver: permission denied"));
+                assertThat(put(cluster, node, BASE64_B, alice))
+                        .isEqualTo(error(403, 7, "etcdserver: permission denied"));
             }
-            assertThat(cluster.post(0, "/v3/auth/role/add", "{\"name\":\"more\"}", root).status()).isEqualTo(200);
-            assertThat(put(cluster, 0, BASE64_A, alice)).isEqualTo(error(400, 3, "etcdserver: revision of auth store is old"));
-            assertThat(put(cluster, 0, BASE64_A, login(cluster, 0, "alice", "apw")).status()).isEqualTo(200);
+            assertThat(cluster.post(0, "/v3/auth/role/add", "{\"name\":\"more\"}", root)
+                            .status())
+                    .isEqualTo(200);
+            assertThat(put(cluster, 0, BASE64_A, alice))
+                    .isEqualTo(error(400, 3, "etcdserver: revision of auth store is old"));
+            assertThat(put(cluster, 0, BASE64_A, login(cluster, 0, "alice", "apw"))
+                            .status())
+                    .isEqualTo(200);
         }
     }
 
@@ -120,14 +145,16 @@ class AuthTest {
             {"role/add", "{\"name\":\"a\"}"},
             {"role/grant", "{\"name\":\"a\",\"perm\":{\"permType\":\"READWRITE\",\"key\":\"" + BASE64_A + "\"}}"},
             {"user/grant", "{\"user\":\"alice\",\"role\":\"a\"}"},
-            {"enable", "{}"}}) {
+            {"enable", "{}"}
+        }) {
             Answer answer = cluster.post(0, "/v3/auth/" + call[0], call[1]);
             assertThat(answer.status()).as("%s: %s", call[0], answer.body()).isEqualTo(200);
         }
     }
 
     private static Answer authenticate(LocalCluster cluster, int node, String user, String password) throws Exception {
-        return cluster.post(node, "/v3/auth/authenticate", "{\"name\":\"" + user + "\",\"password\":\"" + password + "\"}");
+        return cluster.post(
+                node, "/v3/auth/authenticate", "{\"name\":\"" + user + "\",\"password\":\"" + password + "\"}");
     }
 
     private static String login(LocalCluster cluster, int node, String user, String password) throws Exception {

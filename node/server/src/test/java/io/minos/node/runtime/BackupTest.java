@@ -45,7 +45,10 @@ class BackupTest {
     private int run(String... args) {
         err.reset();
         out.reset();
-        return BackupCommand.run(List.of(args), new PrintStream(out, true, StandardCharsets.UTF_8), new PrintStream(err, true, StandardCharsets.UTF_8));
+        return BackupCommand.run(
+                List.of(args),
+                new PrintStream(out, true, StandardCharsets.UTF_8),
+                new PrintStream(err, true, StandardCharsets.UTF_8));
     }
 
     private int backup(Path dataDir, Path backupDir) {
@@ -70,16 +73,21 @@ class BackupTest {
     private static String everything(LocalCluster cluster) throws Exception {
         V2Wire v2 = new V2Wire(cluster.clientUrl(0));
         V2Wire.Answer tree = v2.ask("GET", "/v2/keys?recursive=true&quorum=true", "");
-        return tree.header("X-Etcd-Index") + tree.body().replaceAll("\"ttl\":\\d+", "\"ttl\":…")
+        return tree.header("X-Etcd-Index")
+                + tree.body().replaceAll("\"ttl\":\\d+", "\"ttl\":…")
                 + v2.ask("GET", "/v2/auth/users", "").body()
                 + range(cluster, "")
                 + cluster.post(0, "/v3/auth/user/list", "{}").body().replaceAll("\"header\":\\{.*?\\},?", "")
-                + cluster.post(0, "/v3/lease/timetolive", "{\"ID\":\"7\",\"keys\":true}").body().replaceAll("\"header\":\\{.*?\\},?", "").replaceAll("\"TTL\":\"\\d+\"", "\"TTL\":…");
+                + cluster.post(0, "/v3/lease/timetolive", "{\"ID\":\"7\",\"keys\":true}")
+                        .body()
+                        .replaceAll("\"header\":\\{.*?\\},?", "")
+                        .replaceAll("\"TTL\":\"\\d+\"", "\"TTL\":…");
     }
 
     /** All keys, as of the revision. */
     private static String range(LocalCluster cluster, String revision) throws Exception {
-        return cluster.post(0, "/v3/kv/range", "{\"key\":\"AA==\",\"range_end\":\"AA==\"" + revision + "}").body()
+        return cluster.post(0, "/v3/kv/range", "{\"key\":\"AA==\",\"range_end\":\"AA==\"" + revision + "}")
+                .body()
                 .replaceAll("\"(cluster_id|member_id|raft_term)\":\"\\d+\"", "");
     }
 
@@ -95,23 +103,42 @@ class BackupTest {
             cluster.post(0, "/v3/auth/user/add", "{\"name\":\"u\",\"password\":\"p\"}");
             v2.askAs("-", "PUT", "/v2/auth/users/v2user", "{\"user\":\"v2user\",\"password\":\"p\"}");
             for (int i = 0; i < 50; i++) {
-                assertThat(v2.ask("PUT", "/v2/keys/d" + i % 5 + "/k" + i % 7 + (i % 3 == 0 ? "?ttl=900" : ""), "value=" + i).status()).isIn(200, 201);
-                assertThat(cluster.post(0, "/v3/kv/put", "{\"key\":\"" + LocalCluster.base64("k" + i % 5) + "\",\"value\":\"" + LocalCluster.base64("v" + i) + "\",\"lease\":\""
-                        + (i % 5 == 0 ? 7 : 0) + "\"}").status()).isEqualTo(200);
+                assertThat(v2.ask(
+                                        "PUT",
+                                        "/v2/keys/d" + i % 5 + "/k" + i % 7 + (i % 3 == 0 ? "?ttl=900" : ""),
+                                        "value=" + i)
+                                .status())
+                        .isIn(200, 201);
+                assertThat(cluster.post(
+                                        0,
+                                        "/v3/kv/put",
+                                        "{\"key\":\"" + LocalCluster.base64("k" + i % 5) + "\",\"value\":\""
+                                                + LocalCluster.base64("v" + i) + "\",\"lease\":\""
+                                                + (i % 5 == 0 ? 7 : 0) + "\"}")
+                                .status())
+                        .isEqualTo(200);
             }
             everything(cluster); // linearizable: all is applied here
             assertThat(backup(cluster.dataDir(0), copy)).as(err()).isZero();
-            assertThat(err()).matches("backed up v2 index 57 and revision 51 to " + copy + ": member [0-9a-f]+ of cluster [0-9a-f]+").doesNotContain("\n");
+            assertThat(err())
+                    .matches("backed up v2 index 57 and revision 51 to " + copy
+                            + ": member [0-9a-f]+ of cluster [0-9a-f]+")
+                    .doesNotContain("\n");
             backed = everything(cluster) + range(cluster, ",\"revision\":\"30\"");
             old = Files.readString(cluster.dataDir(0).resolve("identity"));
             assertThat(cluster.put(1, "k", "later").status()).isEqualTo(200);
             assertThat(cluster.broken.get()).isNull();
         }
-        try (LocalCluster alone = new LocalCluster(directory, 1, "--enable-v2", "--force-new-cluster", "--data-dir=" + copy).startAll()) {
+        try (LocalCluster alone =
+                new LocalCluster(directory, 1, "--enable-v2", "--force-new-cluster", "--data-dir=" + copy).startAll()) {
             alone.leader();
             assertThat(everything(alone) + range(alone, ",\"revision\":\"30\"")).isEqualTo(backed);
-            assertThat(Files.readString(copy.resolve("identity"))).as("whose it is").doesNotContain(old.split(" ")[1]).doesNotContain(old.split(" ")[3].strip());
-            assertThat(alone.node(0).published().members().values()).singleElement()
+            assertThat(Files.readString(copy.resolve("identity")))
+                    .as("whose it is")
+                    .doesNotContain(old.split(" ")[1])
+                    .doesNotContain(old.split(" ")[3].strip());
+            assertThat(alone.node(0).published().members().values())
+                    .singleElement()
                     .satisfies(member -> assertThat(member.getPeerURLsList()).containsExactly("http://localhost:2380"));
             assertThat(alone.put(0, "k", "v").body()).contains("\"revision\":\"52\"");
         }
@@ -129,9 +156,16 @@ class BackupTest {
         try (LocalCluster alone = new LocalCluster(directory.resolve("new"), 1, "--data-dir=" + copy).startAll()) {
             alone.leader();
             long id = alone.node(0).published().raft().id();
-            assertThat(alone.post(0, "/v3/cluster/member/update", "{\"ID\":\"" + Long.toUnsignedString(id) + "\",\"peerURLs\":[\"" + alone.peerUrl(0) + "\"]}").status()).isEqualTo(200);
+            assertThat(alone.post(
+                                    0,
+                                    "/v3/cluster/member/update",
+                                    "{\"ID\":\"" + Long.toUnsignedString(id) + "\",\"peerURLs\":[\"" + alone.peerUrl(0)
+                                            + "\"]}")
+                            .status())
+                    .isEqualTo(200);
             int second = alone.joiner(directory.resolve("new"), List.of(0));
-            assertThat(alone.until(() -> alone.addMember(0, second, false)).status()).isEqualTo(200);
+            assertThat(alone.until(() -> alone.addMember(0, second, false)).status())
+                    .isEqualTo(200);
             alone.join(second, alone.starting(second));
             assertThat(alone.get(second, "k")).isEqualTo("v");
             assertThat(alone.broken.get()).isNull();
@@ -146,16 +180,20 @@ class BackupTest {
         try (LocalCluster cluster = new LocalCluster(directory, 1, "--snapshot-count=10").startAll()) {
             cluster.leader();
             String filling = "x".repeat(200_000);
-            CompletableFuture<Void> load = CompletableFuture.runAsync(() -> {
-                try {
-                    for (int i = 1; i <= 400; i++) {
-                        assertThat(cluster.put(0, "k" + i % 10, i + filling).status()).isEqualTo(200);
-                        acknowledged.set(i);
-                    }
-                } catch (IOException | InterruptedException e) {
-                    throw new CompletionException(e);
-                }
-            }, clients);
+            CompletableFuture<Void> load = CompletableFuture.runAsync(
+                    () -> {
+                        try {
+                            for (int i = 1; i <= 400; i++) {
+                                assertThat(cluster.put(0, "k" + i % 10, i + filling)
+                                                .status())
+                                        .isEqualTo(200);
+                                acknowledged.set(i);
+                            }
+                        } catch (IOException | InterruptedException e) {
+                            throw new CompletionException(e);
+                        }
+                    },
+                    clients);
             int backups = 0;
             while (!load.isDone()) {
                 int before = acknowledged.get();
@@ -192,7 +230,11 @@ class BackupTest {
             Path away = Files.move(changing, directory.resolve("away"));
             Backup backup = new Backup(DataDirectory.at(data, data.resolve("member/wal")), () -> move(away, changing));
             Path copy = directory.resolve("copy-" + changing.getFileName());
-            assertThat(backup.into(new NewDataDirectory(copy, copy.resolve("member/wal"))).state().store().revision()).isEqualTo(3);
+            assertThat(backup.into(new NewDataDirectory(copy, copy.resolve("member/wal")))
+                            .state()
+                            .store()
+                            .revision())
+                    .isEqualTo(3);
         }
     }
 
@@ -221,7 +263,10 @@ class BackupTest {
         Path snap = Files.createDirectories(data.resolve("member/snap"));
         assertRefused("no member's data: the write-ahead log in " + wal + " is empty", args);
         Files.writeString(snap.resolve("db"), "bolt");
-        assertRefused(snap.resolve("db") + " is the database of an etcd, whose data directory this is: etcdctl backup reads it", args);
+        assertRefused(
+                snap.resolve("db")
+                        + " is the database of an etcd, whose data directory this is: etcdctl backup reads it",
+                args);
     }
 
     @Test
@@ -229,14 +274,36 @@ class BackupTest {
         Path data = stopped();
         Path full = Files.createDirectory(directory.resolve("full"));
         Files.writeString(full.resolve("mine"), "mine");
-        assertRefused("\"" + full + "\" exists and is not empty", "--data-dir", data.toString(), "--backup-dir", full.toString());
-        assertRefused("\"" + full + "\" exists and is not empty", "--data-dir", data.toString(), "--backup-dir", directory.resolve("copy").toString(), "--backup-wal-dir", full.toString());
-        assertRefused("\"" + full.resolve("mine") + "\" is no directory", "--data-dir", data.toString(), "--backup-dir", full.resolve("mine").toString());
+        assertRefused(
+                "\"" + full + "\" exists and is not empty",
+                "--data-dir",
+                data.toString(),
+                "--backup-dir",
+                full.toString());
+        assertRefused(
+                "\"" + full + "\" exists and is not empty",
+                "--data-dir",
+                data.toString(),
+                "--backup-dir",
+                directory.resolve("copy").toString(),
+                "--backup-wal-dir",
+                full.toString());
+        assertRefused(
+                "\"" + full.resolve("mine") + "\" is no directory",
+                "--data-dir",
+                data.toString(),
+                "--backup-dir",
+                full.resolve("mine").toString());
 
         Path snapshot = only(data.resolve("member/snap"), ".snapshot");
         byte[] whole = Files.readAllBytes(snapshot);
         Files.write(snapshot, Arrays.copyOf(whole, whole.length - 1));
-        assertRefused("no whole snapshot in " + snapshot.getParent() + " fits the write-ahead log", "--data-dir", data.toString(), "--backup-dir", directory.resolve("copy").toString());
+        assertRefused(
+                "no whole snapshot in " + snapshot.getParent() + " fits the write-ahead log",
+                "--data-dir",
+                data.toString(),
+                "--backup-dir",
+                directory.resolve("copy").toString());
         Files.write(snapshot, whole);
 
         Path segment = only(data.resolve("member/wal"), ".cq4");
@@ -244,19 +311,26 @@ class BackupTest {
         log[indexOf(log, "k\u0012\u0001v")] ^= 1; // the first write's entry
         Files.write(segment, log);
         assertThat(backup(data, directory.resolve("copy"))).isEqualTo(1);
-        assertThat(err()).startsWith("Error: the WAL is damaged: " + segment + " at offset ").doesNotContain("\n");
+        assertThat(err())
+                .startsWith("Error: the WAL is damaged: " + segment + " at offset ")
+                .doesNotContain("\n");
         assertThat(directory.resolve("copy")).doesNotExist();
     }
 
     @Test
     void an_entry_that_is_no_command_is_refused_in_a_line() throws Exception {
-        DataDirectory data = DataDirectory.at(directory.resolve("data"), directory.resolve("data/member/wal")).make();
+        DataDirectory data = DataDirectory.at(directory.resolve("data"), directory.resolve("data/member/wal"))
+                .make();
         Boot begun = Boot.ofNewCluster(List.of(Member.newBuilder().setID(1).build()));
         Entry garbage = new Entry(1, 2, Entry.Kind.COMMAND, ByteString.copyFromUtf8("garbage"));
         try (Wal wal = ChronicleWal.open(data.wal())) {
-            new Boot(begun.hardState(), begun.snapshot(), begun.state(), List.of(garbage)).writeTo(wal, FileSnapshotStore.open(data.snapshots()));
+            new Boot(begun.hardState(), begun.snapshot(), begun.state(), List.of(garbage))
+                    .writeTo(wal, FileSnapshotStore.open(data.snapshots()));
         }
-        assertRefused("the log's entry 2 holds no command: back up another member", "--data-dir=" + directory.resolve("data"), "--backup-dir=" + directory.resolve("copy"));
+        assertRefused(
+                "the log's entry 2 holds no command: back up another member",
+                "--data-dir=" + directory.resolve("data"),
+                "--backup-dir=" + directory.resolve("copy"));
     }
 
     private static int indexOf(byte[] bytes, String text) {
@@ -267,7 +341,9 @@ class BackupTest {
 
     private static Path only(Path dir, String ending) throws IOException {
         try (Stream<Path> files = Files.list(dir)) {
-            return files.filter(file -> file.toString().endsWith(ending)).findFirst().orElseThrow();
+            return files.filter(file -> file.toString().endsWith(ending))
+                    .findFirst()
+                    .orElseThrow();
         }
     }
 
@@ -278,11 +354,23 @@ class BackupTest {
         Files.writeString(data.resolve("member/snap/half.saving"), "a member that runs is writing it");
         SortedMap<String, Integer> before = files(directory);
         Path copy = Files.createDirectory(directory.resolve("copy"));
-        assertThat(run("--data-dir=" + data, "--wal-dir=" + elsewhere, "--backup-dir=" + copy, "--backup-wal-dir=" + directory.resolve("copied-log"), "--with-v3"))
-                .as(err()).isZero();
+        assertThat(run(
+                        "--data-dir=" + data,
+                        "--wal-dir=" + elsewhere,
+                        "--backup-dir=" + copy,
+                        "--backup-wal-dir=" + directory.resolve("copied-log"),
+                        "--with-v3"))
+                .as(err())
+                .isZero();
         assertThat(copy.resolve("member/wal")).doesNotExist();
         assertThat(files(directory)).as("the member's files").containsAllEntriesOf(before);
-        try (LocalCluster alone = new LocalCluster(directory, 1, "--data-dir=" + copy, "--wal-dir=" + directory.resolve("copied-log"), "--force-new-cluster").startAll()) {
+        try (LocalCluster alone = new LocalCluster(
+                        directory,
+                        1,
+                        "--data-dir=" + copy,
+                        "--wal-dir=" + directory.resolve("copied-log"),
+                        "--force-new-cluster")
+                .startAll()) {
             alone.leader();
             assertThat(alone.get(0, "k")).isEqualTo("w");
         }
@@ -292,7 +380,12 @@ class BackupTest {
     void a_log_within_the_copy_is_known_to_be_there_however_it_is_written() throws Exception {
         Path data = stopped();
         Path copy = directory.resolve("copy");
-        assertThat(run("--data-dir=" + data, "--backup-dir=" + directory.resolve("x/../copy"), "--backup-wal-dir=" + copy.resolve("./log"))).as(err()).isZero();
+        assertThat(run(
+                        "--data-dir=" + data,
+                        "--backup-dir=" + directory.resolve("x/../copy"),
+                        "--backup-wal-dir=" + copy.resolve("./log")))
+                .as(err())
+                .isZero();
         assertThat(copy.resolve("log/LOCK")).exists();
         assertThat(files(directory).keySet()).noneMatch(file -> file.contains(".making"));
     }

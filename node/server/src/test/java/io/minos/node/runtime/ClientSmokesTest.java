@@ -26,6 +26,7 @@ class ClientSmokesTest {
     private static final Path RECORDED = Path.of("src/test/testdata/clients");
     /** {@code ./minos test} has npm put there what src/test/javascript asks for. */
     private static final Path NPM = Path.of("target/npm/node_modules");
+
     private static final long PATIENCE_SECONDS = 60;
     /** Debian's packages are those of the former. */
     private static final List<String> PYTHONS = List.of("/usr/bin/python3", "python3");
@@ -36,11 +37,22 @@ class ClientSmokesTest {
     /** The files of each are named as it is. */
     private enum Client {
         /** OpenStack's client of the JSON gateway. */
-        ETCD3GW("src/test/python/etcd3gw_smoke.py", PYTHONS, List.of("-c", "import etcd3gw"), "no python3 has the package etcd3gw (Debian: python3-etcd3gw)"),
+        ETCD3GW(
+                "src/test/python/etcd3gw_smoke.py",
+                PYTHONS,
+                List.of("-c", "import etcd3gw"),
+                "no python3 has the package etcd3gw (Debian: python3-etcd3gw)"),
         /** Over gRPC's C library. */
-        PYTHON_ETCD3("src/test/python/etcd3_smoke.py", PYTHONS, List.of("-c", "import etcd3"), "no python3 has the package etcd3 (Debian: python3-etcd3)"),
+        PYTHON_ETCD3(
+                "src/test/python/etcd3_smoke.py",
+                PYTHONS,
+                List.of("-c", "import etcd3"),
+                "no python3 has the package etcd3 (Debian: python3-etcd3)"),
         /** Over gRPC's library for JavaScript. */
-        NPM_ETCD3("src/test/javascript/etcd3_smoke.js", List.of("node"), List.of("-e", "require('etcd3')"),
+        NPM_ETCD3(
+                "src/test/javascript/etcd3_smoke.js",
+                List.of("node"),
+                List.of("-e", "require('etcd3')"),
                 "there is no node with npm's package etcd3 in node/server/target/npm (./minos test has npm install it there)");
 
         private final String script;
@@ -68,7 +80,11 @@ class ClientSmokesTest {
 
         private boolean hasTheClient(String candidate) throws InterruptedException {
             try {
-                return process(candidate, probe).redirectOutput(ProcessBuilder.Redirect.DISCARD).start().waitFor() == 0;
+                return process(candidate, probe)
+                                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                                .start()
+                                .waitFor()
+                        == 0;
             } catch (IOException notThere) {
                 return false;
             }
@@ -102,7 +118,9 @@ class ClientSmokesTest {
     void it_works_with_etcd(Client client) throws Exception {
         Optional<Path> binary = RealEtcd.binary();
         assumeTrue(binary.isPresent(), "skipped: there is no etcd on the PATH to compare with");
-        assumeTrue("3.4.23".equals(RealEtcd.version(binary.get())), "skipped: the etcd on the PATH is not the one that was recorded");
+        assumeTrue(
+                "3.4.23".equals(RealEtcd.version(binary.get())),
+                "skipped: the etcd on the PATH is not the one that was recorded");
         String interpreter = client.interpreter();
         try (RealEtcd etcd = new RealEtcd(binary.get())) {
             String told = day(client, interpreter, URI.create(etcd.url()));
@@ -116,7 +134,10 @@ class ClientSmokesTest {
     /** What the script says; killed when it does not come to an end. */
     private String day(Client client, String interpreter, URI server) throws Exception {
         Path said = directory.resolve("said");
-        Process process = process(interpreter, List.of(client.script, server.getHost(), String.valueOf(server.getPort()))).redirectOutput(said.toFile()).start();
+        Process process = process(
+                        interpreter, List.of(client.script, server.getHost(), String.valueOf(server.getPort())))
+                .redirectOutput(said.toFile())
+                .start();
         try {
             boolean ended = process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS);
             String text = Files.readString(said, StandardCharsets.UTF_8);

@@ -16,10 +16,20 @@ class CommandsTest {
     void a_log_that_is_read_tells_no_secrets() {
         ByteString secret = ByteString.copyFromUtf8("SECRET");
         for (Command command : List.of(
-                Command.newBuilder().setAuthenticate(Authenticate.newBuilder().setName("alice").setTokenPrefix("SECRET")).build(),
-                Command.newBuilder().setUserAdd(UserAdd.newBuilder().setName("alice").setPasswordHash(secret)).build(),
-                Command.newBuilder().setUserChangePassword(UserChangePassword.newBuilder().setName("alice").setPasswordHash(secret)).build())) {
-            assertThat(Commands.describe(new Entry(1, 1, Entry.Kind.COMMAND, command.toByteString()))).contains("alice").doesNotContain("SECRET");
+                Command.newBuilder()
+                        .setAuthenticate(
+                                Authenticate.newBuilder().setName("alice").setTokenPrefix("SECRET"))
+                        .build(),
+                Command.newBuilder()
+                        .setUserAdd(UserAdd.newBuilder().setName("alice").setPasswordHash(secret))
+                        .build(),
+                Command.newBuilder()
+                        .setUserChangePassword(
+                                UserChangePassword.newBuilder().setName("alice").setPasswordHash(secret))
+                        .build())) {
+            assertThat(Commands.describe(new Entry(1, 1, Entry.Kind.COMMAND, command.toByteString())))
+                    .contains("alice")
+                    .doesNotContain("SECRET");
         }
     }
 }

@@ -19,10 +19,17 @@ class ConnectRaceFilterTest {
         selector.setAdditive(false);
         selector.addAppender(logged);
 
-        selector.warn("Could not process key for channel {}", "first",
-                new ClassCastException("class java.util.Map cannot be cast to class org.eclipse.jetty.io.ManagedSelector$Connect"));
+        selector.warn(
+                "Could not process key for channel {}",
+                "first",
+                new ClassCastException(
+                        "class java.util.Map cannot be cast to class org.eclipse.jetty.io.ManagedSelector$Connect"));
         selector.warn("Could not process key for channel {}", "second", new ClassCastException("another"));
 
-        assertThat(logged.list).singleElement().extracting(ILoggingEvent::getFormattedMessage).asString().endsWith("second");
+        assertThat(logged.list)
+                .singleElement()
+                .extracting(ILoggingEvent::getFormattedMessage)
+                .asString()
+                .endsWith("second");
     }
 }

@@ -38,7 +38,10 @@ class CorruptionTest {
     private Path snapshot(String last) throws IOException {
         OneNode node = new OneNode();
         for (String value : List.of("v1", "v2", last)) {
-            node.call(PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("k")).setValue(ByteString.copyFromUtf8(value)).build());
+            node.call(PutRequest.newBuilder()
+                    .setKey(ByteString.copyFromUtf8("k"))
+                    .setValue(ByteString.copyFromUtf8(value))
+                    .build());
         }
         Path file = directory.resolve(last + ".db");
         try (OutputStream out = Files.newOutputStream(file)) {
@@ -48,10 +51,23 @@ class CorruptionTest {
     }
 
     private void restore(Path snapshot, NodeConfig config) {
-        String cluster = config.initialCluster().entrySet().stream().map(member -> member.getKey() + "=" + member.getValue().get(0)).collect(Collectors.joining(","));
+        String cluster = config.initialCluster().entrySet().stream()
+                .map(member -> member.getKey() + "=" + member.getValue().get(0))
+                .collect(Collectors.joining(","));
         PrintStream quiet = new PrintStream(OutputStream.nullOutputStream());
-        assertThat(RestoreCommand.run(List.of(snapshot.toString(), "--name=" + config.name(), "--data-dir=" + config.dataDir(), "--initial-cluster=" + cluster,
-                "--initial-advertise-peer-urls=" + config.advertisePeerUrls().stream().map(URI::toString).collect(Collectors.joining(","))), quiet, quiet)).isZero();
+        assertThat(RestoreCommand.run(
+                        List.of(
+                                snapshot.toString(),
+                                "--name=" + config.name(),
+                                "--data-dir=" + config.dataDir(),
+                                "--initial-cluster=" + cluster,
+                                "--initial-advertise-peer-urls="
+                                        + config.advertisePeerUrls().stream()
+                                                .map(URI::toString)
+                                                .collect(Collectors.joining(","))),
+                        quiet,
+                        quiet))
+                .isZero();
     }
 
     private LocalCluster restored(Path ofMost, Path ofTampered, String... flags) throws IOException {
@@ -85,14 +101,24 @@ class CorruptionTest {
                 assertThat(alarms).hasSize(1);
                 assertThat(alarms.get(0).getAlarm()).isEqualTo(AlarmType.CORRUPT);
                 if (cluster.leader() != TAMPERED) { // whoever leads takes itself to be right, as in etcd
-                    assertThat(Long.toUnsignedString(alarms.get(0).getMemberID())).isEqualTo(cluster.id(TAMPERED));
+                    assertThat(Long.toUnsignedString(alarms.get(0).getMemberID()))
+                            .isEqualTo(cluster.id(TAMPERED));
                 }
                 Answer refused = cluster.put(node, "k", "v4");
-                assertThat(refused.body()).contains("etcdserver: corrupt cluster").contains("\"code\":15");
-                assertThat(cluster.post(node, "/v3/kv/compaction", "{\"revision\":\"2\"}").body()).contains("etcdserver: corrupt cluster");
-                assertThat(cluster.post(node, "/v3/lease/grant", "{\"TTL\":\"100\"}").body()).contains("etcdserver: corrupt cluster");
-                assertThat(cluster.get(node, "k")).as("reads are answered, as in etcd").isEqualTo(node == TAMPERED ? "other" : "v3");
-                assertThat(cluster.post(node, "/v3/maintenance/status", "{}").body()).contains("alarm:CORRUPT");
+                assertThat(refused.body())
+                        .contains("etcdserver: corrupt cluster")
+                        .contains("\"code\":15");
+                assertThat(cluster.post(node, "/v3/kv/compaction", "{\"revision\":\"2\"}")
+                                .body())
+                        .contains("etcdserver: corrupt cluster");
+                assertThat(cluster.post(node, "/v3/lease/grant", "{\"TTL\":\"100\"}")
+                                .body())
+                        .contains("etcdserver: corrupt cluster");
+                assertThat(cluster.get(node, "k"))
+                        .as("reads are answered, as in etcd")
+                        .isEqualTo(node == TAMPERED ? "other" : "v3");
+                assertThat(cluster.post(node, "/v3/maintenance/status", "{}").body())
+                        .contains("alarm:CORRUPT");
             }
             assertThat(cluster.broken.get()).isNull();
         }
@@ -101,13 +127,16 @@ class CorruptionTest {
     @Test
     @Tag("long")
     void members_that_hold_the_same_raise_no_alarm_whatever_is_done_to_them() throws Exception {
-        try (LocalCluster cluster = new LocalCluster(directory, 3, "--experimental-corrupt-check-time=20ms").startAll()) {
+        try (LocalCluster cluster =
+                new LocalCluster(directory, 3, "--experimental-corrupt-check-time=20ms").startAll()) {
             cluster.leader();
             long end = System.nanoTime() + 2_000_000_000L;
             for (int i = 1; System.nanoTime() < end; i++) {
                 assertThat(cluster.put(i % 3, "k" + i % 7, "v" + i).status()).isEqualTo(200);
                 if (i % 10 == 0) {
-                    assertThat(cluster.post(i % 3, "/v3/kv/compaction", "{\"revision\":\"" + (i - 3) + "\"}").status()).isEqualTo(200);
+                    assertThat(cluster.post(i % 3, "/v3/kv/compaction", "{\"revision\":\"" + (i - 3) + "\"}")
+                                    .status())
+                            .isEqualTo(200);
                 }
             }
             for (int node = 0; node < 3; node++) {
@@ -118,10 +147,13 @@ class CorruptionTest {
 
     @Test
     void a_member_whose_data_differs_does_not_start_when_it_is_to_check() throws Exception {
-        try (LocalCluster cluster = restored(snapshot("v3"), snapshot("other"), "--experimental-initial-corrupt-check")) {
+        try (LocalCluster cluster =
+                restored(snapshot("v3"), snapshot("other"), "--experimental-initial-corrupt-check")) {
             startTwo(cluster);
             String id = Long.toHexString(cluster.config(TAMPERED).memberId());
-            assertThatThrownBy(() -> cluster.start(TAMPERED)).isInstanceOf(StartException.class).hasMessage(id + " found data inconsistency with peers");
+            assertThatThrownBy(() -> cluster.start(TAMPERED))
+                    .isInstanceOf(StartException.class)
+                    .hasMessage(id + " found data inconsistency with peers");
             assertThat(cluster.put(0, "k", "v4").status()).isEqualTo(200);
             cluster.loseData(TAMPERED);
             restore(directory.resolve("v3.db"), cluster.config(TAMPERED));
@@ -133,14 +165,18 @@ class CorruptionTest {
     /** Nobody serves yet: each is told what the others have read from their disks. */
     @Test
     void members_that_start_together_check_each_other() throws Exception {
-        try (LocalCluster cluster = restored(snapshot("v3"), snapshot("other"), "--experimental-initial-corrupt-check")) {
-            List<CompletableFuture<Node>> starting = new ArrayList<>(List.of(cluster.starting(0), cluster.starting(1), cluster.starting(2)));
+        try (LocalCluster cluster =
+                restored(snapshot("v3"), snapshot("other"), "--experimental-initial-corrupt-check")) {
+            List<CompletableFuture<Node>> starting =
+                    new ArrayList<>(List.of(cluster.starting(0), cluster.starting(1), cluster.starting(2)));
             int refused = 0;
             for (CompletableFuture<Node> one : starting) {
                 try (Node node = one.get()) {
                     assertThat(node.published()).isNotNull();
                 } catch (java.util.concurrent.ExecutionException why) {
-                    assertThat(why.getCause()).isInstanceOf(StartException.class).hasMessageEndingWith("found data inconsistency with peers");
+                    assertThat(why.getCause())
+                            .isInstanceOf(StartException.class)
+                            .hasMessageEndingWith("found data inconsistency with peers");
                     refused++;
                 }
             }
@@ -155,7 +191,9 @@ class CorruptionTest {
             for (int i = 0; i < 5; i++) {
                 cluster.put(0, "k", "more" + i);
             }
-            assertThat(cluster.post(0, "/v3/kv/compaction", "{\"revision\":\"8\"}").status()).isEqualTo(200);
+            assertThat(cluster.post(0, "/v3/kv/compaction", "{\"revision\":\"8\"}")
+                            .status())
+                    .isEqualTo(200);
             cluster.start(TAMPERED);
             assertThat(cluster.get(TAMPERED, "k")).isEqualTo("more4");
         }

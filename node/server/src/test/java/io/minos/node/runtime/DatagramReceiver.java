@@ -27,7 +27,9 @@ final class DatagramReceiver implements AutoCloseable {
     DatagramReceiver(String name) throws IOException {
         Process started;
         try {
-            started = new ProcessBuilder("python3", "-c", PROGRAM, name).redirectError(ProcessBuilder.Redirect.INHERIT).start();
+            started = new ProcessBuilder("python3", "-c", PROGRAM, name)
+                    .redirectError(ProcessBuilder.Redirect.INHERIT)
+                    .start();
         } catch (IOException none) {
             assumeTrue(false, "no python3 on the PATH: nobody to notify");
             throw none;

@@ -27,25 +27,40 @@ class DeadlySignalsTest {
     @ParameterizedTest
     @CsvSource({"TERM,Terminated,143", "INT,'',130"})
     @Tag("long")
-    void member_closes_in_order_and_dies_of_the_signal_itself(String signal, String shellsWord, int status) throws Exception {
+    void member_closes_in_order_and_dies_of_the_signal_itself(String signal, String shellsWord, int status)
+            throws Exception {
         String peer = "http://127.0.0.1:" + Ports.free();
         String client = "http://127.0.0.1:" + Ports.free();
         // Tests that run in the background of a script inherit an ignored SIGINT, and a JVM then installs no handler.
         List<String> command = new ArrayList<>(DefaultSignals.around("bash", "-c", "\"$@\"; exit $?", "bash"));
-        command.addAll(ChildJvm.command(Main.class, "--data-dir=" + directory.resolve("data"), "--listen-peer-urls=" + peer, "--initial-advertise-peer-urls=" + peer,
-                "--initial-cluster=default=" + peer, "--listen-client-urls=" + client, "--advertise-client-urls=" + client));
+        command.addAll(ChildJvm.command(
+                Main.class,
+                "--data-dir=" + directory.resolve("data"),
+                "--listen-peer-urls=" + peer,
+                "--initial-advertise-peer-urls=" + peer,
+                "--initial-cluster=default=" + peer,
+                "--listen-client-urls=" + client,
+                "--advertise-client-urls=" + client));
         Path log = directory.resolve("log");
-        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile());
+        ProcessBuilder builder =
+                new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile());
         builder.environment().put("LC_ALL", "C");
         Process shell = builder.start();
         try {
             await(log, "ready to serve client requests");
             ProcessHandle node = shell.children().findFirst().orElseThrow();
-            assertThat(new ProcessBuilder("sh", "-c", "kill -" + signal + " " + node.pid()).start().waitFor()).isZero();
+            assertThat(new ProcessBuilder("sh", "-c", "kill -" + signal + " " + node.pid())
+                            .start()
+                            .waitFor())
+                    .isZero();
             assertThat(shell.waitFor(30, TimeUnit.SECONDS)).isTrue();
             assertThat(shell.exitValue()).isEqualTo(status);
-            assertThat(Files.readString(log)).containsSubsequence("enabled capabilities for version 3.4",
-                    "published {Name:default ClientURLs:[" + client + "]} to cluster", "default stops", shellsWord);
+            assertThat(Files.readString(log))
+                    .containsSubsequence(
+                            "enabled capabilities for version 3.4",
+                            "published {Name:default ClientURLs:[" + client + "]} to cluster",
+                            "default stops",
+                            shellsWord);
         } finally {
             shell.descendants().forEach(ProcessHandle::destroyForcibly);
             shell.destroyForcibly();
@@ -55,7 +70,9 @@ class DeadlySignalsTest {
     private static void await(Path log, String words) throws IOException, InterruptedException {
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(50);
         while (!Files.readString(log).contains(words)) {
-            assertThat(System.nanoTime()).as(() -> String.format(Locale.ROOT, "no \"%s\" in %s", words, log)).isLessThan(end);
+            assertThat(System.nanoTime())
+                    .as(() -> String.format(Locale.ROOT, "no \"%s\" in %s", words, log))
+                    .isLessThan(end);
             TimeUnit.MILLISECONDS.sleep(50);
         }
     }

@@ -33,7 +33,8 @@ class DeliveriesTest {
 
     @Test
     void a_large_step_is_left_to_the_thread_and_no_small_one_overtakes_it() {
-        Deliveries deliveries = new Deliveries(leftToThread::add, step -> step.replies().size(), this::deliver);
+        Deliveries deliveries =
+                new Deliveries(leftToThread::add, step -> step.replies().size(), this::deliver);
         round.begin();
         deliveries.accept(step(1, 1_000));
         deliveries.accept(step(2, 1));
@@ -50,13 +51,17 @@ class DeliveriesTest {
         ExecutorService thread = Executors.newSingleThreadExecutor();
         ExecutorService steppers = Executors.newFixedThreadPool(3);
         try {
-            Deliveries deliveries = new Deliveries(thread, step -> step.replies().size(), this::deliver);
+            Deliveries deliveries =
+                    new Deliveries(thread, step -> step.replies().size(), this::deliver);
             AtomicLong steps = new AtomicLong();
-            CompletableFuture.allOf(LongStream.range(0, 3).mapToObj(i -> CompletableFuture.runAsync(() -> takeSteps(deliveries, steps), steppers))
-                    .toArray(CompletableFuture[]::new)).get(30, TimeUnit.SECONDS);
-            thread.submit(() -> { }).get(30, TimeUnit.SECONDS);
+            CompletableFuture.allOf(LongStream.range(0, 3)
+                            .mapToObj(i -> CompletableFuture.runAsync(() -> takeSteps(deliveries, steps), steppers))
+                            .toArray(CompletableFuture[]::new))
+                    .get(30, TimeUnit.SECONDS);
+            thread.submit(() -> {}).get(30, TimeUnit.SECONDS);
 
-            assertThat(delivered).isEqualTo(LongStream.rangeClosed(1, steps.get()).boxed().toList());
+            assertThat(delivered)
+                    .isEqualTo(LongStream.rangeClosed(1, steps.get()).boxed().toList());
         } finally {
             steppers.shutdownNow();
             thread.shutdownNow();
@@ -80,6 +85,17 @@ class DeliveriesTest {
 
     private static Effects step(long number, int replies) {
         Effects.Reply reply = new Effects.Reply(number, new Effects.Outcome.AskLeader(1));
-        return new Effects(List.of(), List.of(), Collections.nCopies(replies, reply), List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
+        return new Effects(
+                List.of(),
+                List.of(),
+                Collections.nCopies(replies, reply),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of());
     }
 }

@@ -24,6 +24,7 @@ class DiscoveryParityTest {
 
     @TempDir
     private Path dir;
+
     private List<Integer> ports = List.of();
 
     @Test
@@ -39,7 +40,8 @@ class DiscoveryParityTest {
         try (var run = new ServerProcesses(dir, List.of())) {
             run.start(service, "service", flags(SERVICE));
             run.members(client(SERVICE), 1);
-            assertThat(run.etcdctl(2, client(SERVICE), "set /token/_config/size 3")).isEqualTo("0 3\n");
+            assertThat(run.etcdctl(2, client(SERVICE), "set /token/_config/size 3"))
+                    .isEqualTo("0 3\n");
             String discovery = " --discovery=" + client(SERVICE) + "/v2/keys/token";
             for (int i = 0; i < 3; i++) {
                 run.start(server, "n" + i, flags(i) + discovery);

@@ -59,11 +59,14 @@ class DiscoveryStartTest {
 
     private void set(String key, String value) throws IOException {
         var wire = new V2Wire(service.clientUrl(0));
-        assertThat(wire.ask("PUT", token() + "/" + key, "value=" + value).status()).isEqualTo(201);
+        assertThat(wire.ask("PUT", token() + "/" + key, "value=" + value).status())
+                .isEqualTo(201);
     }
 
     private NodeConfig member(int number, String... more) {
-        List<String> flags = new ArrayList<>(List.of("--name=n" + number, "--data-dir=" + dir.resolve("n" + number),
+        List<String> flags = new ArrayList<>(List.of(
+                "--name=n" + number,
+                "--data-dir=" + dir.resolve("n" + number),
                 "--initial-advertise-peer-urls=http://127.0.0.1:" + number,
                 "--discovery=" + service.clientUrl(0) + token()));
         flags.addAll(List.of(more));
@@ -71,14 +74,22 @@ class DiscoveryStartTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"other, 2, a=http://127.0.0.1:2, size key not found", "size, x, a=http://127.0.0.1:2, size key is bad",
-        "size, 0, a=http://127.0.0.1:2, size key is bad", "size, 1, a=http://127.0.0.1:2, cluster is full",
-        "size, 2, n1=http://127.0.0.1:2, found duplicate name", "size, 2, two%0Alines, invalid URL"})
+    @CsvSource({
+        "other, 2, a=http://127.0.0.1:2, size key not found",
+        "size, x, a=http://127.0.0.1:2, size key is bad",
+        "size, 0, a=http://127.0.0.1:2, size key is bad",
+        "size, 1, a=http://127.0.0.1:2, cluster is full",
+        "size, 2, n1=http://127.0.0.1:2, found duplicate name",
+        "size, 2, two%0Alines, invalid URL"
+    })
     void a_bad_token_is_reported_in_one_line(String key, String size, String other, String error) throws IOException {
         set("_config/" + key, size);
         set("other", other);
-        assertThatThrownBy(() -> DiscoveryStart.member(member(1))).isInstanceOf(StartException.class)
-                .message().startsWith("discovery: " + error).hasLineCount(1);
+        assertThatThrownBy(() -> DiscoveryStart.member(member(1)))
+                .isInstanceOf(StartException.class)
+                .message()
+                .startsWith("discovery: " + error)
+                .hasLineCount(1);
     }
 
     @Test
@@ -103,7 +114,8 @@ class DiscoveryStartTest {
         try {
             List<Long> clusterIds = new ArrayList<>();
             for (var result : Stream.of(1, 2, 3, 4, 5, 6)
-                    .map(number -> threads.submit(() -> DiscoveryStart.resolve(member(number)))).toList()) {
+                    .map(number -> threads.submit(() -> DiscoveryStart.resolve(member(number))))
+                    .toList()) {
                 result.get(20, TimeUnit.SECONDS).ifPresent(config -> clusterIds.add(config.clusterId()));
             }
             assertThat(clusterIds).hasSize(3).containsOnly(clusterIds.get(0));
@@ -133,7 +145,8 @@ class DiscoveryStartTest {
         proxy.setHandler(forward);
         try {
             proxy.start();
-            assertThat(DiscoveryStart.resolve(member(1, "--discovery-proxy=u:p@127.0.0.1:" + port))).isPresent();
+            assertThat(DiscoveryStart.resolve(member(1, "--discovery-proxy=u:p@127.0.0.1:" + port)))
+                    .isPresent();
             assertThat(seen).containsOnly("GET Basic dTpw", "PUT Basic dTpw");
         } finally {
             proxy.stop();

@@ -30,9 +30,13 @@ class EtcdctlAuthTest {
 
     @Test
     void a_member_answers_what_etcd_answers() throws Exception {
-        assumeTrue(isOnPath("etcdctl") && isOnPath("etcd"), "etcd and etcdctl are not on the PATH: they are not compared with the node");
+        assumeTrue(
+                isOnPath("etcdctl") && isOnPath("etcd"),
+                "etcd and etcdctl are not on the PATH: they are not compared with the node");
         assumeTrue(output(new ProcessBuilder("etcd", "--version")).startsWith(VERSION), "etcd is not " + VERSION);
-        List<String> script = Files.readAllLines(SCRIPT).stream().filter(line -> !line.startsWith("#")).toList();
+        List<String> script = Files.readAllLines(SCRIPT).stream()
+                .filter(line -> !line.startsWith("#"))
+                .toList();
         List<String> ours;
         try (LocalCluster cluster = new LocalCluster(directory, 1, "--bcrypt-cost=4").startAll()) {
             cluster.leader();
@@ -45,9 +49,25 @@ class EtcdctlAuthTest {
     private List<String> ofEtcd(List<String> script) throws Exception {
         String client = "127.0.0.1:" + Ports.free();
         String peer = "http://127.0.0.1:" + Ports.free();
-        Process etcd = new ProcessBuilder("etcd", "--data-dir", directory.resolve("etcd").toString(), "--bcrypt-cost", "4", "--listen-client-urls", "http://" + client,
-                "--advertise-client-urls", "http://" + client, "--listen-peer-urls", peer, "--initial-advertise-peer-urls", peer, "--initial-cluster", "default=" + peer)
-                .redirectErrorStream(true).redirectOutput(directory.resolve("etcd.log").toFile()).start();
+        Process etcd = new ProcessBuilder(
+                        "etcd",
+                        "--data-dir",
+                        directory.resolve("etcd").toString(),
+                        "--bcrypt-cost",
+                        "4",
+                        "--listen-client-urls",
+                        "http://" + client,
+                        "--advertise-client-urls",
+                        "http://" + client,
+                        "--listen-peer-urls",
+                        peer,
+                        "--initial-advertise-peer-urls",
+                        peer,
+                        "--initial-cluster",
+                        "default=" + peer)
+                .redirectErrorStream(true)
+                .redirectOutput(directory.resolve("etcd.log").toFile())
+                .start();
         try {
             long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
             while (!etcdctl(client, "endpoint health").contains("is healthy")) {
@@ -89,6 +109,7 @@ class EtcdctlAuthTest {
     }
 
     private static boolean isOnPath(String program) {
-        return Arrays.stream(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator)).anyMatch(place -> Files.isExecutable(Path.of(place, program)));
+        return Arrays.stream(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
+                .anyMatch(place -> Files.isExecutable(Path.of(place, program)));
     }
 }

@@ -34,7 +34,8 @@ class EtcdctlTest {
 
     @BeforeAll
     static void start() throws Exception {
-        boolean found = Arrays.stream(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator)).anyMatch(place -> Files.isExecutable(Path.of(place, "etcdctl")));
+        boolean found = Arrays.stream(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
+                .anyMatch(place -> Files.isExecutable(Path.of(place, "etcdctl")));
         assumeTrue(found, "etcdctl is not on the PATH: it is not tried against the node");
         cluster = new LocalCluster(directory, 1).startAll();
         cluster.leader();
@@ -122,7 +123,8 @@ class EtcdctlTest {
         assertThat(run("put", "--prev-kv", "kv/a", "2")).isEqualTo("OK\nkv/a\n1");
         assertThat(run("put", "kv/b", "3")).isEqualTo("OK");
         assertThat(run("get", "--prefix", "kv/")).isEqualTo("kv/a\n2\nkv/b\n3");
-        assertThat(withInput("value(\"kv/a\") = \"2\"\n\nput kv/c yes\nget kv/a\n\nput kv/c no\n\n", "txn")).isEqualTo("SUCCESS\n\nOK\n\nkv/a\n2");
+        assertThat(withInput("value(\"kv/a\") = \"2\"\n\nput kv/c yes\nget kv/a\n\nput kv/c no\n\n", "txn"))
+                .isEqualTo("SUCCESS\n\nOK\n\nkv/a\n2");
         assertThat(run("del", "--prefix", "kv/")).isEqualTo("3");
     }
 
@@ -131,16 +133,21 @@ class EtcdctlTest {
         run("put", "c", "1");
         String json = run("put", "c", "2", "-w", "json");
         long revision = Long.parseLong(json.replaceAll(".*\"revision\":(\\d+).*", "$1"));
-        assertThat(run("get", "c", "--print-value-only", "--rev=" + (revision - 1))).isEqualTo("1");
-        assertThat(run("compaction", "--physical", Long.toString(revision))).isEqualTo("compacted revision " + revision);
-        assertThat(refused("get", "c", "--rev=" + (revision - 1))).contains("etcdserver: mvcc: required revision has been compacted");
-        assertThat(refused("compaction", Long.toString(revision))).contains("etcdserver: mvcc: required revision has been compacted");
+        assertThat(run("get", "c", "--print-value-only", "--rev=" + (revision - 1)))
+                .isEqualTo("1");
+        assertThat(run("compaction", "--physical", Long.toString(revision)))
+                .isEqualTo("compacted revision " + revision);
+        assertThat(refused("get", "c", "--rev=" + (revision - 1)))
+                .contains("etcdserver: mvcc: required revision has been compacted");
+        assertThat(refused("compaction", Long.toString(revision)))
+                .contains("etcdserver: mvcc: required revision has been compacted");
     }
 
     @Test
     void a_watch_sees_what_happens() throws Exception {
         run("put", "watched", "first");
-        long revision = Long.parseLong(run("get", "watched", "-w", "json").replaceAll(".*\"mod_revision\":(\\d+).*", "$1"));
+        long revision =
+                Long.parseLong(run("get", "watched", "-w", "json").replaceAll(".*\"mod_revision\":(\\d+).*", "$1"));
         try (Running watch = new Running("watch", "watched", "--rev=" + revision)) {
             assertThat(List.of(watch.line(), watch.line(), watch.line())).containsExactly("PUT", "watched", "first");
             run("put", "watched", "second");
@@ -158,7 +165,9 @@ class EtcdctlTest {
         try (Running alive = new Running("lease", "keep-alive", id)) {
             assertThat(alive.line()).isEqualTo("lease " + id + " keepalived with TTL(60)");
         }
-        assertThat(run("lease", "timetolive", "--keys", id)).matches("lease " + id + " granted with TTL\\(60s\\), remaining\\(\\d+s\\), attached keys\\(\\[leased]\\)");
+        assertThat(run("lease", "timetolive", "--keys", id))
+                .matches("lease " + id
+                        + " granted with TTL\\(60s\\), remaining\\(\\d+s\\), attached keys\\(\\[leased]\\)");
         assertThat(run("lease", "list")).contains(id);
         assertThat(run("lease", "revoke", id)).isEqualTo("lease " + id + " revoked");
         assertThat(run("get", "leased")).isEmpty();
@@ -182,7 +191,8 @@ class EtcdctlTest {
         try (Running first = new Running("elect", "vote", "one")) {
             assertThat(first.line()).startsWith("vote/");
             assertThat(first.line()).isEqualTo("one");
-            try (Running listener = new Running("elect", "-l", "vote"); Running second = new Running("elect", "vote", "two")) {
+            try (Running listener = new Running("elect", "-l", "vote");
+                    Running second = new Running("elect", "vote", "two")) {
                 assertThat(listener.line()).startsWith("vote/");
                 assertThat(listener.line()).isEqualTo("one");
                 first.process.destroy();
@@ -198,7 +208,8 @@ class EtcdctlTest {
     void the_cluster_is_described() throws Exception {
         String url = cluster.clientUrl(0).toString();
         assertThat(run("member", "list")).matches("[0-9a-f]+, started, n0, http://[^,]+, " + url + ", false");
-        assertThat(run("endpoint", "status")).matches(url + ", [0-9a-f]+, 3\\.4\\.23, [^,]+, true, false, \\d+, \\d+, \\d+,");
+        assertThat(run("endpoint", "status"))
+                .matches(url + ", [0-9a-f]+, 3\\.4\\.23, [^,]+, true, false, \\d+, \\d+, \\d+,");
         assertThat(run("endpoint", "health")).contains("is healthy");
         assertThat(run("endpoint", "hashkv")).matches(url + ", \\d+");
         assertThat(refused("member", "remove", "1234")).contains("etcdserver: member not found");
@@ -222,6 +233,8 @@ class EtcdctlTest {
 
     @Test
     void a_user_name_is_of_no_use_while_authentication_is_off() throws Exception {
-        assertThat(run("--user=root:pw", "put", "with", "a name")).as("as a server without users answers").endsWith("OK");
+        assertThat(run("--user=root:pw", "put", "with", "a name"))
+                .as("as a server without users answers")
+                .endsWith("OK");
     }
 }

@@ -33,7 +33,9 @@ class FileRetentionTest {
                     Eventually.await()
                             .until(() -> cluster.put(0, "k", "v").status() == 200 && seen.addAll(snapshots.list()));
                 }
-                Eventually.await().until(() -> snapshots.list().size() <= cluster.config(0).snapshotsMax());
+                Eventually.await()
+                        .until(() ->
+                                snapshots.list().size() <= cluster.config(0).snapshotsMax());
                 cluster.stop(0);
             }
             assertThat(cluster.broken.get()).isNull();

@@ -45,7 +45,10 @@ class GrpcNodeTest {
     static void start() throws Exception {
         cluster = new LocalCluster(directory, 1, "--max-request-bytes=20000").startAll();
         cluster.leader();
-        channel = NettyChannelBuilder.forAddress("127.0.0.1", cluster.clientUrl(0).getPort()).usePlaintext().build();
+        channel = NettyChannelBuilder.forAddress(
+                        "127.0.0.1", cluster.clientUrl(0).getPort())
+                .usePlaintext()
+                .build();
     }
 
     @AfterAll
@@ -57,7 +60,8 @@ class GrpcNodeTest {
     /** Whatever a test did, no call and no watch of it is left. */
     @AfterEach
     void nothing_is_left_behind() throws Exception {
-        await().until(() -> cluster.node(0).front().streamCount() == 0 && cluster.node(0).published().watchStreams() == 0);
+        await().until(() -> cluster.node(0).front().streamCount() == 0
+                && cluster.node(0).published().watchStreams() == 0);
     }
 
     private static ByteString bytes(String text) {
@@ -68,33 +72,54 @@ class GrpcNodeTest {
     @Test
     void health_is_told_as_grpcs_own_protocol_has_it() {
         HealthGrpc.HealthBlockingStub health = HealthGrpc.newBlockingStub(channel);
-        HealthCheckResponse serving = HealthCheckResponse.newBuilder().setStatus(HealthCheckResponse.ServingStatus.SERVING).build();
+        HealthCheckResponse serving = HealthCheckResponse.newBuilder()
+                .setStatus(HealthCheckResponse.ServingStatus.SERVING)
+                .build();
         assertThat(health.check(HealthCheckRequest.getDefaultInstance())).isEqualTo(serving);
-        HealthCheckRequest other = HealthCheckRequest.newBuilder().setService("etcdserverpb.KV").build();
-        assertThat(Status.fromThrowable(catchThrowable(() -> health.check(other))).getCode()).isEqualTo(Status.Code.NOT_FOUND);
+        HealthCheckRequest other =
+                HealthCheckRequest.newBuilder().setService("etcdserverpb.KV").build();
+        assertThat(Status.fromThrowable(catchThrowable(() -> health.check(other)))
+                        .getCode())
+                .isEqualTo(Status.Code.NOT_FOUND);
         Context.CancellableContext watching = Context.current().withCancellation();
-        watching.run(() -> assertThat(health.watch(HealthCheckRequest.getDefaultInstance()).next()).isEqualTo(serving));
+        watching.run(() -> assertThat(
+                        health.watch(HealthCheckRequest.getDefaultInstance()).next())
+                .isEqualTo(serving));
         watching.cancel(null);
     }
 
     private static PutResponse put(String key, String value) {
-        return KVGrpc.newBlockingStub(channel).put(PutRequest.newBuilder().setKey(bytes(key)).setValue(bytes(value)).build());
+        return KVGrpc.newBlockingStub(channel)
+                .put(PutRequest.newBuilder()
+                        .setKey(bytes(key))
+                        .setValue(bytes(value))
+                        .build());
     }
 
     private static long keysUnder(String prefix) {
-        ByteString end = bytes(prefix.substring(0, prefix.length() - 1) + (char) (prefix.charAt(prefix.length() - 1) + 1));
-        return KVGrpc.newBlockingStub(channel).range(RangeRequest.newBuilder().setKey(bytes(prefix)).setRangeEnd(end).setCountOnly(true).build()).getCount();
+        ByteString end =
+                bytes(prefix.substring(0, prefix.length() - 1) + (char) (prefix.charAt(prefix.length() - 1) + 1));
+        return KVGrpc.newBlockingStub(channel)
+                .range(RangeRequest.newBuilder()
+                        .setKey(bytes(prefix))
+                        .setRangeEnd(end)
+                        .setCountOnly(true)
+                        .build())
+                .getCount();
     }
 
     private static long lease() {
-        return LeaseGrpc.newBlockingStub(channel).leaseGrant(LeaseGrantRequest.newBuilder().setTTL(600).build()).getID();
+        return LeaseGrpc.newBlockingStub(channel)
+                .leaseGrant(LeaseGrantRequest.newBuilder().setTTL(600).build())
+                .getID();
     }
 
     // ------------------------------------------------------------------ watches
 
     private static final class Watching implements StreamObserver<WatchResponse>, AutoCloseable {
         private final BlockingQueue<WatchResponse> responses = new LinkedBlockingQueue<>();
-        private final StreamObserver<WatchRequest> requests = WatchGrpc.newStub(channel).watch(this);
+        private final StreamObserver<WatchRequest> requests =
+                WatchGrpc.newStub(channel).watch(this);
 
         void create(WatchCreateRequest.Builder request) {
             requests.onNext(WatchRequest.newBuilder().setCreateRequest(request).build());
@@ -127,22 +152,38 @@ class GrpcNodeTest {
     void one_stream_carries_watches_of_many_kinds() throws Exception {
         put("w/a", "before");
         try (Watching watching = new Watching()) {
-            watching.create(WatchCreateRequest.newBuilder().setKey(bytes("w/a")).setWatchId(42).setPrevKv(true));
+            watching.create(WatchCreateRequest.newBuilder()
+                    .setKey(bytes("w/a"))
+                    .setWatchId(42)
+                    .setPrevKv(true));
             assertThat(watching.next()).matches(response -> response.getCreated() && response.getWatchId() == 42);
-            watching.create(WatchCreateRequest.newBuilder().setKey(bytes("w/")).setRangeEnd(bytes("w0")).setWatchId(7).addFilters(FilterType.NOPUT));
+            watching.create(WatchCreateRequest.newBuilder()
+                    .setKey(bytes("w/"))
+                    .setRangeEnd(bytes("w0"))
+                    .setWatchId(7)
+                    .addFilters(FilterType.NOPUT));
             assertThat(watching.next().getWatchId()).isEqualTo(7);
             put("w/a", "after");
             WatchResponse event = watching.next();
             assertThat(event.getWatchId()).isEqualTo(42);
             assertThat(event.getEvents(0).getPrevKv().getValue().toStringUtf8()).isEqualTo("before");
-            watching.requests.onNext(WatchRequest.newBuilder().setCancelRequest(WatchCancelRequest.newBuilder().setWatchId(42)).build());
+            watching.requests.onNext(WatchRequest.newBuilder()
+                    .setCancelRequest(WatchCancelRequest.newBuilder().setWatchId(42))
+                    .build());
             assertThat(watching.next()).matches(response -> response.getCanceled() && response.getWatchId() == 42);
-            KVGrpc.newBlockingStub(channel).deleteRange(DeleteRangeRequest.newBuilder().setKey(bytes("w/a")).build());
+            KVGrpc.newBlockingStub(channel)
+                    .deleteRange(
+                            DeleteRangeRequest.newBuilder().setKey(bytes("w/a")).build());
             WatchResponse deleted = watching.next();
             assertThat(deleted.getWatchId()).isEqualTo(7);
             assertThat(deleted.getEvents(0).getType()).isEqualTo(Event.EventType.DELETE);
-            watching.requests.onNext(WatchRequest.newBuilder().setProgressRequest(WatchProgressRequest.getDefaultInstance()).build());
-            assertThat(watching.next()).matches(response -> response.getWatchId() == -1 && response.getHeader().getRevision() == deleted.getHeader().getRevision());
+            watching.requests.onNext(WatchRequest.newBuilder()
+                    .setProgressRequest(WatchProgressRequest.getDefaultInstance())
+                    .build());
+            assertThat(watching.next())
+                    .matches(response -> response.getWatchId() == -1
+                            && response.getHeader().getRevision()
+                                    == deleted.getHeader().getRevision());
         }
     }
 
@@ -153,7 +194,11 @@ class GrpcNodeTest {
             put("f/" + i, "x".repeat(15_000));
         }
         try (Watching watching = new Watching()) {
-            watching.create(WatchCreateRequest.newBuilder().setKey(bytes("f/")).setRangeEnd(bytes("f0")).setStartRevision(first).setFragment(true));
+            watching.create(WatchCreateRequest.newBuilder()
+                    .setKey(bytes("f/"))
+                    .setRangeEnd(bytes("f0"))
+                    .setStartRevision(first)
+                    .setFragment(true));
             assertThat(watching.next().getCreated()).isTrue();
             List<WatchResponse> parts = new ArrayList<>();
             int events = 0;
@@ -161,7 +206,9 @@ class GrpcNodeTest {
                 parts.add(watching.next());
                 events += parts.get(parts.size() - 1).getEventsCount();
             }
-            assertThat(parts).as("more than 512 KiB and the largest request together").hasSizeGreaterThan(1);
+            assertThat(parts)
+                    .as("more than 512 KiB and the largest request together")
+                    .hasSizeGreaterThan(1);
             assertThat(parts.get(0).getFragment()).isTrue();
             assertThat(parts.get(parts.size() - 1).getFragment()).isFalse();
         }
@@ -170,11 +217,16 @@ class GrpcNodeTest {
     // ------------------------------------------------------------------ locks
 
     private static ListenableFuture<LockResponse> lock(String name, long lease) {
-        return LockGrpc.newFutureStub(channel).lock(LockRequest.newBuilder().setName(bytes(name)).setLease(lease).build());
+        return LockGrpc.newFutureStub(channel)
+                .lock(LockRequest.newBuilder()
+                        .setName(bytes(name))
+                        .setLease(lease)
+                        .build());
     }
 
     private static void unlock(ByteString key) {
-        LockGrpc.newBlockingStub(channel).unlock(UnlockRequest.newBuilder().setKey(key).build());
+        LockGrpc.newBlockingStub(channel)
+                .unlock(UnlockRequest.newBuilder().setKey(key).build());
     }
 
     @Test
@@ -182,7 +234,9 @@ class GrpcNodeTest {
         long lease = lease();
         ByteString held = lock("l1", lease).get(10, TimeUnit.SECONDS).getKey();
         assertThat(held.toStringUtf8()).isEqualTo("l1/" + Long.toHexString(lease));
-        assertThat(lock("l1", lease).get(10, TimeUnit.SECONDS).getKey()).as("who holds it, holds it").isEqualTo(held);
+        assertThat(lock("l1", lease).get(10, TimeUnit.SECONDS).getKey())
+                .as("who holds it, holds it")
+                .isEqualTo(held);
         ListenableFuture<LockResponse> second = lock("l1", lease());
         await().until(() -> keysUnder("l1/") == 2);
         ListenableFuture<LockResponse> third = lock("l1", lease());
@@ -215,7 +269,8 @@ class GrpcNodeTest {
         lock("l3", lease).get(10, TimeUnit.SECONDS);
         ListenableFuture<LockResponse> next = lock("l3", lease());
         await().until(() -> keysUnder("l3/") == 2);
-        LeaseGrpc.newBlockingStub(channel).leaseRevoke(LeaseRevokeRequest.newBuilder().setID(lease).build());
+        LeaseGrpc.newBlockingStub(channel)
+                .leaseRevoke(LeaseRevokeRequest.newBuilder().setID(lease).build());
         unlock(next.get(10, TimeUnit.SECONDS).getKey());
     }
 
@@ -225,7 +280,8 @@ class GrpcNodeTest {
         long lease = lease();
         ListenableFuture<LockResponse> waiting = lock("l4", lease);
         await().until(() -> keysUnder("l4/") == 2);
-        LeaseGrpc.newBlockingStub(channel).leaseRevoke(LeaseRevokeRequest.newBuilder().setID(lease).build());
+        LeaseGrpc.newBlockingStub(channel)
+                .leaseRevoke(LeaseRevokeRequest.newBuilder().setID(lease).build());
         unlock(held);
         Status expired = Status.fromThrowable(catchThrowable(() -> waiting.get(10, TimeUnit.SECONDS)));
         assertThat(expired.getCode()).isEqualTo(Status.Code.UNKNOWN);
@@ -234,23 +290,37 @@ class GrpcNodeTest {
 
     @Test
     void a_lock_needs_a_lease_that_exists_or_none_at_all() throws Exception {
-        Status unknown = Status.fromThrowable(catchThrowable(() -> lock("l5", 4711).get(10, TimeUnit.SECONDS)));
+        Status unknown =
+                Status.fromThrowable(catchThrowable(() -> lock("l5", 4711).get(10, TimeUnit.SECONDS)));
         assertThat(unknown.getCode()).as("as etcd's").isEqualTo(Status.Code.UNKNOWN);
         assertThat(unknown.getDescription()).isEqualTo("etcdserver: requested lease not found");
         ByteString key = lock("l5", 0).get(10, TimeUnit.SECONDS).getKey();
         long given = Long.parseLong(key.toStringUtf8().substring(3), 16);
-        assertThat(LeaseGrpc.newBlockingStub(channel).leaseTimeToLive(LeaseTimeToLiveRequest.newBuilder().setID(given).build()).getGrantedTTL()).isEqualTo(60);
+        assertThat(LeaseGrpc.newBlockingStub(channel)
+                        .leaseTimeToLive(
+                                LeaseTimeToLiveRequest.newBuilder().setID(given).build())
+                        .getGrantedTTL())
+                .isEqualTo(60);
         unlock(key);
     }
 
     // ------------------------------------------------------------------ elections
 
     private static ListenableFuture<CampaignResponse> campaign(String name, String value) {
-        return ElectionGrpc.newFutureStub(channel).campaign(CampaignRequest.newBuilder().setName(bytes(name)).setLease(lease()).setValue(bytes(value)).build());
+        return ElectionGrpc.newFutureStub(channel)
+                .campaign(CampaignRequest.newBuilder()
+                        .setName(bytes(name))
+                        .setLease(lease())
+                        .setValue(bytes(value))
+                        .build());
     }
 
     private static String leaderOf(String name) {
-        return ElectionGrpc.newBlockingStub(channel).leader(LeaderRequest.newBuilder().setName(bytes(name)).build()).getKv().getValue().toStringUtf8();
+        return ElectionGrpc.newBlockingStub(channel)
+                .leader(LeaderRequest.newBuilder().setName(bytes(name)).build())
+                .getKv()
+                .getValue()
+                .toStringUtf8();
     }
 
     @Test
@@ -259,14 +329,18 @@ class GrpcNodeTest {
         Status none = Status.fromThrowable(catchThrowable(() -> leaderOf("e1")));
         assertThat(none.getDescription()).isEqualTo("election: no leader");
         Context.CancellableContext observing = Context.current().withCancellation();
-        Iterator<LeaderResponse> observed = observing.call(() -> elections.observe(LeaderRequest.newBuilder().setName(bytes("e1")).build()));
+        Iterator<LeaderResponse> observed = observing.call(() -> elections.observe(
+                LeaderRequest.newBuilder().setName(bytes("e1")).build()));
 
         LeaderKey first = campaign("e1", "one").get(10, TimeUnit.SECONDS).getLeader();
         assertThat(first.getKey().toStringUtf8()).isEqualTo("e1/" + Long.toHexString(first.getLease()));
         assertThat(observed.next().getKv().getValue().toStringUtf8()).isEqualTo("one");
         ListenableFuture<CampaignResponse> second = campaign("e1", "two");
         await().until(() -> keysUnder("e1/") == 2);
-        elections.proclaim(ProclaimRequest.newBuilder().setLeader(first).setValue(bytes("still one")).build());
+        elections.proclaim(ProclaimRequest.newBuilder()
+                .setLeader(first)
+                .setValue(bytes("still one"))
+                .build());
         assertThat(observed.next().getKv().getValue().toStringUtf8()).isEqualTo("still one");
         assertThat(leaderOf("e1")).isEqualTo("still one");
         assertThat(second.isDone()).isFalse();
@@ -274,7 +348,10 @@ class GrpcNodeTest {
         elections.resign(ResignRequest.newBuilder().setLeader(first).build());
         LeaderKey next = second.get(10, TimeUnit.SECONDS).getLeader();
         assertThat(observed.next().getKv().getValue().toStringUtf8()).isEqualTo("two");
-        Status notLeader = Status.fromThrowable(catchThrowable(() -> elections.proclaim(ProclaimRequest.newBuilder().setLeader(first).setValue(bytes("no")).build())));
+        Status notLeader = Status.fromThrowable(catchThrowable(() -> elections.proclaim(ProclaimRequest.newBuilder()
+                .setLeader(first)
+                .setValue(bytes("no"))
+                .build())));
         assertThat(notLeader.getDescription()).isEqualTo("election: not leader");
         elections.resign(ResignRequest.newBuilder().setLeader(next).build());
         observing.cancel(null);
@@ -288,7 +365,8 @@ class GrpcNodeTest {
         second.cancel(true);
         await().until(() -> keysUnder("e2/") == 1);
         assertThat(leaderOf("e2")).isEqualTo("one");
-        ElectionGrpc.newBlockingStub(channel).resign(ResignRequest.newBuilder().setLeader(leader).build());
+        ElectionGrpc.newBlockingStub(channel)
+                .resign(ResignRequest.newBuilder().setLeader(leader).build());
     }
 
     // ------------------------------------------------------------------ the rest
@@ -309,12 +387,18 @@ class GrpcNodeTest {
         long bytes = 0;
         ByteString last = ByteString.EMPTY;
         long remaining = Long.MAX_VALUE;
-        for (Iterator<SnapshotResponse> pieces = MaintenanceGrpc.newBlockingStub(channel).snapshot(SnapshotRequest.getDefaultInstance()); pieces.hasNext(); ) {
+        for (Iterator<SnapshotResponse> pieces =
+                        MaintenanceGrpc.newBlockingStub(channel).snapshot(SnapshotRequest.getDefaultInstance());
+                pieces.hasNext(); ) {
             SnapshotResponse piece = pieces.next();
             if (pieces.hasNext()) {
                 hash.update(piece.getBlob().asReadOnlyByteBuffer());
                 bytes += piece.getBlob().size();
-                assertThat(piece.getRemainingBytes()).isEqualTo(remaining == Long.MAX_VALUE ? piece.getRemainingBytes() : remaining - piece.getBlob().size());
+                assertThat(piece.getRemainingBytes())
+                        .isEqualTo(
+                                remaining == Long.MAX_VALUE
+                                        ? piece.getRemainingBytes()
+                                        : remaining - piece.getBlob().size());
                 remaining = piece.getRemainingBytes();
             }
             last = piece.getBlob();
@@ -328,7 +412,8 @@ class GrpcNodeTest {
     void who_leaves_in_the_middle_of_a_snapshot_leaves_no_thread_behind() throws Exception {
         fill();
         try (Context.CancellableContext reader = Context.current().withCancellation()) {
-            Iterator<SnapshotResponse> pieces = reader.call(() -> MaintenanceGrpc.newBlockingStub(channel).snapshot(SnapshotRequest.getDefaultInstance()));
+            Iterator<SnapshotResponse> pieces = reader.call(
+                    () -> MaintenanceGrpc.newBlockingStub(channel).snapshot(SnapshotRequest.getDefaultInstance()));
             assertThat(pieces.next().getRemainingBytes()).isPositive();
             assertThat(sendsSnapshots()).as("nobody reads on").isTrue();
         }
@@ -336,7 +421,8 @@ class GrpcNodeTest {
     }
 
     private static boolean sendsSnapshots() {
-        return Thread.getAllStackTraces().keySet().stream().anyMatch(thread -> thread.getName().equals("front-snapshot"));
+        return Thread.getAllStackTraces().keySet().stream()
+                .anyMatch(thread -> thread.getName().equals("front-snapshot"));
     }
 
     @Test

@@ -74,7 +74,8 @@ abstract class JetcdContract {
         return ByteSequence.from(text, UTF_8);
     }
 
-    private static <A> A done(CompletableFuture<A> answer) throws InterruptedException, ExecutionException, TimeoutException {
+    private static <A> A done(CompletableFuture<A> answer)
+            throws InterruptedException, ExecutionException, TimeoutException {
         return answer.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
     }
 
@@ -99,20 +100,51 @@ abstract class JetcdContract {
     }
 
     private List<String> keys(String prefix, GetOption.Builder options) throws Exception {
-        return done(client.getKVClient().get(bytes(prefix), options.isPrefix(true).build())).getKvs().stream().map(kv -> kv.getKey().toString(UTF_8)).toList();
+        return done(client.getKVClient()
+                        .get(bytes(prefix), options.isPrefix(true).build()))
+                .getKvs()
+                .stream()
+                .map(kv -> kv.getKey().toString(UTF_8))
+                .toList();
     }
 
     @Test
     void keys_are_put_read_and_deleted() throws Exception {
         KV kv = client.getKVClient();
         long before = done(kv.put(bytes("kv/a"), bytes("one"))).getHeader().getRevision();
-        assertThat(done(kv.put(bytes("kv/a"), bytes("two"), PutOption.builder().withPrevKV().build())).getPrevKv().getValue()).isEqualTo(bytes("one"));
+        assertThat(done(kv.put(
+                                bytes("kv/a"),
+                                bytes("two"),
+                                PutOption.builder().withPrevKV().build()))
+                        .getPrevKv()
+                        .getValue())
+                .isEqualTo(bytes("one"));
         KeyValue now = done(kv.get(bytes("kv/a"))).getKvs().get(0);
-        assertThat(List.of(now.getValue().toString(UTF_8), now.getVersion(), now.getCreateRevision(), now.getModRevision())).containsExactly("two", 2L, before, before + 1);
-        assertThat(done(kv.get(bytes("kv/a"), GetOption.builder().withRevision(before).build())).getKvs().get(0).getValue()).isEqualTo(bytes("one"));
-        assertThat(done(kv.delete(bytes("kv/a"), DeleteOption.builder().withPrevKV(true).build())).getPrevKvs().get(0).getValue()).isEqualTo(bytes("two"));
+        assertThat(List.of(
+                        now.getValue().toString(UTF_8),
+                        now.getVersion(),
+                        now.getCreateRevision(),
+                        now.getModRevision()))
+                .containsExactly("two", 2L, before, before + 1);
+        assertThat(done(kv.get(
+                                bytes("kv/a"),
+                                GetOption.builder().withRevision(before).build()))
+                        .getKvs()
+                        .get(0)
+                        .getValue())
+                .isEqualTo(bytes("one"));
+        assertThat(done(kv.delete(
+                                bytes("kv/a"),
+                                DeleteOption.builder().withPrevKV(true).build()))
+                        .getPrevKvs()
+                        .get(0)
+                        .getValue())
+                .isEqualTo(bytes("two"));
         assertThat(done(kv.delete(bytes("kv/a"))).getDeleted()).isZero();
-        assertThat(refusal(kv.get(bytes("kv/a"), GetOption.builder().withRevision(before + 1_000).build()))).contains("required revision is a future revision");
+        assertThat(refusal(kv.get(
+                        bytes("kv/a"),
+                        GetOption.builder().withRevision(before + 1_000).build())))
+                .contains("required revision is a future revision");
         assertThat(refusal(kv.put(ByteSequence.EMPTY, bytes("x")))).contains("key is not provided");
     }
 
@@ -122,17 +154,38 @@ abstract class JetcdContract {
             put(key, "value of " + key);
         }
         assertThat(keys("range/", GetOption.builder())).containsExactly("range/a", "range/b", "range/c");
-        assertThat(keys("range/", GetOption.builder().withSortField(SortTarget.CREATE).withSortOrder(SortOrder.DESCEND))).containsExactly("range/a", "range/c", "range/b");
-        assertThat(keys("range/", GetOption.builder().withSerializable(true).withLimit(2))).containsExactly("range/a", "range/b");
-        GetResponse limited = done(client.getKVClient().get(bytes("range/"), GetOption.builder().isPrefix(true).withLimit(1).build()));
+        assertThat(keys(
+                        "range/",
+                        GetOption.builder().withSortField(SortTarget.CREATE).withSortOrder(SortOrder.DESCEND)))
+                .containsExactly("range/a", "range/c", "range/b");
+        assertThat(keys("range/", GetOption.builder().withSerializable(true).withLimit(2)))
+                .containsExactly("range/a", "range/b");
+        GetResponse limited = done(client.getKVClient()
+                .get(
+                        bytes("range/"),
+                        GetOption.builder().isPrefix(true).withLimit(1).build()));
         assertThat(limited.isMore()).isTrue();
         assertThat(limited.getCount()).isEqualTo(3);
-        GetResponse counted = done(client.getKVClient().get(bytes("range/"), GetOption.builder().isPrefix(true).withCountOnly(true).build()));
+        GetResponse counted = done(client.getKVClient()
+                .get(
+                        bytes("range/"),
+                        GetOption.builder().isPrefix(true).withCountOnly(true).build()));
         assertThat(counted.getKvs()).isEmpty();
         assertThat(counted.getCount()).isEqualTo(3);
-        GetResponse keysOnly = done(client.getKVClient().get(bytes("range/a"), GetOption.builder().withRange(bytes("range/c")).withKeysOnly(true).build()));
+        GetResponse keysOnly = done(client.getKVClient()
+                .get(
+                        bytes("range/a"),
+                        GetOption.builder()
+                                .withRange(bytes("range/c"))
+                                .withKeysOnly(true)
+                                .build()));
         assertThat(keysOnly.getKvs()).extracting(kv -> kv.getValue().size()).containsExactly(0, 0);
-        assertThat(done(client.getKVClient().delete(bytes("range/"), DeleteOption.builder().isPrefix(true).build())).getDeleted()).isEqualTo(3);
+        assertThat(done(client.getKVClient()
+                                .delete(
+                                        bytes("range/"),
+                                        DeleteOption.builder().isPrefix(true).build()))
+                        .getDeleted())
+                .isEqualTo(3);
     }
 
     @Test
@@ -140,9 +193,12 @@ abstract class JetcdContract {
         ByteSequence key = bytes("txn");
         Cmp absent = new Cmp(key, Cmp.Op.EQUAL, CmpTarget.version(0));
         for (boolean first : new boolean[] {true, false}) {
-            TxnResponse txn = done(client.getKVClient().txn().If(absent)
+            TxnResponse txn = done(client.getKVClient()
+                    .txn()
+                    .If(absent)
                     .Then(Op.put(key, bytes("first"), PutOption.DEFAULT), Op.get(key, GetOption.DEFAULT))
-                    .Else(Op.get(key, GetOption.DEFAULT), Op.delete(key, DeleteOption.DEFAULT)).commit());
+                    .Else(Op.get(key, GetOption.DEFAULT), Op.delete(key, DeleteOption.DEFAULT))
+                    .commit());
             assertThat(txn.isSucceeded()).isEqualTo(first);
             assertThat(txn.getGetResponses().get(0).getKvs().get(0).getValue()).isEqualTo(bytes("first"));
             assertThat(txn.getDeleteResponses()).hasSize(first ? 0 : 1);
@@ -154,9 +210,14 @@ abstract class JetcdContract {
     void leases_are_kept_alive_and_end() throws Exception {
         Lease lease = client.getLeaseClient();
         long id = done(lease.grant(60)).getID();
-        done(client.getKVClient().put(bytes("leased"), bytes("x"), PutOption.builder().withLeaseId(id).build()));
+        done(client.getKVClient()
+                .put(
+                        bytes("leased"),
+                        bytes("x"),
+                        PutOption.builder().withLeaseId(id).build()));
         assertThat(done(lease.keepAliveOnce(id)).getTTL()).isEqualTo(60);
-        var left = done(lease.timeToLive(id, LeaseOption.builder().withAttachedKeys().build()));
+        var left = done(
+                lease.timeToLive(id, LeaseOption.builder().withAttachedKeys().build()));
         assertThat(left.getGrantedTTL()).isEqualTo(60);
         assertThat(left.getTTL()).isBetween(30L, 60L);
         assertThat(left.getKeys()).containsExactly(bytes("leased"));
@@ -187,10 +248,17 @@ abstract class JetcdContract {
 
     @Test
     void watches_see_what_was_before_and_what_comes() throws Exception {
-        long before = done(client.getKVClient().put(bytes("watch/a"), bytes("one"))).getHeader().getRevision();
+        long before = done(client.getKVClient().put(bytes("watch/a"), bytes("one")))
+                .getHeader()
+                .getRevision();
         BlockingQueue<WatchEvent> seen = new LinkedBlockingQueue<>();
-        WatchOption fromThere = WatchOption.builder().isPrefix(true).withRevision(before).withPrevKV(true).build();
-        try (Watch.Watcher watcher = client.getWatchClient().watch(bytes("watch/"), fromThere, response -> seen.addAll(response.getEvents()))) {
+        WatchOption fromThere = WatchOption.builder()
+                .isPrefix(true)
+                .withRevision(before)
+                .withPrevKV(true)
+                .build();
+        try (Watch.Watcher watcher = client.getWatchClient()
+                .watch(bytes("watch/"), fromThere, response -> seen.addAll(response.getEvents()))) {
             assertThat(next(seen).getKeyValue().getValue()).isEqualTo(bytes("one"));
             put("watch/a", "two");
             WatchEvent changed = next(seen);
@@ -213,7 +281,8 @@ abstract class JetcdContract {
         ByteSequence held = done(lock.lock(bytes("mutex"), first)).getKey();
         assertThat(held.toString(UTF_8)).isEqualTo("mutex/" + Long.toHexString(first));
         CompletableFuture<LockResponse> waiting = lock.lock(bytes("mutex"), second);
-        assertThat(catchThrowable(() -> waiting.get(300, TimeUnit.MILLISECONDS))).isInstanceOf(TimeoutException.class);
+        assertThat(catchThrowable(() -> waiting.get(300, TimeUnit.MILLISECONDS)))
+                .isInstanceOf(TimeoutException.class);
         done(lock.unlock(held));
         done(lock.unlock(done(waiting).getKey()));
         assertThat(refusal(lock.lock(bytes("mutex"), 4711))).contains("requested lease not found");
@@ -232,12 +301,14 @@ abstract class JetcdContract {
         done(election.proclaim(leading.getLeader(), bytes("still one")));
         assertThat(next(leaders)).isEqualTo("still one");
         CompletableFuture<CampaignResponse> waiting = election.campaign(bytes("vote"), second, bytes("two"));
-        assertThat(catchThrowable(() -> waiting.get(300, TimeUnit.MILLISECONDS))).isInstanceOf(TimeoutException.class);
+        assertThat(catchThrowable(() -> waiting.get(300, TimeUnit.MILLISECONDS)))
+                .isInstanceOf(TimeoutException.class);
         done(election.resign(leading.getLeader()));
         CampaignResponse next = done(waiting);
         assertThat(next(leaders)).isEqualTo("two");
         assertThat(done(election.leader(bytes("vote"))).getKv().getValue()).isEqualTo(bytes("two"));
-        assertThat(refused(election.proclaim(leading.getLeader(), bytes("one again")))).isInstanceOf(NotLeaderException.class);
+        assertThat(refused(election.proclaim(leading.getLeader(), bytes("one again"))))
+                .isInstanceOf(NotLeaderException.class);
         done(election.resign(next.getLeader()));
     }
 
@@ -265,7 +336,10 @@ abstract class JetcdContract {
         assertThat(status.getVersion()).startsWith("3.4.");
         assertThat(status.getLeader()).isEqualTo(members.get(0).getId());
         assertThat(done(client.getMaintenanceClient().listAlarms()).getAlarms()).isEmpty();
-        assertThat(done(client.getMaintenanceClient().hashKV(server().toString(), 0)).getHeader().getMemberId()).isEqualTo(members.get(0).getId());
+        assertThat(done(client.getMaintenanceClient().hashKV(server().toString(), 0))
+                        .getHeader()
+                        .getMemberId())
+                .isEqualTo(members.get(0).getId());
         put("snapshot", "x");
         ByteArrayOutputStream saved = new ByteArrayOutputStream();
         assertThat(done(client.getMaintenanceClient().snapshot(saved))).isEqualTo(saved.size());
@@ -285,10 +359,18 @@ abstract class JetcdContract {
         put("auth/key", "value");
         assertThat(done(auth.userGet(bytes("ann"))).getRoles()).containsExactly("reader");
         done(auth.authEnable());
-        try (Client root = as("root", "secret"); Client ann = as("ann", "pw"); Client stranger = as("ann", "wrong")) {
-            assertThat(done(ann.getKVClient().get(bytes("auth/key"))).getKvs().get(0).getValue()).isEqualTo(bytes("value"));
-            assertThat(refusal(ann.getKVClient().put(bytes("auth/key"), bytes("x")))).contains("permission denied");
-            assertThat(refusal(stranger.getKVClient().get(bytes("auth/key")))).contains("UNAUTHENTICATED"); // jetcd's word for it
+        try (Client root = as("root", "secret");
+                Client ann = as("ann", "pw");
+                Client stranger = as("ann", "wrong")) {
+            assertThat(done(ann.getKVClient().get(bytes("auth/key")))
+                            .getKvs()
+                            .get(0)
+                            .getValue())
+                    .isEqualTo(bytes("value"));
+            assertThat(refusal(ann.getKVClient().put(bytes("auth/key"), bytes("x"))))
+                    .contains("permission denied");
+            assertThat(refusal(stranger.getKVClient().get(bytes("auth/key"))))
+                    .contains("UNAUTHENTICATED"); // jetcd's word for it
             assertThat(refusal(client.getKVClient().get(bytes("auth/key")))).contains("user name is empty");
             done(root.getKVClient().delete(bytes("auth/key")));
         } finally {
@@ -300,6 +382,10 @@ abstract class JetcdContract {
     }
 
     private Client as(String user, String password) {
-        return Client.builder().endpoints(server()).user(bytes(user)).password(bytes(password)).build();
+        return Client.builder()
+                .endpoints(server())
+                .user(bytes(user))
+                .password(bytes(password))
+                .build();
     }
 }

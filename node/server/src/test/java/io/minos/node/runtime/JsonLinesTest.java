@@ -16,7 +16,11 @@ class JsonLinesTest {
     private final LoggerContext context = new LoggerContext();
 
     private String line(Level level, String message, Throwable thrown, Object... arguments) {
-        return new String(new JsonLines().encode(new LoggingEvent("", context.getLogger("io.minos.node"), level, message, thrown, arguments)), StandardCharsets.UTF_8);
+        return new String(
+                new JsonLines()
+                        .encode(new LoggingEvent(
+                                "", context.getLogger("io.minos.node"), level, message, thrown, arguments)),
+                StandardCharsets.UTF_8);
     }
 
     @Test
@@ -27,7 +31,9 @@ class JsonLinesTest {
         assertThat(event.path("msg").asText()).isEqualTo("n1 stops: why");
         String time = event.path("ts").asText();
         assertThat(time).hasSizeBetween(24, 28);
-        assertThat(OffsetDateTime.parse(time, DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSSXX")).toInstant()).isBetween(java.time.Instant.now().minusSeconds(60), java.time.Instant.now());
+        assertThat(OffsetDateTime.parse(time, DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSSXX"))
+                        .toInstant())
+                .isBetween(java.time.Instant.now().minusSeconds(60), java.time.Instant.now());
     }
 
     @Test
@@ -46,6 +52,8 @@ class JsonLinesTest {
         JsonNode event = new ObjectMapper().readTree(line);
         assertThat(event.path("msg").asText()).isEqualTo("broken");
         assertThat(event.path("error").asText()).isEqualTo("java.lang.IllegalStateException: because");
-        assertThat(event.path("stacktrace").asText()).contains("JsonLinesTest").contains("Caused by: java.lang.RuntimeException: deep");
+        assertThat(event.path("stacktrace").asText())
+                .contains("JsonLinesTest")
+                .contains("Caused by: java.lang.RuntimeException: deep");
     }
 }

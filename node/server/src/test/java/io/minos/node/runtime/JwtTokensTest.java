@@ -55,17 +55,29 @@ class JwtTokensTest {
     @ParameterizedTest
     @CsvSource({"RS256,RSA,true", "RS512,RSA,false", "PS256,RSA,true", "ES256,secp256r1,true", "ES384,secp384r1,true"})
     @Tag("long")
-    void a_token_that_was_signed_is_believed_by_those_who_hold_the_public_key(String method, String kind, boolean pkcs8) throws Exception {
+    void a_token_that_was_signed_is_believed_by_those_who_hold_the_public_key(String method, String kind, boolean pkcs8)
+            throws Exception {
         KeyPair pair = pair(kind);
-        Path privateKey = pkcs8 ? write("k.pem", new JcaPKCS8Generator(pair.getPrivate(), null)) : write("k.pem", new JcaMiscPEMGenerator(pair.getPrivate()));
+        Path privateKey = pkcs8
+                ? write("k.pem", new JcaPKCS8Generator(pair.getPrivate(), null))
+                : write("k.pem", new JcaMiscPEMGenerator(pair.getPrivate()));
         Path publicKey = write("p.pem", new JcaMiscPEMGenerator(pair.getPublic()));
         JwtTokens both = tokens(method, privateKey, publicKey);
         String token = both.signed(ALICE).orElseThrow();
         assertThat(both.claim(token)).isEqualTo(new Claim.Proven(ALICE));
         JwtTokens verifying = JwtTokens.of(new AuthOptions.Jwt(method, Optional.of(publicKey), Optional.empty(), TTL));
         assertThat(verifying.claim(token)).isEqualTo(new Claim.Proven(ALICE));
-        assertThatThrownBy(() -> verifying.signed(ALICE)).isInstanceOf(RpcException.class).hasMessage("auth: token signing attempted with verify-only key");
-        assertThat(tokens(method, write("o.pem", new JcaPKCS8Generator(pair(kind, 2).getPrivate(), null)), null).claim(token)).isInstanceOf(Claim.Invalid.class);
+        assertThatThrownBy(() -> verifying.signed(ALICE))
+                .isInstanceOf(RpcException.class)
+                .hasMessage("auth: token signing attempted with verify-only key");
+        assertThat(tokens(
+                                method,
+                                write(
+                                        "o.pem",
+                                        new JcaPKCS8Generator(pair(kind, 2).getPrivate(), null)),
+                                null)
+                        .claim(token))
+                .isInstanceOf(Claim.Invalid.class);
     }
 
     /** What {@code openssl ecparam -genkey} writes: the curve, then the key in SEC1. */
@@ -89,10 +101,21 @@ class JwtTokensTest {
     void what_is_no_token_or_says_nothing_is_worth_nothing() throws Exception {
         JwtTokens tokens = tokens("HS256", Files.writeString(directory.resolve("s"), "secret"), null);
         String[] parts = tokens.signed(ALICE).orElseThrow().split("\\.");
-        String forged = parts[0] + "." + base64(new String(Base64.getUrlDecoder().decode(parts[1]), StandardCharsets.UTF_8).replace("alice", "root")) + "." + parts[2];
+        String forged = parts[0] + "."
+                + base64(new String(Base64.getUrlDecoder().decode(parts[1]), StandardCharsets.UTF_8)
+                        .replace("alice", "root"))
+                + "." + parts[2];
         String unsigned = base64("{\"alg\":\"none\"}") + "." + parts[1] + ".";
         JwtTokens stronger = tokens("HS512", directory.resolve("s"), null);
-        for (String text : new String[] {"", "x", "a.b.c", "abcdefgh.7", forged, unsigned, stronger.signed(ALICE).orElseThrow()}) {
+        for (String text : new String[] {
+            "",
+            "x",
+            "a.b.c",
+            "abcdefgh.7",
+            forged,
+            unsigned,
+            stronger.signed(ALICE).orElseThrow()
+        }) {
             assertThat(tokens.claim(text)).as(text).isInstanceOf(Claim.Invalid.class);
         }
     }
@@ -100,7 +123,8 @@ class JwtTokensTest {
     @Test
     void a_token_ends_with_its_time() throws Exception {
         Path secret = Files.writeString(directory.resolve("s"), "secret");
-        JwtTokens past = JwtTokens.of(new AuthOptions.Jwt("HS256", Optional.empty(), Optional.of(secret), Duration.ofSeconds(-1)));
+        JwtTokens past = JwtTokens.of(
+                new AuthOptions.Jwt("HS256", Optional.empty(), Optional.of(secret), Duration.ofSeconds(-1)));
         assertThat(past.claim(past.signed(ALICE).orElseThrow())).isInstanceOf(Claim.Invalid.class);
     }
 
@@ -110,15 +134,29 @@ class JwtTokensTest {
         Path ec = write("ec.pem", new JcaPKCS8Generator(pair("secp256r1").getPrivate(), null));
         Path otherPublic = write("p.pem", new JcaMiscPEMGenerator(pair("RSA", 2).getPublic()));
         Path text = Files.writeString(directory.resolve("text"), "no key");
-        assertThatThrownBy(() -> tokens("RS256", ec, null)).isInstanceOf(StartException.class).hasMessageContaining("does not fit sign-method RS256").hasMessageContaining("another kind");
-        assertThatThrownBy(() -> tokens("ES256", rsa, null)).isInstanceOf(StartException.class).hasMessageContaining("does not fit sign-method ES256");
-        assertThatThrownBy(() -> tokens("RS256", text, null)).isInstanceOf(StartException.class).hasMessageContaining("no private key in PEM");
-        assertThatThrownBy(() -> tokens("RS256", rsa, rsa)).isInstanceOf(StartException.class).hasMessageContaining("no public key in PEM");
-        assertThatThrownBy(() -> tokens("RS256", rsa, otherPublic)).isInstanceOf(StartException.class).hasMessageContaining("public and private keys don't match");
-        assertThatThrownBy(() -> tokens("RS256", directory.resolve("none"), null)).isInstanceOf(StartException.class).hasMessageContaining("cannot read the key");
+        assertThatThrownBy(() -> tokens("RS256", ec, null))
+                .isInstanceOf(StartException.class)
+                .hasMessageContaining("does not fit sign-method RS256")
+                .hasMessageContaining("another kind");
+        assertThatThrownBy(() -> tokens("ES256", rsa, null))
+                .isInstanceOf(StartException.class)
+                .hasMessageContaining("does not fit sign-method ES256");
+        assertThatThrownBy(() -> tokens("RS256", text, null))
+                .isInstanceOf(StartException.class)
+                .hasMessageContaining("no private key in PEM");
+        assertThatThrownBy(() -> tokens("RS256", rsa, rsa))
+                .isInstanceOf(StartException.class)
+                .hasMessageContaining("no public key in PEM");
+        assertThatThrownBy(() -> tokens("RS256", rsa, otherPublic))
+                .isInstanceOf(StartException.class)
+                .hasMessageContaining("public and private keys don't match");
+        assertThatThrownBy(() -> tokens("RS256", directory.resolve("none"), null))
+                .isInstanceOf(StartException.class)
+                .hasMessageContaining("cannot read the key");
     }
 
-    private static JwtTokens tokens(String method, Path privateKey, @org.jspecify.annotations.Nullable Path publicKey) throws StartException {
+    private static JwtTokens tokens(String method, Path privateKey, @org.jspecify.annotations.Nullable Path publicKey)
+            throws StartException {
         return JwtTokens.of(new AuthOptions.Jwt(method, Optional.ofNullable(publicKey), Optional.of(privateKey), TTL));
     }
 

@@ -32,49 +32,116 @@ import org.junit.jupiter.api.io.TempDir;
 class LearnerParityTest {
     private static final String VERSION = "3.4.23";
     private static final ByteString KEY = ByteString.copyFromUtf8("a");
-    private static final RangeRequest RANGE = RangeRequest.newBuilder().setKey(KEY).build();
-    private static final RangeRequest SERIALIZABLE = RANGE.toBuilder().setSerializable(true).build();
+    private static final RangeRequest RANGE =
+            RangeRequest.newBuilder().setKey(KEY).build();
+    private static final RangeRequest SERIALIZABLE =
+            RANGE.toBuilder().setSerializable(true).build();
 
     @TempDir
     private Path directory;
 
     /** Whether each is answered, or with which error it is refused. */
     private static Map<String, String> answers(URI member) throws Exception {
-        ManagedChannel channel = NettyChannelBuilder.forAddress(member.getHost(), member.getPort()).usePlaintext().build();
+        ManagedChannel channel = NettyChannelBuilder.forAddress(member.getHost(), member.getPort())
+                .usePlaintext()
+                .build();
         KVGrpc.KVBlockingStub kv = KVGrpc.newBlockingStub(channel);
         LeaseGrpc.LeaseBlockingStub lease = LeaseGrpc.newBlockingStub(channel);
         MaintenanceGrpc.MaintenanceBlockingStub maintenance = MaintenanceGrpc.newBlockingStub(channel);
         Map<String, String> answers = new LinkedHashMap<>();
         answers.put("serializable range", unary(() -> kv.range(SERIALIZABLE)));
         answers.put("range", unary(() -> kv.range(RANGE)));
-        answers.put("serializable range without key", unary(() -> kv.range(RangeRequest.newBuilder().setSerializable(true).build())));
-        answers.put("put", unary(() -> kv.put(PutRequest.newBuilder().setKey(KEY).build())));
+        answers.put(
+                "serializable range without key",
+                unary(() ->
+                        kv.range(RangeRequest.newBuilder().setSerializable(true).build())));
+        answers.put(
+                "put", unary(() -> kv.put(PutRequest.newBuilder().setKey(KEY).build())));
         answers.put("put without key", unary(() -> kv.put(PutRequest.getDefaultInstance())));
-        answers.put("delete", unary(() -> kv.deleteRange(DeleteRangeRequest.newBuilder().setKey(KEY).build())));
-        answers.put("serializable txn", unary(() -> kv.txn(TxnRequest.newBuilder().addSuccess(RequestOp.newBuilder().setRequestRange(SERIALIZABLE)).build())));
+        answers.put(
+                "delete",
+                unary(() -> kv.deleteRange(
+                        DeleteRangeRequest.newBuilder().setKey(KEY).build())));
+        answers.put(
+                "serializable txn",
+                unary(() -> kv.txn(TxnRequest.newBuilder()
+                        .addSuccess(RequestOp.newBuilder().setRequestRange(SERIALIZABLE))
+                        .build())));
         answers.put("empty txn", unary(() -> kv.txn(TxnRequest.getDefaultInstance())));
-        answers.put("compaction", unary(() -> kv.compact(CompactionRequest.newBuilder().setRevision(1).build())));
-        answers.put("grant", unary(() -> lease.leaseGrant(LeaseGrantRequest.newBuilder().setTTL(60).build())));
-        answers.put("revoke", unary(() -> lease.leaseRevoke(LeaseRevokeRequest.newBuilder().setID(1).build())));
-        answers.put("time to live", unary(() -> lease.leaseTimeToLive(LeaseTimeToLiveRequest.newBuilder().setID(1).build())));
+        answers.put(
+                "compaction",
+                unary(() ->
+                        kv.compact(CompactionRequest.newBuilder().setRevision(1).build())));
+        answers.put(
+                "grant",
+                unary(() -> lease.leaseGrant(
+                        LeaseGrantRequest.newBuilder().setTTL(60).build())));
+        answers.put(
+                "revoke",
+                unary(() -> lease.leaseRevoke(
+                        LeaseRevokeRequest.newBuilder().setID(1).build())));
+        answers.put(
+                "time to live",
+                unary(() -> lease.leaseTimeToLive(
+                        LeaseTimeToLiveRequest.newBuilder().setID(1).build())));
         answers.put("leases", unary(() -> lease.leaseLeases(LeaseLeasesRequest.getDefaultInstance())));
-        answers.put("keep-alive", stream(LeaseGrpc.newStub(channel)::leaseKeepAlive, LeaseKeepAliveRequest.newBuilder().setID(1).build()));
-        answers.put("watch", stream(WatchGrpc.newStub(channel)::watch, WatchRequest.newBuilder().setCreateRequest(WatchCreateRequest.newBuilder().setKey(KEY)).build()));
-        answers.put("status", unary(() -> assertThat(maintenance.status(StatusRequest.getDefaultInstance()).getIsLearner()).isTrue()));
+        answers.put(
+                "keep-alive",
+                stream(
+                        LeaseGrpc.newStub(channel)::leaseKeepAlive,
+                        LeaseKeepAliveRequest.newBuilder().setID(1).build()));
+        answers.put(
+                "watch",
+                stream(
+                        WatchGrpc.newStub(channel)::watch,
+                        WatchRequest.newBuilder()
+                                .setCreateRequest(
+                                        WatchCreateRequest.newBuilder().setKey(KEY))
+                                .build()));
+        answers.put(
+                "status",
+                unary(() -> assertThat(maintenance
+                                .status(StatusRequest.getDefaultInstance())
+                                .getIsLearner())
+                        .isTrue()));
         answers.put("hash of keys", unary(() -> maintenance.hashKV(HashKVRequest.getDefaultInstance())));
         answers.put("hash", unary(() -> maintenance.hash(HashRequest.getDefaultInstance())));
         answers.put("alarms", unary(() -> maintenance.alarm(AlarmRequest.getDefaultInstance())));
         answers.put("defragmentation", unary(() -> maintenance.defragment(DefragmentRequest.getDefaultInstance())));
         answers.put("move leader", unary(() -> maintenance.moveLeader(MoveLeaderRequest.getDefaultInstance())));
-        answers.put("snapshot", unary(() -> maintenance.snapshot(SnapshotRequest.getDefaultInstance()).next()));
-        answers.put("members", unary(() -> ClusterGrpc.newBlockingStub(channel).memberList(MemberListRequest.getDefaultInstance())));
-        answers.put("member without URL", unary(() -> ClusterGrpc.newBlockingStub(channel).memberAdd(MemberAddRequest.getDefaultInstance())));
-        answers.put("promotion", unary(() -> ClusterGrpc.newBlockingStub(channel).memberPromote(MemberPromoteRequest.getDefaultInstance())));
-        answers.put("users", unary(() -> AuthGrpc.newBlockingStub(channel).userList(AuthUserListRequest.getDefaultInstance())));
-        answers.put("authentication", unary(() -> AuthGrpc.newBlockingStub(channel).authenticate(AuthenticateRequest.getDefaultInstance())));
-        answers.put("enabling authentication", unary(() -> AuthGrpc.newBlockingStub(channel).authEnable(AuthEnableRequest.getDefaultInstance())));
-        answers.put("lock", unary(() -> LockGrpc.newBlockingStub(channel).withDeadlineAfter(20, TimeUnit.SECONDS).lock(LockRequest.newBuilder().setName(KEY).setLease(1).build())));
-        answers.put("leader of an election", unary(() -> ElectionGrpc.newBlockingStub(channel).leader(LeaderRequest.newBuilder().setName(KEY).build())));
+        answers.put(
+                "snapshot",
+                unary(() -> maintenance
+                        .snapshot(SnapshotRequest.getDefaultInstance())
+                        .next()));
+        answers.put(
+                "members",
+                unary(() -> ClusterGrpc.newBlockingStub(channel).memberList(MemberListRequest.getDefaultInstance())));
+        answers.put(
+                "member without URL",
+                unary(() -> ClusterGrpc.newBlockingStub(channel).memberAdd(MemberAddRequest.getDefaultInstance())));
+        answers.put(
+                "promotion",
+                unary(() ->
+                        ClusterGrpc.newBlockingStub(channel).memberPromote(MemberPromoteRequest.getDefaultInstance())));
+        answers.put(
+                "users",
+                unary(() -> AuthGrpc.newBlockingStub(channel).userList(AuthUserListRequest.getDefaultInstance())));
+        answers.put(
+                "authentication",
+                unary(() -> AuthGrpc.newBlockingStub(channel).authenticate(AuthenticateRequest.getDefaultInstance())));
+        answers.put(
+                "enabling authentication",
+                unary(() -> AuthGrpc.newBlockingStub(channel).authEnable(AuthEnableRequest.getDefaultInstance())));
+        answers.put(
+                "lock",
+                unary(() -> LockGrpc.newBlockingStub(channel)
+                        .withDeadlineAfter(20, TimeUnit.SECONDS)
+                        .lock(LockRequest.newBuilder().setName(KEY).setLease(1).build())));
+        answers.put(
+                "leader of an election",
+                unary(() -> ElectionGrpc.newBlockingStub(channel)
+                        .leader(LeaderRequest.newBuilder().setName(KEY).build())));
         channel.shutdownNow().awaitTermination(5, TimeUnit.SECONDS);
         return answers;
     }
@@ -92,7 +159,8 @@ class LearnerParityTest {
         return status.getCode() + " " + status.getDescription();
     }
 
-    private static <Q, A> String stream(Function<StreamObserver<A>, StreamObserver<Q>> open, Q request) throws Exception {
+    private static <Q, A> String stream(Function<StreamObserver<A>, StreamObserver<Q>> open, Q request)
+            throws Exception {
         CompletableFuture<String> outcome = new CompletableFuture<>();
         StreamObserver<Q> requests = open.apply(new StreamObserver<>() {
             @Override
@@ -118,9 +186,21 @@ class LearnerParityTest {
         try (RealEtcd voter = new RealEtcd(binary)) {
             String peer = "http://127.0.0.1:" + Ports.free();
             voter.post("/v3/kv/put", "{\"key\":\"YQ==\",\"value\":\"YQ==\"}");
-            assertThat(voter.post("/v3/cluster/member/add", "{\"peerURLs\":[\"" + peer + "\"],\"isLearner\":true}").has("error")).isFalse();
-            try (RealEtcd learner = new RealEtcd(binary, "--name", "learner", "--initial-cluster-state", "existing", "--listen-peer-urls", peer,
-                    "--initial-advertise-peer-urls", peer, "--initial-cluster", "default=" + voter.peerUrl() + ",learner=" + peer)) {
+            assertThat(voter.post("/v3/cluster/member/add", "{\"peerURLs\":[\"" + peer + "\"],\"isLearner\":true}")
+                            .has("error"))
+                    .isFalse();
+            try (RealEtcd learner = new RealEtcd(
+                    binary,
+                    "--name",
+                    "learner",
+                    "--initial-cluster-state",
+                    "existing",
+                    "--listen-peer-urls",
+                    peer,
+                    "--initial-advertise-peer-urls",
+                    peer,
+                    "--initial-cluster",
+                    "default=" + voter.peerUrl() + ",learner=" + peer)) {
                 return answers(URI.create(learner.url()));
             }
         }
@@ -131,7 +211,8 @@ class LearnerParityTest {
             cluster.leader();
             cluster.put(0, "a", "a");
             int learner = cluster.joiner(directory, List.of(0));
-            assertThat(cluster.until(() -> cluster.addMember(0, learner, true)).status()).isEqualTo(200);
+            assertThat(cluster.until(() -> cluster.addMember(0, learner, true)).status())
+                    .isEqualTo(200);
             cluster.start(learner);
             cluster.awaitPublished(learner);
             return answers(cluster.clientUrl(learner));
@@ -143,9 +224,13 @@ class LearnerParityTest {
         Optional<Path> binary = RealEtcd.binary();
         assumeTrue(binary.isPresent(), "skipped: there is no etcd on the PATH to compare with");
         String version = RealEtcd.version(binary.get());
-        assumeTrue(VERSION.equals(version), "skipped: the etcd on the PATH is " + version + ", its answers are known to differ from " + VERSION);
+        assumeTrue(
+                VERSION.equals(version),
+                "skipped: the etcd on the PATH is " + version + ", its answers are known to differ from " + VERSION);
         Map<String, String> expected = ofEtcd(binary.get());
-        assertThat(expected).containsEntry("serializable range", "answered").containsEntry("put", "UNAVAILABLE etcdserver: rpc not supported for learner");
+        assertThat(expected)
+                .containsEntry("serializable range", "answered")
+                .containsEntry("put", "UNAVAILABLE etcdserver: rpc not supported for learner");
         assertThat(ofNode()).isEqualTo(expected);
     }
 }

@@ -46,7 +46,8 @@ final class LocalCluster implements AutoCloseable {
     }
 
     /** @param client knows the nodes' CA when the scheme is https */
-    LocalCluster(@Nullable SSLContext client, String scheme, Path directory, int nodes, String... moreFlags) throws IOException {
+    LocalCluster(@Nullable SSLContext client, String scheme, Path directory, int nodes, String... moreFlags)
+            throws IOException {
         speakAs(client);
         List<String> peers = new ArrayList<>();
         StringBuilder cluster = new StringBuilder();
@@ -56,9 +57,14 @@ final class LocalCluster implements AutoCloseable {
         }
         for (int i = 0; i < nodes; i++) {
             String address = scheme + "://127.0.0.1:" + Ports.free();
-            List<String> flags = new ArrayList<>(List.of("--name=n" + i, "--data-dir=" + directory.resolve("n" + i),
-                    "--listen-peer-urls=" + peers.get(i), "--initial-advertise-peer-urls=" + peers.get(i),
-                    "--listen-client-urls=" + address, "--advertise-client-urls=" + address, "--initial-cluster=" + cluster));
+            List<String> flags = new ArrayList<>(List.of(
+                    "--name=n" + i,
+                    "--data-dir=" + directory.resolve("n" + i),
+                    "--listen-peer-urls=" + peers.get(i),
+                    "--initial-advertise-peer-urls=" + peers.get(i),
+                    "--listen-client-urls=" + address,
+                    "--advertise-client-urls=" + address,
+                    "--initial-cluster=" + cluster));
             flags.addAll(List.of(moreFlags));
             configs.add(((Invocation.Run) NodeConfig.parse(flags, Map.of())).config());
         }
@@ -83,9 +89,15 @@ final class LocalCluster implements AutoCloseable {
         String client = "http://127.0.0.1:" + Ports.free();
         StringBuilder cluster = new StringBuilder("n" + number + "=" + peer);
         others.forEach(other -> cluster.append(",n").append(other).append('=').append(peerUrl(other)));
-        List<String> flags = new ArrayList<>(List.of("--name=n" + number, "--data-dir=" + directory.resolve("n" + number), "--initial-cluster-state=existing",
-                "--listen-peer-urls=" + peer, "--initial-advertise-peer-urls=" + peer,
-                "--listen-client-urls=" + client, "--advertise-client-urls=" + client, "--initial-cluster=" + cluster));
+        List<String> flags = new ArrayList<>(List.of(
+                "--name=n" + number,
+                "--data-dir=" + directory.resolve("n" + number),
+                "--initial-cluster-state=existing",
+                "--listen-peer-urls=" + peer,
+                "--initial-advertise-peer-urls=" + peer,
+                "--listen-client-urls=" + client,
+                "--advertise-client-urls=" + client,
+                "--initial-cluster=" + cluster));
         flags.addAll(List.of(moreFlags));
         configs.add(((Invocation.Run) NodeConfig.parse(flags, Map.of())).config());
         return number;
@@ -94,8 +106,11 @@ final class LocalCluster implements AutoCloseable {
     /** The same member with other flags, from its next start on. */
     void reconfigure(int node, String... changedFlags) {
         NodeConfig old = configs.get(node);
-        List<String> flags = new ArrayList<>(List.of("--name=" + old.name(), "--data-dir=" + old.dataDir(),
-                "--listen-client-urls=" + old.listenClientUrls().get(0), "--advertise-client-urls=" + old.listenClientUrls().get(0)));
+        List<String> flags = new ArrayList<>(List.of(
+                "--name=" + old.name(),
+                "--data-dir=" + old.dataDir(),
+                "--listen-client-urls=" + old.listenClientUrls().get(0),
+                "--advertise-client-urls=" + old.listenClientUrls().get(0)));
         flags.addAll(List.of(changedFlags));
         configs.set(node, ((Invocation.Run) NodeConfig.parse(flags, Map.of())).config());
     }
@@ -121,7 +136,10 @@ final class LocalCluster implements AutoCloseable {
     }
 
     Answer addMember(int at, int newcomer, boolean learner) throws IOException, InterruptedException {
-        return post(at, "/v3/cluster/member/add", "{\"peerURLs\":[\"" + peerUrl(newcomer) + "\"],\"isLearner\":" + learner + "}");
+        return post(
+                at,
+                "/v3/cluster/member/add",
+                "{\"peerURLs\":[\"" + peerUrl(newcomer) + "\"],\"isLearner\":" + learner + "}");
     }
 
     Answer removeMember(int at, String id) throws IOException, InterruptedException {
@@ -157,13 +175,15 @@ final class LocalCluster implements AutoCloseable {
 
     CompletableFuture<Node> starting(int node) {
         CompletableFuture<Node> result = new CompletableFuture<>();
-        Thread thread = new Thread(() -> {
-            try {
-                result.complete(Node.start(configs.get(node), broken::set));
-            } catch (StartException | RuntimeException refused) {
-                result.completeExceptionally(refused);
-            }
-        }, "start");
+        Thread thread = new Thread(
+                () -> {
+                    try {
+                        result.complete(Node.start(configs.get(node), broken::set));
+                    } catch (StartException | RuntimeException refused) {
+                        result.completeExceptionally(refused);
+                    }
+                },
+                "start");
         thread.setDaemon(true);
         thread.start();
         return result;
@@ -173,7 +193,9 @@ final class LocalCluster implements AutoCloseable {
         try {
             return starting.get(DEADLINE.toSeconds(), TimeUnit.SECONDS);
         } catch (ExecutionException refused) {
-            throw refused.getCause() instanceof StartException why ? why : new StartException(String.valueOf(refused.getCause()));
+            throw refused.getCause() instanceof StartException why
+                    ? why
+                    : new StartException(String.valueOf(refused.getCause()));
         } catch (InterruptedException | TimeoutException late) {
             throw new StartException("not started: " + late);
         }
@@ -246,7 +268,10 @@ final class LocalCluster implements AutoCloseable {
 
     int follower() throws InterruptedException {
         int leader = leader();
-        return running.keySet().stream().filter(node -> node != leader).findFirst().orElseThrow();
+        return running.keySet().stream()
+                .filter(node -> node != leader)
+                .findFirst()
+                .orElseThrow();
     }
 
     record Answer(int status, String body) {}
@@ -258,13 +283,16 @@ final class LocalCluster implements AutoCloseable {
     /** @param token empty for none */
     Answer post(int node, String path, String json, String token) throws IOException, InterruptedException {
         URI uri = configs.get(node).listenClientUrls().get(0).resolve(path);
-        var request = http.POST(uri).timeout(DEADLINE.toMillis(), TimeUnit.MILLISECONDS)
+        var request = http.POST(uri)
+                .timeout(DEADLINE.toMillis(), TimeUnit.MILLISECONDS)
                 .body(new StringRequestContent("application/json", json));
         if (!token.isEmpty()) {
             request.headers(headers -> headers.put("Authorization", token));
         }
         try {
-            ContentResponse response = new CompletableResponseListener(request, Integer.MAX_VALUE).send().get();
+            ContentResponse response = new CompletableResponseListener(request, Integer.MAX_VALUE)
+                    .send()
+                    .get();
             return new Answer(response.getStatus(), response.getContentAsString());
         } catch (ExecutionException e) {
             throw new IOException("no response from " + uri, e.getCause());

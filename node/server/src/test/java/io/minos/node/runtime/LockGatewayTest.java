@@ -38,7 +38,9 @@ class LockGatewayTest {
     void so_does_etcd() throws Exception {
         Optional<Path> binary = RealEtcd.binary();
         assumeTrue(binary.isPresent(), "skipped: there is no etcd on the PATH to compare with");
-        assumeTrue("3.4.23".equals(RealEtcd.version(binary.get())), "skipped: the etcd on the PATH is not the one that was recorded");
+        assumeTrue(
+                "3.4.23".equals(RealEtcd.version(binary.get())),
+                "skipped: the etcd on the PATH is not the one that was recorded");
         try (RealEtcd etcd = new RealEtcd(binary.get())) {
             String told = conversation(URI.create(etcd.url()));
             if (Boolean.getBoolean("rewrite")) {
@@ -88,12 +90,17 @@ class LockGatewayTest {
             line(observer, true);
             ask(wire, "/v3/election/campaign", "{" + vote + ",\"lease\":\"77\",\"value\":\"dHdv\"}");
             line(observer, false);
-            String leader = "\"leader\":{" + vote + ",\"key\":\"dm90ZS80ZA==\",\"rev\":\"" + created + "\",\"lease\":\"77\"}"; // vote/4d
+            String leader = "\"leader\":{" + vote + ",\"key\":\"dm90ZS80ZA==\",\"rev\":\"" + created
+                    + "\",\"lease\":\"77\"}"; // vote/4d
             ask(wire, "/v3/election/proclaim", "{" + leader + ",\"value\":\"dGhyZWU=\"}");
             line(observer, false);
             ask(wire, "/v3/election/leader", "{" + vote + "}");
-            ask(wire, "/v3/election/proclaim", "{" + leader.replace("\"" + created + "\"", "\"1\"") + ",\"value\":\"dGhyZWU=\"}");
-            try (V2Wire.Open next = open(wire, "/v3/election/campaign", "{" + vote + ",\"lease\":\"78\",\"value\":\"bmV4dA==\"}")) {
+            ask(
+                    wire,
+                    "/v3/election/proclaim",
+                    "{" + leader.replace("\"" + created + "\"", "\"1\"") + ",\"value\":\"dGhyZWU=\"}");
+            try (V2Wire.Open next =
+                    open(wire, "/v3/election/campaign", "{" + vote + ",\"lease\":\"78\",\"value\":\"bmV4dA==\"}")) {
                 awaitKeys(wire, "vote/", 2);
                 try (V2Wire.Open impatient = open(wire, "/v3/election/campaign", "{" + vote + ",\"lease\":\"79\"}")) {
                     awaitKeys(wire, "vote/", 3);
@@ -110,7 +117,9 @@ class LockGatewayTest {
     }
 
     private void unreadable(V2Wire wire) throws IOException {
-        for (String path : new String[] {"/v3/lock/lock", "/v3/lock/unlock", "/v3/election/campaign", "/v3/election/observe", "/v3/election/nope"}) {
+        for (String path : new String[] {
+            "/v3/lock/lock", "/v3/lock/unlock", "/v3/election/campaign", "/v3/election/observe", "/v3/election/nope"
+        }) {
             ask(wire, path, "{");
             ask(wire, path, "[]");
         }
@@ -124,7 +133,13 @@ class LockGatewayTest {
     }
 
     private V2Wire.Open open(V2Wire wire, String path, String body) throws IOException {
-        transcript.append("> ").append(path).append(' ').append(body).append(" … ").append('\n');
+        transcript
+                .append("> ")
+                .append(path)
+                .append(' ')
+                .append(body)
+                .append(" … ")
+                .append('\n');
         return wire.open("POST", path, body);
     }
 
@@ -142,8 +157,20 @@ class LockGatewayTest {
     }
 
     private void note(String request, V2Wire.Answer answer) {
-        String headers = answer.headers().stream().filter(line -> !line.startsWith("Content-Length")).toList().toString();
-        transcript.append("> ").append(request).append('\n').append(answer.status()).append(' ').append(headers).append('\n').append(normal(answer.body())).append("\n\n");
+        String headers = answer.headers().stream()
+                .filter(line -> !line.startsWith("Content-Length"))
+                .toList()
+                .toString();
+        transcript
+                .append("> ")
+                .append(request)
+                .append('\n')
+                .append(answer.status())
+                .append(' ')
+                .append(headers)
+                .append('\n')
+                .append(normal(answer.body()))
+                .append("\n\n");
     }
 
     /** Whose ids and which term. */
@@ -154,14 +181,20 @@ class LockGatewayTest {
     // ---- without a word in the transcript
 
     private static String range(V2Wire wire, String key, String end) throws IOException {
-        return wire.ask("POST", "/v3/kv/range", "{\"key\":\"" + base64(key) + "\",\"range_end\":\"" + base64(end) + "\"}").body();
+        return wire.ask(
+                        "POST",
+                        "/v3/kv/range",
+                        "{\"key\":\"" + base64(key) + "\",\"range_end\":\"" + base64(end) + "\"}")
+                .body();
     }
 
     private static void awaitKeys(V2Wire wire, String prefix, int count) throws IOException, InterruptedException {
         String end = prefix.substring(0, prefix.length() - 1) + "0";
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
         while (!range(wire, prefix, end).contains("\"count\":\"" + count + "\"")) {
-            assertThat(System.nanoTime()).as("%d keys below %s: %s", count, prefix, range(wire, prefix, end)).isLessThan(deadline);
+            assertThat(System.nanoTime())
+                    .as("%d keys below %s: %s", count, prefix, range(wire, prefix, end))
+                    .isLessThan(deadline);
             Thread.sleep(20);
         }
     }

@@ -55,14 +55,19 @@ class LogRotationTest {
             }
         }
         text.append(Files.readString(dir.resolve("n.log")));
-        assertThat(text.toString().lines().map(line -> line.substring(line.indexOf("event")))).isEqualTo(written);
+        assertThat(text.toString().lines().map(line -> line.substring(line.indexOf("event"))))
+                .isEqualTo(written);
     }
 
     @ParameterizedTest
     @CsvSource({"0, 0, 4", "0, 3, 3", "2, 0, 2", "2, 1, 1"})
     void only_backups_beyond_the_age_or_the_count_are_deleted(int days, int count, int kept) throws IOException {
-        List<String> files = List.of("n-other.log", "n-2020-01-04T00-00-00.000.log", "n-2020-01-03T00-00-00.000.log.gz",
-                "n-2020-01-02T00-00-00.000.log", "n-2020-01-01T00-00-00.000.log.gz");
+        List<String> files = List.of(
+                "n-other.log",
+                "n-2020-01-04T00-00-00.000.log",
+                "n-2020-01-03T00-00-00.000.log.gz",
+                "n-2020-01-02T00-00-00.000.log",
+                "n-2020-01-01T00-00-00.000.log.gz");
         for (String file : files) {
             Files.createFile(dir.resolve(file));
         }

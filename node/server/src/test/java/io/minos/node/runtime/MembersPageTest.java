@@ -26,7 +26,8 @@ class MembersPageTest {
             "200 [Content-Length: …, Content-Type: application/json, X-Etcd-Cluster-Id: …] [{\"id\":…,\"peerURLs\":[\"http://…\"],\"name\":\"…\",\"clientURLs\":[\"http://…\"]}]\n",
             "405 [Allow: GET, Content-Length: …, Content-Type: text/plain; charset=utf-8, X-Content-Type-Options: nosniff] Method Not Allowed\n",
             "405 [Allow: GET, Content-Length: …, Content-Type: text/plain; charset=utf-8, X-Content-Type-Options: nosniff] ",
-            "{\"id\":…,\"peerURLs\":[\"http://…\"],\"isLearner\":true}", "{\"id\":…,\"peerURLs\":[\"http://…\"],\"name\":\"…\",\"clientURLs\":[\"http://…\"]}");
+            "{\"id\":…,\"peerURLs\":[\"http://…\"],\"isLearner\":true}",
+            "{\"id\":…,\"peerURLs\":[\"http://…\"],\"name\":\"…\",\"clientURLs\":[\"http://…\"]}");
 
     @TempDir
     private Path directory;
@@ -36,7 +37,8 @@ class MembersPageTest {
         try (LocalCluster cluster = new LocalCluster(directory, 1).startAll()) {
             cluster.leader();
             cluster.awaitPublished(0);
-            assertThat(answers(cluster.clientUrl(0), URI.create(cluster.peerUrl(0)))).isEqualTo(ANSWERS);
+            assertThat(answers(cluster.clientUrl(0), URI.create(cluster.peerUrl(0))))
+                    .isEqualTo(ANSWERS);
         }
     }
 
@@ -46,7 +48,8 @@ class MembersPageTest {
         Optional<Path> binary = RealEtcd.binary();
         assumeTrue(binary.isPresent(), "skipped: there is no etcd on the PATH to compare with");
         try (RealEtcd etcd = new RealEtcd(binary.get())) {
-            assertThat(answers(URI.create(etcd.url()), URI.create(etcd.peerUrl()))).isEqualTo(ANSWERS);
+            assertThat(answers(URI.create(etcd.url()), URI.create(etcd.peerUrl())))
+                    .isEqualTo(ANSWERS);
         }
     }
 
@@ -56,21 +59,32 @@ class MembersPageTest {
         answers.add(normal(wire.ask("GET", "/members", "")));
         answers.add(normal(wire.ask("POST", "/members", "{}")));
         answers.add(normal(wire.ask("HEAD", "/members", "")));
-        assertThat(new V2Wire(clients).ask("POST", "/v3/cluster/member/add", "{\"peerURLs\":[\"" + ADDED + "\"],\"isLearner\":true}").status()).isEqualTo(200);
+        assertThat(new V2Wire(clients)
+                        .ask("POST", "/v3/cluster/member/add", "{\"peerURLs\":[\"" + ADDED + "\"],\"isLearner\":true}")
+                        .status())
+                .isEqualTo(200);
         String both = wire.ask("GET", "/members", "").body();
-        List<String> members = Arrays.asList(both.strip().substring(1, both.length() - 2).split("(?<=}),"));
-        List<String> ids = members.stream().map(member -> member.replaceAll("\\{\"id\":(\\d+),.*", "$1")).toList();
-        assertThat(ids).as("members stand in the order of their ids").isSortedAccordingTo(Comparator.comparing(BigInteger::new));
+        List<String> members =
+                Arrays.asList(both.strip().substring(1, both.length() - 2).split("(?<=}),"));
+        List<String> ids = members.stream()
+                .map(member -> member.replaceAll("\\{\"id\":(\\d+),.*", "$1"))
+                .toList();
+        assertThat(ids)
+                .as("members stand in the order of their ids")
+                .isSortedAccordingTo(Comparator.comparing(BigInteger::new));
         members.stream().map(MembersPageTest::anonymous).sorted().forEach(answers::add);
         return answers;
     }
 
     private static String normal(V2Wire.Answer answer) {
-        String headers = answer.headers().toString().replaceAll("(Content-Length|X-Etcd-Cluster-Id): [0-9a-f]+", "$1: …");
+        String headers =
+                answer.headers().toString().replaceAll("(Content-Length|X-Etcd-Cluster-Id): [0-9a-f]+", "$1: …");
         return answer.status() + " " + headers + " " + anonymous(answer.body());
     }
 
     private static String anonymous(String json) {
-        return json.replaceAll("\"id\":[0-9]{15,20}", "\"id\":…").replaceAll("http://[^\"]+", "http://…").replaceAll("\"name\":\"[^\"]+\"", "\"name\":\"…\"");
+        return json.replaceAll("\"id\":[0-9]{15,20}", "\"id\":…")
+                .replaceAll("http://[^\"]+", "http://…")
+                .replaceAll("\"name\":\"[^\"]+\"", "\"name\":\"…\"");
     }
 }

@@ -45,7 +45,9 @@ class NodeTest {
             cluster.start(0);
             assertThat(cluster.get(0, "k")).isEqualTo("v");
             assertThat(cluster.put(0, "k", "w").status()).isEqualTo(200);
-            assertThat(cluster.node(0).published().raft().lastIndex()).as("a new leader's entry and the put").isEqualTo(7);
+            assertThat(cluster.node(0).published().raft().lastIndex())
+                    .as("a new leader's entry and the put")
+                    .isEqualTo(7);
         }
     }
 
@@ -78,7 +80,9 @@ class NodeTest {
 
             cluster.stop(2);
             cluster.loseData(2);
-            assertThatThrownBy(() -> cluster.start(2)).isInstanceOf(StartException.class).hasMessageContaining("has already been bootstrapped");
+            assertThatThrownBy(() -> cluster.start(2))
+                    .isInstanceOf(StartException.class)
+                    .hasMessageContaining("has already been bootstrapped");
             assertThat(cluster.put(cluster.leader(), "k", "w").status()).isEqualTo(200);
         }
     }
@@ -89,7 +93,11 @@ class NodeTest {
         Files.createDirectories(database.getParent());
         Files.write(database, new byte[] {1});
         try (LocalCluster cluster = new LocalCluster(directory, 1)) {
-            assertThatThrownBy(() -> cluster.start(0)).isInstanceOf(StartException.class).hasMessageContaining("minos node restore " + database).message().doesNotContain("\n");
+            assertThatThrownBy(() -> cluster.start(0))
+                    .isInstanceOf(StartException.class)
+                    .hasMessageContaining("minos node restore " + database)
+                    .message()
+                    .doesNotContain("\n");
         }
         assertThat(directory.resolve("n0/identity")).doesNotExist();
     }
@@ -110,8 +118,9 @@ class NodeTest {
     @Test
     @Tag("long")
     void a_member_far_behind_is_caught_up_by_a_snapshot() throws Exception {
-        try (LocalCluster cluster = new LocalCluster(directory, 3, "--snapshot-count=100",
-                "--experimental-snapshot-catchup-entries=20").startAll()) {
+        try (LocalCluster cluster = new LocalCluster(
+                        directory, 3, "--snapshot-count=100", "--experimental-snapshot-catchup-entries=20")
+                .startAll()) {
             int follower = cluster.follower();
             int leader = cluster.leader();
             cluster.put(leader, "first", "1");
@@ -134,12 +143,23 @@ class NodeTest {
     void a_lease_kept_alive_at_a_follower_lives_and_one_let_go_takes_its_key_along() throws Exception {
         try (LocalCluster cluster = new LocalCluster(directory, 3).startAll()) {
             int follower = cluster.follower();
-            assertThat(cluster.post(follower, "/v3/lease/grant", "{\"TTL\":2,\"ID\":7}").body()).contains("\"ID\":\"7\"", "\"TTL\":\"2\"");
-            cluster.post(follower, "/v3/kv/put", "{\"key\":\"" + LocalCluster.base64("leased") + "\",\"value\":\"\",\"lease\":7}");
-            assertThat(cluster.post(follower, "/v3/lease/keepalive", "{\"ID\":7}").body()).contains("\"TTL\":\"2\"");
-            assertThat(cluster.post(follower, "/v3/kv/lease/timetolive", "{\"ID\":7,\"keys\":true}").body()).contains("\"grantedTTL\":\"2\"", LocalCluster.base64("leased"));
+            assertThat(cluster.post(follower, "/v3/lease/grant", "{\"TTL\":2,\"ID\":7}")
+                            .body())
+                    .contains("\"ID\":\"7\"", "\"TTL\":\"2\"");
+            cluster.post(
+                    follower,
+                    "/v3/kv/put",
+                    "{\"key\":\"" + LocalCluster.base64("leased") + "\",\"value\":\"\",\"lease\":7}");
+            assertThat(cluster.post(follower, "/v3/lease/keepalive", "{\"ID\":7}")
+                            .body())
+                    .contains("\"TTL\":\"2\"");
+            assertThat(cluster.post(follower, "/v3/kv/lease/timetolive", "{\"ID\":7,\"keys\":true}")
+                            .body())
+                    .contains("\"grantedTTL\":\"2\"", LocalCluster.base64("leased"));
             long deadline = System.nanoTime() + LocalCluster.DEADLINE.toNanos();
-            while (cluster.post(follower, "/v3/kv/range", "{\"key\":\"" + LocalCluster.base64("leased") + "\"}").body().contains("kvs")) {
+            while (cluster.post(follower, "/v3/kv/range", "{\"key\":\"" + LocalCluster.base64("leased") + "\"}")
+                    .body()
+                    .contains("kvs")) {
                 assertThat(System.nanoTime()).isLessThan(deadline);
                 Thread.sleep(50);
             }
@@ -155,16 +175,29 @@ class NodeTest {
                 last = cluster.put(0, "k", value);
             }
             assertThat(last.body()).contains("etcdserver: mvcc: database space exceeded");
-            assertThat(cluster.post(0, "/v3/maintenance/alarm", "{}").body()).contains("NOSPACE"); // who is refused finds the alarm
+            assertThat(cluster.post(0, "/v3/maintenance/alarm", "{}").body())
+                    .contains("NOSPACE"); // who is refused finds the alarm
             assertThat(cluster.get(0, "k")).isEqualTo(value);
-            assertThat(cluster.post(0, "/v3/kv/deleterange", "{\"key\":\"" + LocalCluster.base64("none") + "\"}").status()).isEqualTo(200);
-            String revision = cluster.post(0, "/v3/kv/range", "{\"key\":\"AA==\"}").body().replaceAll(".*\"revision\":\"(\\d+)\".*", "$1");
-            assertThat(cluster.post(0, "/v3/kv/compaction", "{\"revision\":" + revision + "}").status()).isEqualTo(200);
-            assertThat(cluster.post(0, "/v3/maintenance/defragment", "{}").status()).isEqualTo(200);
+            assertThat(cluster.post(0, "/v3/kv/deleterange", "{\"key\":\"" + LocalCluster.base64("none") + "\"}")
+                            .status())
+                    .isEqualTo(200);
+            String revision = cluster.post(0, "/v3/kv/range", "{\"key\":\"AA==\"}")
+                    .body()
+                    .replaceAll(".*\"revision\":\"(\\d+)\".*", "$1");
+            assertThat(cluster.post(0, "/v3/kv/compaction", "{\"revision\":" + revision + "}")
+                            .status())
+                    .isEqualTo(200);
+            assertThat(cluster.post(0, "/v3/maintenance/defragment", "{}").status())
+                    .isEqualTo(200);
             String alarms = cluster.post(0, "/v3/maintenance/alarm", "{}").body();
             assertThat(alarms).contains("NOSPACE");
             String member = alarms.replaceAll(".*\"memberID\":\"(\\d+)\".*", "$1");
-            assertThat(cluster.post(0, "/v3/maintenance/alarm", "{\"action\":\"DEACTIVATE\",\"memberID\":\"" + member + "\",\"alarm\":\"NOSPACE\"}").status()).isEqualTo(200);
+            assertThat(cluster.post(
+                                    0,
+                                    "/v3/maintenance/alarm",
+                                    "{\"action\":\"DEACTIVATE\",\"memberID\":\"" + member + "\",\"alarm\":\"NOSPACE\"}")
+                            .status())
+                    .isEqualTo(200);
             assertThat(cluster.put(0, "k", "small").status()).isEqualTo(200);
         }
     }
@@ -175,18 +208,32 @@ class NodeTest {
             cluster.put(0, "k", "v");
             String key = "\"key\":\"" + LocalCluster.base64("k") + "\"";
             String put = "{\"request_put\":{" + key + "}}";
-            String deep = "{\"request_txn\":{\"success\":[".repeat(49) + put + "]}}".repeat(49); // as deep as the gateway parses
+            String deep = "{\"request_txn\":{\"success\":[".repeat(49)
+                    + put
+                    + "]}}".repeat(49); // as deep as the gateway parses
             String tooDeep = "{\"request_txn\":{\"success\":[".repeat(100) + put + "]}}".repeat(100);
             List<List<String>> odd = List.of(
                     List.of("/v3/maintenance/alarm", "{\"action\":7}"),
-                    List.of("/v3/maintenance/alarm", "{\"action\":1,\"alarm\":99,\"memberID\":\"18446744073709551615\"}"),
-                    List.of("/v3/maintenance/alarm", "{\"action\":2,\"alarm\":99,\"memberID\":\"18446744073709551615\"}"),
+                    List.of(
+                            "/v3/maintenance/alarm",
+                            "{\"action\":1,\"alarm\":99,\"memberID\":\"18446744073709551615\"}"),
+                    List.of(
+                            "/v3/maintenance/alarm",
+                            "{\"action\":2,\"alarm\":99,\"memberID\":\"18446744073709551615\"}"),
                     List.of("/v3/kv/txn", "{\"compare\":[{" + key + ",\"target\":77,\"result\":78}],\"success\":[{}]}"),
-                    List.of("/v3/kv/txn", "{\"compare\":[{" + key + ",\"target\":77,\"result\":78}],\"success\":[{\"request_put\":{" + key + "}}]}"),
+                    List.of(
+                            "/v3/kv/txn",
+                            "{\"compare\":[{" + key + ",\"target\":77,\"result\":78}],\"success\":[{\"request_put\":{"
+                                    + key + "}}]}"),
                     List.of("/v3/kv/txn", "{\"success\":[" + deep + "]}"),
                     List.of("/v3/kv/txn", "{\"success\":[" + tooDeep + "]}"),
-                    List.of("/v3/kv/range", "{" + key + ",\"limit\":\"-5\",\"sort_order\":9,\"sort_target\":9,\"revision\":\"-3\",\"min_mod_revision\":\"-1\"}"),
-                    List.of("/v3/kv/range", "{" + key + ",\"revision\":\"9223372036854775807\",\"limit\":\"9223372036854775807\"}"),
+                    List.of(
+                            "/v3/kv/range",
+                            "{" + key
+                                    + ",\"limit\":\"-5\",\"sort_order\":9,\"sort_target\":9,\"revision\":\"-3\",\"min_mod_revision\":\"-1\"}"),
+                    List.of(
+                            "/v3/kv/range",
+                            "{" + key + ",\"revision\":\"9223372036854775807\",\"limit\":\"9223372036854775807\"}"),
                     List.of("/v3/kv/put", "{" + key + ",\"lease\":\"-9223372036854775808\"}"),
                     List.of("/v3/kv/compaction", "{\"revision\":\"-1\"}"),
                     List.of("/v3/kv/compaction", "{\"revision\":\"0\"}"),
@@ -201,7 +248,9 @@ class NodeTest {
                     List.of("/v3/maintenance/hashkv", "{\"revision\":\"-1\"}"),
                     List.of("/v3/kv/put", "[".repeat(9_000)));
             for (List<String> request : odd) {
-                assertThat(cluster.post(0, request.get(0), request.get(1)).status()).as("%s", request).isPositive();
+                assertThat(cluster.post(0, request.get(0), request.get(1)).status())
+                        .as("%s", request)
+                        .isPositive();
                 assertThat(cluster.broken.get()).as("after %s", request).isNull();
             }
             assertThat(cluster.put(0, "k", "after").status()).isEqualTo(200);
@@ -223,7 +272,11 @@ class NodeTest {
     @Test
     void requests_larger_than_any_log_takes_are_refused_at_the_start() throws Exception {
         try (LocalCluster cluster = new LocalCluster(directory, 1, "--max-request-bytes=60000000")) {
-            assertThatThrownBy(cluster::startAll).isInstanceOf(StartException.class).hasMessageContaining("--max-request-bytes").message().doesNotContain("\n");
+            assertThatThrownBy(cluster::startAll)
+                    .isInstanceOf(StartException.class)
+                    .hasMessageContaining("--max-request-bytes")
+                    .message()
+                    .doesNotContain("\n");
         }
     }
 

@@ -70,10 +70,15 @@ class PingParityTest {
     private void check(URI server) throws Exception {
         Future<List<String>> inTime = clients.submit(() -> told(server, true, 6, 250));
         Future<List<String>> idle = clients.submit(() -> told(server, false, 5, 250));
-        assertThat(told(server, false, 5, 0)).as("in haste, with nothing open").startsWith("pong", "pong", "pong").contains(AWAY);
+        assertThat(told(server, false, 5, 0))
+                .as("in haste, with nothing open")
+                .startsWith("pong", "pong", "pong")
+                .contains(AWAY);
         assertThat(told(server, true, 6, 0)).as("in haste, with a stream").contains(AWAY);
         assertThat(idle.get()).as("in time, but with nothing open").contains(AWAY);
-        assertThat(inTime.get()).as("in time, with a stream").containsExactly("pong", "pong", "pong", "pong", "pong", "pong");
+        assertThat(inTime.get())
+                .as("in time, with a stream")
+                .containsExactly("pong", "pong", "pong", "pong", "pong", "pong");
     }
 
     /** What a client hears that pings so often. */
@@ -85,7 +90,9 @@ class PingParityTest {
             out.write(frame(SETTINGS, 0, 0, new byte[0]));
             if (watching) {
                 out.write(frame(HEADERS, 4, 1, watch()));
-                listen(socket, 300, told, 1); // a server may answer at once with headers, after which pings are forgiven
+                listen(
+                        socket, 300, told,
+                        1); // a server may answer at once with headers, after which pings are forgiven
             }
             // one at a time: a server that closes on what it has not read takes back what it said last
             for (int i = 1; i <= pings && told.size() == i - 1 && !told.contains(AWAY); i++) {
@@ -114,7 +121,8 @@ class PingParityTest {
                 if (type == PING && ack) {
                     told.add("pong");
                 } else if (type == GOAWAY) {
-                    told.add("away " + ByteBuffer.wrap(body).getInt(4) + " " + new String(body, 8, body.length - 8, StandardCharsets.US_ASCII));
+                    told.add("away " + ByteBuffer.wrap(body).getInt(4) + " "
+                            + new String(body, 8, body.length - 8, StandardCharsets.US_ASCII));
                 }
             }
         } catch (SocketTimeoutException quiet) {
@@ -123,14 +131,25 @@ class PingParityTest {
     }
 
     private static byte[] frame(int type, int flags, int stream, byte[] body) {
-        return ByteBuffer.allocate(9 + body.length).putInt(body.length << 8 | type).put((byte) flags).putInt(stream).put(body).array();
+        return ByteBuffer.allocate(9 + body.length)
+                .putInt(body.length << 8 | type)
+                .put((byte) flags)
+                .putInt(stream)
+                .put(body)
+                .array();
     }
 
     /** The headers of a call, in HPACK without its tables. */
     private static byte[] watch() {
         ByteArrayOutputStream block = new ByteArrayOutputStream();
-        for (String[] field : new String[][] {{":method", "POST"}, {":scheme", "http"}, {":path", "/etcdserverpb.Watch/Watch"}, {":authority", "n"},
-                {"content-type", "application/grpc"}, {"te", "trailers"}}) {
+        for (String[] field : new String[][] {
+            {":method", "POST"},
+            {":scheme", "http"},
+            {":path", "/etcdserverpb.Watch/Watch"},
+            {":authority", "n"},
+            {"content-type", "application/grpc"},
+            {"te", "trailers"}
+        }) {
             block.write(0);
             for (String text : field) {
                 block.write(text.length());

@@ -59,6 +59,7 @@ class ProxyStartTest {
 
     @TempDir
     private Path dir;
+
     private URI clientUrl;
     private V2Wire client;
 
@@ -86,8 +87,14 @@ class ProxyStartTest {
         String peerUrl = "http://127.0.0.1:" + peer.getAddress().getPort();
         peer.createContext("/members", exchange -> {
             exchange.sendResponseHeaders(200, 0);
-            new ObjectMapper().writeValue(exchange.getResponseBody(), List.of(Map.of("peerURLs", List.of(peerUrl),
-                    "clientURLs", endpoints.stream().map(ProxyStartTest::url).toList())));
+            new ObjectMapper()
+                    .writeValue(
+                            exchange.getResponseBody(),
+                            List.of(Map.of(
+                                    "peerURLs",
+                                    List.of(peerUrl),
+                                    "clientURLs",
+                                    endpoints.stream().map(ProxyStartTest::url).toList())));
         });
         peer.start();
         opened.add(() -> peer.stop(0));
@@ -112,9 +119,10 @@ class ProxyStartTest {
 
     /** Jetty's pool may dial a spare connection, so the request need not come on the connection that is accepted next. */
     private Socket awaitRequest(ServerSocket endpoint) throws IOException {
-        for (long end = System.nanoTime() + DEADLINE_MILLIS * 1_000_000L; System.nanoTime() < end;) {
+        for (long end = System.nanoTime() + DEADLINE_MILLIS * 1_000_000L; System.nanoTime() < end; ) {
             for (Socket socket : silent) {
-                if (socket.getLocalPort() == endpoint.getLocalPort() && socket.getInputStream().available() > 0) {
+                if (socket.getLocalPort() == endpoint.getLocalPort()
+                        && socket.getInputStream().available() > 0) {
                     silent.remove(socket);
                     return socket;
                 }
@@ -138,7 +146,9 @@ class ProxyStartTest {
         List<String> lines = new ArrayList<>();
         while (!lines.contains(expectedLine)) {
             lines.add(in.readLine());
-            assertThat(lines).as("the request, which must have \"%s\"", expectedLine).doesNotContainNull();
+            assertThat(lines)
+                    .as("the request, which must have \"%s\"", expectedLine)
+                    .doesNotContainNull();
         }
         socket.getOutputStream().write(response.getBytes(StandardCharsets.UTF_8));
         return socket;
@@ -153,7 +163,9 @@ class ProxyStartTest {
             assertThat(call.head().status()).isEqualTo(200);
         }
         assertThat(available()).doesNotContain(url(endpoints.get(0)));
-        Eventually.await().atMost(Duration.ofSeconds(20)).pollInterval(Duration.ofMillis(100))
+        Eventually.await()
+                .atMost(Duration.ofSeconds(20))
+                .pollInterval(Duration.ofMillis(100))
                 .until(() -> available().contains(url(endpoints.get(0))));
     }
 
@@ -179,7 +191,8 @@ class ProxyStartTest {
     @Test
     void a_request_that_the_endpoint_does_not_read_fails_after_the_write_timeout() throws Exception {
         start("--proxy-write-timeout=1000 --max-request-bytes=16000000");
-        assertThat(client.ask("PUT", "/v2/keys/k", "x".repeat(32 << 20)).status()).isEqualTo(502);
+        assertThat(client.ask("PUT", "/v2/keys/k", "x".repeat(32 << 20)).status())
+                .isEqualTo(502);
     }
 
     @Test
@@ -234,37 +247,55 @@ class ProxyStartTest {
         start("");
         try (Socket call = send("PUT /v2/keys/k")) {
             respond(0, "", STREAM).close();
-            assertThat(head(call)).startsWith("HTTP/1.1 502 Bad Gateway").containsOnlyOnce("Access-Control-Allow-Origin: *");
+            assertThat(head(call))
+                    .startsWith("HTTP/1.1 502 Bad Gateway")
+                    .containsOnlyOnce("Access-Control-Allow-Origin: *");
         }
         try (Socket call = send("GET /v2/keys/%zz")) {
-            assertThat(head(call)).startsWith("HTTP/1.1 400 Bad Request").containsOnlyOnce("Access-Control-Allow-Origin: *");
+            assertThat(head(call))
+                    .startsWith("HTTP/1.1 400 Bad Request")
+                    .containsOnlyOnce("Access-Control-Allow-Origin: *");
         }
     }
 
     private Socket send(String request) throws IOException {
         var socket = new Socket(clientUrl.getHost(), clientUrl.getPort());
         socket.setSoTimeout(DEADLINE_MILLIS);
-        socket.getOutputStream().write((request + " HTTP/1.1\r\nHost: localhost\r\nOrigin: http://b.test:1\r\n"
-                + "Content-Length: 0\r\n\r\n").getBytes(StandardCharsets.UTF_8));
+        socket.getOutputStream()
+                .write((request + " HTTP/1.1\r\nHost: localhost\r\nOrigin: http://b.test:1\r\n"
+                                + "Content-Length: 0\r\n\r\n")
+                        .getBytes(StandardCharsets.UTF_8));
         return socket;
     }
 
     private static List<String> head(Socket call) throws IOException {
-        return new BufferedReader(new InputStreamReader(call.getInputStream(), StandardCharsets.UTF_8)).lines()
-                .takeWhile(line -> !line.isEmpty()).toList();
+        return new BufferedReader(new InputStreamReader(call.getInputStream(), StandardCharsets.UTF_8))
+                .lines()
+                .takeWhile(line -> !line.isEmpty())
+                .toList();
     }
 
     @ParameterizedTest
-    @CsvSource({"*, http://b.test:1, *", "*, *, *", "http://a.test:1, http://b.test:1, http://b.test:1",
-        "http://b.test:1, *, http://b.test:1", "http://a.test:1, *, ''"})
-    void a_response_has_the_proxys_cors_headers_or_those_of_a_member_that_names_the_origin(String ofProxy,
-            String ofMember, String expected) throws Exception {
+    @CsvSource({
+        "*, http://b.test:1, *",
+        "*, *, *",
+        "http://a.test:1, http://b.test:1, http://b.test:1",
+        "http://b.test:1, *, http://b.test:1",
+        "http://a.test:1, *, ''"
+    })
+    void a_response_has_the_proxys_cors_headers_or_those_of_a_member_that_names_the_origin(
+            String ofProxy, String ofMember, String expected) throws Exception {
         start("--cors=" + ofProxy);
         try (Socket call = send("GET /version")) {
-            respond(0, "", "HTTP/1.1 200 OK\r\nAccess-Control-Allow-Origin: " + ofMember
-                    + "\r\nAccess-Control-Allow-Methods: GET\r\nContent-Length: 0\r\n\r\n");
+            respond(
+                    0,
+                    "",
+                    "HTTP/1.1 200 OK\r\nAccess-Control-Allow-Origin: " + ofMember
+                            + "\r\nAccess-Control-Allow-Methods: GET\r\nContent-Length: 0\r\n\r\n");
             List<String> head = head(call);
-            assertThat(head).startsWith("HTTP/1.1 200 OK").filteredOn(line -> line.contains("Allow-Origin"))
+            assertThat(head)
+                    .startsWith("HTTP/1.1 200 OK")
+                    .filteredOn(line -> line.contains("Allow-Origin"))
                     .isEqualTo(expected.isEmpty() ? List.of() : List.of("Access-Control-Allow-Origin: " + expected));
             assertThat(head).filteredOn(line -> line.contains("Allow-Methods")).hasSize(expected.isEmpty() ? 0 : 1);
         }
@@ -274,7 +305,9 @@ class ProxyStartTest {
     void a_removed_member_is_dropped_at_the_next_refresh() throws Exception {
         start("--proxy-refresh-interval=50");
         String removed = url(endpoints.remove(0));
-        Eventually.await().atMost(Duration.ofSeconds(10)).until(() -> !available().contains(removed));
+        Eventually.await()
+                .atMost(Duration.ofSeconds(10))
+                .until(() -> !available().contains(removed));
     }
 
     @Test
@@ -305,16 +338,22 @@ class ProxyStartTest {
         String tls = Stream.of("cert", "key", "trusted-ca", "client-cert", "client-key")
                 .map(name -> " --" + name + "-file=" + dir.resolve(name))
                 .collect(Collectors.joining("", "--peer-auto-tls", ""));
-        var cluster = new LocalCluster(null, "https", dir, 1,
-                (tls + " --client-cert-allowed-hostname=proxy.test").split(" "));
+        var cluster = new LocalCluster(
+                null, "https", dir, 1, (tls + " --client-cert-allowed-hostname=proxy.test").split(" "));
         opened.add(cluster);
         cluster.startAll().awaitPublished(0);
         String url = "https://127.0.0.1:" + Ports.free();
         start(config(tls + " --proxy=on --initial-cluster=m=" + cluster.peerUrl(0) + " --listen-client-urls=" + url));
 
-        var put = HttpRequest.newBuilder(URI.create(url + "/v3/kv/put")).expectContinue(true)
-                .POST(HttpRequest.BodyPublishers.ofString("{\"key\":\"aw==\"}")).build();
-        assertThat(HttpClient.newBuilder().sslContext(authority.client(server)).build()
-                .send(put, HttpResponse.BodyHandlers.ofString()).body()).contains("\"revision\":\"2\"");
+        var put = HttpRequest.newBuilder(URI.create(url + "/v3/kv/put"))
+                .expectContinue(true)
+                .POST(HttpRequest.BodyPublishers.ofString("{\"key\":\"aw==\"}"))
+                .build();
+        assertThat(HttpClient.newBuilder()
+                        .sslContext(authority.client(server))
+                        .build()
+                        .send(put, HttpResponse.BodyHandlers.ofString())
+                        .body())
+                .contains("\"revision\":\"2\"");
     }
 }

@@ -28,15 +28,29 @@ class QueueLimitsTest {
     private final Calls calls = new Calls();
     private final List<Event> events = new ArrayList<>();
     private final ReplicaCalls replica = new ReplicaCalls(
-            new ReplicaCalls.Shared(calls, Admission.ofThisProcess(), events::add, 2 * LARGE_BYTES, Runnable::run, new Metrics(false), () -> false), Claim.NOBODY);
+            new ReplicaCalls.Shared(
+                    calls,
+                    Admission.ofThisProcess(),
+                    events::add,
+                    2 * LARGE_BYTES,
+                    Runnable::run,
+                    new Metrics(false),
+                    () -> false),
+            Claim.NOBODY);
 
     private CompletableFuture<PutResponse> put(ByteString value) {
-        return replica.propose(Optional.empty(), Command.newBuilder().setPut(PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("k")).setValue(value)));
+        return replica.propose(
+                Optional.empty(),
+                Command.newBuilder()
+                        .setPut(PutRequest.newBuilder()
+                                .setKey(ByteString.copyFromUtf8("k"))
+                                .setValue(value)));
     }
 
     private static void assertRefused(CompletableFuture<?> call) {
         assertThat(call).as("refused at once").isCompletedExceptionally();
-        RpcException why = RpcException.of(call.handle((answer, failure) -> failure).join());
+        RpcException why =
+                RpcException.of(call.handle((answer, failure) -> failure).join());
         assertThat(why.code()).isEqualTo(EtcdError.Code.RESOURCE_EXHAUSTED);
         assertThat(why).hasMessage("etcdserver: too many requests");
     }

@@ -47,7 +47,10 @@ final class RandomV2 {
         // the past, as far as it is surely answered: the whole tree has seen changes since
         return random.nextInt(3) == 0 && index > 1100
                 ? new Asked("GET", path + "?wait=true&waitIndex=" + (1 + random.nextLong(index - 1050)), "")
-                : new Asked("GET", "/v2/keys?wait=true&recursive=true&waitIndex=" + Math.max(4, index - random.nextLong(200) - 20), "");
+                : new Asked(
+                        "GET",
+                        "/v2/keys?wait=true&recursive=true&waitIndex=" + Math.max(4, index - random.nextLong(200) - 20),
+                        "");
     }
 
     private static void conditions(SplittableRandom random, long index, List<String> parameters) {

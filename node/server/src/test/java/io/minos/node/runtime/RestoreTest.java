@@ -50,10 +50,17 @@ class RestoreTest {
     void save() throws IOException {
         node.call(LeaseGrantRequest.newBuilder().setID(7).setTTL(3600).build());
         for (int i = 1; i <= 5; i++) {
-            node.call(PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("k")).setValue(ByteString.copyFromUtf8("v" + i)).setLease(7).build());
+            node.call(PutRequest.newBuilder()
+                    .setKey(ByteString.copyFromUtf8("k"))
+                    .setValue(ByteString.copyFromUtf8("v" + i))
+                    .setLease(7)
+                    .build());
         }
-        node.call(PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("gone")).build());
-        node.call(DeleteRangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("gone")).build());
+        node.call(
+                PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("gone")).build());
+        node.call(DeleteRangeRequest.newBuilder()
+                .setKey(ByteString.copyFromUtf8("gone"))
+                .build());
         node.call(CompactionRequest.newBuilder().setRevision(4).build());
         etcds = directory.resolve("snapshot.db");
         try (OutputStream file = Files.newOutputStream(etcds)) {
@@ -64,7 +71,10 @@ class RestoreTest {
     private int run(String... args) {
         err.reset();
         out.reset();
-        return RestoreCommand.run(List.of(args), new PrintStream(out, true, StandardCharsets.UTF_8), new PrintStream(err, true, StandardCharsets.UTF_8));
+        return RestoreCommand.run(
+                List.of(args),
+                new PrintStream(out, true, StandardCharsets.UTF_8),
+                new PrintStream(err, true, StandardCharsets.UTF_8));
     }
 
     private String err() {
@@ -74,19 +84,39 @@ class RestoreTest {
     private int restore(Path snapshot, NodeConfig config) {
         List<String> cluster = new ArrayList<>();
         config.initialCluster().forEach((name, urls) -> urls.forEach(url -> cluster.add(name + "=" + url)));
-        return run("--name", config.name(), "--data-dir=" + config.dataDir(), snapshot.toString(), "--initial-cluster", String.join(",", cluster),
-                "--initial-advertise-peer-urls=" + config.advertisePeerUrls().stream().map(URI::toString).collect(Collectors.joining(",")));
+        return run(
+                "--name",
+                config.name(),
+                "--data-dir=" + config.dataDir(),
+                snapshot.toString(),
+                "--initial-cluster",
+                String.join(",", cluster),
+                "--initial-advertise-peer-urls="
+                        + config.advertisePeerUrls().stream().map(URI::toString).collect(Collectors.joining(",")));
     }
 
     private void checkServed(LocalCluster cluster, int member) throws Exception {
         assertThat(cluster.get(member, "k")).isEqualTo("v5");
-        String range = cluster.post(member, "/v3/kv/range", "{\"key\":\"" + LocalCluster.base64("k") + "\",\"revision\":\"5\"}").body();
-        assertThat(range).contains("\"value\":\"" + LocalCluster.base64("v4") + "\"").contains("\"version\":\"4\"").contains("\"create_revision\":\"2\"")
-                .contains("\"mod_revision\":\"5\"").contains("\"lease\":\"7\"");
-        assertThat(cluster.post(member, "/v3/kv/range", "{\"key\":\"" + LocalCluster.base64("k") + "\",\"revision\":\"3\"}").body()).contains("compacted");
+        String range = cluster.post(
+                        member, "/v3/kv/range", "{\"key\":\"" + LocalCluster.base64("k") + "\",\"revision\":\"5\"}")
+                .body();
+        assertThat(range)
+                .contains("\"value\":\"" + LocalCluster.base64("v4") + "\"")
+                .contains("\"version\":\"4\"")
+                .contains("\"create_revision\":\"2\"")
+                .contains("\"mod_revision\":\"5\"")
+                .contains("\"lease\":\"7\"");
+        assertThat(cluster.post(
+                                member,
+                                "/v3/kv/range",
+                                "{\"key\":\"" + LocalCluster.base64("k") + "\",\"revision\":\"3\"}")
+                        .body())
+                .contains("compacted");
         assertThat(cluster.get(member, "gone")).isEmpty();
-        assertThat(cluster.post(member, "/v3/lease/timetolive", "{\"ID\":\"7\",\"keys\":true}").body())
-                .contains("\"grantedTTL\":\"3600\"").contains("\"keys\":[\"" + LocalCluster.base64("k") + "\"]");
+        assertThat(cluster.post(member, "/v3/lease/timetolive", "{\"ID\":\"7\",\"keys\":true}")
+                        .body())
+                .contains("\"grantedTTL\":\"3600\"")
+                .contains("\"keys\":[\"" + LocalCluster.base64("k") + "\"]");
     }
 
     @Test
@@ -95,8 +125,10 @@ class RestoreTest {
         try (LocalCluster cluster = new LocalCluster(directory, 3)) {
             for (int i = 0; i < 3; i++) {
                 assertThat(restore(etcds, cluster.config(i))).as(err()).isZero();
-                assertThat(err()).isEqualTo("restored revision 8 to " + cluster.config(i).dataDir() + ": member " + Long.toHexString(cluster.config(i).memberId())
-                        + " of cluster " + Long.toHexString(cluster.config(i).clusterId()));
+                assertThat(err())
+                        .isEqualTo("restored revision 8 to " + cluster.config(i).dataDir() + ": member "
+                                + Long.toHexString(cluster.config(i).memberId()) + " of cluster "
+                                + Long.toHexString(cluster.config(i).clusterId()));
             }
             cluster.startAll().leader();
             for (int i = 0; i < 3; i++) {
@@ -141,7 +173,8 @@ class RestoreTest {
             assertThat(cluster.config(0).memberId()).as("by the flags alone").isNotEqualTo(id);
             cluster.startAll().leader();
             assertThat(cluster.node(0).published().raft().id()).isEqualTo(id);
-            assertThat(Files.readString(cluster.dataDir(0).resolve("identity"))).endsWith(" member " + Long.toHexString(id) + "\n");
+            assertThat(Files.readString(cluster.dataDir(0).resolve("identity")))
+                    .endsWith(" member " + Long.toHexString(id) + "\n");
             checkServed(cluster, 0);
         }
     }
@@ -153,9 +186,12 @@ class RestoreTest {
             Path snap = Files.createDirectories(cluster.dataDir(0).resolve("member/snap"));
             Files.copy(etcds, snap.resolve("db"));
             Files.createDirectories(cluster.dataDir(0).resolve("member/wal"));
-            assertThatThrownBy(() -> Node.start(cluster.config(0), failure -> { })).isInstanceOf(StartException.class)
-                    .hasMessage(snap.resolve("db") + " is the database of an etcd, whose data directory this is: make one of this node's from it,"
-                            + " with 'minos node restore " + snap.resolve("db") + " --skip-hash-check --data-dir …' while that etcd is stopped");
+            assertThatThrownBy(() -> Node.start(cluster.config(0), failure -> {}))
+                    .isInstanceOf(StartException.class)
+                    .hasMessage(snap.resolve("db")
+                            + " is the database of an etcd, whose data directory this is: make one of this node's from it,"
+                            + " with 'minos node restore " + snap.resolve("db")
+                            + " --skip-hash-check --data-dir …' while that etcd is stopped");
             assertThat(cluster.dataDir(0).resolve("identity")).doesNotExist();
         }
     }
@@ -166,15 +202,20 @@ class RestoreTest {
             assertThat(restore(etcds, cluster.config(0))).as(err()).isZero();
             Path identity = cluster.dataDir(0).resolve("identity");
             Files.writeString(identity, "cluster 1 member\n");
-            assertThatThrownBy(() -> Node.start(cluster.config(0), failure -> { })).isInstanceOf(StartException.class)
-                    .hasMessage(identity + " does not say whose data this is: restore it, or start anew in an empty data directory");
+            assertThatThrownBy(() -> Node.start(cluster.config(0), failure -> {}))
+                    .isInstanceOf(StartException.class)
+                    .hasMessage(identity
+                            + " does not say whose data this is: restore it, or start anew in an empty data directory");
         }
     }
 
     @Test
     void a_snapshot_file_of_a_member_will_do_as_well() throws Exception {
         Path snap = directory.resolve("snap");
-        FileSnapshotStore.open(snap).save(new SnapshotMark(100, 3, Membership.ofVoters(List.of(1L, 2L))), node.machine().capture()::writeTo);
+        FileSnapshotStore.open(snap)
+                .save(
+                        new SnapshotMark(100, 3, Membership.ofVoters(List.of(1L, 2L))),
+                        node.machine().capture()::writeTo);
         Path file;
         try (Stream<Path> files = Files.list(snap)) {
             file = files.findFirst().orElseThrow();
@@ -193,9 +234,15 @@ class RestoreTest {
     /** As with etcdctl: in order of members by name and their sorted URLs, see {@link ClusterIds}. */
     @Test
     void ids_are_those_that_etcd_computes() {
-        assertThat(run(etcds.toString(), "--data-dir", directory.resolve("d").toString(), "--name=infra1", "--initial-cluster-token=etcd-cluster-1",
-                "--initial-cluster=infra0=http://127.0.0.1:12380,infra1=http://127.0.0.1:22380,infra2=http://127.0.0.1:32380",
-                "--initial-advertise-peer-urls=http://127.0.0.1:22380")).isZero();
+        assertThat(run(
+                        etcds.toString(),
+                        "--data-dir",
+                        directory.resolve("d").toString(),
+                        "--name=infra1",
+                        "--initial-cluster-token=etcd-cluster-1",
+                        "--initial-cluster=infra0=http://127.0.0.1:12380,infra1=http://127.0.0.1:22380,infra2=http://127.0.0.1:32380",
+                        "--initial-advertise-peer-urls=http://127.0.0.1:22380"))
+                .isZero();
         // from etcd's own documentation of a local cluster
         assertThat(err()).contains("member 91bc3c398fb3c146").contains("cluster ef37ad9dc622a7c4");
     }
@@ -207,7 +254,9 @@ class RestoreTest {
         assertThat(run(all.toArray(new String[0]))).isEqualTo(1);
         assertThat(err()).isEqualTo(message);
         try (Stream<Path> left = Files.list(directory)) {
-            assertThat(left.filter(path -> path.getFileName().toString().startsWith("refused"))).as("nothing is left behind").isEmpty();
+            assertThat(left.filter(path -> path.getFileName().toString().startsWith("refused")))
+                    .as("nothing is left behind")
+                    .isEmpty();
         }
     }
 
@@ -219,16 +268,28 @@ class RestoreTest {
         assertRefused("Error: snapshot missing hash but --skip-hash-check=false", file.toString());
         bytes[5000] ^= 1;
         Files.write(file, bytes);
-        assertThat(run(file.toString(), "--data-dir=" + directory.resolve("refused"))).isEqualTo(1);
-        assertThat(err()).startsWith("Error: the snapshot is damaged: expected sha256 ").doesNotContain("\n");
+        assertThat(run(file.toString(), "--data-dir=" + directory.resolve("refused")))
+                .isEqualTo(1);
+        assertThat(err())
+                .startsWith("Error: the snapshot is damaged: expected sha256 ")
+                .doesNotContain("\n");
         Files.write(file, "no snapshot at all".getBytes(StandardCharsets.UTF_8));
         assertRefused("Error: no snapshot: it does not begin as one", file.toString());
         Files.write(file, new byte[0]);
         assertRefused("Error: no snapshot: it does not begin as one", file.toString());
-        assertRefused("Error: no such file, or not readable: " + directory.resolve("none"), directory.resolve("none").toString());
-        assertRefused("Error: couldn't find local name \"a\" in the initial cluster configuration", etcds.toString(), "--name=a", "--initial-cluster=b=http://127.0.0.1:1");
-        assertRefused("Error: --initial-cluster has default=http://127.0.0.1:1 but missing from --initial-advertise-peer-urls=http://localhost:2380 "
-                + "(resolved urls: \"http://localhost:2380\" != \"http://127.0.0.1:1\")", etcds.toString(), "--initial-cluster=default=http://127.0.0.1:1");
+        assertRefused(
+                "Error: no such file, or not readable: " + directory.resolve("none"),
+                directory.resolve("none").toString());
+        assertRefused(
+                "Error: couldn't find local name \"a\" in the initial cluster configuration",
+                etcds.toString(),
+                "--name=a",
+                "--initial-cluster=b=http://127.0.0.1:1");
+        assertRefused(
+                "Error: --initial-cluster has default=http://127.0.0.1:1 but missing from --initial-advertise-peer-urls=http://localhost:2380 "
+                        + "(resolved urls: \"http://localhost:2380\" != \"http://127.0.0.1:1\")",
+                etcds.toString(),
+                "--initial-cluster=default=http://127.0.0.1:1");
     }
 
     @Test
@@ -242,7 +303,13 @@ class RestoreTest {
         Path existing = Files.createDirectory(directory.resolve("existing"));
         assertThat(run(etcds.toString(), "--data-dir", existing.toString())).isEqualTo(1);
         assertThat(err()).isEqualTo("Error: data-dir \"" + existing + "\" exists");
-        assertThat(run(etcds.toString(), "--wal-dir", existing.toString(), "--data-dir", directory.resolve("new").toString())).isEqualTo(1);
+        assertThat(run(
+                        etcds.toString(),
+                        "--wal-dir",
+                        existing.toString(),
+                        "--data-dir",
+                        directory.resolve("new").toString()))
+                .isEqualTo(1);
         assertThat(err()).isEqualTo("Error: wal-dir \"" + existing + "\" exists");
         assertThat(existing).isEmptyDirectory();
         assertThat(directory.resolve("new")).doesNotExist();
@@ -253,7 +320,13 @@ class RestoreTest {
         byte[] bytes = Files.readAllBytes(etcds);
         Path db = directory.resolve("db");
         Files.write(db, Arrays.copyOf(bytes, bytes.length - 32));
-        assertThat(run(db.toString(), "--skip-hash-check", "--wal-dir=" + directory.resolve("w/wal"), "--data-dir=" + directory.resolve("d"))).as(err()).isZero();
+        assertThat(run(
+                        db.toString(),
+                        "--skip-hash-check",
+                        "--wal-dir=" + directory.resolve("w/wal"),
+                        "--data-dir=" + directory.resolve("d")))
+                .as(err())
+                .isZero();
         assertThat(directory.resolve("w/wal/LOCK")).exists();
         assertThat(directory.resolve("d/member/wal")).doesNotExist();
     }

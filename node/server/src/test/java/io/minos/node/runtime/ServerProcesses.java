@@ -37,7 +37,9 @@ final class ServerProcesses implements AutoCloseable {
     /** Returns the program's path, or skips the test. */
     static String require(String program) {
         Optional<Path> found = Arrays.stream((System.getenv("PATH") + ":/usr/sbin").split(":"))
-                .map(place -> Path.of(place, program)).filter(Files::isExecutable).findFirst();
+                .map(place -> Path.of(place, program))
+                .filter(Files::isExecutable)
+                .findFirst();
         assumeTrue(found.isPresent(), program + " is not on the PATH");
         return found.get().toString();
     }
@@ -52,9 +54,12 @@ final class ServerProcesses implements AutoCloseable {
 
     Process run(String name, List<String> command) throws IOException {
         kill(name);
-        var builder = new ProcessBuilder(Stream.concat(prefix.stream(), command.stream()).toList());
+        var builder = new ProcessBuilder(
+                Stream.concat(prefix.stream(), command.stream()).toList());
         builder.environment().keySet().removeIf(key -> key.matches("ETCD.*|(?i).*_proxy"));
-        Process process = builder.redirectErrorStream(true).redirectOutput(dir.resolve(name + ".log").toFile()).start();
+        Process process = builder.redirectErrorStream(true)
+                .redirectOutput(dir.resolve(name + ".log").toFile())
+                .start();
         processes.put(name, process);
         return process;
     }
@@ -69,18 +74,26 @@ final class ServerProcesses implements AutoCloseable {
 
     /** Waits until the members have published their URLs, and returns their IDs, names and URLs. */
     String members(String endpoint, int count) {
-        return Eventually.await().pollInterval(Duration.ofMillis(100))
-                .until(() -> etcdctl(3, endpoint, "member list -w fields").replaceAll("\"RaftTerm.*", ""),
-                        list -> list.lines().filter(line -> line.startsWith("\"ClientURL\"")).count() == count);
+        return Eventually.await()
+                .pollInterval(Duration.ofMillis(100))
+                .until(
+                        () -> etcdctl(3, endpoint, "member list -w fields").replaceAll("\"RaftTerm.*", ""),
+                        list -> list.lines()
+                                        .filter(line -> line.startsWith("\"ClientURL\""))
+                                        .count()
+                                == count);
     }
 
     int exitCode(String name) throws InterruptedException {
-        assertThat(processes.get(name).waitFor(60, TimeUnit.SECONDS)).as("%s exits", name).isTrue();
+        assertThat(processes.get(name).waitFor(60, TimeUnit.SECONDS))
+                .as("%s exits", name)
+                .isTrue();
         return processes.get(name).exitValue();
     }
 
     void awaitLog(String name, String text) throws IOException {
-        Eventually.await().pollInterval(Duration.ofMillis(50))
+        Eventually.await()
+                .pollInterval(Duration.ofMillis(50))
                 .until(() -> !processes.get(name).isAlive() || log(name).contains(text));
         assertThat(log(name)).contains(text);
     }
@@ -95,7 +108,12 @@ final class ServerProcesses implements AutoCloseable {
 
     void kill(String name) {
         if (processes.containsKey(name)) {
-            processes.get(name).destroyForcibly().onExit().orTimeout(30, TimeUnit.SECONDS).join();
+            processes
+                    .get(name)
+                    .destroyForcibly()
+                    .onExit()
+                    .orTimeout(30, TimeUnit.SECONDS)
+                    .join();
         }
     }
 

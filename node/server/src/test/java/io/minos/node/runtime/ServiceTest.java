@@ -32,10 +32,18 @@ class ServiceTest {
     private Process node(String notifySocket, String... flags) throws IOException {
         String client = "http://127.0.0.1:" + Ports.free();
         String peer = "http://127.0.0.1:" + Ports.free();
-        List<String> command = new ArrayList<>(ChildJvm.command(Main.class, "--data-dir=" + directory.resolve("data"), "--listen-client-urls=" + client,
-                "--advertise-client-urls=" + client, "--listen-peer-urls=" + peer, "--initial-advertise-peer-urls=" + peer, "--initial-cluster=default=" + peer));
+        List<String> command = new ArrayList<>(ChildJvm.command(
+                Main.class,
+                "--data-dir=" + directory.resolve("data"),
+                "--listen-client-urls=" + client,
+                "--advertise-client-urls=" + client,
+                "--listen-peer-urls=" + peer,
+                "--initial-advertise-peer-urls=" + peer,
+                "--initial-cluster=default=" + peer));
         command.addAll(List.of(flags));
-        ProcessBuilder builder = new ProcessBuilder(command).redirectOutput(directory.resolve("out").toFile()).redirectError(directory.resolve("err").toFile());
+        ProcessBuilder builder = new ProcessBuilder(command)
+                .redirectOutput(directory.resolve("out").toFile())
+                .redirectError(directory.resolve("err").toFile());
         builder.environment().remove("NOTIFY_SOCKET");
         if (!notifySocket.isEmpty()) {
             builder.environment().put("NOTIFY_SOCKET", notifySocket);
@@ -70,8 +78,12 @@ class ServiceTest {
     void systemd_hears_when_a_member_has_joined_and_when_it_stops_and_logs_are_json_in_every_output() throws Exception {
         serve(directory.resolve("notify").toString());
         List<JsonNode> events = events("log");
-        assertThat(events).allSatisfy(event -> assertThat(event.path("level").asText()).isIn("info", "warn"));
-        assertThat(events).extracting(event -> event.path("msg").asText()).anyMatch(message -> message.contains("→LEADER")).anyMatch(message -> message.equals("default stops"));
+        assertThat(events)
+                .allSatisfy(event -> assertThat(event.path("level").asText()).isIn("info", "warn"));
+        assertThat(events)
+                .extracting(event -> event.path("msg").asText())
+                .anyMatch(message -> message.contains("→LEADER"))
+                .anyMatch(message -> message.equals("default stops"));
         assertThat(events("out")).isEqualTo(events);
         assertThat(directory.resolve("err")).content().doesNotContain("io.minos");
     }
@@ -96,7 +108,10 @@ class ServiceTest {
         } finally {
             node.destroyForcibly();
         }
-        assertThat(Files.readAllLines(directory.resolve("err"))).filteredOn(line -> line.contains("systemd")).hasSize(1).allMatch(line -> line.contains(" ERROR "));
+        assertThat(Files.readAllLines(directory.resolve("err")))
+                .filteredOn(line -> line.contains("systemd"))
+                .hasSize(1)
+                .allMatch(line -> line.contains(" ERROR "));
     }
 
     @Test
@@ -106,8 +121,11 @@ class ServiceTest {
         node.add(1, "-verbose:class");
         String client = "http://127.0.0.1:" + Ports.free();
         try (var run = new ServerProcesses(directory, List.of())) {
-            run.start(node, "n", "--debug --listen-peer-urls=http://127.0.0.1:" + Ports.free()
-                    + " --listen-client-urls=" + client + " --advertise-client-urls=" + client);
+            run.start(
+                    node,
+                    "n",
+                    "--debug --listen-peer-urls=http://127.0.0.1:" + Ports.free() + " --listen-client-urls=" + client
+                            + " --advertise-client-urls=" + client);
             run.awaitLog("n", "ready to serve client requests");
             new V2Wire(URI.create(client)).ask("GET", "/version", "");
             run.awaitLog("n", "DEBUG [GET] /version");
@@ -123,8 +141,9 @@ class ServiceTest {
         Process node = node("", "--logger=zap", "--log-outputs=" + file);
         assertThat(node.waitFor(60, TimeUnit.SECONDS)).isTrue();
         assertThat(node.exitValue()).isEqualTo(1);
-        assertThat(Files.readAllLines(directory.resolve("err"))).containsExactly("error verifying flags, open sink \"" + file + "\": open " + file
-                + ": no such file or directory. See 'minos node --help'.");
+        assertThat(Files.readAllLines(directory.resolve("err")))
+                .containsExactly("error verifying flags, open sink \"" + file + "\": open " + file
+                        + ": no such file or directory. See 'minos node --help'.");
     }
 
     @Test
@@ -137,9 +156,12 @@ class ServiceTest {
             LoggerContext context = new LoggerContext();
             journal.setContext(context);
             journal.start();
-            journal.doAppend(new LoggingEvent("", context.getLogger("io.minos.node"), Level.WARN, "disk full", null, null));
+            journal.doAppend(
+                    new LoggingEvent("", context.getLogger("io.minos.node"), Level.WARN, "disk full", null, null));
             String entry = journald.next();
-            assertThat(entry).startsWith("'PRIORITY=4\\nSYSLOG_IDENTIFIER=minos-node\\nMESSAGE={\"level\":\"warn\",").endsWith("\"msg\":\"disk full\"}\\n'");
+            assertThat(entry)
+                    .startsWith("'PRIORITY=4\\nSYSLOG_IDENTIFIER=minos-node\\nMESSAGE={\"level\":\"warn\",")
+                    .endsWith("\"msg\":\"disk full\"}\\n'");
         }
     }
 }

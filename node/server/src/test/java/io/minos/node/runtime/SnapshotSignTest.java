@@ -22,8 +22,10 @@ import org.slf4j.LoggerFactory;
 class SnapshotSignTest {
     /** Notes how many snapshots exist at the very time of each line. */
     private static final class SignRecorder extends AppenderBase<ILoggingEvent> {
-        private final StateSign sign =
-                StoreProfile.bundled("reference").orElseThrow().states("reference").get("saving-snapshot");
+        private final StateSign sign = StoreProfile.bundled("reference")
+                .orElseThrow()
+                .states("reference")
+                .get("saving-snapshot");
         private final List<String> seen = new CopyOnWriteArrayList<>();
         private final Path snapshots;
 
@@ -42,7 +44,9 @@ class SnapshotSignTest {
         }
 
         private long files() {
-            return Stream.of(snapshots.toFile().list()).filter(file -> file.endsWith(".snapshot")).count();
+            return Stream.of(snapshots.toFile().list())
+                    .filter(file -> file.endsWith(".snapshot"))
+                    .count();
         }
     }
 
@@ -57,10 +61,12 @@ class SnapshotSignTest {
             log.addAppender(recorder);
             log.setLevel(Level.INFO);
             try {
-                await().atMost(Duration.ofMinutes(1)).pollInterval(Duration.ofMillis(1)).until(() -> {
-                    cluster.put(0, "k", "v");
-                    return recorder.seen.size() >= 2;
-                });
+                await().atMost(Duration.ofMinutes(1))
+                        .pollInterval(Duration.ofMillis(1))
+                        .until(() -> {
+                            cluster.put(0, "k", "v");
+                            return recorder.seen.size() >= 2;
+                        });
             } finally {
                 log.detachAppender(recorder);
                 log.setLevel(before);

@@ -26,6 +26,7 @@ class SrvDiscoveryParityTest {
 
     @TempDir
     private Path dir;
+
     private ServerProcesses host;
     private final List<String> enter = new ArrayList<>();
 
@@ -43,11 +44,18 @@ class SrvDiscoveryParityTest {
         }
         zone.append("srv-host=_etcd-server._tcp.minos.test,n1.minos.test,2380\n");
         zone.append("srv-host=_etcd-server._tcp.minos.test,gone.minos.test,2380\n");
-        Process dns = host.run("dns", List.of("unshare", namespaces, "sh", "-ec",
-                require("ip") + " link set lo up; mount --bind \"$0\" /etc/resolv.conf; exec "
-                        + require("dnsmasq") + " --no-daemon --conf-file=\"$1\"",
-                Files.writeString(dir.resolve("resolv.conf"), "nameserver 127.0.0.1\nsearch test\n").toString(),
-                Files.writeString(dir.resolve("dnsmasq.conf"), zone).toString()));
+        Process dns = host.run(
+                "dns",
+                List.of(
+                        "unshare",
+                        namespaces,
+                        "sh",
+                        "-ec",
+                        require("ip") + " link set lo up; mount --bind \"$0\" /etc/resolv.conf; exec "
+                                + require("dnsmasq") + " --no-daemon --conf-file=\"$1\"",
+                        Files.writeString(dir.resolve("resolv.conf"), "nameserver 127.0.0.1\nsearch test\n")
+                                .toString(),
+                        Files.writeString(dir.resolve("dnsmasq.conf"), zone).toString()));
         host.awaitLog("dns", "started");
         enter.addAll(List.of("nsenter", "-t", String.valueOf(dns.pid()), "-n", "-m"));
         if (!IS_ROOT) {
@@ -64,7 +72,8 @@ class SrvDiscoveryParityTest {
     @Test
     void three_members_form_the_same_cluster_and_a_proxy_finds_it() throws Exception {
         var authority = new Authority("ca");
-        authority.issue("peer", "127.0.0.1", "n1.minos.test", "n2.minos.test", "n3.minos.test")
+        authority
+                .issue("peer", "127.0.0.1", "n1.minos.test", "n2.minos.test", "n3.minos.test")
                 .writeTo(dir.resolve("cert"), dir.resolve("key"));
         String flags = " --discovery-srv=minos.test --discovery-srv-name=blue --peer-cert-file=" + dir.resolve("cert")
                 + " --peer-key-file=" + dir.resolve("key") + " --peer-trusted-ca-file="
@@ -96,7 +105,9 @@ class SrvDiscoveryParityTest {
         try (var run = new ServerProcesses(dir, enter)) {
             run.start(NODE, "n1", urls("http", 1) + " --discovery-srv=minos");
             run.start(NODE, "lost", urls("http", 2) + " --discovery-srv=empty.test");
-            assertThat(run.members(client(1), 1)).contains("http://n1.minos.test:2380").doesNotContain("gone");
+            assertThat(run.members(client(1), 1))
+                    .contains("http://n1.minos.test:2380")
+                    .doesNotContain("gone");
             assertThat(run.exitCode("lost")).isEqualTo(1);
             assertThat(run.log("lost")).hasLineCount(1).contains("found no member under _etcd-server._tcp.empty.test");
         }

@@ -39,15 +39,17 @@ class StoppedWatchersTest {
         Reader(V2Wire.Open open) throws IOException {
             this.open = open;
             assertThat(open.head().status()).isEqualTo(200);
-            Thread reading = new Thread(() -> {
-                try {
-                    for (String chunk = open.chunk(); !chunk.isEmpty(); chunk = open.chunk()) {
-                        chunks.add(chunk);
-                    }
-                } catch (IOException | NumberFormatException closed) {
-                    // the end of it
-                }
-            }, "reader");
+            Thread reading = new Thread(
+                    () -> {
+                        try {
+                            for (String chunk = open.chunk(); !chunk.isEmpty(); chunk = open.chunk()) {
+                                chunks.add(chunk);
+                            }
+                        } catch (IOException | NumberFormatException closed) {
+                            // the end of it
+                        }
+                    },
+                    "reader");
             reading.setDaemon(true);
             reading.start();
         }
@@ -73,15 +75,24 @@ class StoppedWatchersTest {
     @Tag("long")
     void who_does_not_read_is_forgotten_and_who_reads_is_not() throws Exception {
         List<Socket> stopped = new ArrayList<>();
-        try (LocalCluster cluster = new LocalCluster(directory, 1, "--enable-v2", "--grpc-keepalive-interval=1s", "--grpc-keepalive-timeout=6s").startAll()) {
+        try (LocalCluster cluster = new LocalCluster(
+                        directory, 1, "--enable-v2", "--grpc-keepalive-interval=1s", "--grpc-keepalive-timeout=6s")
+                .startAll()) {
             cluster.leader();
             cluster.awaitPublished(0);
             URI url = cluster.clientUrl(0);
             V2Wire wire = new V2Wire(url);
-            try (Reader reader = new Reader(wire.open("POST", "/v3/watch", WATCH)); Reader polling = new Reader(wire.open("GET", "/v2/keys/a?wait=true", ""))) {
+            try (Reader reader = new Reader(wire.open("POST", "/v3/watch", WATCH));
+                    Reader polling = new Reader(wire.open("GET", "/v2/keys/a?wait=true", ""))) {
                 for (int i = 0; i < STOPPED; i++) {
-                    stopped.add(ask(url, "POST /v3/watch HTTP/1.1\r\nHost: n\r\nContent-Length: " + WATCH.length() + "\r\n\r\n" + WATCH));
-                    stopped.add(ask(url, "POST /v3/watch HTTP/1.1\r\nHost: n\r\nTransfer-Encoding: chunked\r\n\r\n" + Integer.toHexString(WATCH.length()) + "\r\n" + WATCH + "\r\n"));
+                    stopped.add(ask(
+                            url,
+                            "POST /v3/watch HTTP/1.1\r\nHost: n\r\nContent-Length: " + WATCH.length() + "\r\n\r\n"
+                                    + WATCH));
+                    stopped.add(ask(
+                            url,
+                            "POST /v3/watch HTTP/1.1\r\nHost: n\r\nTransfer-Encoding: chunked\r\n\r\n"
+                                    + Integer.toHexString(WATCH.length()) + "\r\n" + WATCH + "\r\n"));
                     stopped.add(ask(url, "GET /v2/keys/a?wait=true&stream=true HTTP/1.1\r\nHost: n\r\n\r\n"));
                 }
                 await(wire, 2 * STOPPED + 1, STOPPED + 1);
@@ -92,11 +103,14 @@ class StoppedWatchersTest {
                 wire.ask("PUT", "/v2/keys/a", "value=live");
                 List<String> heard = reader.until(chunk -> chunk.contains("bGl2ZQ=="));
                 assertThat(heard).allSatisfy(chunk -> assertThat(fields(chunk)).startsWith("result"));
-                assertThat(String.join("", polling.until(chunk -> chunk.contains("live")))).matches("(?s) *\\{\"action\":\"set\",.*");
+                assertThat(String.join("", polling.until(chunk -> chunk.contains("live"))))
+                        .matches("(?s) *\\{\"action\":\"set\",.*");
             }
             await(wire, 0, 0);
             awaitMetric(wire, "minos_client_connections", 1); // the one that asks
-            assertThat(wire.ask("GET", "/metrics", "").body()).contains("\nminos_client_streams 0").contains("\nminos_client_unsent_bytes 0");
+            assertThat(wire.ask("GET", "/metrics", "").body())
+                    .contains("\nminos_client_streams 0")
+                    .contains("\nminos_client_unsent_bytes 0");
         } finally {
             for (Socket socket : stopped) {
                 socket.close();
@@ -129,7 +143,9 @@ class StoppedWatchersTest {
             Matcher matcher = Pattern.compile(pattern).matcher(page.text());
             assertThat(matcher.find()).as(pattern).isTrue();
             seen = Integer.parseInt(matcher.group(1));
-            assertThat(System.nanoTime()).as("%s: %s, not %s in time", pattern, seen, count).isLessThan(deadline);
+            assertThat(System.nanoTime())
+                    .as("%s: %s, not %s in time", pattern, seen, count)
+                    .isLessThan(deadline);
         }
     }
 

@@ -22,8 +22,10 @@ class StorageQuotaTest {
     @Test
     void operator_is_told_when_there_will_be_no_space() {
         assertThat(StorageQuota.of(16 * MIB, 512 * MIB).line())
-                .isEqualTo("raises NOSPACE at 16777216 bytes of data (--quota-backend-bytes), or when data takes 192 MiB of its memory (three eighths of -Xmx)");
-        assertThat(StorageQuota.of(-1, 512 * MIB).line()).isEqualTo("raises NOSPACE when data takes 192 MiB of its memory (three eighths of -Xmx)");
+                .isEqualTo(
+                        "raises NOSPACE at 16777216 bytes of data (--quota-backend-bytes), or when data takes 192 MiB of its memory (three eighths of -Xmx)");
+        assertThat(StorageQuota.of(-1, 512 * MIB).line())
+                .isEqualTo("raises NOSPACE when data takes 192 MiB of its memory (three eighths of -Xmx)");
     }
 
     /** Prints what it measures. */
@@ -35,20 +37,28 @@ class StorageQuotaTest {
         Store store = new Store();
         for (int i = 0; i < keys * revisions; i++) {
             Store.Write write = store.write();
-            write.put(ByteString.copyFromUtf8(Integer.toString(i % keys, 36)), ByteString.copyFrom(new byte[valueBytes]), 0);
+            write.put(
+                    ByteString.copyFromUtf8(Integer.toString(i % keys, 36)),
+                    ByteString.copyFrom(new byte[valueBytes]),
+                    0);
             write.commit();
         }
         double share = (double) (usedHeap() - before) / store.heapBytes();
-        System.out.printf("%d keys, %d revisions of each, values of %d bytes: %.2f of the estimate, %.2f of what the quota counts%n",
+        System.out.printf(
+                "%d keys, %d revisions of each, values of %d bytes: %.2f of the estimate, %.2f of what the quota counts%n",
                 keys, revisions, valueBytes, share, share * store.heapBytes() / store.bytes());
         assertThat(share).isBetween(0.4, 1.1);
     }
 
     private static long usedHeap() {
         long least = Long.MAX_VALUE;
-        for (int i = 0; i < 4; i++) { // The serial collector leaves garbage in place, except at every fourth collection.
+        for (int i = 0;
+                i < 4;
+                i++) { // The serial collector leaves garbage in place, except at every fourth collection.
             System.gc();
-            least = Math.min(least, Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory());
+            least = Math.min(
+                    least,
+                    Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory());
         }
         return least;
     }

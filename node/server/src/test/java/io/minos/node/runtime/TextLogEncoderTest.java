@@ -20,7 +20,8 @@ class TextLogEncoderTest {
         layout.start();
         var logger = context.getLogger("io.minos.node");
         var failure = new IllegalStateException("outer", new IOException("inner"));
-        for (var event : List.of(new LoggingEvent("", logger, Level.INFO, "a {}", null, new Object[] {1}),
+        for (var event : List.of(
+                new LoggingEvent("", logger, Level.INFO, "a {}", null, new Object[] {1}),
                 new LoggingEvent("", logger, Level.ERROR, "b", failure, null))) {
             assertThat(new TextLogEncoder().encode(event)).asString().isEqualTo(layout.doLayout(event));
         }

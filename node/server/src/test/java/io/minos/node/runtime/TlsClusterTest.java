@@ -27,8 +27,19 @@ class TlsClusterTest {
         String ca = CA.writeTo(dir.resolve("ca.pem")).toString();
         String cert = dir.resolve("cert.pem").toString();
         String key = dir.resolve("key.pem").toString();
-        return new LocalCluster(client, "https", dir, 3, "--client-cert-auth", "--trusted-ca-file=" + ca, "--cert-file=" + cert, "--key-file=" + key,
-                "--peer-client-cert-auth", "--peer-trusted-ca-file=" + ca, "--peer-cert-file=" + cert, "--peer-key-file=" + key);
+        return new LocalCluster(
+                client,
+                "https",
+                dir,
+                3,
+                "--client-cert-auth",
+                "--trusted-ca-file=" + ca,
+                "--cert-file=" + cert,
+                "--key-file=" + key,
+                "--peer-client-cert-auth",
+                "--peer-trusted-ca-file=" + ca,
+                "--peer-cert-file=" + cert,
+                "--peer-key-file=" + key);
     }
 
     private Issued issue(Authority authority) {
@@ -38,7 +49,8 @@ class TlsClusterTest {
     }
 
     @Test
-    void a_cluster_serves_survives_the_loss_of_its_leader_takes_it_back_and_keeps_its_files_to_itself() throws Exception {
+    void a_cluster_serves_survives_the_loss_of_its_leader_takes_it_back_and_keeps_its_files_to_itself()
+            throws Exception {
         Issued member = issue(CA);
         try (LocalCluster cluster = cluster(CA.client(member)).startAll()) {
             int leader = cluster.leader();
@@ -49,7 +61,9 @@ class TlsClusterTest {
             assertThat(cluster.get(leader, "a")).isEqualTo("2");
             assertThat(cluster.broken.get()).isNull();
             for (String directory : List.of("wal", "snap")) {
-                assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(dir.resolve("n0/member").resolve(directory)))).isEqualTo("rwx------");
+                assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(
+                                dir.resolve("n0/member").resolve(directory))))
+                        .isEqualTo("rwx------");
             }
         }
     }
@@ -64,7 +78,9 @@ class TlsClusterTest {
             Path next = NEXT_CA.writeTo(dir.resolve("next.pem"));
             Files.writeString(ca, Files.readString(ca) + Files.readString(next));
             issue(NEXT_CA);
-            assertThat(cluster.put(cluster.leader(), "a", "2").status()).as("connections of before").isEqualTo(200);
+            assertThat(cluster.put(cluster.leader(), "a", "2").status())
+                    .as("connections of before")
+                    .isEqualTo(200);
             int restarted = cluster.follower();
             cluster.stop(restarted);
             cluster.start(restarted);

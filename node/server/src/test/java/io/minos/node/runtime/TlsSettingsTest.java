@@ -50,6 +50,7 @@ class TlsSettingsTest {
 
     @TempDir
     private Path dir;
+
     private List<Integer> ports;
 
     @BeforeEach
@@ -59,8 +60,19 @@ class TlsSettingsTest {
         ports = Ports.free(2);
         String client = "https://127.0.0.1:" + ports.get(0);
         String peer = "https://127.0.0.1:" + ports.get(1);
-        settings.putAll(Map.of("name", "n", "data-dir", dir.resolve("data").toString(), "listen-client-urls", client,
-                "advertise-client-urls", client, "listen-peer-urls", peer, "initial-advertise-peer-urls", peer));
+        settings.putAll(Map.of(
+                "name",
+                "n",
+                "data-dir",
+                dir.resolve("data").toString(),
+                "listen-client-urls",
+                client,
+                "advertise-client-urls",
+                client,
+                "listen-peer-urls",
+                peer,
+                "initial-advertise-peer-urls",
+                peer));
         setOnBothSides("cert-file", dir.resolve("cert"));
         setOnBothSides("key-file", dir.resolve("key"));
     }
@@ -71,12 +83,16 @@ class TlsSettingsTest {
     }
 
     private NodeConfig config(String source) throws IOException {
-        List<String> flags = settings.entrySet().stream().map(setting -> "--" + setting).toList();
+        List<String> flags =
+                settings.entrySet().stream().map(setting -> "--" + setting).toList();
         Map<String, String> variables = new TreeMap<>();
         settings.forEach((name, value) ->
                 variables.put("ETCD_" + name.toUpperCase(Locale.ROOT).replace('-', '_'), value));
-        Path file = Files.write(dir.resolve("node.yml"),
-                settings.entrySet().stream().map(setting -> setting.getKey() + ": " + setting.getValue()).toList());
+        Path file = Files.write(
+                dir.resolve("node.yml"),
+                settings.entrySet().stream()
+                        .map(setting -> setting.getKey() + ": " + setting.getValue())
+                        .toList());
         Invocation invocation = switch (source) {
             case "flags" -> NodeConfig.parse(flags, Map.of());
             case "variables" -> NodeConfig.parse(List.of(), variables);
@@ -107,7 +123,8 @@ class TlsSettingsTest {
             if (suites.length > 0) {
                 socket.setEnabledCipherSuites(suites);
             }
-            socket.getOutputStream().write("GET /version HTTP/1.1\r\nHost: 127.0.0.1\r\n\r\n".getBytes(StandardCharsets.UTF_8));
+            socket.getOutputStream()
+                    .write("GET /version HTTP/1.1\r\nHost: 127.0.0.1\r\n\r\n".getBytes(StandardCharsets.UTF_8));
             return socket.getInputStream().read() == 'H';
         } catch (SSLException | SocketException refused) {
             return false;
@@ -115,8 +132,11 @@ class TlsSettingsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"file, tls-min-version, TLS1.3, false, true", "variables, tls-max-version, TLS1.2, true, false",
-        "flags, tls-min-version, TLS1.2, true, true"})
+    @CsvSource({
+        "file, tls-min-version, TLS1.3, false, true",
+        "variables, tls-max-version, TLS1.2, true, false",
+        "flags, tls-min-version, TLS1.2, true, true"
+    })
     void only_the_allowed_versions_are_served(String source, String name, String version, boolean old, boolean current)
             throws Exception {
         settings.put(name, version);
@@ -130,8 +150,10 @@ class TlsSettingsTest {
     void a_list_selects_among_the_cipher_suites_of_tls_1_3() throws Exception {
         settings.put("cipher-suites", "TLS_AES_256_GCM_SHA384");
         whileRunning("flags", port -> {
-            assertThat(serves(port, CA.client(), TLS_1_3, "TLS_AES_256_GCM_SHA384")).isTrue();
-            assertThat(serves(port, CA.client(), TLS_1_3, "TLS_AES_128_GCM_SHA256")).isFalse();
+            assertThat(serves(port, CA.client(), TLS_1_3, "TLS_AES_256_GCM_SHA384"))
+                    .isTrue();
+            assertThat(serves(port, CA.client(), TLS_1_3, "TLS_AES_128_GCM_SHA256"))
+                    .isFalse();
         });
     }
 
@@ -141,7 +163,8 @@ class TlsSettingsTest {
         whileRunning("variables", port -> {
             assertThat(serves(port, CA.client(MEMBER), TLS_1_3)).isTrue();
             assertThat(serves(port, CA.client(), TLS_1_3)).isFalse();
-            assertThat(serves(port, CA.client(new Authority("other").issue("a", "127.0.0.1")), TLS_1_3)).isFalse();
+            assertThat(serves(port, CA.client(new Authority("other").issue("a", "127.0.0.1")), TLS_1_3))
+                    .isFalse();
         });
     }
 
@@ -152,7 +175,8 @@ class TlsSettingsTest {
         setOnBothSides("trusted-ca-file", second.writeTo(dir.resolve("second")));
         whileRunning("flags", port -> {
             assertThat(serves(port, CA.client(MEMBER), TLS_1_3)).isTrue();
-            assertThat(serves(port, CA.client(second.issue("a", "127.0.0.1")), TLS_1_3)).isTrue();
+            assertThat(serves(port, CA.client(second.issue("a", "127.0.0.1")), TLS_1_3))
+                    .isTrue();
         });
     }
 
@@ -169,7 +193,10 @@ class TlsSettingsTest {
         });
         peer.createContext("/", exchange -> {
             exchange.sendResponseHeaders(200, 0);
-            MemberTable.newBuilder().addMembers(Member.newBuilder().setID(1)).build().writeTo(exchange.getResponseBody());
+            MemberTable.newBuilder()
+                    .addMembers(Member.newBuilder().setID(1))
+                    .build()
+                    .writeTo(exchange.getResponseBody());
             exchange.close();
         });
         peer.start();
@@ -178,9 +205,15 @@ class TlsSettingsTest {
             setOnBothSides("ca-file", dir.resolve("ca"));
             Eventually.await().until(() -> membersAt(url).isPresent());
             Map<String, String> admitting = Map.copyOf(settings);
-            Map<String, String> restrictions = Map.of("tls-min-version", "TLS1.3", "peer-cert-allowed-cn", "other",
-                    "cipher-suites", "TLS_RSA_WITH_RC4_128_SHA,TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256",
-                    "peer-crl-file", CA.writeRevocations(dir.resolve("crl"), MEMBER).toString());
+            Map<String, String> restrictions = Map.of(
+                    "tls-min-version",
+                    "TLS1.3",
+                    "peer-cert-allowed-cn",
+                    "other",
+                    "cipher-suites",
+                    "TLS_RSA_WITH_RC4_128_SHA,TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256",
+                    "peer-crl-file",
+                    CA.writeRevocations(dir.resolve("crl"), MEMBER).toString());
             for (Map.Entry<String, String> restriction : restrictions.entrySet()) {
                 settings.keySet().retainAll(admitting.keySet());
                 settings.put(restriction.getKey(), restriction.getValue());

@@ -18,15 +18,23 @@ class UpkeepTest {
     private Path directory;
 
     private static boolean isCompacted(LocalCluster cluster, int node, long revision) throws Exception {
-        return cluster.post(node, "/v3/kv/range", "{\"key\":\"" + LocalCluster.base64("k") + "\",\"revision\":\"" + revision + "\"}").body().contains("has been compacted");
+        return cluster.post(
+                        node,
+                        "/v3/kv/range",
+                        "{\"key\":\"" + LocalCluster.base64("k") + "\",\"revision\":\"" + revision + "\"}")
+                .body()
+                .contains("has been compacted");
     }
 
     private static void putUntilCompacted(LocalCluster cluster, int node, long revision) throws Exception {
         long deadline = System.nanoTime() + LocalCluster.DEADLINE.toNanos();
         for (int i = 0; !isCompacted(cluster, node, revision); i++) {
-            assertThat(System.nanoTime()).as("compacted within " + LocalCluster.DEADLINE).isLessThan(deadline);
+            assertThat(System.nanoTime())
+                    .as("compacted within " + LocalCluster.DEADLINE)
+                    .isLessThan(deadline);
             String value = "v" + i;
-            assertThat(cluster.until(() -> cluster.put(node, "k", value)).status()).isEqualTo(200);
+            assertThat(cluster.until(() -> cluster.put(node, "k", value)).status())
+                    .isEqualTo(200);
             Thread.sleep(20);
         }
     }
@@ -34,7 +42,9 @@ class UpkeepTest {
     @Test
     @Tag("long")
     void history_is_compacted_by_itself_also_after_another_has_become_the_leader() throws Exception {
-        try (LocalCluster cluster = new LocalCluster(directory, 3, "--auto-compaction-mode=periodic", "--auto-compaction-retention=500ms").startAll()) {
+        try (LocalCluster cluster = new LocalCluster(
+                        directory, 3, "--auto-compaction-mode=periodic", "--auto-compaction-retention=500ms")
+                .startAll()) {
             int first = cluster.leader();
             cluster.put(first, "k", "v");
             putUntilCompacted(cluster, first, 2);
@@ -46,8 +56,12 @@ class UpkeepTest {
     }
 
     private static long hash(LocalCluster cluster, int node, long revision) throws Exception {
-        JsonParser answer = new ObjectMapper().createParser(cluster.post(node, "/v3/maintenance/hash", "{\"revision\":\"" + revision + "\"}").body());
-        return ((com.fasterxml.jackson.databind.JsonNode) answer.readValueAsTree()).path("hash").asLong();
+        JsonParser answer = new ObjectMapper()
+                .createParser(cluster.post(node, "/v3/maintenance/hash", "{\"revision\":\"" + revision + "\"}")
+                        .body());
+        return ((com.fasterxml.jackson.databind.JsonNode) answer.readValueAsTree())
+                .path("hash")
+                .asLong();
     }
 
     /** A hash of the same revision; 0, which no store has, where they differ. */
@@ -71,13 +85,20 @@ class UpkeepTest {
             cluster.leader();
             for (int i = 0; i < 120; i++) {
                 int number = i;
-                assertThat(cluster.until(() -> cluster.put(number % 3, "k" + number % 10, "v" + number)).status()).isEqualTo(200);
+                assertThat(cluster.until(() -> cluster.put(number % 3, "k" + number % 10, "v" + number))
+                                .status())
+                        .isEqualTo(200);
             }
-            assertThat(cluster.post(0, "/v3/kv/deleterange", "{\"key\":\"" + LocalCluster.base64("k3") + "\"}").status()).isEqualTo(200);
+            assertThat(cluster.post(0, "/v3/kv/deleterange", "{\"key\":\"" + LocalCluster.base64("k3") + "\"}")
+                            .status())
+                    .isEqualTo(200);
             long before = commonHash(cluster);
-            assertThat(cluster.post(1, "/v3/kv/compaction", "{\"revision\":\"100\"}").status()).isEqualTo(200);
+            assertThat(cluster.post(1, "/v3/kv/compaction", "{\"revision\":\"100\"}")
+                            .status())
+                    .isEqualTo(200);
             assertThat(commonHash(cluster)).isNotEqualTo(before);
-            assertThat(cluster.post(1, "/v3/maintenance/defragment", "{}").status()).isEqualTo(200);
+            assertThat(cluster.post(1, "/v3/maintenance/defragment", "{}").status())
+                    .isEqualTo(200);
             commonHash(cluster);
             int restarted = cluster.follower();
             cluster.stop(restarted);

@@ -26,7 +26,8 @@ class V2AuthTest {
             "200 {\"action\":\"get\",\"node\":{\"key\":\"/a\",\"value\":\"1\",\"modifiedIndex\":…,\"createdIndex\":…}}",
             "200 {\"action\":\"get\",\"node\":{\"key\":\"/a\",\"value\":\"1\",\"modifiedIndex\":…,\"createdIndex\":…}}",
             "200 {\"action\":\"delete\",\"node\":{\"key\":\"/a\",\"modifiedIndex\":…,\"createdIndex\":…},\"prevNode\":{\"key\":\"/a\",\"value\":\"1\",\"modifiedIndex\":…,\"createdIndex\":…}}",
-            "200 members", "200 {\"enabled\":false}",
+            "200 members",
+            "200 {\"enabled\":false}",
             "500 {\"message\":\"Internal Server Error\"}");
 
     @TempDir
@@ -51,12 +52,20 @@ class V2AuthTest {
     }
 
     private static List<String> answers(V2Wire wire) throws Exception {
-        for (String[] step : new String[][] {{"user/add", USER}, {"role/add", "{\"name\":\"root\"}"}, {"user/grant", "{\"user\":\"root\",\"role\":\"root\"}"}, {"enable", "{}"}}) {
-            assertThat(wire.ask("POST", "/v3/auth/" + step[0], step[1]).status()).as(step[0]).isEqualTo(200);
+        for (String[] step : new String[][] {
+            {"user/add", USER},
+            {"role/add", "{\"name\":\"root\"}"},
+            {"user/grant", "{\"user\":\"root\",\"role\":\"root\"}"},
+            {"enable", "{}"}
+        }) {
+            assertThat(wire.ask("POST", "/v3/auth/" + step[0], step[1]).status())
+                    .as(step[0])
+                    .isEqualTo(200);
         }
         List<String> answers = new ArrayList<>();
         V2Wire.Answer refused = wire.ask("POST", "/v3/kv/range", "{\"key\":\"YQ==\"}");
-        answers.add(refused.status() + " " + refused.body().replaceAll("\\{\"error\":\"([^\"]*)\".*", "$1").strip());
+        answers.add(refused.status() + " "
+                + refused.body().replaceAll("\\{\"error\":\"([^\"]*)\".*", "$1").strip());
         answers.add(told(wire.ask("PUT", "/v2/keys/a", "value=1", FORM)));
         answers.add(told(wire.ask("GET", "/v2/keys/a", "")));
         answers.add(told(wire.ask("GET", "/v2/keys/a?quorum=true", "")));
@@ -69,6 +78,7 @@ class V2AuthTest {
     }
 
     private static String told(V2Wire.Answer answer) {
-        return answer.status() + " " + answer.body().strip().replaceAll("(modified|created)Index\":\\d+", "$1Index\":…");
+        return answer.status() + " "
+                + answer.body().strip().replaceAll("(modified|created)Index\":\\d+", "$1Index\":…");
     }
 }

@@ -46,7 +46,13 @@ class V2NodeTest {
     void what_is_written_at_one_member_is_the_same_at_every_other_and_after_a_restart_of_all() throws Exception {
         try (LocalCluster cluster = cluster(3, "--enable-v2", "--snapshot-count=20")) {
             for (int i = 0; i < 60; i++) {
-                assertThat(wire(cluster, i % 3).ask("PUT", "/v2/keys/d" + i % 7 + "/k" + i % 11 + (i % 5 == 0 ? "?ttl=900" : ""), "value=" + i).status()).isIn(200, 201);
+                assertThat(wire(cluster, i % 3)
+                                .ask(
+                                        "PUT",
+                                        "/v2/keys/d" + i % 7 + "/k" + i % 11 + (i % 5 == 0 ? "?ttl=900" : ""),
+                                        "value=" + i)
+                                .status())
+                        .isIn(200, 201);
             }
             wire(cluster, 0).ask("DELETE", "/v2/keys/d3?recursive=true", "");
             String everything = everything(cluster, 0);
@@ -60,7 +66,10 @@ class V2NodeTest {
             cluster.leader();
             assertThat(everything(cluster, 1)).isEqualTo(everything);
             // the history came back with it
-            assertThat(wire(cluster, 2).ask("GET", "/v2/keys/d0?wait=true&recursive=true&waitIndex=1", "").body()).startsWith("{\"action\":\"set\",\"node\":{\"key\":\"/d0/k0\"");
+            assertThat(wire(cluster, 2)
+                            .ask("GET", "/v2/keys/d0?wait=true&recursive=true&waitIndex=1", "")
+                            .body())
+                    .startsWith("{\"action\":\"set\",\"node\":{\"key\":\"/d0/k0\"");
             assertThat(cluster.broken.get()).isNull();
         }
     }
@@ -79,9 +88,12 @@ class V2NodeTest {
             assertThat(put.status()).as(put.body()).isEqualTo(201);
             try (V2Wire.Open watch = wire(cluster, follower).open("GET", "/v2/keys/t?wait=true&waitIndex=9", "")) {
                 assertThat(watch.head().status()).isEqualTo(200);
-                assertThat(watch.body()).startsWith("{\"action\":\"expire\",\"node\":{\"key\":\"/t\",\"modifiedIndex\":9,\"createdIndex\":8},\"prevNode\":{\"key\":\"/t\",\"value\":\"v\"");
+                assertThat(watch.body())
+                        .startsWith(
+                                "{\"action\":\"expire\",\"node\":{\"key\":\"/t\",\"modifiedIndex\":9,\"createdIndex\":8},\"prevNode\":{\"key\":\"/t\",\"value\":\"v\"");
             }
-            assertThat(wire(cluster, follower).ask("GET", "/v2/keys/t", "").status()).isEqualTo(404);
+            assertThat(wire(cluster, follower).ask("GET", "/v2/keys/t", "").status())
+                    .isEqualTo(404);
         }
     }
 
@@ -89,8 +101,12 @@ class V2NodeTest {
     @Test
     void who_watches_from_the_first_index_on_is_told_the_first_change() throws Exception {
         try (LocalCluster cluster = cluster(1, "--enable-v2")) {
-            assertThat(wire(cluster, 0).ask("PUT", "/v2/keys/first", "value=1").body()).contains("\"modifiedIndex\":4,\"createdIndex\":4");
-            assertThat(wire(cluster, 0).ask("GET", "/v2/keys/first?wait=true&waitIndex=2", "").body()).contains("\"value\":\"1\"");
+            assertThat(wire(cluster, 0).ask("PUT", "/v2/keys/first", "value=1").body())
+                    .contains("\"modifiedIndex\":4,\"createdIndex\":4");
+            assertThat(wire(cluster, 0)
+                            .ask("GET", "/v2/keys/first?wait=true&waitIndex=2", "")
+                            .body())
+                    .contains("\"value\":\"1\"");
         }
     }
 
@@ -98,7 +114,8 @@ class V2NodeTest {
     void a_long_poll_has_its_headers_at_once_and_its_event_when_it_happens() throws Exception {
         try (LocalCluster cluster = cluster(1, "--enable-v2")) {
             try (V2Wire.Open watch = wire(cluster, 0).open("GET", "/v2/keys/a?wait=true", "");
-                    V2Wire.Open stream = wire(cluster, 0).open("GET", "/v2/keys/?wait=true&recursive=true&stream=true", "")) {
+                    V2Wire.Open stream =
+                            wire(cluster, 0).open("GET", "/v2/keys/?wait=true&recursive=true&stream=true", "")) {
                 assertThat(watch.head().header("X-Etcd-Index")).isEqualTo("3");
                 assertThat(stream.head().header("X-Etcd-Index")).isEqualTo("3");
                 wire(cluster, 0).ask("PUT", "/v2/keys/a", "value=1");

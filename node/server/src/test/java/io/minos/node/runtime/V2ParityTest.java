@@ -38,7 +38,9 @@ class V2ParityTest {
         Optional<Path> binary = RealEtcd.binary();
         assumeTrue(binary.isPresent(), "skipped: there is no etcd on the PATH to compare with");
         String version = RealEtcd.version(binary.get());
-        assumeTrue(VERSION.equals(version), "skipped: the etcd on the PATH is " + version + ", its answers are known to differ from " + VERSION);
+        assumeTrue(
+                VERSION.equals(version),
+                "skipped: the etcd on the PATH is " + version + ", its answers are known to differ from " + VERSION);
         return binary.get();
     }
 
@@ -56,19 +58,33 @@ class V2ParityTest {
     static String told(String method, V2Wire.Answer answer) {
         StringBuilder text = new StringBuilder().append(answer.status()).append('\n');
         boolean isLong = answer.body().length() > 1_500; // Go's server sends what is longer than its buffer in chunks
-        boolean hasTimes = answer.body().contains("\"expiration\"") || answer.body().contains("gets");
+        boolean hasTimes =
+                answer.body().contains("\"expiration\"") || answer.body().contains("gets");
         for (String header : answer.headers()) {
             if ((isLong || method.equals("HEAD")) && header.startsWith("Content-Length")) {
                 continue;
             }
-            boolean varies = header.startsWith("Content-Length") && (hasTimes || answer.body().contains("127.0.0.1") || answer.body().contains("\"leader\":\""));
-            text.append(varies ? "Content-Length: …" : header.replaceAll("(X-Etcd-Cluster-Id|X-Raft-Index|X-Raft-Term): .*", "$1: …")).append('\n');
+            boolean varies = header.startsWith("Content-Length")
+                    && (hasTimes
+                            || answer.body().contains("127.0.0.1")
+                            || answer.body().contains("\"leader\":\""));
+            text.append(
+                            varies
+                                    ? "Content-Length: …"
+                                    : header.replaceAll("(X-Etcd-Cluster-Id|X-Raft-Index|X-Raft-Term): .*", "$1: …"))
+                    .append('\n');
         }
-        String body = answer.body().replaceAll("\"expiration\":\"[^\"]*\"", "\"expiration\":\"…\"").replaceAll("\"ttl\":([6-9][0-9][0-9]|1000|[1-4][0-9][0-9]|500)\\b", "\"ttl\":…")
-                .replaceAll("http://127.0.0.1:\\d+", "http://…").replaceAll("\"leader\":\"[0-9a-f]+\"", "\"leader\":\"…\"")
-                .replaceAll("\"gets(Success|Fail)\":\\d+", "\"gets$1\":…").replaceAll("\"setsSuccess\":\\d+", "\"setsSuccess\":…").replaceAll("\"createSuccess\":\\d+", "\"createSuccess\":…")
+        String body = answer.body()
+                .replaceAll("\"expiration\":\"[^\"]*\"", "\"expiration\":\"…\"")
+                .replaceAll("\"ttl\":([6-9][0-9][0-9]|1000|[1-4][0-9][0-9]|500)\\b", "\"ttl\":…")
+                .replaceAll("http://127.0.0.1:\\d+", "http://…")
+                .replaceAll("\"leader\":\"[0-9a-f]+\"", "\"leader\":\"…\"")
+                .replaceAll("\"gets(Success|Fail)\":\\d+", "\"gets$1\":…")
+                .replaceAll("\"setsSuccess\":\\d+", "\"setsSuccess\":…")
+                .replaceAll("\"createSuccess\":\\d+", "\"createSuccess\":…")
                 .replaceAll("\"deleteSuccess\":\\d+", "\"deleteSuccess\":…");
-        return text.append(body.endsWith("\n") ? body : body + "(no line end)\n").toString();
+        return text.append(body.endsWith("\n") ? body : body + "(no line end)\n")
+                .toString();
     }
 
     private static String conversation(V2Wire server, List<String> requests) throws IOException {
@@ -76,13 +92,19 @@ class V2ParityTest {
         for (String request : requests) {
             String[] parts = request.split(" ", 3);
             V2Wire.Answer answer = server.ask(parts[0], parts[1], parts.length > 2 ? parts[2] : "");
-            text.append("> ").append(request).append('\n').append(told(parts[0], answer)).append('\n');
+            text.append("> ")
+                    .append(request)
+                    .append('\n')
+                    .append(told(parts[0], answer))
+                    .append('\n');
         }
         return text.toString();
     }
 
     private static List<String> recordedRequests() throws IOException {
-        return Files.readAllLines(REQUESTS).stream().filter(line -> !line.startsWith("#")).toList();
+        return Files.readAllLines(REQUESTS).stream()
+                .filter(line -> !line.startsWith("#"))
+                .toList();
     }
 
     @Test
@@ -93,7 +115,8 @@ class V2ParityTest {
             }
         }
         try (LocalCluster cluster = node()) {
-            assertThat(conversation(wire(cluster), recordedRequests()).split("\n(?=> )")).containsExactly(Files.readString(ANSWERS).split("\n(?=> )"));
+            assertThat(conversation(wire(cluster), recordedRequests()).split("\n(?=> )"))
+                    .containsExactly(Files.readString(ANSWERS).split("\n(?=> )"));
         }
     }
 
@@ -102,7 +125,8 @@ class V2ParityTest {
     void it_answers_random_requests_as_etcd_does() throws Exception {
         SplittableRandom random = new SplittableRandom(SEED);
         System.out.println("seed " + SEED + " (another: -Dminos.seed=N)");
-        try (RealEtcd etcd = new RealEtcd(etcdBinary(), "--enable-v2"); LocalCluster cluster = node()) {
+        try (RealEtcd etcd = new RealEtcd(etcdBinary(), "--enable-v2");
+                LocalCluster cluster = node()) {
             V2Wire theirs = new V2Wire(URI.create(etcd.url()));
             V2Wire ours = wire(cluster);
             int start = Integer.parseInt(theirs.ask("GET", "/v2/keys", "").header("X-Etcd-Index"));
@@ -114,11 +138,14 @@ class V2ParityTest {
                 V2Wire.Answer expected = theirs.ask(asked.method(), asked.target(), asked.body());
                 before.add(asked + " → " + expected.status());
                 assertThat(told(asked.method(), ours.ask(asked.method(), asked.target(), asked.body())))
-                        .as("request %s, seed %s, after %s", i, SEED, before.subList(Math.max(0, before.size() - 30), before.size()))
+                        .as(
+                                "request %s, seed %s, after %s",
+                                i, SEED, before.subList(Math.max(0, before.size() - 30), before.size()))
                         .isEqualTo(told(asked.method(), expected));
                 index = Math.max(index, Long.parseLong("0" + expected.header("X-Etcd-Index")));
             }
-            assertThat(told("GET", ours.ask("GET", "/v2/stats/store", ""))).isEqualTo(told("GET", theirs.ask("GET", "/v2/stats/store", "")));
+            assertThat(told("GET", ours.ask("GET", "/v2/stats/store", "")))
+                    .isEqualTo(told("GET", theirs.ask("GET", "/v2/stats/store", "")));
         }
     }
 }

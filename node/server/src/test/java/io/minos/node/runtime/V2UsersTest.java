@@ -42,7 +42,9 @@ class V2UsersTest {
     }
 
     private static List<String> lines(Path script) throws IOException {
-        return Files.readAllLines(script).stream().filter(line -> !line.startsWith("#")).toList();
+        return Files.readAllLines(script).stream()
+                .filter(line -> !line.startsWith("#"))
+                .toList();
     }
 
     @Test
@@ -53,7 +55,8 @@ class V2UsersTest {
             }
         }
         try (LocalCluster cluster = node(1)) {
-            assertThat(conversation(new V2Wire(cluster.clientUrl(0))).split("\n(?=> )")).containsExactly(Files.readString(ANSWERS).split("\n(?=> )"));
+            assertThat(conversation(new V2Wire(cluster.clientUrl(0))).split("\n(?=> )"))
+                    .containsExactly(Files.readString(ANSWERS).split("\n(?=> )"));
         }
     }
 
@@ -72,8 +75,10 @@ class V2UsersTest {
             String body = parts.length > 3 ? parts[3] : "";
             V2Wire.Answer answer = server.askAs(parts[0], parts[1], parts[2], body);
             // etcd's index counts its users' changes and its members, too
-            String told = V2ParityTest.told(parts[1], answer).replaceAll("X-Etcd-Index: [1-9]\\d*", "X-Etcd-Index: …")
-                    .replaceAll("([iI]ndex)\":[1-9]\\d*", "$1\":…").replaceAll("Content-Length: [1-9]\\d*", "Content-Length: …");
+            String told = V2ParityTest.told(parts[1], answer)
+                    .replaceAll("X-Etcd-Index: [1-9]\\d*", "X-Etcd-Index: …")
+                    .replaceAll("([iI]ndex)\":[1-9]\\d*", "$1\":…")
+                    .replaceAll("Content-Length: [1-9]\\d*", "Content-Length: …");
             text.append("> ").append(request).append('\n').append(told).append('\n');
         }
         return text.toString();
@@ -87,15 +92,22 @@ class V2UsersTest {
             ours = answers(cluster.clientUrl(0).getAuthority());
         }
         try (RealEtcd etcd = etcd()) {
-            assertThat(ours).containsExactlyElementsOf(answers(URI.create(etcd.url()).getAuthority()));
+            assertThat(ours)
+                    .containsExactlyElementsOf(answers(URI.create(etcd.url()).getAuthority()));
         }
     }
 
     private static List<String> answers(String endpoint) throws Exception {
         List<String> answers = new ArrayList<>();
         for (String line : lines(ETCDCTL)) {
-            List<String> command = new ArrayList<>(List.of("etcdctl", "--endpoints", "http://" + endpoint,
-                    "--timeout", "30s", "--total-timeout", "60s")); // On a busy machine bcrypt outlasts the defaults.
+            List<String> command = new ArrayList<>(List.of(
+                    "etcdctl",
+                    "--endpoints",
+                    "http://" + endpoint,
+                    "--timeout",
+                    "30s",
+                    "--total-timeout",
+                    "60s")); // On a busy machine bcrypt outlasts the defaults.
             command.addAll(Arrays.asList(line.split(" ")));
             ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
             builder.environment().keySet().removeIf(name -> name.startsWith("ETCDCTL_"));
@@ -103,21 +115,31 @@ class V2UsersTest {
             Process process = builder.start();
             process.getOutputStream().close();
             String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            answers.add(line + "\n" + said.replace(endpoint, "ENDPOINT").replaceAll("\\[\\d+\\]", "[INDEX]") + "exit " + process.waitFor());
+            answers.add(line + "\n" + said.replace(endpoint, "ENDPOINT").replaceAll("\\[\\d+\\]", "[INDEX]") + "exit "
+                    + process.waitFor());
         }
         return answers;
     }
 
     private static boolean isOnPath(String program) {
-        return Arrays.stream(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator)).anyMatch(place -> Files.isExecutable(Path.of(place, program)));
+        return Arrays.stream(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
+                .anyMatch(place -> Files.isExecutable(Path.of(place, program)));
     }
 
     @Test
     void they_are_every_members_and_outlive_a_restart() throws Exception {
         try (LocalCluster cluster = node(3)) {
             V2Wire first = new V2Wire(cluster.clientUrl(0));
-            assertThat(first.askAs("-", "PUT", "/v2/auth/users/root", "{\"user\":\"root\",\"password\":\"rpw\"}").status()).isEqualTo(201);
-            assertThat(first.askAs("-", "PUT", "/v2/auth/roles/guest", "{\"role\":\"guest\",\"permissions\":{\"kv\":{\"read\":[\"/open\"]}}}").status()).isEqualTo(201);
+            assertThat(first.askAs("-", "PUT", "/v2/auth/users/root", "{\"user\":\"root\",\"password\":\"rpw\"}")
+                            .status())
+                    .isEqualTo(201);
+            assertThat(first.askAs(
+                                    "-",
+                                    "PUT",
+                                    "/v2/auth/roles/guest",
+                                    "{\"role\":\"guest\",\"permissions\":{\"kv\":{\"read\":[\"/open\"]}}}")
+                            .status())
+                    .isEqualTo(201);
             assertThat(first.askAs("-", "PUT", "/v2/auth/enable", "").status()).isEqualTo(200);
             for (int i = 0; i < 3; i++) {
                 V2Wire member = new V2Wire(cluster.clientUrl(i));
@@ -128,7 +150,8 @@ class V2UsersTest {
             cluster.awaitPublished(0);
             V2Wire again = new V2Wire(cluster.clientUrl(0));
             awaitRefusal(again);
-            assertThat(again.askAs("root:rpw", "PUT", "/v2/keys/b", "value=1").status()).isEqualTo(201);
+            assertThat(again.askAs("root:rpw", "PUT", "/v2/keys/b", "value=1").status())
+                    .isEqualTo(201);
             assertThat(again.askAs("-", "GET", "/v2/keys/open", "").status()).isEqualTo(404);
         }
     }
@@ -137,7 +160,9 @@ class V2UsersTest {
     private static void awaitRefusal(V2Wire member) throws Exception {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
         while (member.askAs("-", "PUT", "/v2/keys/a", "value=1").status() != 401) {
-            assertThat(System.nanoTime()).as("the member knows in time that guests may not write").isLessThan(deadline);
+            assertThat(System.nanoTime())
+                    .as("the member knows in time that guests may not write")
+                    .isLessThan(deadline);
         }
     }
 

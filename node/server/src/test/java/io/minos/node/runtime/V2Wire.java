@@ -17,7 +17,11 @@ final class V2Wire {
     /** @param headers those that the v2 API sets, in the order of their names */
     record Answer(int status, List<String> headers, String body) {
         String header(String name) {
-            return headers.stream().filter(line -> line.startsWith(name + ": ")).map(line -> line.substring(name.length() + 2)).findFirst().orElse("");
+            return headers.stream()
+                    .filter(line -> line.startsWith(name + ": "))
+                    .map(line -> line.substring(name.length() + 2))
+                    .findFirst()
+                    .orElse("");
         }
     }
 
@@ -45,7 +49,8 @@ final class V2Wire {
     /** @param credentials {@code name:password}, or - for nobody's */
     Answer askAs(String credentials, String method, String target, String body) throws IOException {
         String who = credentials.equals("-") ? "" : "Authorization: " + V2UsersTest.basic(credentials) + "\r\n";
-        String type = "Content-Type: " + (body.startsWith("{") ? "application/json" : "application/x-www-form-urlencoded") + "\r\n";
+        String type = "Content-Type: "
+                + (body.startsWith("{") ? "application/json" : "application/x-www-form-urlencoded") + "\r\n";
         try (Open open = new Open(method, target, body, who + type)) {
             Answer head = open.head();
             return new Answer(head.status(), head.headers(), method.equals("HEAD") ? "" : open.body());
@@ -53,7 +58,8 @@ final class V2Wire {
     }
 
     Open open(String method, String target, String body) throws IOException {
-        return new Open(method, target, body, body.isEmpty() ? "" : "Content-Type: application/x-www-form-urlencoded\r\n");
+        return new Open(
+                method, target, body, body.isEmpty() ? "" : "Content-Type: application/x-www-form-urlencoded\r\n");
     }
 
     /** A request whose answer may take its time. */
@@ -66,7 +72,8 @@ final class V2Wire {
         private Open(String method, String target, String body, String typeLine) throws IOException {
             socket.setSoTimeout(DEADLINE_MILLIS);
             byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
-            String head = method + " " + target + " HTTP/1.1\r\nHost: localhost\r\n" + typeLine + "Content-Length: " + bytes.length + "\r\n\r\n";
+            String head = method + " " + target + " HTTP/1.1\r\nHost: localhost\r\n" + typeLine + "Content-Length: "
+                    + bytes.length + "\r\n\r\n";
             socket.getOutputStream().write((head + body).getBytes(StandardCharsets.UTF_8));
         }
 
@@ -78,9 +85,14 @@ final class V2Wire {
                 if (name.equals("transfer-encoding")) {
                     chunked = true;
                 } else if (name.equals("content-length")) {
-                    length = Integer.parseInt(line.substring(line.indexOf(':') + 1).strip());
+                    length = Integer.parseInt(
+                            line.substring(line.indexOf(':') + 1).strip());
                 }
-                if (name.startsWith("x-") || name.equals("content-type") || name.equals("location") || name.equals("allow") || name.equals("content-length")) {
+                if (name.startsWith("x-")
+                        || name.equals("content-type")
+                        || name.equals("location")
+                        || name.equals("allow")
+                        || name.equals("content-length")) {
                     headers.add(line);
                 }
             }

@@ -38,7 +38,9 @@ class WalThreadTest {
             int promiseToCutAt = 1 + seed / 2;
             CutOnPromise rig = new CutOnPromise(seed, promiseToCutAt);
             rig.run(40);
-            assertThat(rig.survived().log()).as("seed %d: the log after the power cut", seed).hasSizeGreaterThanOrEqualTo((int) rig.promised());
+            assertThat(rig.survived().log())
+                    .as("seed %d: the log after the power cut", seed)
+                    .hasSizeGreaterThanOrEqualTo((int) rig.promised());
         }
     }
 
@@ -49,12 +51,18 @@ class WalThreadTest {
             Random random = new Random(seed);
             AtomicReference<Recovered> survived = new AtomicReference<>();
             LinkedBlockingQueue<Long> persisted = new LinkedBlockingQueue<>();
-            WalThread thread = new WalThread(disk.open(), new FakeTransport(message -> { }), event -> {
-                if (event instanceof Event.Persisted done && done.ticket() == 10 && survived.get() == null) {
-                    survived.set(foundAfterPowerCut(disk, random));
-                    persisted.add(done.ticket());
-                }
-            }, mark -> { }, broken -> { }, new Metrics(false));
+            WalThread thread = new WalThread(
+                    disk.open(),
+                    new FakeTransport(message -> {}),
+                    event -> {
+                        if (event instanceof Event.Persisted done && done.ticket() == 10 && survived.get() == null) {
+                            survived.set(foundAfterPowerCut(disk, random));
+                            persisted.add(done.ticket());
+                        }
+                    },
+                    mark -> {},
+                    broken -> {},
+                    new Metrics(false));
             for (long index = 1; index <= 20; index++) {
                 thread.persist(new Persist(index, entry(index), List.of()));
             }
@@ -69,7 +77,13 @@ class WalThreadTest {
         MemoryDisk disk = new MemoryDisk();
         disk.full(true);
         LinkedBlockingQueue<Event> events = new LinkedBlockingQueue<>();
-        WalThread thread = new WalThread(disk.open(), new FakeTransport(message -> { }), events::add, mark -> { }, broken -> { }, new Metrics(false));
+        WalThread thread = new WalThread(
+                disk.open(),
+                new FakeTransport(message -> {}),
+                events::add,
+                mark -> {},
+                broken -> {},
+                new Metrics(false));
         thread.start();
         thread.persist(new Persist(1, entry(1), List.of()));
         assertThat(events.poll(DEADLINE_SECONDS, TimeUnit.SECONDS)).isEqualTo(new Event.DiskSpace(false));
@@ -89,10 +103,17 @@ class WalThreadTest {
         disk.failNextSync();
         LinkedBlockingQueue<Event> events = new LinkedBlockingQueue<>();
         CompletableFuture<Throwable> failed = new CompletableFuture<>();
-        WalThread thread = new WalThread(disk.open(), new FakeTransport(message -> { }), events::add, mark -> { }, failed::complete, new Metrics(false));
+        WalThread thread = new WalThread(
+                disk.open(),
+                new FakeTransport(message -> {}),
+                events::add,
+                mark -> {},
+                failed::complete,
+                new Metrics(false));
         thread.persist(new Persist(1, entry(1), List.of()));
         thread.start();
-        assertThat(failed.get(DEADLINE_SECONDS, TimeUnit.SECONDS)).isInstanceOf(io.minos.node.wal.WalFailedException.class);
+        assertThat(failed.get(DEADLINE_SECONDS, TimeUnit.SECONDS))
+                .isInstanceOf(io.minos.node.wal.WalFailedException.class);
         assertThat(events).isEmpty();
     }
 
@@ -102,7 +123,13 @@ class WalThreadTest {
         LinkedBlockingQueue<Event> events = new LinkedBlockingQueue<>();
         SnapshotMark mark = new SnapshotMark(1, 1, Membership.ofVoters(List.of(1L)));
         MemoryWal wal = disk.open();
-        WalThread thread = new WalThread(wal, new FakeTransport(message -> { }), events::add, released -> disk.full(false), broken -> { }, new Metrics(false));
+        WalThread thread = new WalThread(
+                wal,
+                new FakeTransport(message -> {}),
+                events::add,
+                released -> disk.full(false),
+                broken -> {},
+                new Metrics(false));
         wal.append(entry(1));
         disk.full(true);
         thread.persist(new Persist(2, entry(2), List.of()));
@@ -126,14 +153,22 @@ class WalThreadTest {
         LinkedBlockingQueue<Event> events = new LinkedBlockingQueue<>();
         LinkedBlockingQueue<WalThread> itself = new LinkedBlockingQueue<>();
         Thread[] stopping = new Thread[1];
-        WalThread thread = new WalThread(disk.open(), new FakeTransport(message -> { }), event -> {
-            events.add(event);
-            if (events.size() == 2) { // the first write has met the full disk twice: now the node stops, and then there is room
-                stop(itself.peek(), stopping);
-            } else if (events.size() == 3) {
-                disk.full(false);
-            }
-        }, mark -> { }, failed::complete, new Metrics(false));
+        WalThread thread = new WalThread(
+                disk.open(),
+                new FakeTransport(message -> {}),
+                event -> {
+                    events.add(event);
+                    if (events.size()
+                            == 2) { // the first write has met the full disk twice: now the node stops, and then there
+                        // is room
+                        stop(itself.peek(), stopping);
+                    } else if (events.size() == 3) {
+                        disk.full(false);
+                    }
+                },
+                mark -> {},
+                failed::complete,
+                new Metrics(false));
         itself.add(thread);
         for (long index = 1; index <= 5; index++) {
             thread.persist(new Persist(index, entry(index), List.of()));
@@ -172,7 +207,10 @@ class WalThreadTest {
     }
 
     private static Durable entry(long index) {
-        return new Durable(Optional.empty(), List.of(new Entry(1, index, Entry.Kind.COMMAND, ByteString.copyFromUtf8("e" + index))), Optional.empty());
+        return new Durable(
+                Optional.empty(),
+                List.of(new Entry(1, index, Entry.Kind.COMMAND, ByteString.copyFromUtf8("e" + index))),
+                Optional.empty());
     }
 
     /** Appends entries one a job, each with a message that promises it; cuts the power when the n-th promise leaves. */
@@ -184,20 +222,27 @@ class WalThreadTest {
 
         CutOnPromise(int seed, int cutAt) throws WalOpenException {
             Random random = new Random(seed);
-            thread = new WalThread(disk.open(), new FakeTransport(message -> {
-                if (!survived.isDone()) {
-                    promised = ((Message.AppendReply) message).matchIndex();
-                    if (promised >= cutAt) {
-                        survived.complete(foundAfterPowerCut(disk, random));
-                    }
-                }
-            }), event -> { }, mark -> { }, broken -> { }, new Metrics(false));
+            thread = new WalThread(
+                    disk.open(),
+                    new FakeTransport(message -> {
+                        if (!survived.isDone()) {
+                            promised = ((Message.AppendReply) message).matchIndex();
+                            if (promised >= cutAt) {
+                                survived.complete(foundAfterPowerCut(disk, random));
+                            }
+                        }
+                    }),
+                    event -> {},
+                    mark -> {},
+                    broken -> {},
+                    new Metrics(false));
         }
 
         void run(int entries) throws Exception {
             thread.start();
             for (long index = 1; index <= entries; index++) {
-                thread.persist(new Persist(index, entry(index), List.of(new Message.AppendReply(1, 2, 1, true, index - 1, index, 0, 0))));
+                thread.persist(new Persist(
+                        index, entry(index), List.of(new Message.AppendReply(1, 2, 1, true, index - 1, index, 0, 0))));
             }
             survived.get(DEADLINE_SECONDS, TimeUnit.SECONDS);
         }
@@ -218,7 +263,8 @@ class WalThreadTest {
         }
 
         @Override
-        public CompletableFuture<ByteString> call(long peer, String method, ByteString body, java.time.Duration timeout) {
+        public CompletableFuture<ByteString> call(
+                long peer, String method, ByteString body, java.time.Duration timeout) {
             return CompletableFuture.failedFuture(new UnsupportedOperationException());
         }
 

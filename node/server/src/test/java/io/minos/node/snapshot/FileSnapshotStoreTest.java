@@ -67,7 +67,8 @@ final class FileSnapshotStoreTest extends SnapshotStoreContract {
         flipBit(Batches.mark(2, 1), 3);
         Files.copy(file(Batches.mark(4, 1)), file(Batches.mark(9, 1)));
         assertThatIOException().isThrownBy(() -> store.open(Batches.mark(9, 1))).withMessageContaining("instead of");
-        assertThatIOException().isThrownBy(() -> store.open(Batches.mark(2, 1)))
+        assertThatIOException()
+                .isThrownBy(() -> store.open(Batches.mark(2, 1)))
                 .withMessageContaining("does not begin as one");
         assertThatIOException().isThrownBy(() -> store.open(Batches.mark(1, 1))).withMessageContaining("checksum");
         store.prune(Batches.mark(4, 1), 0);
@@ -83,7 +84,9 @@ final class FileSnapshotStoreTest extends SnapshotStoreContract {
         store.save(Batches.mark(1, 1), out -> out.write(1));
         store.receive(Batches.mark(2, 1), 0, bytesOf(2), true);
         try (Stream<Path> files = Files.list(dir)) {
-            assertThat(files.map(file -> file.getFileName().toString())).hasSize(2).noneMatch(name -> name.endsWith(".snap"));
+            assertThat(files.map(file -> file.getFileName().toString()))
+                    .hasSize(2)
+                    .noneMatch(name -> name.endsWith(".snap"));
         }
     }
 
@@ -96,7 +99,8 @@ final class FileSnapshotStoreTest extends SnapshotStoreContract {
         }
         rename(1);
         rename(3);
-        assertThat(store.list()).containsExactly(Batches.mark(4, 1), Batches.mark(3, 1), Batches.mark(2, 1), Batches.mark(1, 1));
+        assertThat(store.list())
+                .containsExactly(Batches.mark(4, 1), Batches.mark(3, 1), Batches.mark(2, 1), Batches.mark(1, 1));
         assertThat(store.open(Batches.mark(3, 1)).readAllBytes()).containsExactly(3);
         assertThat(store.fileBytes(Batches.mark(3, 1))).isEqualTo(store.fileBytes(Batches.mark(4, 1)));
         assertThat(store.read(Batches.mark(3, 1), 0, 1000)).hasSize((int) store.fileBytes(Batches.mark(4, 1)));
@@ -137,7 +141,8 @@ final class FileSnapshotStoreTest extends SnapshotStoreContract {
         String file = file(Batches.mark(1, 1)).toString();
         String aside = file.substring(0, file.length() - ".snapshot".length());
         assertThat(RecordingFile.readAllEvents(recordingFile).stream()
-                .sorted(Comparator.comparing(RecordedEvent::getStartTime)).map(force -> force.getString("path")))
+                        .sorted(Comparator.comparing(RecordedEvent::getStartTime))
+                        .map(force -> force.getString("path")))
                 .containsExactly(aside + ".saving", dir.toString(), aside + ".receiving", dir.toString());
     }
 }

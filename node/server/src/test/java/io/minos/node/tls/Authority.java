@@ -68,7 +68,9 @@ public final class Authority {
     /** @param life negative: expired by then */
     public Issued issue(String commonName, Duration life, String... hosts) {
         KeyPair subject = keyPair("EC");
-        return new Issued(subject, sign(new X500Name("CN=" + commonName), subject, Instant.now().plus(life), false, Arrays.asList(hosts)));
+        return new Issued(
+                subject,
+                sign(new X500Name("CN=" + commonName), subject, Instant.now().plus(life), false, Arrays.asList(hosts)));
     }
 
     static KeyPair keyPair(String algorithm) {
@@ -86,14 +88,26 @@ public final class Authority {
 
     X509Certificate sign(X500Name subject, KeyPair subjectKeys, Instant until, boolean ca, List<String> hosts) {
         try {
-            var builder = new JcaX509v3CertificateBuilder(new X500Name("CN=" + name), BigInteger.valueOf(SERIALS.incrementAndGet()),
-                    Date.from(Instant.now().minus(LONG)), Date.from(until), subject, subjectKeys.getPublic());
+            var builder = new JcaX509v3CertificateBuilder(
+                    new X500Name("CN=" + name),
+                    BigInteger.valueOf(SERIALS.incrementAndGet()),
+                    Date.from(Instant.now().minus(LONG)),
+                    Date.from(until),
+                    subject,
+                    subjectKeys.getPublic());
             builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(ca));
             if (!hosts.isEmpty()) {
-                builder.addExtension(Extension.subjectAlternativeName, false, new GeneralNames(hosts.stream()
-                        .map(host -> new GeneralName(host.matches("[0-9.]+") ? GeneralName.iPAddress : GeneralName.dNSName, host)).toArray(GeneralName[]::new)));
+                builder.addExtension(
+                        Extension.subjectAlternativeName,
+                        false,
+                        new GeneralNames(hosts.stream()
+                                .map(host -> new GeneralName(
+                                        host.matches("[0-9.]+") ? GeneralName.iPAddress : GeneralName.dNSName, host))
+                                .toArray(GeneralName[]::new)));
             }
-            return new JcaX509CertificateConverter().getCertificate(builder.build(new JcaContentSignerBuilder("SHA256withECDSA").build(keys.getPrivate())));
+            return new JcaX509CertificateConverter()
+                    .getCertificate(
+                            builder.build(new JcaContentSignerBuilder("SHA256withECDSA").build(keys.getPrivate())));
         } catch (IOException | GeneralSecurityException | OperatorCreationException e) {
             throw new AssertionError(e);
         }
@@ -128,8 +142,10 @@ public final class Authority {
             TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
             trust.init(trusted);
             SSLContext context = SSLContext.getInstance("TLS");
-            KeyManager[] keys = Arrays.stream(own).map(issued -> new Credentials.Identity(issued.keys().getPrivate(), List.of(issued.certificate())))
-                .map(identity -> new OwnKey(identity, identity)).toArray(KeyManager[]::new);
+            KeyManager[] keys = Arrays.stream(own)
+                    .map(issued -> new Credentials.Identity(issued.keys().getPrivate(), List.of(issued.certificate())))
+                    .map(identity -> new OwnKey(identity, identity))
+                    .toArray(KeyManager[]::new);
             context.init(keys, trust.getTrustManagers(), null);
             return context;
         } catch (IOException | GeneralSecurityException e) {

@@ -26,10 +26,13 @@ class ClientCertificateTest {
         authority.issue("server", "127.0.0.1").writeTo(dir.resolve("cert"), dir.resolve("key"));
         authority.issue("client").writeTo(dir.resolve("client-cert"), dir.resolve("client-key"));
         authority.writeTo(dir.resolve("trusted-ca"));
-        List<String> flags = Stream.concat(Stream.of("--listen-peer-urls=https://127.0.0.1:1"),
-                Stream.of("cert", "key", "client-cert", "client-key", "trusted-ca")
-                        .map(name -> "--peer-" + name + "-file=" + dir.resolve(name))).toList();
-        Tls tls = Tls.open(((Invocation.Run) NodeConfig.parse(flags, Map.of())).config().peerTls(), dir, List.of());
+        List<String> flags = Stream.concat(
+                        Stream.of("--listen-peer-urls=https://127.0.0.1:1"),
+                        Stream.of("cert", "key", "client-cert", "client-key", "trusted-ca")
+                                .map(name -> "--peer-" + name + "-file=" + dir.resolve(name)))
+                .toList();
+        Tls tls = Tls.open(
+                ((Invocation.Run) NodeConfig.parse(flags, Map.of())).config().peerTls(), dir, List.of());
 
         SSLSession session = accept(tls.context());
         assertThat(session.getLocalPrincipal().getName()).isEqualTo("CN=server");
@@ -47,7 +50,8 @@ class ClientCertificateTest {
             client.setSoTimeout(DEADLINE_MILLIS);
             server.setSoTimeout(DEADLINE_MILLIS);
             server.setNeedClientAuth(true);
-            var dialing = CompletableFuture.runAsync(client::getSession, Thread.ofPlatform().daemon()::start);
+            var dialing = CompletableFuture.runAsync(
+                    client::getSession, Thread.ofPlatform().daemon()::start);
             server.startHandshake();
             dialing.join();
             client.shutdownOutput(); // Closing waits for the other side's close_notify.

@@ -18,7 +18,17 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class CommonNameTest {
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {"CN=alice|alice", "O=etcd,CN=alice|alice", "CN=a b\\, c|a b, c", "O=etcd|", "CN=first,CN=second|second", "CN=alice+OU=staff|alice", "OU=staff+CN=alice|alice"})
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "CN=alice|alice",
+                "O=etcd,CN=alice|alice",
+                "CN=a b\\, c|a b, c",
+                "O=etcd|",
+                "CN=first,CN=second|second",
+                "CN=alice+OU=staff|alice",
+                "OU=staff+CN=alice|alice"
+            })
     void a_certificate_names_its_user(String subject, String user) throws Exception {
         assertThat(CommonName.of(certificate(subject))).isEqualTo(Optional.ofNullable(user));
     }
@@ -29,7 +39,14 @@ class CommonNameTest {
         KeyPair keys = generator.generateKeyPair();
         X500Name name = new X500Name(subject);
         Instant now = Instant.now();
-        return new JcaX509CertificateConverter().getCertificate(new JcaX509v3CertificateBuilder(name, BigInteger.ONE, Date.from(now), Date.from(now.plusSeconds(60)), name, keys.getPublic())
-                .build(new JcaContentSignerBuilder("SHA256withECDSA").build(keys.getPrivate())));
+        return new JcaX509CertificateConverter()
+                .getCertificate(new JcaX509v3CertificateBuilder(
+                                name,
+                                BigInteger.ONE,
+                                Date.from(now),
+                                Date.from(now.plusSeconds(60)),
+                                name,
+                                keys.getPublic())
+                        .build(new JcaContentSignerBuilder("SHA256withECDSA").build(keys.getPrivate())));
     }
 }

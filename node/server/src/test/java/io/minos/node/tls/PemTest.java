@@ -36,7 +36,8 @@ class PemTest {
     @ValueSource(strings = {"RSA", "EC", "Ed25519"})
     void keys_are_read_from_pkcs8(String algorithm) throws Exception {
         KeyPair pair = Authority.keyPair(algorithm);
-        assertThat(read(Authority.pem(new JcaPKCS8Generator(pair.getPrivate(), null)))).isEqualTo(pair.getPrivate());
+        assertThat(read(Authority.pem(new JcaPKCS8Generator(pair.getPrivate(), null))))
+                .isEqualTo(pair.getPrivate());
     }
 
     @Test
@@ -54,8 +55,10 @@ class PemTest {
         PrivateKeyInfo info = PrivateKeyInfo.getInstance(pair.getPrivate().getEncoded());
         var curve = info.getPrivateKeyAlgorithm().getParameters();
         ECPrivateKey inner = ECPrivateKey.getInstance(info.parsePrivateKey());
-        String text = block("EC PARAMETERS", curve.toASN1Primitive().getEncoded()) + block("EC PRIVATE KEY", new ECPrivateKey(256, inner.getKey(), curve).getEncoded());
-        assertThat(((java.security.interfaces.ECPrivateKey) read(text)).getS()).isEqualTo(((java.security.interfaces.ECPrivateKey) pair.getPrivate()).getS());
+        String text = block("EC PARAMETERS", curve.toASN1Primitive().getEncoded())
+                + block("EC PRIVATE KEY", new ECPrivateKey(256, inner.getKey(), curve).getEncoded());
+        assertThat(((java.security.interfaces.ECPrivateKey) read(text)).getS())
+                .isEqualTo(((java.security.interfaces.ECPrivateKey) pair.getPrivate()).getS());
     }
 
     @Test
@@ -63,32 +66,43 @@ class PemTest {
         Authority.Issued issued = CA.issue("a");
         assertThatThrownBy(() -> read("")).hasMessage("tls: failed to find any PEM data in key input: f");
         assertThatThrownBy(() -> read("hello\n")).hasMessage("tls: failed to find any PEM data in key input: f");
-        assertThatThrownBy(() -> read(Authority.pem(issued.certificate()))).hasMessage("tls: found a certificate rather than a key in the PEM for the private key: f");
+        assertThatThrownBy(() -> read(Authority.pem(issued.certificate())))
+                .hasMessage("tls: found a certificate rather than a key in the PEM for the private key: f");
         assertThatThrownBy(() -> read(block("X", new byte[3]) + block("Y", new byte[3])))
-                .hasMessage("tls: failed to find PEM block with type ending in \"PRIVATE KEY\" in key input after skipping PEM blocks of the following types: [X Y]: f");
+                .hasMessage(
+                        "tls: failed to find PEM block with type ending in \"PRIVATE KEY\" in key input after skipping PEM blocks of the following types: [X Y]: f");
         String garbage = block("PRIVATE KEY", new byte[9]);
         assertThatThrownBy(() -> read(garbage)).hasMessage("tls: failed to parse private key: f");
-        assertThatThrownBy(() -> read(block("ENCRYPTED PRIVATE KEY", new byte[9]))).hasMessageContaining("a key in a ENCRYPTED PRIVATE KEY block is not supported");
+        assertThatThrownBy(() -> read(block("ENCRYPTED PRIVATE KEY", new byte[9])))
+                .hasMessageContaining("a key in a ENCRYPTED PRIVATE KEY block is not supported");
     }
 
     @Test
     void what_is_no_certificate_is_refused_in_gos_words() throws IOException {
         Authority.Issued issued = CA.issue("a");
         assertThatThrownBy(() -> Pem.chain("f", ByteString.copyFromUtf8(Authority.pem(issued.keys()))))
-                .hasMessage("tls: failed to find certificate PEM data in certificate input, but did find a private key; PEM inputs may have been switched: f");
-        assertThatThrownBy(() -> Pem.chain("f", ByteString.copyFrom(issued.certificate().getPublicKey().getEncoded()))).hasMessage("tls: failed to find any PEM data in certificate input: f");
+                .hasMessage(
+                        "tls: failed to find certificate PEM data in certificate input, but did find a private key; PEM inputs may have been switched: f");
+        assertThatThrownBy(() -> Pem.chain(
+                        "f",
+                        ByteString.copyFrom(issued.certificate().getPublicKey().getEncoded())))
+                .hasMessage("tls: failed to find any PEM data in certificate input: f");
         String garbage = block("CERTIFICATE", new byte[9]);
-        assertThatThrownBy(() -> Pem.chain("f", ByteString.copyFromUtf8(garbage))).hasMessageStartingWith("x509: malformed certificate in f");
+        assertThatThrownBy(() -> Pem.chain("f", ByteString.copyFromUtf8(garbage)))
+                .hasMessageStartingWith("x509: malformed certificate in f");
         assertThatThrownBy(() -> Pem.authorities("f", ByteString.EMPTY)).hasMessage("no CA certificate in f");
-        assertThatThrownBy(() -> Pem.revocationLists("f", ByteString.copyFromUtf8("x"))).hasMessageContaining("f");
+        assertThatThrownBy(() -> Pem.revocationLists("f", ByteString.copyFromUtf8("x")))
+                .hasMessageContaining("f");
     }
 
     @Test
     void a_chain_is_read_in_its_order_past_what_is_none_of_it() throws Exception {
         Authority.Issued leaf = CA.issue("leaf");
         Authority.Issued other = CA.issue("other");
-        String text = "# a comment\n" + Authority.pem(leaf.keys()) + Authority.pem(leaf.certificate()) + Authority.pem(other.certificate());
-        assertThat(Pem.chain("f", ByteString.copyFromUtf8(text))).containsExactly(leaf.certificate(), other.certificate());
+        String text = "# a comment\n" + Authority.pem(leaf.keys()) + Authority.pem(leaf.certificate())
+                + Authority.pem(other.certificate());
+        assertThat(Pem.chain("f", ByteString.copyFromUtf8(text)))
+                .containsExactly(leaf.certificate(), other.certificate());
         assertThat(CommonName.of(other.certificate())).contains("other");
     }
 }

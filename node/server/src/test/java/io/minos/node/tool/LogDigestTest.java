@@ -34,7 +34,8 @@ final class LogDigestTest {
         LogDigest digest = LogDigest.read(dir);
         assertThat(digest.entries().keySet()).containsExactly(1L, 2L, 3L, 4L);
         assertThat(digest.entries().values()).extracting(LogDigest.Item::term).containsExactly(1L, 1L, 2L, 2L);
-        assertThat(digest.entries().get(3L).checksum()).isNotEqualTo(digest.entries().get(4L).checksum());
+        assertThat(digest.entries().get(3L).checksum())
+                .isNotEqualTo(digest.entries().get(4L).checksum());
         assertThat(digest.commit()).isEqualTo(4);
         assertThat(digest.memberships()).containsOnlyKeys(2L);
         assertThat(digest.votes()).extracting(LogDigest.Vote::term).containsExactly(1L, 2L);
@@ -63,11 +64,16 @@ final class LogDigestTest {
         }
         var out = new ByteArrayOutputStream();
         var err = new ByteArrayOutputStream();
-        assertThat(new WalDigest().run(List.of(dir.toString()), new PrintStream(out), new PrintStream(err))).isZero();
-        assertThat(out.toString(StandardCharsets.UTF_8)).matches("\\{\"commit\":11,\"first\":11,\"terms\":\\[\\[11,2]],\"digests\":\"[0-9a-f]{8}\","
-                + "\"memberships\":\\[\\{\"index\":10,\"voters\":\\[[^]]*],\"learners\":\\[\"9\"]}],"
-                + "\"since\":1,\"votes\":\\[\\{\"term\":1,\"for\":\"3a\",\"learners\":\\[]},\\{\"term\":2,\"for\":\"1\",\"learners\":\\[]},\\{\"term\":3,\"for\":\"9\",\"learners\":\\[\"9\"]}]}\n");
-        assertThat(new WalDigest().run(List.of(dir.resolve("none").toString()), new PrintStream(out), new PrintStream(err))).isEqualTo(255);
+        assertThat(new WalDigest().run(List.of(dir.toString()), new PrintStream(out), new PrintStream(err)))
+                .isZero();
+        assertThat(out.toString(StandardCharsets.UTF_8))
+                .matches(
+                        "\\{\"commit\":11,\"first\":11,\"terms\":\\[\\[11,2]],\"digests\":\"[0-9a-f]{8}\","
+                                + "\"memberships\":\\[\\{\"index\":10,\"voters\":\\[[^]]*],\"learners\":\\[\"9\"]}],"
+                                + "\"since\":1,\"votes\":\\[\\{\"term\":1,\"for\":\"3a\",\"learners\":\\[]},\\{\"term\":2,\"for\":\"1\",\"learners\":\\[]},\\{\"term\":3,\"for\":\"9\",\"learners\":\\[\"9\"]}]}\n");
+        assertThat(new WalDigest()
+                        .run(List.of(dir.resolve("none").toString()), new PrintStream(out), new PrintStream(err)))
+                .isEqualTo(255);
         assertThat(err.toString(StandardCharsets.UTF_8)).contains("no such directory");
     }
 

@@ -35,15 +35,18 @@ final class SnapshotStatusTest {
     @Test
     void a_whole_snapshot_is_told_in_a_line() {
         assertThat(status(file.toString())).isZero();
-        assertThat(console.out()).isEqualToIgnoringNewLines(
-                "index 255, term 3, voters [fffffffffffffffe 1 3], learners [9], " + file.toFile().length() + " bytes, checksum ok");
+        assertThat(console.out())
+                .isEqualToIgnoringNewLines("index 255, term 3, voters [fffffffffffffffe 1 3], learners [9], "
+                        + file.toFile().length() + " bytes, checksum ok");
     }
 
     @Test
     void or_as_json() {
         assertThat(status(file.toString(), "-w", "json")).isZero();
-        assertThat(console.out()).isEqualToIgnoringNewLines("{\"index\":255,\"term\":3,\"voters\":[\"fffffffffffffffe\",\"1\",\"3\"],"
-                + "\"learners\":[\"9\"],\"fileBytes\":" + file.toFile().length() + ",\"bodyBytes\":100,\"checksumOk\":true}");
+        assertThat(console.out())
+                .isEqualToIgnoringNewLines("{\"index\":255,\"term\":3,\"voters\":[\"fffffffffffffffe\",\"1\",\"3\"],"
+                        + "\"learners\":[\"9\"],\"fileBytes\":" + file.toFile().length()
+                        + ",\"bodyBytes\":100,\"checksumOk\":true}");
     }
 
     @Test
@@ -69,7 +72,9 @@ final class SnapshotStatusTest {
         assertThat(console.out()).matches("[0-9a-f]+, 0, 2, 16 kB\\n");
         String hash = console.out().substring(0, console.out().indexOf(','));
         assertThat(status(db.toString(), "-w", "json")).isZero();
-        assertThat(console.out()).isEqualTo("{\"hash\":" + Long.parseLong(hash, 16) + ",\"revision\":0,\"totalKey\":2,\"totalSize\":16384}\n");
+        assertThat(console.out())
+                .isEqualTo("{\"hash\":" + Long.parseLong(hash, 16)
+                        + ",\"revision\":0,\"totalKey\":2,\"totalSize\":16384}\n");
         assertThat(status(db.toString(), "-w", "table")).isZero();
         assertThat(console.out()).startsWith("""
                 +----------+----------+------------+------------+
@@ -85,13 +90,30 @@ final class SnapshotStatusTest {
 
     @Test
     void sizes_are_rounded_as_etcdctl_does() {
-        assertThat(LongStream.of(0, 9, 987, 1000, 2_149, 2_150, 9_949, 9_950, 24_576, 126_976, 999_949, 1_000_000, 1_572_864_000L).mapToObj(EtcdSnapshotStatus::size))
-                .containsExactly("0 B", "9 B", "987 B", "1.0 kB", "2.1 kB", "2.2 kB", "9.9 kB", "10 kB", "25 kB", "127 kB", "1000 kB", "1.0 MB", "1.6 GB");
+        assertThat(LongStream.of(
+                                0,
+                                9,
+                                987,
+                                1000,
+                                2_149,
+                                2_150,
+                                9_949,
+                                9_950,
+                                24_576,
+                                126_976,
+                                999_949,
+                                1_000_000,
+                                1_572_864_000L)
+                        .mapToObj(EtcdSnapshotStatus::size))
+                .containsExactly(
+                        "0 B", "9 B", "987 B", "1.0 kB", "2.1 kB", "2.2 kB", "9.9 kB", "10 kB", "25 kB", "127 kB",
+                        "1000 kB", "1.0 MB", "1.6 GB");
     }
 
     @Test
     void misuse_is_answered_with_the_usage() {
-        for (String[] args : new String[][] {{}, {file.toString(), "more"}, {file.toString(), "-w", "xml"}, {"-w", "json"}}) {
+        for (String[] args :
+                new String[][] {{}, {file.toString(), "more"}, {file.toString(), "-w", "xml"}, {"-w", "json"}}) {
             assertThat(status(args)).isEqualTo(254);
             assertThat(console.err()).startsWith("usage: minos node snapshot status");
         }

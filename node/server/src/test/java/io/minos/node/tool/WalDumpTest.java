@@ -47,19 +47,23 @@ final class WalDumpTest {
             wal.append(installed(mark(10, 2)));
         }
         assertThat(dump()).isZero();
-        assertThat(console.out().lines().map(line -> line.replaceFirst("^ *\\d+  ", "").strip()).toList()).containsExactly(
-                "segment 1 19700101-000001W.cq4 327680 bytes",
-                "seq 1  head of segment 1: hard state term 0 vote 0 commit 0, log ends at 0",
-                "seq 2  entry 1 term 1 command 5 bytes: <1>",
-                "seq 3  entry 2 term 1 command 5 bytes: <2>",
-                "seq 4  entry 3 term 1 command 5 bytes: <3>",
-                "seq 5  hard state term 1 vote ffffffffffffffff commit 2",
-                "seq 6  entry 3 term 2 command 0 bytes  (truncates: replaces 3 to 3)",
-                "seq 7  released up to snapshot 2 term 1 voters [fffffffffffffffe 1 3] learners [9]",
-                "seq 8  installed snapshot 10 term 2 voters [fffffffffffffffe 1 3] learners [9]",
-                "seq 9  closed",
-                "1 segments, 9 records; hard state term 1 vote ffffffffffffffff commit 2, log ends at 10, snapshot 10 term 2"
-                        + " voters [fffffffffffffffe 1 3] learners [9]");
+        assertThat(console.out()
+                        .lines()
+                        .map(line -> line.replaceFirst("^ *\\d+  ", "").strip())
+                        .toList())
+                .containsExactly(
+                        "segment 1 19700101-000001W.cq4 327680 bytes",
+                        "seq 1  head of segment 1: hard state term 0 vote 0 commit 0, log ends at 0",
+                        "seq 2  entry 1 term 1 command 5 bytes: <1>",
+                        "seq 3  entry 2 term 1 command 5 bytes: <2>",
+                        "seq 4  entry 3 term 1 command 5 bytes: <3>",
+                        "seq 5  hard state term 1 vote ffffffffffffffff commit 2",
+                        "seq 6  entry 3 term 2 command 0 bytes  (truncates: replaces 3 to 3)",
+                        "seq 7  released up to snapshot 2 term 1 voters [fffffffffffffffe 1 3] learners [9]",
+                        "seq 8  installed snapshot 10 term 2 voters [fffffffffffffffe 1 3] learners [9]",
+                        "seq 9  closed",
+                        "1 segments, 9 records; hard state term 1 vote ffffffffffffffff commit 2, log ends at 10, snapshot 10 term 2"
+                                + " voters [fffffffffffffffe 1 3] learners [9]");
     }
 
     @Test
@@ -69,7 +73,10 @@ final class WalDumpTest {
             wal.sync();
             Map<Path, Long> before = modified();
             assertThat(dump()).isZero();
-            assertThat(console.out()).contains("entry 400 term 1").doesNotContain("DAMAGED").doesNotContain("ends here");
+            assertThat(console.out())
+                    .contains("entry 400 term 1")
+                    .doesNotContain("DAMAGED")
+                    .doesNotContain("ends here");
             assertThat(modified()).isEqualTo(before);
             wal.append(batch(entries(1, 401, 401, 900)));
         }
@@ -78,7 +85,8 @@ final class WalDumpTest {
     private Map<Path, Long> modified() throws IOException {
         Map<Path, Long> modified = new TreeMap<>();
         try (Stream<Path> files = Files.list(dir)) {
-            for (Path file : files.filter(file -> file.toString().endsWith(".cq4")).toList()) {
+            for (Path file :
+                    files.filter(file -> file.toString().endsWith(".cq4")).toList()) {
                 modified.put(file, Files.getLastModifiedTime(file).toMillis());
             }
         }
@@ -94,7 +102,8 @@ final class WalDumpTest {
             last = flipBitIn(3);
         }
         assertThat(dump()).isEqualTo(1); // the closing record knew it durable
-        assertThat(console.out()).contains(last.offset() + "  DAMAGED: checksum mismatch; record 5 proves that record 4 was durable");
+        assertThat(console.out())
+                .contains(last.offset() + "  DAMAGED: checksum mismatch; record 5 proves that record 4 was durable");
     }
 
     @Test
@@ -108,7 +117,10 @@ final class WalDumpTest {
         dir = copy;
         SegmentScan.Located last = flipBitIn(3);
         assertThat(dump()).isZero();
-        assertThat(console.out()).contains(last.offset() + "  ends here: checksum mismatch (a torn tail").contains("seq 3").doesNotContain("seq 4");
+        assertThat(console.out())
+                .contains(last.offset() + "  ends here: checksum mismatch (a torn tail")
+                .contains("seq 3")
+                .doesNotContain("seq 4");
     }
 
     private Path segment() throws IOException {
@@ -116,7 +128,8 @@ final class WalDumpTest {
     }
 
     private SegmentScan.Located flipBitIn(int record) throws IOException {
-        SegmentScan.Located located = SegmentDirectory.scan(segment(), 0).records().get(record);
+        SegmentScan.Located located =
+                SegmentDirectory.scan(segment(), 0).records().get(record);
         byte[] bytes = Files.readAllBytes(segment());
         bytes[located.offset() + 40] ^= 1;
         Files.write(segment(), bytes);
@@ -130,8 +143,10 @@ final class WalDumpTest {
             wal.append(batch(entries(1, 2, 2, 0)));
         }
 
-        assertThat(console.run(new WalDump(entry -> entry.membership().toString())::run, dir.toString())).isEqualTo(1);
-        assertThat(console.out()).contains("entry 1 term 1 membership 4 bytes: DAMAGED: no change of membership")
+        assertThat(console.run(new WalDump(entry -> entry.membership().toString())::run, dir.toString()))
+                .isEqualTo(1);
+        assertThat(console.out())
+                .contains("entry 1 term 1 membership 4 bytes: DAMAGED: no change of membership")
                 .contains("entry 2 term 1");
         assertThat(console.run(new WalDigest()::run, dir.toString())).isEqualTo(255);
         assertThat(console.err()).hasLineCount(1).contains("entry 1: no change of membership");
@@ -151,7 +166,9 @@ final class WalDumpTest {
     void misuse_is_answered_with_the_usage() {
         assertThat(console.run(new WalDump(entry -> "")::run)).isEqualTo(254);
         assertThat(console.err()).isEqualToIgnoringNewLines("usage: minos node wal dump DIR");
-        assertThat(console.run(new WalDump(entry -> "")::run, dir.resolve("none").toString())).isEqualTo(255);
+        assertThat(console.run(
+                        new WalDump(entry -> "")::run, dir.resolve("none").toString()))
+                .isEqualTo(255);
         assertThat(console.err()).contains("no such directory");
     }
 }

@@ -46,6 +46,7 @@ class HttpPeerTransportTest {
     private static final Duration SILENCE = Duration.ofMillis(500);
     /** For all other tests: longer than a test may take, so that a busy machine never makes a member dial anew and lose what it has sent. */
     private static final Duration NEVER_SILENT = Duration.ofMinutes(2);
+
     private static final int QUEUE_BYTES = 1 << 20;
 
     private final List<Closeable> open = new ArrayList<>();
@@ -68,8 +69,10 @@ class HttpPeerTransportTest {
         }
 
         /** @param before what happens on the transport's thread: may hold it up */
-        Member(long id, long cluster, int port, TreeMap<Long, List<URI>> peers, Consumer<Runnable> before) throws IOException {
-            var options = new HttpPeerTransport.Options(cluster, id, List.of(url(port)), List.of(), peers, silence, QUEUE_BYTES, Optional.empty());
+        Member(long id, long cluster, int port, TreeMap<Long, List<URI>> peers, Consumer<Runnable> before)
+                throws IOException {
+            var options = new HttpPeerTransport.Options(
+                    cluster, id, List.of(url(port)), List.of(), peers, silence, QUEUE_BYTES, Optional.empty());
             transport = HttpPeerTransport.start(options, message -> before.accept(() -> received.add(message)));
             open.add(transport);
         }
@@ -112,11 +115,26 @@ class HttpPeerTransportTest {
     }
 
     private static Message append(long index, int bytes) {
-        return new Message.Append(1, 2, 1, index - 1, 1, List.of(new Entry(1, index, Entry.Kind.COMMAND, ByteString.copyFrom(new byte[bytes]))), 0, 0);
+        return new Message.Append(
+                1,
+                2,
+                1,
+                index - 1,
+                1,
+                List.of(new Entry(1, index, Entry.Kind.COMMAND, ByteString.copyFrom(new byte[bytes]))),
+                0,
+                0);
     }
 
     private static Message snapshotPart(int bytes) {
-        return new Message.InstallSnapshot(1, 2, 1, new SnapshotMark(1, 1, Membership.ofVoters(List.of(1L, 2L))), 0, ByteString.copyFrom(new byte[bytes]), false);
+        return new Message.InstallSnapshot(
+                1,
+                2,
+                1,
+                new SnapshotMark(1, 1, Membership.ofVoters(List.of(1L, 2L))),
+                0,
+                ByteString.copyFrom(new byte[bytes]),
+                false);
     }
 
     /** Sends until one arrives: a message may be lost while a connection is made anew. */
@@ -145,13 +163,16 @@ class HttpPeerTransportTest {
         Member b = alone(2);
         Member a = new Member(1, CLUSTER, 0, peer(2, url(b.port())));
         for (int round = 0; round < 20; round++) {
-            List<Message> batch = List.of(append(round * 3 + 1, 3), append(round * 3 + 2, 200_000), append(round * 3 + 3, 0));
+            List<Message> batch =
+                    List.of(append(round * 3 + 1, 3), append(round * 3 + 2, 200_000), append(round * 3 + 3, 0));
             a.transport.sendAll(batch);
             for (Message message : batch) {
                 assertThat(b.next()).isEqualTo(message);
             }
         }
-        a.transport.sendAll(java.util.stream.LongStream.range(0, 5000).mapToObj(HttpPeerTransportTest::read).toList());
+        a.transport.sendAll(java.util.stream.LongStream.range(0, 5000)
+                .mapToObj(HttpPeerTransportTest::read)
+                .toList());
         for (long i = 0; i < 5000; i++) {
             assertThat(b.next()).isEqualTo(read(i));
         }
@@ -189,7 +210,8 @@ class HttpPeerTransportTest {
         for (int i = 0; i < 100; i++) {
             a.transport.send(read(i));
         }
-        await().until(() -> a.transport.status().stream().anyMatch(s -> s.lane().equals("MESSAGES") && s.droppedMessages() > 0 && !s.connected()));
+        await().until(() -> a.transport.status().stream()
+                .anyMatch(s -> s.lane().equals("MESSAGES") && s.droppedMessages() > 0 && !s.connected()));
         // it comes up, and is reached
         Member b = new Member(2, CLUSTER, nobody, new TreeMap<>());
         sendUntilOneArrives(a, b);
@@ -322,7 +344,8 @@ class HttpPeerTransportTest {
         Member mistaken = new Member(1, CLUSTER, 0, peer(3, url(b.port())));
         stranger.transport.send(read(1));
         mistaken.transport.send(new Message.TimeoutNow(1, 3, 1));
-        await().until(() -> stranger.transport.status().get(0).sentMessages() == 1 && mistaken.transport.status().get(0).sentMessages() == 1);
+        await().until(() -> stranger.transport.status().get(0).sentMessages() == 1
+                && mistaken.transport.status().get(0).sentMessages() == 1);
         Member good = new Member(1, CLUSTER, 0, peer(2, url(b.port())));
         await().until(() -> {
             good.transport.send(read(0));
@@ -330,7 +353,9 @@ class HttpPeerTransportTest {
         });
         assertThat(b.received).containsOnly(read(0));
         assertThat(stranger.transport.status().get(0).connected()).isFalse();
-        HttpRequest anonymous = HttpRequest.newBuilder(url(b.port()).resolve("/raft/messages")).POST(HttpRequest.BodyPublishers.ofString("x")).build();
+        HttpRequest anonymous = HttpRequest.newBuilder(url(b.port()).resolve("/raft/messages"))
+                .POST(HttpRequest.BodyPublishers.ofString("x"))
+                .build();
         HttpResponse<String> refused = HttpClient.newHttpClient().send(anonymous, HttpResponse.BodyHandlers.ofString());
         assertThat(refused.statusCode()).isEqualTo(412);
         assertThat(refused.body()).contains("without its sender's name");
@@ -341,7 +366,8 @@ class HttpPeerTransportTest {
         Member b = alone(2);
         Member a = new Member(1, CLUSTER, 0, peer(2, url(b.port())));
         a.transport.send(new Message.TimeoutNow(77, 2, 1));
-        await().until(() -> a.transport.status().get(0).sentMessages() == 1 && !a.transport.status().get(0).connected());
+        await().until(() -> a.transport.status().get(0).sentMessages() == 1
+                && !a.transport.status().get(0).connected());
         sendUntilOneArrives(a, b);
         assertThat(b.received).containsOnly(read(0));
     }
@@ -350,7 +376,9 @@ class HttpPeerTransportTest {
     @Test
     void only_the_newest_connection_of_a_process_has_a_say() throws Exception {
         Member b = alone(2);
-        try (Socket second = dial(b, 2); Socket late = dial(b, 1); Socket third = dial(b, 3)) {
+        try (Socket second = dial(b, 2);
+                Socket late = dial(b, 1);
+                Socket third = dial(b, 3)) {
             assertThat(statusLine(second)).contains("200");
             assertThat(statusLine(late)).contains("409");
             assertThat(statusLine(third)).contains("200");
@@ -366,8 +394,9 @@ class HttpPeerTransportTest {
     private static Socket dial(Member to, long dial) throws IOException {
         Socket socket = new Socket("127.0.0.1", to.port());
         socket.setSoTimeout(10_000);
-        String head = "POST /raft/messages HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\nMinos-Cluster: " + Long.toHexString(CLUSTER)
-                + "\r\nMinos-From: 1\r\nMinos-To: 2\r\nMinos-Boot: 5\r\nMinos-Dial: " + dial + "\r\n\r\n";
+        String head = "POST /raft/messages HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\nMinos-Cluster: "
+                + Long.toHexString(CLUSTER) + "\r\nMinos-From: 1\r\nMinos-To: 2\r\nMinos-Boot: 5\r\nMinos-Dial: " + dial
+                + "\r\n\r\n";
         socket.getOutputStream().write(head.getBytes(StandardCharsets.US_ASCII));
         // answered before the next one is dialed
         assertThat(socket.getInputStream().read()).isEqualTo('H');
@@ -376,12 +405,19 @@ class HttpPeerTransportTest {
 
     private static byte[] chunk(byte[] bytes) {
         byte[] head = (Integer.toHexString(bytes.length) + "\r\n").getBytes(StandardCharsets.US_ASCII);
-        return java.nio.ByteBuffer.allocate(head.length + bytes.length + 2).put(head).put(bytes).put((byte) '\r').put((byte) '\n').array();
+        return java.nio.ByteBuffer.allocate(head.length + bytes.length + 2)
+                .put(head)
+                .put(bytes)
+                .put((byte) '\r')
+                .put((byte) '\n')
+                .array();
     }
 
     private static String statusLine(Socket socket) throws IOException {
         StringBuilder line = new StringBuilder();
-        for (int c = socket.getInputStream().read(); c >= 0 && c != '\r'; c = socket.getInputStream().read()) {
+        for (int c = socket.getInputStream().read();
+                c >= 0 && c != '\r';
+                c = socket.getInputStream().read()) {
             line.append((char) c);
         }
         return line.toString();
@@ -405,12 +441,24 @@ class HttpPeerTransportTest {
     @Test
     void a_call_is_answered() throws Exception {
         Member b = alone(2);
-        b.transport.serve("echo", body -> CompletableFuture.supplyAsync(() -> body.concat(ByteString.copyFromUtf8("!")), Thread.ofPlatform().daemon()::start));
+        b.transport.serve(
+                "echo",
+                body -> CompletableFuture.supplyAsync(
+                        () -> body.concat(ByteString.copyFromUtf8("!")),
+                        Thread.ofPlatform().daemon()::start));
         Member a = new Member(1, CLUSTER, 0, peer(2, url(b.port())));
         for (int i = 0; i < 20; i++) {
-            assertThat(a.transport.call(2, "echo", ByteString.copyFromUtf8("hi" + i), Duration.ofSeconds(10)).get(10, TimeUnit.SECONDS).toStringUtf8()).isEqualTo("hi" + i + "!");
+            assertThat(a.transport
+                            .call(2, "echo", ByteString.copyFromUtf8("hi" + i), Duration.ofSeconds(10))
+                            .get(10, TimeUnit.SECONDS)
+                            .toStringUtf8())
+                    .isEqualTo("hi" + i + "!");
         }
-        assertThat(a.transport.call(2, "echo", ByteString.EMPTY, Duration.ofSeconds(10)).get(10, TimeUnit.SECONDS).toStringUtf8()).isEqualTo("!");
+        assertThat(a.transport
+                        .call(2, "echo", ByteString.EMPTY, Duration.ofSeconds(10))
+                        .get(10, TimeUnit.SECONDS)
+                        .toStringUtf8())
+                .isEqualTo("!");
     }
 
     @Test
@@ -431,7 +479,9 @@ class HttpPeerTransportTest {
 
     private static void call(Member from, long to, String method) throws Throwable {
         try {
-            from.transport.call(to, method, ByteString.EMPTY, Duration.ofSeconds(10)).get(20, TimeUnit.SECONDS);
+            from.transport
+                    .call(to, method, ByteString.EMPTY, Duration.ofSeconds(10))
+                    .get(20, TimeUnit.SECONDS);
         } catch (ExecutionException e) {
             assertThat(e.getCause()).isInstanceOf(PeerCallException.class);
             throw e.getCause();
@@ -457,6 +507,8 @@ class HttpPeerTransportTest {
         Member b = alone(2);
         InetSocketAddress taken = b.transport.addresses().get(0);
         assertThat(catchThrowable(() -> new Member(1, CLUSTER, taken.getPort(), new TreeMap<>())))
-                .isInstanceOf(IOException.class).hasMessageContaining(String.valueOf(taken.getPort())).hasMessageContaining("in use");
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining(String.valueOf(taken.getPort()))
+                .hasMessageContaining("in use");
     }
 }

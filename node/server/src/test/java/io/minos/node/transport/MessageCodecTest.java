@@ -24,7 +24,8 @@ class MessageCodecTest {
     static final long A = 0x8e9e05c52164694dL;
     static final long B = 5;
     private static final ByteString DATA = ByteString.copyFrom(new byte[] {0, -1, 7});
-    private static final SnapshotMark MARK = new SnapshotMark(9, 3, new Membership(new TreeSet<>(List.of(A, B)), new TreeSet<>(List.of(8L))));
+    private static final SnapshotMark MARK =
+            new SnapshotMark(9, 3, new Membership(new TreeSet<>(List.of(A, B)), new TreeSet<>(List.of(8L))));
 
     static List<Message> oneOfEachKind() {
         Entry command = new Entry(3, 10, Entry.Kind.COMMAND, DATA);
@@ -39,7 +40,8 @@ class MessageCodecTest {
                 new Message.Propose(B, A, 3, DATA),
                 new Message.ReadIndex(B, A, 3, -1),
                 new Message.ReadIndexReply(A, B, 3, -1, 11),
-                new Message.TimeoutNow(A, B, 3), new Message.Removed(A, B, 3));
+                new Message.TimeoutNow(A, B, 3),
+                new Message.Removed(A, B, 3));
     }
 
     @ParameterizedTest
@@ -53,12 +55,15 @@ class MessageCodecTest {
     @Test
     void knows_every_kind_of_message() {
         Set<Class<?>> covered = oneOfEachKind().stream().map(Object::getClass).collect(Collectors.toSet());
-        assertThat(covered).containsExactlyInAnyOrderElementsOf(Stream.of(Message.class.getPermittedSubclasses()).collect(Collectors.toSet()));
+        assertThat(covered)
+                .containsExactlyInAnyOrderElementsOf(
+                        Stream.of(Message.class.getPermittedSubclasses()).collect(Collectors.toSet()));
     }
 
     @Test
     void refuses_what_is_no_message() {
-        assertThatThrownBy(() -> MessageCodec.parse(ByteBuffer.wrap(new byte[] {1, 2, 3}))).isInstanceOf(InvalidProtocolBufferException.class);
+        assertThatThrownBy(() -> MessageCodec.parse(ByteBuffer.wrap(new byte[] {1, 2, 3})))
+                .isInstanceOf(InvalidProtocolBufferException.class);
         assertThatThrownBy(() -> MessageCodec.parse(ByteBuffer.allocate(0))).hasMessageContaining("without a body");
     }
 

@@ -17,6 +17,7 @@ final class Relay implements AutoCloseable {
     private final List<Socket> sockets = new CopyOnWriteArrayList<>();
     /** Bytes are read and thrown away, both ways; connections stay up. */
     volatile boolean blackholed;
+
     volatile int accepted;
 
     Relay(int targetPort) throws IOException {
@@ -51,7 +52,8 @@ final class Relay implements AutoCloseable {
 
     private void pump(Socket from, Socket to) throws IOException {
         byte[] buffer = new byte[1 << 16];
-        try (from; to) {
+        try (from;
+                to) {
             InputStream in = from.getInputStream();
             OutputStream out = to.getOutputStream();
             for (int n = in.read(buffer); n >= 0; n = in.read(buffer)) {
@@ -67,13 +69,15 @@ final class Relay implements AutoCloseable {
     }
 
     private static void daemon(String name, Task task) {
-        Thread thread = new Thread(() -> {
-            try {
-                task.run();
-            } catch (IOException e) {
-                // a closed socket is how these threads end
-            }
-        }, name);
+        Thread thread = new Thread(
+                () -> {
+                    try {
+                        task.run();
+                    } catch (IOException e) {
+                        // a closed socket is how these threads end
+                    }
+                },
+                name);
         thread.setDaemon(true);
         thread.start();
     }

@@ -41,6 +41,7 @@ class TlsPeerTransportTest {
     private static final String REFUSED = "PeerCallException";
     /** Longer than a test may take, so that a busy machine never makes a member give up a connection. */
     private static final Duration NEVER_SILENT = Duration.ofMinutes(2);
+
     private static final Authority CA = new Authority("ca");
     private static final Authority STRANGER = new Authority("stranger");
 
@@ -97,8 +98,20 @@ class TlsPeerTransportTest {
         }
 
         Optional<Tls> tls() throws IOException {
-            return Optional.of(Tls.open(new TlsOptions(file("cert").toString(), file("key").toString(), file("ca").toString(), crl, true, allowedCn, "", checkAddress, false, List.of()),
-                    dir, List.of()));
+            return Optional.of(Tls.open(
+                    new TlsOptions(
+                            file("cert").toString(),
+                            file("key").toString(),
+                            file("ca").toString(),
+                            crl,
+                            true,
+                            allowedCn,
+                            "",
+                            checkAddress,
+                            false,
+                            List.of()),
+                    dir,
+                    List.of()));
         }
     }
 
@@ -111,8 +124,17 @@ class TlsPeerTransportTest {
         if (id == 1) {
             peers.put(2L, List.of(URI.create("https://" + host + ":" + port)));
         }
-        HttpPeerTransport transport = HttpPeerTransport.start(new HttpPeerTransport.Options(7, id, List.of(URI.create("https://127.0.0.1:" + (id == 2 ? port : 0))), List.of(), peers,
-                NEVER_SILENT, 1 << 20, tls), message -> { });
+        HttpPeerTransport transport = HttpPeerTransport.start(
+                new HttpPeerTransport.Options(
+                        7,
+                        id,
+                        List.of(URI.create("https://127.0.0.1:" + (id == 2 ? port : 0))),
+                        List.of(),
+                        peers,
+                        NEVER_SILENT,
+                        1 << 20,
+                        tls),
+                message -> {});
         open.add(transport);
         return transport;
     }
@@ -124,8 +146,11 @@ class TlsPeerTransportTest {
     }
 
     private static String echo(HttpPeerTransport caller) {
-        return caller.call(2, "echo", ByteString.copyFromUtf8("hello"), Duration.ofSeconds(5)).handle((answer, failure) ->
-                answer == null ? String.valueOf(failure instanceof CompletionException ? failure.getCause() : failure) : answer.toStringUtf8()).join();
+        return caller.call(2, "echo", ByteString.copyFromUtf8("hello"), Duration.ofSeconds(5))
+                .handle((answer, failure) -> answer == null
+                        ? String.valueOf(failure instanceof CompletionException ? failure.getCause() : failure)
+                        : answer.toStringUtf8())
+                .join();
     }
 
     private String echo(Given caller, Given called) throws IOException {
@@ -140,8 +165,17 @@ class TlsPeerTransportTest {
     /** The handshake gets as far as the certificate, so the caller has set up TLS, and with the system's authorities. */
     @Test
     void a_cleartext_member_dials_an_https_peer_that_joins_and_checks_its_certificate() throws IOException {
-        HttpPeerTransport caller = HttpPeerTransport.start(new HttpPeerTransport.Options(7, 1, List.of(URI.create("http://127.0.0.1:0")), List.of(),
-                new TreeMap<>(), NEVER_SILENT, 1 << 20, Optional.empty()), message -> { });
+        HttpPeerTransport caller = HttpPeerTransport.start(
+                new HttpPeerTransport.Options(
+                        7,
+                        1,
+                        List.of(URI.create("http://127.0.0.1:0")),
+                        List.of(),
+                        new TreeMap<>(),
+                        NEVER_SILENT,
+                        1 << 20,
+                        Optional.empty()),
+                message -> {});
         open.add(caller);
         int port = Ports.free();
         start(2, port, "127.0.0.1", good("b").tls()).serve("echo", CompletableFuture::completedFuture);
@@ -153,21 +187,27 @@ class TlsPeerTransportTest {
 
     @Test
     void the_caller_must_be_of_our_ca() throws IOException {
-        assertThat(echo(new Given("a", CA, STRANGER.issue("member", "127.0.0.1")), good("b"))).contains("PeerCallException");
+        assertThat(echo(new Given("a", CA, STRANGER.issue("member", "127.0.0.1")), good("b")))
+                .contains("PeerCallException");
     }
 
     @Test
     void the_called_must_be_of_our_ca() throws IOException {
-        assertThat(echo(good("a"), new Given("b", CA, STRANGER.issue("member", "127.0.0.1")))).contains("unable to find valid certification path");
+        assertThat(echo(good("a"), new Given("b", CA, STRANGER.issue("member", "127.0.0.1"))))
+                .contains("unable to find valid certification path");
     }
 
     @Test
     void the_called_must_be_for_the_host_that_was_dialed() throws IOException {
-        assertThat(echo(good("a"), new Given("b", CA, CA.issue("member", "127.0.0.2")))).contains("127.0.0.1");
+        assertThat(echo(good("a"), new Given("b", CA, CA.issue("member", "127.0.0.2"))))
+                .contains("127.0.0.1");
         Given byCommonName = new Given("b", CA, CA.issue("localhost"));
-        assertThat(echo(connect("localhost", good("a").tls(), byCommonName.tls()))).contains(REFUSED);
+        assertThat(echo(connect("localhost", good("a").tls(), byCommonName.tls())))
+                .contains(REFUSED);
         assertSaid("certificate relies on legacy Common Name field");
-        assertThat(echo(connect("localhost", good("a").tls(), new Given("b", CA, CA.issue("member", "localhost")).tls()))).isEqualTo("hello");
+        assertThat(echo(connect(
+                        "localhost", good("a").tls(), new Given("b", CA, CA.issue("member", "localhost")).tls())))
+                .isEqualTo("hello");
     }
 
     @Test
@@ -184,12 +224,14 @@ class TlsPeerTransportTest {
         Given strict = good("b");
         strict.allowedCn = "member";
         assertThat(echo(good("a"), strict)).isEqualTo("hello");
-        assertThat(echo(new Given("a", CA, CA.issue("client", "127.0.0.1")), strict)).contains("PeerCallException");
+        assertThat(echo(new Given("a", CA, CA.issue("client", "127.0.0.1")), strict))
+                .contains("PeerCallException");
         assertSaid("client certificate authentication failed");
         lines.clear();
         Given strictCaller = good("a");
         strictCaller.allowedCn = "member";
-        assertThat(echo(strictCaller, new Given("b", CA, CA.issue("client", "127.0.0.1")))).contains(REFUSED);
+        assertThat(echo(strictCaller, new Given("b", CA, CA.issue("client", "127.0.0.1"))))
+                .contains(REFUSED);
         assertSaid("client certificate authentication failed");
     }
 
@@ -218,7 +260,11 @@ class TlsPeerTransportTest {
     void members_that_make_their_own_certificates_trust_any() throws IOException {
         TlsOptions auto = new TlsOptions("", "", "", "", false, "", "", true, true, List.of());
         List<URI> urls = List.of(URI.create("https://127.0.0.1:1"));
-        assertThat(echo(connect("localhost", Optional.of(Tls.open(auto, dir.resolve("a"), urls)), Optional.of(Tls.open(auto, dir.resolve("b"), urls))))).isEqualTo("hello");
+        assertThat(echo(connect(
+                        "localhost",
+                        Optional.of(Tls.open(auto, dir.resolve("a"), urls)),
+                        Optional.of(Tls.open(auto, dir.resolve("b"), urls)))))
+                .isEqualTo("hello");
     }
 
     @Test
@@ -228,7 +274,16 @@ class TlsPeerTransportTest {
         TreeMap<Long, List<URI>> peers = new TreeMap<>();
         peers.put(2L, List.of(URI.create("http://127.0.0.1:" + port)));
         HttpPeerTransport plain = HttpPeerTransport.start(
-                new HttpPeerTransport.Options(7, 1, List.of(URI.create("http://127.0.0.1:0")), List.of(), peers, NEVER_SILENT, 1 << 20, Optional.empty()), message -> { });
+                new HttpPeerTransport.Options(
+                        7,
+                        1,
+                        List.of(URI.create("http://127.0.0.1:0")),
+                        List.of(),
+                        peers,
+                        NEVER_SILENT,
+                        1 << 20,
+                        Optional.empty()),
+                message -> {});
         open.add(plain);
         assertThat(echo(plain)).contains("PeerCallException");
     }

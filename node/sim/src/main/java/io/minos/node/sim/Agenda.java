@@ -5,11 +5,12 @@ import java.util.stream.IntStream;
 
 /** What is to happen, and when: simulated time passes only from one occasion to the next. Equal times keep their order. */
 public final class Agenda {
-    private static final Runnable NOTHING = () -> { };
+    private static final Runnable NOTHING = () -> {};
     private static final int SLOT_BITS = 22;
     private static final long SLOT_MASK = (1L << SLOT_BITS) - 1;
 
-    // A binary heap by (nanos, order), of numbers alone: this is the hottest place of the simulator, and moving references
+    // A binary heap by (nanos, order), of numbers alone: this is the hottest place of the simulator, and moving
+    // references
     // costs the collector's barriers. What is to happen lies still in a slot until then.
     private long[] nanos = new long[256];
     private long[] keys = new long[256];
@@ -17,6 +18,7 @@ public final class Agenda {
     private Runnable[] actions = new Runnable[256];
     /** From {@link #size} on: the slots that are free. */
     private int[] slots = IntStream.range(0, 256).toArray();
+
     private long now;
     private long order;
 

@@ -37,8 +37,12 @@ final class Asking {
         Network network = cluster.network();
         for (SimulatedMember other : cluster.members().values()) {
             if (other != member) {
-                network.carry(member.id(), other.id(), () -> other.isKnown(member.id(),
-                        answer -> network.carry(other.id(), member.id(), () -> answered(other.id(), answer))));
+                network.carry(
+                        member.id(),
+                        other.id(),
+                        () -> other.isKnown(
+                                member.id(),
+                                answer -> network.carry(other.id(), member.id(), () -> answered(other.id(), answer))));
             }
         }
         cluster.agenda().after(AGAIN_NANOS, () -> {

@@ -35,6 +35,7 @@ final class ConnectedClients {
     private final Map<Long, Waiting> calls = new LinkedHashMap<>();
     /** Those of the member to itself: no network is between. */
     private final Map<Long, Consumer<Outcome>> ownCalls = new LinkedHashMap<>();
+
     private final Map<Long, Stream> streams = new LinkedHashMap<>();
     private long lastNumber;
 
@@ -77,7 +78,9 @@ final class ConnectedClients {
         }
         Consumer<Outcome> itself = ownCalls.remove(reply.call());
         if (itself == null) {
-            throw new BrokenPromise("one-answer-a-call", "member " + member + " answered call " + reply.call() + " again: " + reply.outcome());
+            throw new BrokenPromise(
+                    "one-answer-a-call",
+                    "member " + member + " answered call " + reply.call() + " again: " + reply.outcome());
         }
         itself.accept(reply.outcome());
     }
@@ -96,11 +99,16 @@ final class ConnectedClients {
     }
 
     private void carry(Stream stream, Runnable arrive) {
-        network.carry(member, Network.CLIENTS, stream.conversation, () -> {
-            if (!stream.broken) {
-                arrive.run();
-            }
-        }, () -> breakOff(stream));
+        network.carry(
+                member,
+                Network.CLIENTS,
+                stream.conversation,
+                () -> {
+                    if (!stream.broken) {
+                        arrive.run();
+                    }
+                },
+                () -> breakOff(stream));
     }
 
     private void breakOff(Stream stream) {

@@ -23,13 +23,28 @@ public final class EventLog {
         RECV("a message arrives, for the next step", "from", "message", "term", "index", "more", "commit"),
         ROLE("its role, term or leader changed", "role", "term", "leader"),
         COMMIT("it knows that the log is committed up to here", "index", "last", "term"),
-        WRITE("handed to the disk; entries from first on replace what was there; snapshot: one that replaces the log", "ticket", "first", "entries", "term", "vote", "snapshot"),
+        WRITE(
+                "handed to the disk; entries from first on replace what was there; snapshot: one that replaces the log",
+                "ticket",
+                "first",
+                "entries",
+                "term",
+                "vote",
+                "snapshot"),
         SYNC("writes up to this ticket are durable, and the messages that waited are sent", "ticket"),
         FULL("no space for the log, it waits", "ticket"),
-        SNAP("a snapshot of its own (1), one received and read back (2), or one that failed (3)", "which", "index", "term"),
+        SNAP(
+                "a snapshot of its own (1), one received and read back (2), or one that failed (3)",
+                "which",
+                "index",
+                "term"),
         CALL("a client's request arrives", "call"),
         REPLY("it responds: 0 done, 1 refused, 2 a read granted, 3 ask the leader", "call", "outcome"),
-        FAULT("a fault of the schedule begins, aimed at this member among others; healing=1: it ends", "number", "kind", "healing");
+        FAULT(
+                "a fault of the schedule begins, aimed at this member among others; healing=1: it ends",
+                "number",
+                "kind",
+                "healing");
 
         private final String meaning;
         private final String[] details;
@@ -50,7 +65,7 @@ public final class EventLog {
     private int next;
     private long count;
     private long hash = 0xCBF29CE484222325L;
-    private Consumer<String> all = line -> { };
+    private Consumer<String> all = line -> {};
     private boolean wanted;
 
     /** Every row goes to {@code lines} as well, as text; those that are there already, as far as they were kept, at once. */
@@ -81,9 +96,16 @@ public final class EventLog {
         rows[at + 6] = d;
         rows[at + 7] = e;
         rows[at + 8] = f;
-        hash = mixed(hash, nanos * 0x9E3779B97F4A7C15L + (what.ordinal() << 16 | member) * 0xC2B2AE3D27D4EB4FL
-                + a * 0x165667B19E3779F9L + b * 0x27D4EB2F165667C5L + c * 0x85EBCA77C2B2AE63L
-                + d * 0xD6E8FEB86659FD93L + e * 0xA0761D6478BD642FL + f * 0xE7037ED1A0B428DBL);
+        hash = mixed(
+                hash,
+                nanos * 0x9E3779B97F4A7C15L
+                        + (what.ordinal() << 16 | member) * 0xC2B2AE3D27D4EB4FL
+                        + a * 0x165667B19E3779F9L
+                        + b * 0x27D4EB2F165667C5L
+                        + c * 0x85EBCA77C2B2AE63L
+                        + d * 0xD6E8FEB86659FD93L
+                        + e * 0xA0761D6478BD642FL
+                        + f * 0xE7037ED1A0B428DBL);
         if (wanted) {
             all.accept(text(at));
         }
@@ -114,7 +136,12 @@ public final class EventLog {
 
     private String text(int at) {
         What what = ALL[(int) rows[at + 1]];
-        StringBuilder line = new StringBuilder(String.format(Locale.ROOT, "%14.9f n%d %-6s", rows[at] / 1e9, rows[at + 2], what.name().toLowerCase(Locale.ROOT)));
+        StringBuilder line = new StringBuilder(String.format(
+                Locale.ROOT,
+                "%14.9f n%d %-6s",
+                rows[at] / 1e9,
+                rows[at + 2],
+                what.name().toLowerCase(Locale.ROOT)));
         for (int i = 0; i < what.details.length; i++) {
             line.append(' ').append(detail(what, what.details[i], rows[at + 3 + i]));
         }
@@ -135,7 +162,12 @@ public final class EventLog {
         List<String> lines = new ArrayList<>();
         lines.add("seconds, member, what happens, details:");
         for (What what : ALL) {
-            lines.add(String.format(Locale.ROOT, "  %-6s %s: %s", what.name().toLowerCase(Locale.ROOT), String.join(", ", what.details), what.meaning));
+            lines.add(String.format(
+                    Locale.ROOT,
+                    "  %-6s %s: %s",
+                    what.name().toLowerCase(Locale.ROOT),
+                    String.join(", ", what.details),
+                    what.meaning));
         }
         lines.add("index, more and commit of a message:");
         lines.addAll(MessageRow.legend());

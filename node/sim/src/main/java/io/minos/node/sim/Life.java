@@ -74,7 +74,12 @@ final class Life {
         this.options = cluster.options();
         this.random = random;
         this.wal = wal;
-        this.replica = new Replica(config(member), boot.hardState(), boot.snapshot(), boot.state(), boot.log(),
+        this.replica = new Replica(
+                config(member),
+                boot.hardState(),
+                boot.snapshot(),
+                boot.state(),
+                boot.log(),
                 cluster.randomness().stream("replica", member.id() * 1_000_003 + number));
         this.writer = new LogWriter(this, wal, member.disk());
         this.worker = new SnapshotWorker(this, member.disk(), options.node().snapshotPartBytes());
@@ -86,13 +91,36 @@ final class Life {
 
     private ReplicaConfig config(SimulatedMember of) {
         WorldOptions.Node node = options.node();
-        RaftConfig raft = new RaftConfig(of.id(), node.electionTicks(), node.electionSpreadTicks(), node.heartbeatTicks(), true, true,
-                node.appendBytesMax(), node.inflightMax(), UNCOMMITTED_BYTES_MAX);
-        ReplicaConfig.AutoCompaction compaction = node.compactRetention() == 0 ? ReplicaConfig.AutoCompaction.OFF
+        RaftConfig raft = new RaftConfig(
+                of.id(),
+                node.electionTicks(),
+                node.electionSpreadTicks(),
+                node.heartbeatTicks(),
+                true,
+                true,
+                node.appendBytesMax(),
+                node.inflightMax(),
+                UNCOMMITTED_BYTES_MAX);
+        ReplicaConfig.AutoCompaction compaction = node.compactRetention() == 0
+                ? ReplicaConfig.AutoCompaction.OFF
                 : new ReplicaConfig.AutoCompaction(ReplicaConfig.AutoCompaction.Mode.REVISION, node.compactRetention());
-        return new ReplicaConfig(CLUSTER_ID, of.id(), raft, node.tick(), node.electionTicks() * node.tick(), node.requestTimeout(),
-                node.quotaBytes(), Long.MAX_VALUE, node.snapshotCount(), SNAPSHOT_LOG_BYTES, node.catchUpEntries(), node.watchFragmentBytes(), node.watchProgress(), compaction,
-                ReplicaConfig.TOKEN_TTL_NANOS, true);
+        return new ReplicaConfig(
+                CLUSTER_ID,
+                of.id(),
+                raft,
+                node.tick(),
+                node.electionTicks() * node.tick(),
+                node.requestTimeout(),
+                node.quotaBytes(),
+                Long.MAX_VALUE,
+                node.snapshotCount(),
+                SNAPSHOT_LOG_BYTES,
+                node.catchUpEntries(),
+                node.watchFragmentBytes(),
+                node.watchProgress(),
+                compaction,
+                ReplicaConfig.TOKEN_TTL_NANOS,
+                true);
     }
 
     void begin() {
@@ -172,11 +200,14 @@ final class Life {
 
     /** See {@link FirstStart}; nothing is said while this member does not know. */
     void isKnown(long asker, Consumer<FirstStart.Answer> answer) {
-        unlessPaused(() -> FirstStart.atOnce(replica.published(), asker).ifPresentOrElse(answer, () -> askOneself(Event.Read::new, outcome -> {
-            if (outcome instanceof Outcome.Granted) {
-                answer.accept(FirstStart.afterReading(replica.published(), asker));
-            }
-        })));
+        unlessPaused(() -> FirstStart.atOnce(replica.published(), asker)
+                .ifPresentOrElse(
+                        answer,
+                        () -> askOneself(Event.Read::new, outcome -> {
+                            if (outcome instanceof Outcome.Granted) {
+                                answer.accept(FirstStart.afterReading(replica.published(), asker));
+                            }
+                        })));
     }
 
     private void askOneself(LongFunction<Event> call, Consumer<Outcome> answered) {
@@ -250,7 +281,8 @@ final class Life {
         try {
             return replica.step(now, events);
         } catch (RuntimeException bug) {
-            throw new BrokenPromise("invariant", "n" + member.id() + " in life " + member.life() + " stops with " + bug, bug);
+            throw new BrokenPromise(
+                    "invariant", "n" + member.id() + " in life " + member.life() + " stops with " + bug, bug);
         }
     }
 
@@ -291,10 +323,22 @@ final class Life {
     private void persist(Persist persist) {
         Durable durable = persist.durable();
         if (!durable.isEmpty()) {
-            long first = durable.entries().isEmpty() ? 0 : durable.entries().get(0).index();
-            long snapshot = durable.snapshot().isPresent() ? durable.snapshot().get().index() : 0;
+            long first =
+                    durable.entries().isEmpty() ? 0 : durable.entries().get(0).index();
+            long snapshot =
+                    durable.snapshot().isPresent() ? durable.snapshot().get().index() : 0;
             HardState state = durable.hardState().orElse(HardState.NONE);
-            cluster.log().add(cluster.now(), What.WRITE, member.id(), persist.ticket(), first, durable.entries().size(), state.term(), state.vote(), snapshot);
+            cluster.log()
+                    .add(
+                            cluster.now(),
+                            What.WRITE,
+                            member.id(),
+                            persist.ticket(),
+                            first,
+                            durable.entries().size(),
+                            state.term(),
+                            state.vote(),
+                            snapshot);
         }
         writer.persist(persist);
     }
@@ -317,7 +361,9 @@ final class Life {
 
     private void upkeep() {
         post(new Event.DiskSpace(wal.hasReserve()));
-        publication.due(replica.published()).ifPresent(publish -> askOneself(call -> new Event.Propose(call, publish), outcome -> { }));
+        publication
+                .due(replica.published())
+                .ifPresent(publish -> askOneself(call -> new Event.Propose(call, publish), outcome -> {}));
         later(UPKEEP_NANOS, this::upkeep);
     }
 

@@ -68,7 +68,8 @@ final class LogWriter {
             Job job = queued.peek();
             full = !carryOut(job);
             if (!full) {
-                dirty |= job instanceof Job.Write write && !write.persist().durable().isEmpty();
+                dirty |= job instanceof Job.Write write
+                        && !write.persist().durable().isEmpty();
                 queued.remove();
             }
         }

@@ -26,7 +26,8 @@ public final class MemberClock {
 
     /** The first moment of the world at which this clock shows at least {@code nanos}. */
     long whenItShows(long nanos) {
-        long moment = (long) (nanos / (1 + (double) driftPpm / MILLION)) - 2; // rounded, so that it is looked for from just before
+        long moment = (long) (nanos / (1 + (double) driftPpm / MILLION))
+                - 2; // rounded, so that it is looked for from just before
         while (shown(moment) < nanos) {
             moment++;
         }

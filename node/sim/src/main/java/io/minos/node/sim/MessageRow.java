@@ -42,18 +42,57 @@ final class MessageRow {
     /** A row of {@link What#SEND} or {@link What#RECV}. */
     static void add(EventLog log, long nanos, What what, long member, long other, Message message) {
         if (message instanceof Message.Append m) {
-            add(log, nanos, what, member, other, m, Kind.APPEND, m.prevIndex(), m.entries().size(), m.commit());
+            add(
+                    log,
+                    nanos,
+                    what,
+                    member,
+                    other,
+                    m,
+                    Kind.APPEND,
+                    m.prevIndex(),
+                    m.entries().size(),
+                    m.commit());
         } else if (message instanceof Message.AppendReply m) {
-            add(log, nanos, what, member, other, m, m.success() ? Kind.ACCEPTED : Kind.REJECTED, m.success() ? m.matchIndex() : m.prevIndex(),
-                    m.success() ? m.readContext() : m.matchIndex(), 0);
+            add(
+                    log,
+                    nanos,
+                    what,
+                    member,
+                    other,
+                    m,
+                    m.success() ? Kind.ACCEPTED : Kind.REJECTED,
+                    m.success() ? m.matchIndex() : m.prevIndex(),
+                    m.success() ? m.readContext() : m.matchIndex(),
+                    0);
         } else if (message instanceof Message.RequestVote m) {
-            add(log, nanos, what, member, other, m, m.preVote() ? Kind.PRE_VOTE : Kind.VOTE, m.lastLogIndex(), m.lastLogTerm(), 0);
+            add(
+                    log,
+                    nanos,
+                    what,
+                    member,
+                    other,
+                    m,
+                    m.preVote() ? Kind.PRE_VOTE : Kind.VOTE,
+                    m.lastLogIndex(),
+                    m.lastLogTerm(),
+                    0);
         } else if (message instanceof Message.VoteReply m) {
             add(log, nanos, what, member, other, m, voteReply(m), 0, 0, 0);
         } else if (message instanceof Message.InstallSnapshot m) {
             add(log, nanos, what, member, other, m, Kind.SNAPSHOT, m.mark().index(), m.offset(), 0);
         } else if (message instanceof Message.InstallSnapshotReply m) {
-            add(log, nanos, what, member, other, m, m.done() ? Kind.SNAPSHOT_DONE : Kind.SNAPSHOT_HAS, m.snapshotIndex(), m.nextOffset(), 0);
+            add(
+                    log,
+                    nanos,
+                    what,
+                    member,
+                    other,
+                    m,
+                    m.done() ? Kind.SNAPSHOT_DONE : Kind.SNAPSHOT_HAS,
+                    m.snapshotIndex(),
+                    m.nextOffset(),
+                    0);
         } else if (message instanceof Message.Propose m) {
             add(log, nanos, what, member, other, m, Kind.PROPOSE, 0, m.data().size(), 0);
         } else if (message instanceof Message.ReadIndex m) {
@@ -61,7 +100,17 @@ final class MessageRow {
         } else if (message instanceof Message.ReadIndexReply m) {
             add(log, nanos, what, member, other, m, Kind.READ_INDEX_REPLY, m.index(), m.context(), 0);
         } else {
-            add(log, nanos, what, member, other, message, message instanceof Message.TimeoutNow ? Kind.TIMEOUT_NOW : Kind.REMOVED, 0, 0, 0);
+            add(
+                    log,
+                    nanos,
+                    what,
+                    member,
+                    other,
+                    message,
+                    message instanceof Message.TimeoutNow ? Kind.TIMEOUT_NOW : Kind.REMOVED,
+                    0,
+                    0,
+                    0);
         }
     }
 
@@ -72,7 +121,17 @@ final class MessageRow {
         return reply.granted() ? Kind.GRANTED : Kind.DENIED;
     }
 
-    private static void add(EventLog log, long nanos, What what, long member, long other, Message message, Kind kind, long index, long more, long commit) {
+    private static void add(
+            EventLog log,
+            long nanos,
+            What what,
+            long member,
+            long other,
+            Message message,
+            Kind kind,
+            long index,
+            long more,
+            long commit) {
         log.add(nanos, what, member, other, kind.ordinal(), message.term(), index, more, commit);
     }
 

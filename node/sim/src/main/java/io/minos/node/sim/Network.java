@@ -136,7 +136,8 @@ public final class Network {
 
     private Way way(long from, long to) {
         if (from < 0 || to < 0 || Math.max(from, to) >= ENDS_MAX) {
-            throw new IllegalArgumentException("a link from " + from + " to " + to + ": ids in the simulator are small");
+            throw new IllegalArgumentException(
+                    "a link from " + from + " to " + to + ": ids in the simulator are small");
         }
         while (ways.length <= from) {
             ways = Arrays.copyOf(ways, ways.length + 1);

@@ -71,15 +71,19 @@ public final class SimulatedCluster {
     }
 
     public List<SimulatedMember> up() {
-        return new ArrayList<>(members.values().stream().filter(SimulatedMember::isUp).toList());
+        return new ArrayList<>(
+                members.values().stream().filter(SimulatedMember::isUp).toList());
     }
 
     /** The member that leads and is not asleep; if two think so, the one of the later term. */
     public Optional<SimulatedMember> leader() {
         SimulatedMember leader = null;
         for (SimulatedMember member : members.values()) {
-            if (member.isUp() && !member.isPaused() && member.status().role() == Role.LEADER
-                    && (leader == null || member.status().term() > leader.status().term())) {
+            if (member.isUp()
+                    && !member.isPaused()
+                    && member.status().role() == Role.LEADER
+                    && (leader == null
+                            || member.status().term() > leader.status().term())) {
                 leader = member;
             }
         }

@@ -45,13 +45,18 @@ public final class SimulatedMember {
         this.id = id;
         this.founders = founders.stream().map(SimulatedMember::described).toList();
         this.random = cluster.randomness().stream("member", id);
-        this.clock = new MemberClock(cluster.agenda(), cluster.options().clocks().driftMax() * (2 * random.nextDouble() - 1));
+        this.clock = new MemberClock(
+                cluster.agenda(), cluster.options().clocks().driftMax() * (2 * random.nextDouble() - 1));
         this.disk = new SimulatedDisk(cluster.options().disk(), cluster.randomness().stream("disk", id));
         format();
     }
 
     private static Member described(long id) {
-        return Member.newBuilder().setID(id).setName("n" + id).addPeerURLs("http://n" + id).build();
+        return Member.newBuilder()
+                .setID(id)
+                .setName("n" + id)
+                .addPeerURLs("http://n" + id)
+                .build();
     }
 
     /** It has begun already, so that nobody need be asked at the beginning of the world. */
@@ -171,7 +176,9 @@ public final class SimulatedMember {
             }
         } catch (WalOpenException damaged) {
             if (!disk.log().isDamaged()) {
-                throw new BrokenPromise("restartable", "member " + id + " refuses its log, which nothing has damaged: " + damaged.getMessage());
+                throw new BrokenPromise(
+                        "restartable",
+                        "member " + id + " refuses its log, which nothing has damaged: " + damaged.getMessage());
             }
             refuse(damaged.getMessage());
         }
@@ -211,8 +218,17 @@ public final class SimulatedMember {
         lives++;
         Life next = new Life(cluster, this, lives, boot, wal, random);
         life = Optional.of(next);
-        cluster.log().add(cluster.now(), What.START, id, lives, boot.snapshot().index(), boot.snapshot().index() + boot.log().size(),
-                boot.hardState().term(), boot.hardState().vote(), 0);
+        cluster.log()
+                .add(
+                        cluster.now(),
+                        What.START,
+                        id,
+                        lives,
+                        boot.snapshot().index(),
+                        boot.snapshot().index() + boot.log().size(),
+                        boot.hardState().term(),
+                        boot.hardState().vote(),
+                        0);
         for (Observer observer : cluster.observers()) {
             observer.started(this, recovered);
         }
@@ -221,8 +237,9 @@ public final class SimulatedMember {
 
     private Boot recovered(Recovered recovered) {
         try {
-            return Boot.recover(recovered, disk.snapshots(), founders, (mark, how) -> { })
-                    .orElseThrow(() -> new BrokenPromise("restartable", "no whole snapshot of member " + id + " fits its log"));
+            return Boot.recover(recovered, disk.snapshots(), founders, (mark, how) -> {})
+                    .orElseThrow(() ->
+                            new BrokenPromise("restartable", "no whole snapshot of member " + id + " fits its log"));
         } catch (IOException impossible) {
             throw new UncheckedIOException(impossible);
         }

@@ -48,7 +48,8 @@ final class SnapshotWorker {
             try {
                 ByteString data = store.read(send.mark(), send.offset(), partBytes);
                 boolean last = send.offset() + data.size() >= store.fileBytes(send.mark());
-                life.send(new Message.InstallSnapshot(life.id(), send.to(), send.term(), send.mark(), send.offset(), data, last));
+                life.send(new Message.InstallSnapshot(
+                        life.id(), send.to(), send.term(), send.mark(), send.offset(), data, last));
             } catch (IOException gone) {
                 failed(send.mark(), new Event.SnapshotSendFailed(send.to()));
             }
@@ -59,7 +60,8 @@ final class SnapshotWorker {
         inTurn(() -> {
             try {
                 store.receive(part.mark(), part.offset(), part.data(), part.last());
-                life.post(new Event.SnapshotPartStored(part.mark(), part.offset() + part.data().size()));
+                life.post(new Event.SnapshotPartStored(
+                        part.mark(), part.offset() + part.data().size()));
                 if (part.last()) {
                     received(part.mark());
                 }

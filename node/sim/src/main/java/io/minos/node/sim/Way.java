@@ -13,7 +13,7 @@ import java.util.random.RandomGenerator;
 final class Way {
     private static final double UNIT = 0x1.0p-53;
     private static final double TAIL_MAX = 100;
-    static final Runnable NOBODY_KNOWS = () -> { };
+    static final Runnable NOBODY_KNOWS = () -> {};
 
     private record Held(Runnable arrive, Runnable swallowed) {}
 
@@ -151,11 +151,13 @@ final class Way {
     /** @param chance from 0, inclusive, to 1 */
     private long latency(double chance) {
         double mean = options.latencyMean();
-        return (long) switch (options.shape()) {
-            case UNIFORM -> 2 * mean * chance;
-            case EXPONENTIAL -> -mean * StrictMath.log(1 - chance);
-            // Pareto with alpha 2, whose mean is twice its least: most are quick, and now and then one takes very long
-            case LONG_TAIL -> Math.min(TAIL_MAX * mean, mean / 2 / Math.sqrt(1 - chance));
-        };
+        return (long)
+                switch (options.shape()) {
+                    case UNIFORM -> 2 * mean * chance;
+                    case EXPONENTIAL -> -mean * StrictMath.log(1 - chance);
+                    // Pareto with alpha 2, whose mean is twice its least: most are quick, and now and then one takes
+                    // very long
+                    case LONG_TAIL -> Math.min(TAIL_MAX * mean, mean / 2 / Math.sqrt(1 - chance));
+                };
     }
 }

@@ -39,13 +39,31 @@ class CallersTest extends ClusterStory {
 
     @BeforeEach
     void authentication_is_on() {
-        Permission a = Permission.newBuilder().setPermType(Permission.Type.READWRITE).setKey(key("a")).build();
+        Permission a = Permission.newBuilder()
+                .setPermType(Permission.Type.READWRITE)
+                .setKey(key("a"))
+                .build();
         change(Command.newBuilder().setUserAdd(UserAdd.newBuilder().setName("root")), Claim.NOBODY);
-        change(Command.newBuilder().setUserGrantRole(AuthUserGrantRoleRequest.newBuilder().setUser("root").setRole("root")), Claim.NOBODY);
+        change(
+                Command.newBuilder()
+                        .setUserGrantRole(AuthUserGrantRoleRequest.newBuilder()
+                                .setUser("root")
+                                .setRole("root")),
+                Claim.NOBODY);
         change(Command.newBuilder().setUserAdd(UserAdd.newBuilder().setName("alice")), Claim.NOBODY);
         change(Command.newBuilder().setRoleAdd(AuthRoleAddRequest.newBuilder().setName("r")), Claim.NOBODY);
-        change(Command.newBuilder().setRoleGrantPermission(AuthRoleGrantPermissionRequest.newBuilder().setName("r").setPerm(a)), Claim.NOBODY);
-        change(Command.newBuilder().setUserGrantRole(AuthUserGrantRoleRequest.newBuilder().setUser("alice").setRole("r")), Claim.NOBODY);
+        change(
+                Command.newBuilder()
+                        .setRoleGrantPermission(AuthRoleGrantPermissionRequest.newBuilder()
+                                .setName("r")
+                                .setPerm(a)),
+                Claim.NOBODY);
+        change(
+                Command.newBuilder()
+                        .setUserGrantRole(AuthUserGrantRoleRequest.newBuilder()
+                                .setUser("alice")
+                                .setRole("r")),
+                Claim.NOBODY);
         change(Command.newBuilder().setAuthEnable(AuthEnableRequest.getDefaultInstance()), Claim.NOBODY);
         run(SECOND);
     }
@@ -88,7 +106,9 @@ class CallersTest extends ClusterStory {
         run(2 * SECOND);
         granted(read);
         assertDone(write);
-        assertThat(watched).first().satisfies(created -> assertThat(created.getCanceled()).isFalse());
+        assertThat(watched)
+                .first()
+                .satisfies(created -> assertThat(created.getCanceled()).isFalse());
     }
 
     @Test
@@ -100,8 +120,10 @@ class CallersTest extends ClusterStory {
         watch(lagging, alice, "a");
         run(8 * SECOND);
         assertRefused(read, EtcdError.INVALID_AUTH_TOKEN);
-        assertThat(watched).singleElement().satisfies(refused -> assertThat(refused.getCancelReason())
-                .isEqualTo("rpc error: code = Unauthenticated desc = etcdserver: invalid auth token"));
+        assertThat(watched)
+                .singleElement()
+                .satisfies(refused -> assertThat(refused.getCancelReason())
+                        .isEqualTo("rpc error: code = Unauthenticated desc = etcdserver: invalid auth token"));
     }
 
     @Test
@@ -122,12 +144,18 @@ class CallersTest extends ClusterStory {
         run(SECOND);
         SimulatedMember lagging = follower();
         isolate(lagging);
-        change(Command.newBuilder().setUserRevokeRole(AuthUserRevokeRoleRequest.newBuilder().setName("alice").setRole("r")), token("root"));
+        change(
+                Command.newBuilder()
+                        .setUserRevokeRole(AuthUserRevokeRoleRequest.newBuilder()
+                                .setName("alice")
+                                .setRole("r")),
+                token("root"));
         assertThat(refusalOfRange(localRead(lagging, alice))).isEmpty();
         assertThat(refusalOfRange(localRead(leader(), alice))).contains(EtcdError.PERMISSION_DENIED);
         reconnect(lagging);
         run(2 * SECOND);
-        assertThat(refusalOfRange(call(lagging, call -> new Event.Read(call, alice)))).contains(EtcdError.PERMISSION_DENIED);
+        assertThat(refusalOfRange(call(lagging, call -> new Event.Read(call, alice))))
+                .contains(EtcdError.PERMISSION_DENIED);
     }
 
     @Test
@@ -135,7 +163,10 @@ class CallersTest extends ClusterStory {
         Claim alice = token("alice");
         Claim root = token("root");
         run(SECOND);
-        change(Command.newBuilder().setUserChangePassword(UserChangePassword.newBuilder().setName("alice")), root);
+        change(
+                Command.newBuilder()
+                        .setUserChangePassword(UserChangePassword.newBuilder().setName("alice")),
+                root);
         run(SECOND);
         for (SimulatedMember member : cluster.members().values()) {
             assertRefused(localRead(member, alice), EtcdError.INVALID_AUTH_TOKEN);
@@ -158,7 +189,8 @@ class CallersTest extends ClusterStory {
         assertRefused(put(leader(), "a", new Claim.CommonName("")), EtcdError.PERMISSION_DENIED);
         long revision = leader().state().auth().revision();
         assertDone(put(leader(), "a", new Claim.Proven(new Identity("alice", revision))));
-        assertRefused(put(leader(), "a", new Claim.Proven(new Identity("alice", revision - 1))), EtcdError.AUTH_OLD_REVISION);
+        assertRefused(
+                put(leader(), "a", new Claim.Proven(new Identity("alice", revision - 1))), EtcdError.AUTH_OLD_REVISION);
     }
 
     @Test
@@ -172,18 +204,30 @@ class CallersTest extends ClusterStory {
             assertThat(refused.getWatchId()).isEqualTo(-1);
             assertThat(refused.getCreated() && refused.getCanceled()).isTrue();
         });
-        assertThat(watched).extracting(WatchResponse::getCancelReason).containsExactly("",
-                "rpc error: code = PermissionDenied desc = etcdserver: permission denied", "rpc error: code = InvalidArgument desc = etcdserver: user name is empty");
+        assertThat(watched)
+                .extracting(WatchResponse::getCancelReason)
+                .containsExactly(
+                        "",
+                        "rpc error: code = PermissionDenied desc = etcdserver: permission denied",
+                        "rpc error: code = InvalidArgument desc = etcdserver: user name is empty");
         assertDone(put(leader(), "a", alice));
-        assertThat(watched).hasSize(4).last().satisfies(event -> assertThat(event.getEventsList()).hasSize(1));
+        assertThat(watched)
+                .hasSize(4)
+                .last()
+                .satisfies(event -> assertThat(event.getEventsList()).hasSize(1));
     }
 
     // ------------------------------------------------------------------
 
     private Claim token(String user) {
-        Command request = Command.newBuilder().setAuthenticate(Authenticate.newBuilder().setName(user).setTokenPrefix("prefix")
-                .setCheckedRevision(leader().state().auth().revision())).build();
-        return new Claim.Token(answer(propose(leader(), request), AuthenticateResponse.class).getToken());
+        Command request = Command.newBuilder()
+                .setAuthenticate(Authenticate.newBuilder()
+                        .setName(user)
+                        .setTokenPrefix("prefix")
+                        .setCheckedRevision(leader().state().auth().revision()))
+                .build();
+        return new Claim.Token(
+                answer(propose(leader(), request), AuthenticateResponse.class).getToken());
     }
 
     private void change(Command.Builder command, Claim claim) {
@@ -208,22 +252,31 @@ class CallersTest extends ClusterStory {
     }
 
     private Optional<EtcdError> refusalOfRange(long read) {
-        return granted(read).access().range(RangeRequest.newBuilder().setKey(key("a")).build());
+        return granted(read)
+                .access()
+                .range(RangeRequest.newBuilder().setKey(key("a")).build());
     }
 
     /** On one stream. */
     private void watch(SimulatedMember member, Claim claim, String... keys) {
-        long stream = member.openWatch(new WatchSink() {
-            @Override
-            public void response(WatchResponse response) {
-                watched.add(response);
-            }
+        long stream = member.openWatch(
+                        new WatchSink() {
+                            @Override
+                            public void response(WatchResponse response) {
+                                watched.add(response);
+                            }
 
-            @Override
-            public void ended() {}
-        }, claim).orElseThrow();
+                            @Override
+                            public void ended() {}
+                        },
+                        claim)
+                .orElseThrow();
         for (String key : keys) {
-            member.requestWatch(stream, WatchRequest.newBuilder().setCreateRequest(WatchCreateRequest.newBuilder().setKey(key(key))).build());
+            member.requestWatch(
+                    stream,
+                    WatchRequest.newBuilder()
+                            .setCreateRequest(WatchCreateRequest.newBuilder().setKey(key(key)))
+                            .build());
         }
         run(200 * MILLI);
     }

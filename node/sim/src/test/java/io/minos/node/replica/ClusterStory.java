@@ -28,6 +28,7 @@ abstract class ClusterStory {
 
     /** By call. */
     final Map<Long, List<Outcome>> outcomes = new HashMap<>();
+
     SimulatedCluster cluster;
     private long lastCall;
 
@@ -53,11 +54,16 @@ abstract class ClusterStory {
 
     /** A voter that is up and does not lead. */
     final SimulatedMember follower() {
-        return voters().stream().filter(member -> member.isUp() && member != leader()).findFirst().orElseThrow();
+        return voters().stream()
+                .filter(member -> member.isUp() && member != leader())
+                .findFirst()
+                .orElseThrow();
     }
 
     final List<SimulatedMember> voters() {
-        return leader().status().membership().voters().stream().map(cluster::member).toList();
+        return leader().status().membership().voters().stream()
+                .map(cluster::member)
+                .toList();
     }
 
     /** From its peers, not from its clients. */
@@ -119,6 +125,8 @@ abstract class ClusterStory {
     }
 
     static Command put(String key) {
-        return Command.newBuilder().setPut(PutRequest.newBuilder().setKey(ByteString.copyFromUtf8(key))).build();
+        return Command.newBuilder()
+                .setPut(PutRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)))
+                .build();
     }
 }

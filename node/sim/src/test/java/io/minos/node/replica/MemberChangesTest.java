@@ -47,10 +47,14 @@ class MemberChangesTest extends ClusterStory {
     void a_member_that_joins_with_an_empty_disk_gets_all_there_is() {
         puts(100);
         SimulatedMember fourth = join(4);
-        assertThat(answer(change(add(4, false)), MemberAddResponse.class).getMembersList()).extracting(io.minos.etcd.api.Member::getID).containsExactly(1L, 2L, 3L, 4L);
+        assertThat(answer(change(add(4, false)), MemberAddResponse.class).getMembersList())
+                .extracting(io.minos.etcd.api.Member::getID)
+                .containsExactly(1L, 2L, 3L, 4L);
         run(2 * SECOND);
         assertThat(fourth.published().revision()).isEqualTo(101);
-        assertThat(fourth.published().members()).isEqualTo(leader().published().members()).containsOnlyKeys(1L, 2L, 3L, 4L);
+        assertThat(fourth.published().members())
+                .isEqualTo(leader().published().members())
+                .containsOnlyKeys(1L, 2L, 3L, 4L);
         assertThat(fourth.status().membership()).isEqualTo(Membership.ofVoters(List.of(1L, 2L, 3L, 4L)));
     }
 
@@ -92,7 +96,8 @@ class MemberChangesTest extends ClusterStory {
         assertRefused(change(promote(4)), EtcdError.LEARNER_NOT_READY);
         reconnect(learner);
         run(3 * SECOND);
-        assertThat(answer(change(promote(4)), MemberPromoteResponse.class).getMembersList()).noneMatch(io.minos.etcd.api.Member::getIsLearner);
+        assertThat(answer(change(promote(4)), MemberPromoteResponse.class).getMembersList())
+                .noneMatch(io.minos.etcd.api.Member::getIsLearner);
         run(SECOND);
         assertThat(learner.status().membership().voters()).containsExactly(1L, 2L, 3L, 4L);
         leader().powerCut();
@@ -102,9 +107,14 @@ class MemberChangesTest extends ClusterStory {
 
     @Test
     void where_a_member_is_may_change() {
-        assertThat(answer(change(update(2)), MemberUpdateResponse.class).getMembers(1).getPeerURLsList()).containsExactly("http://moved");
+        assertThat(answer(change(update(2)), MemberUpdateResponse.class)
+                        .getMembers(1)
+                        .getPeerURLsList())
+                .containsExactly("http://moved");
         run(SECOND);
-        assertThat(cluster.members().values()).allMatch(member -> member.published().members().get(2L).getPeerURLs(0).equals("http://moved"));
+        assertThat(cluster.members().values())
+                .allMatch(member ->
+                        member.published().members().get(2L).getPeerURLs(0).equals("http://moved"));
         assertThat(leader().status().membership().voters()).containsExactly(1L, 2L, 3L);
     }
 
@@ -173,10 +183,16 @@ class MemberChangesTest extends ClusterStory {
         SimulatedMember gone = follower();
         gone.pause(); // so that these calls find it alive: it ends when it has answered them
         answer(change(remove(gone.id())), MemberRemoveResponse.class);
-        List<Long> calls = Stream.<LongFunction<Event>>of(Event.Read::new, number -> new Event.LocalRead(number, Claim.NOBODY),
-                number -> new Event.Propose(number, put("k")),
-                number -> new Event.ChangeMembers(number, remove(1)), number -> new Event.RenewLease(number, 7), Event.Defragment::new, Event.Capture::new)
-                .map(event -> send(gone, event)).toList();
+        List<Long> calls = Stream.<LongFunction<Event>>of(
+                        Event.Read::new,
+                        number -> new Event.LocalRead(number, Claim.NOBODY),
+                        number -> new Event.Propose(number, put("k")),
+                        number -> new Event.ChangeMembers(number, remove(1)),
+                        number -> new Event.RenewLease(number, 7),
+                        Event.Defragment::new,
+                        Event.Capture::new)
+                .map(event -> send(gone, event))
+                .toList();
         gone.resume();
         run(SECOND);
         assertThat(gone.isRemoved()).isTrue();
@@ -234,7 +250,9 @@ class MemberChangesTest extends ClusterStory {
         puts(1);
         run(SECOND);
         for (SimulatedMember member : cluster.members().values()) {
-            assertThat(member.published().members()).as("members at %d", member.id()).containsOnlyKeys(1L, 2L, 3L, 4L);
+            assertThat(member.published().members())
+                    .as("members at %d", member.id())
+                    .containsOnlyKeys(1L, 2L, 3L, 4L);
             assertThat(member.published().members().get(4L).getIsLearner()).isTrue();
             assertThat(member.status().membership().learners()).containsExactly(4L);
         }
@@ -311,18 +329,27 @@ class MemberChangesTest extends ClusterStory {
     }
 
     private static Command add(long id, boolean learner) {
-        return Command.newBuilder().setMemberAdd(MemberAdd.newBuilder().setId(id).setIsLearner(learner).addPeerUrls("http://n" + id)).build();
+        return Command.newBuilder()
+                .setMemberAdd(
+                        MemberAdd.newBuilder().setId(id).setIsLearner(learner).addPeerUrls("http://n" + id))
+                .build();
     }
 
     private static Command update(long id) {
-        return Command.newBuilder().setMemberUpdate(MemberUpdate.newBuilder().setId(id).addPeerUrls("http://moved")).build();
+        return Command.newBuilder()
+                .setMemberUpdate(MemberUpdate.newBuilder().setId(id).addPeerUrls("http://moved"))
+                .build();
     }
 
     private static Command remove(long id) {
-        return Command.newBuilder().setMemberRemove(MemberRemove.newBuilder().setId(id)).build();
+        return Command.newBuilder()
+                .setMemberRemove(MemberRemove.newBuilder().setId(id))
+                .build();
     }
 
     private static Command promote(long id) {
-        return Command.newBuilder().setMemberPromote(MemberPromote.newBuilder().setId(id)).build();
+        return Command.newBuilder()
+                .setMemberPromote(MemberPromote.newBuilder().setId(id))
+                .build();
     }
 }

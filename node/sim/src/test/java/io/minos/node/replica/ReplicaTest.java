@@ -45,7 +45,9 @@ class ReplicaTest extends ClusterStory {
         assertThat(successor).isNotSameAs(sleeper);
         sleeper.resume();
         run(SECOND);
-        assertThat(answer(call(successor, number -> new Event.RenewLease(number, 7)), LeaseKeepAliveResponse.class).getTTL()).isEqualTo(3);
+        assertThat(answer(call(successor, number -> new Event.RenewLease(number, 7)), LeaseKeepAliveResponse.class)
+                        .getTTL())
+                .isEqualTo(3);
     }
 
     @Test
@@ -57,8 +59,12 @@ class ReplicaTest extends ClusterStory {
         cluster.members().values().stream().filter(member -> member != other).forEach(SimulatedMember::pause);
         long call = send(other, Event.Capture::new);
         run(100 * MILLI);
-        assertThat(outcome(call)).isInstanceOfSatisfying(Outcome.Captured.class,
-                captured -> assertThat(captured.state().leases()).extracting(LeaseTerms::id).containsExactly(7L));
+        assertThat(outcome(call))
+                .isInstanceOfSatisfying(
+                        Outcome.Captured.class,
+                        captured -> assertThat(captured.state().leases())
+                                .extracting(LeaseTerms::id)
+                                .containsExactly(7L));
     }
 
     /** What a renewal promises must be known to a next leader: not only that the lease lives, but that its old checkpoint is void. */
@@ -66,7 +72,12 @@ class ReplicaTest extends ClusterStory {
     void a_renewal_is_answered_only_when_the_checkpoint_it_makes_void_is_so_in_the_log() {
         SimulatedMember leader = leader();
         grant(leader, 7, 1_000);
-        propose(leader, Command.newBuilder().setLeaseCheckpoint(LeaseCheckpoint.newBuilder().setId(7).setRemainingTtlSeconds(2)).build());
+        propose(
+                leader,
+                Command.newBuilder()
+                        .setLeaseCheckpoint(
+                                LeaseCheckpoint.newBuilder().setId(7).setRemainingTtlSeconds(2))
+                        .build());
         long renewal = send(leader, number -> new Event.RenewLease(number, 7));
         while (!outcomes.containsKey(renewal)) {
             run(MILLI / 10);
@@ -75,7 +86,11 @@ class ReplicaTest extends ClusterStory {
         leader.powerCut();
         run(5 * SECOND);
         SimulatedMember next = leader();
-        assertThat(answer(call(next, number -> new Event.LeaseTimeToLive(number, 7, false)), LeaseTimeToLiveResponse.class).getTTL()).isGreaterThan(900);
+        assertThat(answer(
+                                call(next, number -> new Event.LeaseTimeToLive(number, 7, false)),
+                                LeaseTimeToLiveResponse.class)
+                        .getTTL())
+                .isGreaterThan(900);
     }
 
     /** As etcd has it: who is refused for want of space, and then asks for alarms, finds the one that is his member's. */
@@ -83,13 +98,19 @@ class ReplicaTest extends ClusterStory {
     void who_is_refused_at_the_quota_hears_of_it_only_when_his_members_alarm_stands() {
         begin(Worlds.withQuota(WorldOptions.quiet(3), 1_000));
         SimulatedMember follower = follower();
-        Command tooMuch = Command.newBuilder().setPut(PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("k")).setValue(ByteString.copyFrom(new byte[2_000]))).build();
+        Command tooMuch = Command.newBuilder()
+                .setPut(PutRequest.newBuilder()
+                        .setKey(ByteString.copyFromUtf8("k"))
+                        .setValue(ByteString.copyFrom(new byte[2_000])))
+                .build();
         long refused = send(follower, number -> new Event.Propose(number, tooMuch));
         while (!outcomes.containsKey(refused)) {
             run(MILLI / 10);
         }
         assertRefused(refused, EtcdError.NO_SPACE);
-        assertThat(follower.published().alarms()).extracting(AlarmMember::getMemberID).containsExactly(follower.id());
+        assertThat(follower.published().alarms())
+                .extracting(AlarmMember::getMemberID)
+                .containsExactly(follower.id());
     }
 
     /** One that slept while the alarm was disarmed believes in it still when it wakes: etcd would propose what it is asked for. */
@@ -115,7 +136,9 @@ class ReplicaTest extends ClusterStory {
         assertThat(Validation.txn(nested(Validation.NESTING_MAX + 1), 1_000)).isPresent();
         long call = propose(leader(), Command.newBuilder().setTxn(txn).build());
         assertThat(answer(call, TxnResponse.class).getSucceeded()).isTrue();
-        assertThat(cluster.members().values()).extracting(member -> member.published().revision()).containsOnly(2L);
+        assertThat(cluster.members().values())
+                .extracting(member -> member.published().revision())
+                .containsOnly(2L);
     }
 
     @Test
@@ -149,18 +172,31 @@ class ReplicaTest extends ClusterStory {
     // ------------------------------------------------------------------
 
     private void grant(SimulatedMember leader, long id, long ttl) {
-        long call = propose(leader, Command.newBuilder().setLeaseGrant(LeaseGrantRequest.newBuilder().setID(id).setTTL(ttl)).build());
+        long call = propose(
+                leader,
+                Command.newBuilder()
+                        .setLeaseGrant(LeaseGrantRequest.newBuilder().setID(id).setTTL(ttl))
+                        .build());
         assertThat(answer(call, LeaseGrantResponse.class).getTTL()).isEqualTo(ttl);
     }
 
     private static Command alarm(AlarmRequest.AlarmAction action) {
-        return Command.newBuilder().setAlarm(AlarmRequest.newBuilder().setAction(action).setMemberID(1).setAlarm(AlarmType.NOSPACE)).build();
+        return Command.newBuilder()
+                .setAlarm(AlarmRequest.newBuilder()
+                        .setAction(action)
+                        .setMemberID(1)
+                        .setAlarm(AlarmType.NOSPACE))
+                .build();
     }
 
     private static TxnRequest nested(int depth) {
-        TxnRequest txn = TxnRequest.newBuilder().addSuccess(RequestOp.newBuilder().setRequestPut(put("deep").getPut())).build();
+        TxnRequest txn = TxnRequest.newBuilder()
+                .addSuccess(RequestOp.newBuilder().setRequestPut(put("deep").getPut()))
+                .build();
         for (int level = 1; level < depth; level++) {
-            txn = TxnRequest.newBuilder().addSuccess(RequestOp.newBuilder().setRequestTxn(txn)).build();
+            txn = TxnRequest.newBuilder()
+                    .addSuccess(RequestOp.newBuilder().setRequestTxn(txn))
+                    .build();
         }
         return txn;
     }

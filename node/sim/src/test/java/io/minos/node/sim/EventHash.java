@@ -16,8 +16,10 @@ final class EventHash {
 
     static long of(long seed) {
         WorldOptions quiet = WorldOptions.quiet(3);
-        WorldOptions.Net net = new WorldOptions.Net(100_000, 1_000_000, WorldOptions.Net.Shape.EXPONENTIAL, 0.01, 0.01, false);
-        WorldOptions options = new WorldOptions(3, net, quiet.disk(), new WorldOptions.Clocks(0.001, 200_000), quiet.node());
+        WorldOptions.Net net =
+                new WorldOptions.Net(100_000, 1_000_000, WorldOptions.Net.Shape.EXPONENTIAL, 0.01, 0.01, false);
+        WorldOptions options =
+                new WorldOptions(3, net, quiet.disk(), new WorldOptions.Clocks(0.001, 200_000), quiet.node());
         SimulatedCluster cluster = new SimulatedCluster(options, seed, List.of());
         new Puts(cluster).anywhere(50, 10);
         cluster.agenda().at(4 * SECOND, () -> cluster.leader().ifPresent(SimulatedMember::powerCut));

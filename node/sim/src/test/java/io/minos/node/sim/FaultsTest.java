@@ -32,7 +32,10 @@ class FaultsTest {
 
     private SimulatedMember follower() {
         SimulatedMember leader = cluster.leader().orElseThrow();
-        return cluster.members().values().stream().filter(member -> member != leader && member.isUp()).findFirst().orElseThrow();
+        return cluster.members().values().stream()
+                .filter(member -> member != leader && member.isUp())
+                .findFirst()
+                .orElseThrow();
     }
 
     private void run(long seconds) {
@@ -63,20 +66,26 @@ class FaultsTest {
         SimulatedMember member = leaderAfter(2);
         List<WatchResponse> responses = new ArrayList<>();
         member.pause();
-        long stream = member.openWatch(new WatchSink() {
-            @Override
-            public void response(WatchResponse response) {
-                responses.add(response);
-            }
+        long stream = member.openWatch(
+                        new WatchSink() {
+                            @Override
+                            public void response(WatchResponse response) {
+                                responses.add(response);
+                            }
 
-            @Override
-            public void ended() {
-                throw new AssertionError("the stream ended");
-            }
-        }, Claim.NOBODY).orElseThrow();
+                            @Override
+                            public void ended() {
+                                throw new AssertionError("the stream ended");
+                            }
+                        },
+                        Claim.NOBODY)
+                .orElseThrow();
         member.resume();
-        member.requestWatch(stream,
-                WatchRequest.newBuilder().setCreateRequest(WatchCreateRequest.getDefaultInstance()).build());
+        member.requestWatch(
+                stream,
+                WatchRequest.newBuilder()
+                        .setCreateRequest(WatchCreateRequest.getDefaultInstance())
+                        .build());
         run(1);
         assertThat(responses).extracting(WatchResponse::getCreated).containsExactly(true);
     }
@@ -99,7 +108,9 @@ class FaultsTest {
                     leader.kill();
                 }
                 leader.start();
-                assertThat(leader.status().lastIndex()).isGreaterThanOrEqualTo(durable).isLessThanOrEqualTo(written);
+                assertThat(leader.status().lastIndex())
+                        .isGreaterThanOrEqualTo(durable)
+                        .isLessThanOrEqualTo(written);
                 assertThat(power || leader.status().lastIndex() == written).isTrue();
                 lost += leader.status().lastIndex() < written ? 1 : 0;
             }
@@ -140,7 +151,8 @@ class FaultsTest {
         assertThat(load.acknowledged()).isEqualTo(10);
         follower.resume();
         run(1);
-        assertThat(follower.status().lastIndex()).isEqualTo(cluster.leader().orElseThrow().status().lastIndex());
+        assertThat(follower.status().lastIndex())
+                .isEqualTo(cluster.leader().orElseThrow().status().lastIndex());
         assertThat(candidates).isEmpty();
     }
 
@@ -163,7 +175,10 @@ class FaultsTest {
         long before = leader.view().revision();
         assertThat(acknowledged(leader, 10)).isZero();
         assertThat(leader.view().revision()).isEqualTo(before + 10);
-        assertThat(cluster.network().traffic(new Link(leader.id(), Network.CLIENTS)).swallowed()).isEqualTo(10);
+        assertThat(cluster.network()
+                        .traffic(new Link(leader.id(), Network.CLIENTS))
+                        .swallowed())
+                .isEqualTo(10);
     }
 
     @Test
@@ -174,7 +189,8 @@ class FaultsTest {
         assertThat(cluster.leader().orElseThrow().published().alarms()).isNotEmpty();
         leader.fill(false);
         run(3);
-        assertThat(leader.durable().lastIndex()).isEqualTo(cluster.leader().orElseThrow().status().lastIndex());
+        assertThat(leader.durable().lastIndex())
+                .isEqualTo(cluster.leader().orElseThrow().status().lastIndex());
     }
 
     @Test
@@ -185,7 +201,11 @@ class FaultsTest {
             cluster = new SimulatedCluster(world, 1, List.of());
             SimulatedMember leader = leaderAfter(2);
             long acknowledged = acknowledged(leader, 800);
-            assertThat(acknowledged == 800).as("%d with a snapshot every %d", acknowledged, world.node().snapshotCount()).isEqualTo(world == often);
+            assertThat(acknowledged == 800)
+                    .as(
+                            "%d with a snapshot every %d",
+                            acknowledged, world.node().snapshotCount())
+                    .isEqualTo(world == often);
         }
     }
 
@@ -195,10 +215,12 @@ class FaultsTest {
         follower.slowDisk(2000);
         new Puts(cluster).at(cluster.leader().orElseThrow(), 20, 1000);
         cluster.agenda().runUntil(cluster.now() + 200 * MILLI);
-        assertThat(follower.durable().lastIndex()).isLessThan(cluster.leader().orElseThrow().status().commit());
+        assertThat(follower.durable().lastIndex())
+                .isLessThan(cluster.leader().orElseThrow().status().commit());
         follower.slowDisk(1);
         run(20);
-        assertThat(follower.durable().lastIndex()).isEqualTo(cluster.leader().orElseThrow().status().commit());
+        assertThat(follower.durable().lastIndex())
+                .isEqualTo(cluster.leader().orElseThrow().status().commit());
     }
 
     @Test
@@ -262,14 +284,24 @@ class FaultsTest {
         acknowledged(leader, 10);
         SimulatedMember newcomer = cluster.newcomer(4);
         newcomer.start();
-        leader.ask(call -> new Event.ChangeMembers(call, Command.newBuilder()
-                .setMemberAdd(MemberAdd.newBuilder().setId(4).addPeerUrls("http://n4")).build()), noOne());
+        leader.ask(
+                call -> new Event.ChangeMembers(
+                        call,
+                        Command.newBuilder()
+                                .setMemberAdd(MemberAdd.newBuilder().setId(4).addPeerUrls("http://n4"))
+                                .build()),
+                noOne());
         run(3);
         assertThat(newcomer.status().membership().voters()).containsExactly(1L, 2L, 3L, 4L);
         assertThat(newcomer.status().commit()).isEqualTo(leader.status().commit());
         SimulatedMember follower = follower();
-        leader.ask(call -> new Event.ChangeMembers(call, Command.newBuilder()
-                .setMemberRemove(MemberRemove.newBuilder().setId(follower.id())).build()), noOne());
+        leader.ask(
+                call -> new Event.ChangeMembers(
+                        call,
+                        Command.newBuilder()
+                                .setMemberRemove(MemberRemove.newBuilder().setId(follower.id()))
+                                .build()),
+                noOne());
         run(5);
         assertThat(follower.isRemoved()).isTrue();
         assertThat(follower.isUp()).isFalse();
@@ -283,7 +315,9 @@ class FaultsTest {
         leader.kill();
         run(2);
         List<String> newest = cluster.log().newest(1000);
-        assertThat(newest).anyMatch(line -> line.contains("die")).anyMatch(line -> line.contains(" role") && line.contains("leader"))
+        assertThat(newest)
+                .anyMatch(line -> line.contains("die"))
+                .anyMatch(line -> line.contains(" role") && line.contains("leader"))
                 .anyMatch(line -> line.contains("send") && line.contains("append"));
         assertThat(String.join("\n", EventLog.legend())).contains("die", "role", "append", "commit");
     }

@@ -20,7 +20,8 @@ class NetworkTest {
     private final List<Long> arrivals = new ArrayList<>();
 
     private Network network(double loss, double duplication, boolean ordered, WorldOptions.Net.Shape shape) {
-        return new Network(agenda, new WorldOptions.Net(MILLI, MILLI, shape, loss, duplication, ordered), new Randomness(1));
+        return new Network(
+                agenda, new WorldOptions.Net(MILLI, MILLI, shape, loss, duplication, ordered), new Randomness(1));
     }
 
     private Network perfect() {
@@ -31,10 +32,12 @@ class NetworkTest {
     private void send(Network network, int count) {
         for (int i = 1; i <= count; i++) {
             Message message = new Message.TimeoutNow(1, 2, i);
-            agenda.after(i * MILLI / 10, () -> network.send(message, () -> {
-                arrived.add(message.term());
-                arrivals.add(agenda.now());
-            }));
+            agenda.after(
+                    i * MILLI / 10,
+                    () -> network.send(message, () -> {
+                        arrived.add(message.term());
+                        arrivals.add(agenda.now());
+                    }));
         }
         agenda.runUntil(agenda.now() + 10_000 * MILLI);
     }
@@ -130,7 +133,7 @@ class NetworkTest {
         Conversation stream = new Conversation();
         for (long i = 1; i <= 1000; i++) {
             long number = i;
-            network.carry(1, 2, stream, () -> arrived.add(number), () -> { });
+            network.carry(1, 2, stream, () -> arrived.add(number), () -> {});
         }
         agenda.runUntil(agenda.now() + 1000 * MILLI);
         assertThat(arrived).isEqualTo(numbers(1000));
@@ -151,7 +154,8 @@ class NetworkTest {
     }
 
     private void converse(Network network, long number) {
-        network.carry(LINK.from(), LINK.to(), new Conversation(), () -> arrived.add(number), () -> arrived.add(-number));
+        network.carry(
+                LINK.from(), LINK.to(), new Conversation(), () -> arrived.add(number), () -> arrived.add(-number));
     }
 
     @Test
@@ -189,7 +193,10 @@ class NetworkTest {
                 network.send(new Message.TimeoutNow(1, 2, 1), () -> arrivals.add(agenda.now() - before));
             }
             agenda.runUntil(agenda.now() + 1000 * MILLI);
-            double mean = arrivals.stream().mapToLong(nanos -> nanos - MILLI).average().orElseThrow();
+            double mean = arrivals.stream()
+                    .mapToLong(nanos -> nanos - MILLI)
+                    .average()
+                    .orElseThrow();
             assertThat(mean).as(shape.name()).isBetween(0.9 * MILLI, 1.1 * MILLI);
         }
     }

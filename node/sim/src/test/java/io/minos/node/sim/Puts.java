@@ -45,19 +45,28 @@ final class Puts {
     }
 
     private void put(SimulatedMember member, int number) {
-        LongFunction<Event> event = call -> new Event.Propose(call, Command.newBuilder().setPut(PutRequest.newBuilder()
-                .setKey(ByteString.copyFromUtf8("k" + number % 3)).setValue(ByteString.copyFromUtf8("v" + number))).build());
-        cluster.network().carry(Network.CLIENTS, member.id(), () -> member.ask(event, new Waiting() {
-            @Override
-            public void answered(Outcome outcome) {
-                outcomes.add(outcome);
-            }
+        LongFunction<Event> event = call -> new Event.Propose(
+                call,
+                Command.newBuilder()
+                        .setPut(PutRequest.newBuilder()
+                                .setKey(ByteString.copyFromUtf8("k" + number % 3))
+                                .setValue(ByteString.copyFromUtf8("v" + number)))
+                        .build());
+        cluster.network()
+                .carry(
+                        Network.CLIENTS,
+                        member.id(),
+                        () -> member.ask(event, new Waiting() {
+                            @Override
+                            public void answered(Outcome outcome) {
+                                outcomes.add(outcome);
+                            }
 
-            @Override
-            public void connectionLost() {
-                lost++;
-            }
-        }));
+                            @Override
+                            public void connectionLost() {
+                                lost++;
+                            }
+                        }));
     }
 
     List<Outcome> outcomes() {

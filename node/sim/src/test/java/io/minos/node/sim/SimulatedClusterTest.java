@@ -45,7 +45,9 @@ class SimulatedClusterTest {
         if (Files.isDirectory(installed)) {
             try (Stream<Path> homes = Files.list(installed)) {
                 homes.filter(home -> !Files.isSymbolicLink(home) && Files.isExecutable(home.resolve("bin/java")))
-                        .filter(SimulatedClusterTest::runsMinos).sorted().forEach(javas::add);
+                        .filter(SimulatedClusterTest::runsMinos)
+                        .sorted()
+                        .forEach(javas::add);
             }
         }
         List<String> expected = List.of(String.valueOf(EventHash.of(7)), String.valueOf(EventHash.of(8)));
@@ -66,10 +68,20 @@ class SimulatedClusterTest {
 
     /** Interpreted there, and compiled here: arithmetic must not depend on that. */
     private static List<String> eventHashes(Path java, long... seeds) throws Exception {
-        List<String> command = new ArrayList<>(List.of(java.resolve("bin/java").toString(), "-Xint", "-XX:-UsePerfData", "-cp", System.getProperty("java.class.path"), EventHash.class.getName()));
+        List<String> command = new ArrayList<>(List.of(
+                java.resolve("bin/java").toString(),
+                "-Xint",
+                "-XX:-UsePerfData",
+                "-cp",
+                System.getProperty("java.class.path"),
+                EventHash.class.getName()));
         LongStream.of(seeds).mapToObj(String::valueOf).forEach(command::add);
-        Process process = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
-        List<String> lines = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).lines().toList();
+        Process process = new ProcessBuilder(command)
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
+        List<String> lines = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8)
+                .lines()
+                .toList();
         assertThat(process.waitFor()).isZero();
         return lines;
     }
@@ -86,7 +98,10 @@ class SimulatedClusterTest {
             }
         }));
         cluster.agenda().runUntil(2 * SECOND);
-        SimulatedMember follower = cluster.members().values().stream().filter(member -> member != cluster.leader().orElseThrow()).findFirst().orElseThrow();
+        SimulatedMember follower = cluster.members().values().stream()
+                .filter(member -> member != cluster.leader().orElseThrow())
+                .findFirst()
+                .orElseThrow();
         long wallAtFirstStart = follower.clock().wallMillis() - 2_000;
         for (int life = 0; life < 3; life++) {
             new Puts(cluster).at(follower, 20, 100);

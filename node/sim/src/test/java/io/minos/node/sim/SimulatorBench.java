@@ -26,8 +26,11 @@ final class SimulatorBench {
         this.cluster = new SimulatedCluster(WorldOptions.quiet(3), seed, observers);
         this.perSecond = perSecond;
         for (int i = 0; i < 50; i++) {
-            Command put = Command.newBuilder().setPut(PutRequest.newBuilder()
-                    .setKey(ByteString.copyFromUtf8("key" + i % 10)).setValue(ByteString.copyFromUtf8("value" + i))).build();
+            Command put = Command.newBuilder()
+                    .setPut(PutRequest.newBuilder()
+                            .setKey(ByteString.copyFromUtf8("key" + i % 10))
+                            .setValue(ByteString.copyFromUtf8("value" + i)))
+                    .build();
             puts.add(call -> new Event.Propose(call, put));
         }
     }
@@ -36,15 +39,19 @@ final class SimulatorBench {
         SimulatedMember member = cluster.member(1 + number % 3);
         LongFunction<Event> event = number % 2 == 0 ? puts.get(number % puts.size()) : Event.Read::new;
         number++;
-        cluster.network().carry(Network.CLIENTS, member.id(), () -> member.ask(event, new Waiting() {
-            @Override
-            public void answered(Outcome outcome) {
-                answered++;
-            }
+        cluster.network()
+                .carry(
+                        Network.CLIENTS,
+                        member.id(),
+                        () -> member.ask(event, new Waiting() {
+                            @Override
+                            public void answered(Outcome outcome) {
+                                answered++;
+                            }
 
-            @Override
-            public void connectionLost() {}
-        }));
+                            @Override
+                            public void connectionLost() {}
+                        }));
         cluster.agenda().after(SECOND / perSecond, this::operation);
     }
 
@@ -81,8 +88,14 @@ final class SimulatorBench {
                 answered += bench.answered;
             }
             double wall = (cpuNanos() - begun) / 1e9;
-            System.out.printf("%.0f cluster-seconds a second; %.0f steps, %.0f rows, %.0f answers a second; %.0f steps a simulated second, %.0f bytes each%n",
-                    seconds * seeds / wall, steps[0] / wall, rows / wall, answered / wall, (double) steps[0] / seconds / seeds, (double) (allocatedBytes() - allocated) / steps[0]);
+            System.out.printf(
+                    "%.0f cluster-seconds a second; %.0f steps, %.0f rows, %.0f answers a second; %.0f steps a simulated second, %.0f bytes each%n",
+                    seconds * seeds / wall,
+                    steps[0] / wall,
+                    rows / wall,
+                    answered / wall,
+                    (double) steps[0] / seconds / seeds,
+                    (double) (allocatedBytes() - allocated) / steps[0]);
         }
     }
 }

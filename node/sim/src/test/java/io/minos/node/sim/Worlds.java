@@ -14,15 +14,43 @@ public final class Worlds {
 
     public static WorldOptions withQuota(WorldOptions world, long bytes) {
         WorldOptions.Node node = world.node();
-        return with(world, new WorldOptions.Node(node.tick(), node.electionTicks(), node.electionSpreadTicks(), node.heartbeatTicks(), node.requestTimeout(), bytes,
-                node.snapshotCount(), node.catchUpEntries(), node.snapshotPartBytes(), node.appendBytesMax(), node.inflightMax(), node.watchFragmentBytes(),
-                node.watchProgress(), node.compactRetention()));
+        return with(
+                world,
+                new WorldOptions.Node(
+                        node.tick(),
+                        node.electionTicks(),
+                        node.electionSpreadTicks(),
+                        node.heartbeatTicks(),
+                        node.requestTimeout(),
+                        bytes,
+                        node.snapshotCount(),
+                        node.catchUpEntries(),
+                        node.snapshotPartBytes(),
+                        node.appendBytesMax(),
+                        node.inflightMax(),
+                        node.watchFragmentBytes(),
+                        node.watchProgress(),
+                        node.compactRetention()));
     }
 
     public static WorldOptions withSnapshots(WorldOptions world, long count, int catchUpEntries) {
         WorldOptions.Node node = world.node();
-        return with(world, new WorldOptions.Node(node.tick(), node.electionTicks(), node.electionSpreadTicks(), node.heartbeatTicks(), node.requestTimeout(), node.quotaBytes(),
-                count, catchUpEntries, node.snapshotPartBytes(), node.appendBytesMax(), node.inflightMax(), node.watchFragmentBytes(),
-                node.watchProgress(), node.compactRetention()));
+        return with(
+                world,
+                new WorldOptions.Node(
+                        node.tick(),
+                        node.electionTicks(),
+                        node.electionSpreadTicks(),
+                        node.heartbeatTicks(),
+                        node.requestTimeout(),
+                        node.quotaBytes(),
+                        count,
+                        catchUpEntries,
+                        node.snapshotPartBytes(),
+                        node.appendBytesMax(),
+                        node.inflightMax(),
+                        node.watchFragmentBytes(),
+                        node.watchProgress(),
+                        node.compactRetention()));
     }
 }

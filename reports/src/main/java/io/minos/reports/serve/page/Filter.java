@@ -27,7 +27,8 @@ public record Filter(String verdict, String scenario, String store, String from,
     public static final Filter ALL = new Filter("", "", "", "", "", "", 1);
 
     public Filter {
-        if (!verdict.isEmpty() && Stream.of(Verdict.values()).noneMatch(each -> each.name().equalsIgnoreCase(verdict))) {
+        if (!verdict.isEmpty()
+                && Stream.of(Verdict.values()).noneMatch(each -> each.name().equalsIgnoreCase(verdict))) {
             throw new IllegalArgumentException("There is no verdict " + verdict + ": it is valid, invalid or unknown.");
         }
         day(from);
@@ -40,12 +41,21 @@ public record Filter(String verdict, String scenario, String store, String from,
      */
     public static Filter of(Map<String, List<String>> query) {
         String page = first(query, "page");
-        return new Filter(first(query, "verdict").toLowerCase(Locale.ROOT), first(query, "scenario"), first(query, "store"), first(query, "from"), first(query, "to"), first(query, "q"),
+        return new Filter(
+                first(query, "verdict").toLowerCase(Locale.ROOT),
+                first(query, "scenario"),
+                first(query, "store"),
+                first(query, "from"),
+                first(query, "to"),
+                first(query, "q"),
                 page.matches("[1-9]\\d{0,6}") ? Integer.parseInt(page) : 1);
     }
 
     private static String first(Map<String, List<String>> query, String name) {
-        return query.getOrDefault(name, List.of()).stream().findFirst().orElse("").strip();
+        return query.getOrDefault(name, List.of()).stream()
+                .findFirst()
+                .orElse("")
+                .strip();
     }
 
     private static Optional<LocalDate> day(String text) {
@@ -62,9 +72,12 @@ public record Filter(String verdict, String scenario, String store, String from,
 
     boolean acceptsButForVerdict(JudgedRun run) {
         return (scenario.isEmpty() || run.subject().scenario().equals(scenario))
-                && (store.isEmpty() || run.subject().target().equals(store) || run.subject().store().equals(store))
+                && (store.isEmpty()
+                        || run.subject().target().equals(store)
+                        || run.subject().store().equals(store))
                 && day(from).filter(first -> run.began().isBefore(start(first))).isEmpty()
-                && day(to).filter(last -> !run.began().isBefore(start(last.plusDays(1)))).isEmpty()
+                && day(to).filter(last -> !run.began().isBefore(start(last.plusDays(1))))
+                        .isEmpty()
                 && (words.isEmpty() || text(run).toLowerCase(Locale.ROOT).contains(searched()));
     }
 
@@ -78,10 +91,19 @@ public record Filter(String verdict, String scenario, String store, String from,
     }
 
     private static String text(JudgedRun run) {
-        return String.join("\n", run.path(), run.subject().kind(), run.subject().store() + "@" + run.sha256(),
-                "seed " + run.subject().seed(), String.join("\n", run.fingerprints()), run.triage().all().stream()
-                        .map(Triage.Item::finding).map(finding -> finding.id() + "\n" + finding.title()
-                                + (finding.knownBug() == null ? "" : "\n" + finding.knownBug().link()))
+        return String.join(
+                "\n",
+                run.path(),
+                run.subject().kind(),
+                run.subject().store() + "@" + run.sha256(),
+                "seed " + run.subject().seed(),
+                String.join("\n", run.fingerprints()),
+                run.triage().all().stream()
+                        .map(Triage.Item::finding)
+                        .map(finding -> finding.id() + "\n" + finding.title()
+                                + (finding.knownBug() == null
+                                        ? ""
+                                        : "\n" + finding.knownBug().link()))
                         .collect(Collectors.joining("\n")));
     }
 
@@ -115,7 +137,10 @@ public record Filter(String verdict, String scenario, String store, String from,
         parameters.put("to", to);
         parameters.put("q", words);
         parameters.put("page", page == 1 ? "" : String.valueOf(page));
-        String query = parameters.entrySet().stream().filter(each -> !each.getValue().isEmpty()).map(each -> each.getKey() + "=" + Links.word(each.getValue())).collect(Collectors.joining("&"));
+        String query = parameters.entrySet().stream()
+                .filter(each -> !each.getValue().isEmpty())
+                .map(each -> each.getKey() + "=" + Links.word(each.getValue()))
+                .collect(Collectors.joining("&"));
         return query.isEmpty() ? address : address + "?" + query;
     }
 }

@@ -17,14 +17,28 @@ record FilterForm(Markup page, Filter filter, String address, List<JudgedRun> al
     private static final int CHOICES_MAX = 500;
 
     void write() {
-        List<JudgedRun> others = all.stream().filter(filter::acceptsButForVerdict).toList();
+        List<JudgedRun> others =
+                all.stream().filter(filter::acceptsButForVerdict).toList();
         page.open("p", "class", "verdicts");
         verdict(Optional.empty(), others.size());
         for (Verdict verdict : Verdict.values()) {
-            verdict(Optional.of(verdict), others.stream().filter(run -> run.verdict() == verdict).count());
+            verdict(
+                    Optional.of(verdict),
+                    others.stream().filter(run -> run.verdict() == verdict).count());
         }
         page.close();
-        page.open("form", "method", "get", "action", address, "class", "filter", "role", "search", "aria-label", "Filter");
+        page.open(
+                "form",
+                "method",
+                "get",
+                "action",
+                address,
+                "class",
+                "filter",
+                "role",
+                "search",
+                "aria-label",
+                "Filter");
         if (!filter.verdict().isEmpty()) {
             page.empty("input", "type", "hidden", "name", "verdict", "value", filter.verdict());
         }
@@ -43,23 +57,38 @@ record FilterForm(Markup page, Filter filter, String address, List<JudgedRun> al
     private void verdict(Optional<Verdict> verdict, long count) {
         String css = verdict.map(VerdictMark::css).orElse("");
         String text = verdict.map(each -> VerdictMark.glyph(each) + " " + each).orElse("All") + " ";
-        page.open("a", "href", filter.withVerdict(css).on(address), "class", css, "aria-current", String.valueOf(filter.verdict().equals(css)));
+        page.open(
+                "a",
+                "href",
+                filter.withVerdict(css).on(address),
+                "class",
+                css,
+                "aria-current",
+                String.valueOf(filter.verdict().equals(css)));
         page.text(text).leaf("b", Units.count(count)).close().text(" ");
     }
 
     private void choice(String label, String name, String chosen, Function<Subject, Stream<String>> choices) {
         page.open("label").text(label + " ").open("select", "name", name).leaf("option", "all", "value", "");
-        Stream.concat(Stream.of(chosen), all.stream().map(JudgedRun::subject).flatMap(choices)).filter(choice -> !choice.isEmpty()).distinct().limit(CHOICES_MAX).sorted().forEach(choice -> {
-            if (choice.equals(chosen)) {
-                page.leaf("option", choice, "selected", "selected");
-            } else {
-                page.leaf("option", choice);
-            }
-        });
+        Stream.concat(Stream.of(chosen), all.stream().map(JudgedRun::subject).flatMap(choices))
+                .filter(choice -> !choice.isEmpty())
+                .distinct()
+                .limit(CHOICES_MAX)
+                .sorted()
+                .forEach(choice -> {
+                    if (choice.equals(chosen)) {
+                        page.leaf("option", choice, "selected", "selected");
+                    } else {
+                        page.leaf("option", choice);
+                    }
+                });
         page.close().close();
     }
 
     private void input(String label, String type, String name, String value) {
-        page.open("label").text(label + " ").empty("input", "type", type, "name", name, "value", value).close();
+        page.open("label")
+                .text(label + " ")
+                .empty("input", "type", type, "name", name, "value", value)
+                .close();
     }
 }

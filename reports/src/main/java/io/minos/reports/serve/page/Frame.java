@@ -10,18 +10,25 @@ import java.util.function.Consumer;
 /** What all pages have in common: the way to each other, and a way past it for the keyboard. */
 public final class Frame {
     /** No page needs more than its own style and our script. */
-    public static final String POLICY = "default-src 'none'; style-src 'unsafe-inline'; img-src data:; script-src 'self'; connect-src 'self'; form-action 'self'; base-uri 'none'";
+    public static final String POLICY =
+            "default-src 'none'; style-src 'unsafe-inline'; img-src data:; script-src 'self'; connect-src 'self'; form-action 'self'; base-uri 'none'";
 
     private static final String STYLE = Resources.text(Frame.class, "serve.css");
 
     /** Where the reader is. */
-    enum Place { RUNS, TRENDS, ELSEWHERE }
+    enum Place {
+        RUNS,
+        TRENDS,
+        ELSEWHERE
+    }
 
     private Frame() {}
 
     /** @param content writes the header, and then the rest between {@link #main} and {@code close} */
     static String page(String title, Place place, Filter filter, Consumer<Markup> content) {
-        Markup page = new Markup().open("body", "class", "served").leaf("a", "Skip to the content", "href", "#content", "class", "skip");
+        Markup page = new Markup()
+                .open("body", "class", "served")
+                .leaf("a", "Skip to the content", "href", "#content", "class", "skip");
         Patterns.define(page);
         page.open("nav", "aria-label", "Pages").leaf("b", "Minos");
         link(page, "Runs", filter.withPage(1).on("/"), place == Place.RUNS);

@@ -17,16 +17,39 @@ public record LivePage(UnderWay run) {
     private void write(Markup page) {
         Progress progress = run.progress();
         page.open("header", "class", "live").styled("eyebrow", run.path());
-        page.open("h1").leaf("span", "▶", "class", "glyph", "aria-hidden", "true").text("Under way").close();
-        page.styled("lead", Frame.seeded(progress.subject().scenario(), progress.subject().seed()) + " on " + progress.subject().store());
+        page.open("h1")
+                .leaf("span", "▶", "class", "glyph", "aria-hidden", "true")
+                .text("Under way")
+                .close();
+        page.styled(
+                "lead",
+                Frame.seeded(progress.subject().scenario(), progress.subject().seed()) + " on "
+                        + progress.subject().store());
         part(page, "p", "phase", inside -> inside.text(capital(ProgressWords.phase(progress)) + "."));
-        page.leaf("p", "Minos no longer responds. Start it again, and this page will resume.", "id", "silence", "class", "flaw", "role", "alert", "hidden", "hidden");
-        page.open("noscript").open("p").leaf("a", "Show newer figures", "href", "").close().close().close();
+        page.leaf(
+                "p",
+                "Minos no longer responds. Start it again, and this page will resume.",
+                "id",
+                "silence",
+                "class",
+                "flaw",
+                "role",
+                "alert",
+                "hidden",
+                "hidden");
+        page.open("noscript")
+                .open("p")
+                .leaf("a", "Show newer figures", "href", "")
+                .close()
+                .close()
+                .close();
         Frame.main(page);
         part(page, "div", "figures", inside -> figures(inside, progress));
         part(page, "section", "faults", inside -> faults(inside, progress));
         part(page, "section", "notes", inside -> notes(inside, progress));
-        page.open("p", "class", "actions").leaf("a", "All files so far as a zip", "href", Links.zip(run.path()), "download", "download").close();
+        page.open("p", "class", "actions")
+                .leaf("a", "All files so far as a zip", "href", Links.zip(run.path()), "download", "download")
+                .close();
         page.close();
     }
 
@@ -41,10 +64,18 @@ public record LivePage(UnderWay run) {
         page.tile("ok", Units.count(progress.ok()), "happened");
         page.tile("fail", Units.count(progress.fail()), "certainly did not");
         page.tile("info", Units.count(progress.info()), "nobody knows");
-        page.tile("Leader", progress.leader().isEmpty() ? "–" : progress.leader().split(" ")[0], progress.leader().isEmpty() ? "none was seen" : progress.leader());
+        page.tile(
+                "Leader",
+                progress.leader().isEmpty() ? "–" : progress.leader().split(" ")[0],
+                progress.leader().isEmpty() ? "none was seen" : progress.leader());
         page.open("div", "class", "tile").styled("name", "ok a second, in the last minute");
         page.text(Spark.columns(progress.okPerSecond()));
-        page.styled("note", progress.okPerSecond().isEmpty() ? "" : Units.rate(progress.okPerSecond().get(progress.okPerSecond().size() - 1)) + " in the last second");
+        page.styled(
+                "note",
+                progress.okPerSecond().isEmpty()
+                        ? ""
+                        : Units.rate(progress.okPerSecond()
+                                        .get(progress.okPerSecond().size() - 1)) + " in the last second");
         page.close().close();
     }
 
@@ -56,14 +87,21 @@ public record LivePage(UnderWay run) {
         }
         page.open("ul", "class", "in-force");
         for (Progress.Fault fault : progress.faults()) {
-            page.open("li").leaf("b", fault.says()).text(" for " + ProgressWords.seconds(progress.nowNanos() - fault.sinceNanos())).close();
+            page.open("li")
+                    .leaf("b", fault.says())
+                    .text(" for " + ProgressWords.seconds(progress.nowNanos() - fault.sinceNanos()))
+                    .close();
         }
         page.close();
     }
 
     private static void notes(Markup page, Progress progress) {
         page.leaf("h2", "What happened").open("ol", "class", "notes");
-        progress.notes().forEach(note -> page.open("li").leaf("span", Units.moment(note.nanos())).text(" " + note.says()).close());
+        progress.notes()
+                .forEach(note -> page.open("li")
+                        .leaf("span", Units.moment(note.nanos()))
+                        .text(" " + note.says())
+                        .close());
         page.close();
     }
 

@@ -11,7 +11,11 @@ public record ProblemPage(String sentence) {
     public String html() {
         return Frame.page("This does not work", Place.ELSEWHERE, Filter.ALL, page -> {
             Frame.title(page, "This does not work", sentence);
-            Frame.main(page).open("p", "class", "actions").leaf("a", "Back to all runs", "href", "/", "class", "principal").close().close();
+            Frame.main(page)
+                    .open("p", "class", "actions")
+                    .leaf("a", "Back to all runs", "href", "/", "class", "principal")
+                    .close()
+                    .close();
         });
     }
 }

@@ -34,6 +34,11 @@ final class ProgressWords {
     private static String loaded(Progress progress) {
         long nanos = progress.nowNanos() - progress.loadNanos();
         long planned = progress.subject().loadMillis() * MILLI;
-        return seconds(nanos) + (planned == 0 ? "" : nanos > planned + SECOND ? ", longer than the planned " + Units.duration(planned) : " of " + Units.duration(planned));
+        return seconds(nanos)
+                + (planned == 0
+                        ? ""
+                        : nanos > planned + SECOND
+                                ? ", longer than the planned " + Units.duration(planned)
+                                : " of " + Units.duration(planned));
     }
 }

@@ -35,18 +35,31 @@ public record RunPage(Shelved run, List<Listed> files, Optional<JudgedRun> befor
     }
 
     public String html() {
-        return Frame.page(run instanceof JudgedRun judged ? judged.verdict() + ": " + judged.subject().kind() : "Not checked: " + run.path(), Place.ELSEWHERE, Filter.ALL, this::write);
+        return Frame.page(
+                run instanceof JudgedRun judged
+                        ? judged.verdict() + ": " + judged.subject().kind()
+                        : "Not checked: " + run.path(),
+                Place.ELSEWHERE,
+                Filter.ALL,
+                this::write);
     }
 
     private void write(Markup page) {
         if (run instanceof JudgedRun judged) {
             Page.openHeader(page, judged.verdict(), "", judged.verdict(), run.path());
-            page.styled("lead", Frame.seeded(judged.subject().scenario(), judged.subject().seed()) + " on " + judged.subject().store());
+            page.styled(
+                    "lead",
+                    Frame.seeded(judged.subject().scenario(), judged.subject().seed()) + " on "
+                            + judged.subject().store());
             page.styled("seen", judged.sentence());
             TriageText.write(page, judged.triage());
             page.close();
         } else {
-            page.open("header", "class", "plain").styled("eyebrow", run.path()).leaf("h1", "Not checked").styled("seen", run instanceof NoRun other ? other.why() : "").close();
+            page.open("header", "class", "plain")
+                    .styled("eyebrow", run.path())
+                    .leaf("h1", "Not checked")
+                    .styled("seen", run instanceof NoRun other ? other.why() : "")
+                    .close();
         }
         Frame.main(page);
         actions(page);
@@ -57,15 +70,32 @@ public record RunPage(Shelved run, List<Listed> files, Optional<JudgedRun> befor
     private void actions(Markup page) {
         page.open("p", "class", "actions");
         if (has(Reports.HTML)) {
-            page.leaf("a", "Report", "href", Links.file(run.path(), Reports.HTML), "class", "principal", "data-report", "");
+            page.leaf(
+                    "a",
+                    "Report",
+                    "href",
+                    Links.file(run.path(), Reports.HTML),
+                    "class",
+                    "principal",
+                    "data-report",
+                    "");
         }
         if (has(Reports.TIMELINE)) {
             page.leaf("a", "Timeline", "href", Links.file(run.path(), Reports.TIMELINE));
         }
         page.leaf("a", "All files as a zip", "href", Links.zip(run.path()), "download", "download");
         if (run instanceof JudgedRun judged) {
-            before.ifPresent(other -> page.leaf("a", "Compare with the run before", "href", Links.compare(other.path(), judged.path())));
-            page.leaf("a", "Trends of " + judged.subject().kind(), "href", Filter.ALL.withKind(judged.subject().scenario(), judged.subject().target()).on(Links.TRENDS));
+            before.ifPresent(other ->
+                    page.leaf("a", "Compare with the run before", "href", Links.compare(other.path(), judged.path())));
+            page.leaf(
+                    "a",
+                    "Trends of " + judged.subject().kind(),
+                    "href",
+                    Filter.ALL
+                            .withKind(
+                                    judged.subject().scenario(),
+                                    judged.subject().target())
+                            .on(Links.TRENDS));
         }
         page.close();
     }
@@ -83,8 +113,14 @@ public record RunPage(Shelved run, List<Listed> files, Optional<JudgedRun> befor
     }
 
     private void list(Markup page, List<Listed> some) {
-        page.list("files", some.stream().limit(FILES_MAX).map(file -> Markup
-                .link(file.name(), Links.file(run.path(), file.name())).text(" ").leaf("span", size(file.bytes()))).toList());
+        page.list(
+                "files",
+                some.stream()
+                        .limit(FILES_MAX)
+                        .map(file -> Markup.link(file.name(), Links.file(run.path(), file.name()))
+                                .text(" ")
+                                .leaf("span", size(file.bytes())))
+                        .toList());
         if (some.size() > FILES_MAX) {
             page.note("… and " + Units.count(some.size() - FILES_MAX) + " more, which the zip has");
         }
@@ -95,6 +131,8 @@ public record RunPage(Shelved run, List<Listed> files, Optional<JudgedRun> befor
         if (bytes < STEP) {
             return Units.count(bytes, "byte");
         }
-        return bytes < STEP * STEP ? String.format(Locale.ROOT, "%.0f KiB", bytes / STEP) : String.format(Locale.ROOT, "%,.1f MiB", bytes / STEP / STEP);
+        return bytes < STEP * STEP
+                ? String.format(Locale.ROOT, "%.0f KiB", bytes / STEP)
+                : String.format(Locale.ROOT, "%,.1f MiB", bytes / STEP / STEP);
     }
 }

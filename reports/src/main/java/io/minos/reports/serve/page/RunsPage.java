@@ -47,14 +47,22 @@ public record RunsPage(Contents contents, Filter filter, String served) {
         Frame.title(page, "Runs", "");
         Frame.main(page);
         underWay(page);
-        List<JudgedRun> wanted = contents.runs().stream().filter(filter::accepts).toList();
+        List<JudgedRun> wanted =
+                contents.runs().stream().filter(filter::accepts).toList();
         if (contents.runs().isEmpty()) {
-            page.open("p", "class", "lead").text("There is no checked run in " + served + " yet. ").leaf("code", NextCommands.launcher() + " run").text(" makes one.").close();
+            page.open("p", "class", "lead")
+                    .text("There is no checked run in " + served + " yet. ")
+                    .leaf("code", NextCommands.launcher() + " run")
+                    .text(" makes one.")
+                    .close();
         } else {
             findings(page, triage(wanted));
             new FilterForm(page, filter, "/", contents.runs()).write();
             if (wanted.isEmpty()) {
-                page.open("p", "class", "lead").text("No run matches. ").leaf("a", "Show all runs", "href", "/").close();
+                page.open("p", "class", "lead")
+                        .text("No run matches. ")
+                        .leaf("a", "Show all runs", "href", "/")
+                        .close();
             } else {
                 runs(page, wanted);
             }
@@ -66,15 +74,26 @@ public record RunsPage(Contents contents, Filter filter, String served) {
 
     private void underWay(Markup page) {
         for (UnderWay run : contents.underWay()) {
-            page.open("p", "class", "under-way").leaf("span", "●", "aria-hidden", "true").text(" ");
+            page.open("p", "class", "under-way")
+                    .leaf("span", "●", "aria-hidden", "true")
+                    .text(" ");
             Matcher segment = SEGMENT.matcher(run.path());
-            Optional<JudgedRun> whole = !segment.matches() ? Optional.empty()
-                    : contents.runs().stream().filter(each -> each.path().equals(Objects.toString(segment.group(1), ""))).findFirst();
-            Subject subject = whole.map(JudgedRun::subject).orElse(run.progress().subject());
+            Optional<JudgedRun> whole = !segment.matches()
+                    ? Optional.empty()
+                    : contents.runs().stream()
+                            .filter(each -> each.path().equals(Objects.toString(segment.group(1), "")))
+                            .findFirst();
+            Subject subject =
+                    whole.map(JudgedRun::subject).orElse(run.progress().subject());
             page.leaf("a", Frame.seeded(subject.scenario(), subject.seed()), "href", Links.run(run.path()));
-            page.text(" on " + subject.store() + whole.map(interim -> ", segment " + Integer.parseInt(segment.group(2))
-                    + (interim.verdict() == Verdict.INVALID ? " (INVALID so far)" : " (no violation so far)")).orElse("")
-                    + ": " + ProgressWords.phase(run.progress())).close();
+            page.text(" on " + subject.store()
+                            + whole.map(interim -> ", segment " + Integer.parseInt(segment.group(2))
+                                            + (interim.verdict() == Verdict.INVALID
+                                                    ? " (INVALID so far)"
+                                                    : " (no violation so far)"))
+                                    .orElse("")
+                            + ": " + ProgressWords.phase(run.progress()))
+                    .close();
         }
     }
 
@@ -85,7 +104,11 @@ public record RunsPage(Contents contents, Filter filter, String served) {
         page.open("form", "method", "get", "action", Links.COMPARE, "class", "runs");
         Table table = page.table("", "", "Verdict", "Run", "Store", "Began (UTC)", ">Load", ">Operations", "Findings");
         rows.forEach(run -> table.row(Markup.of(cells -> cells(cells, run))));
-        page.open("p", "class", "pick").leaf("button", "Compare").text(" the two runs that are ticked").close().close();
+        page.open("p", "class", "pick")
+                .leaf("button", "Compare")
+                .text(" the two runs that are ticked")
+                .close()
+                .close();
         if (pages > 1) {
             page.open("p", "class", "pages");
             step(page, "← Newer", shown - 1, pages);
@@ -103,23 +126,44 @@ public record RunsPage(Contents contents, Filter filter, String served) {
 
     private void cells(Markup page, JudgedRun run) {
         String name = Frame.seeded(run.subject().scenario(), run.subject().seed());
-        page.open("td", "class", "tick").empty("input", "type", "checkbox", "name", "run", "value", run.path(), "aria-label", "Compare " + name).close();
-        page.leaf("td", VerdictMark.badge(run.verdict()), "class", "verdict").open("td", "class", "run").leaf("a", name, "href", Links.file(run.path(), Reports.HTML));
-        page.leaf("a", run.path().isEmpty() ? served : run.path(), "href", Links.run(run.path()), "class", "path", "title", "Its files").close();
+        page.open("td", "class", "tick")
+                .empty("input", "type", "checkbox", "name", "run", "value", run.path(), "aria-label", "Compare " + name)
+                .close();
+        page.leaf("td", VerdictMark.badge(run.verdict()), "class", "verdict")
+                .open("td", "class", "run")
+                .leaf("a", name, "href", Links.file(run.path(), Reports.HTML));
+        page.leaf(
+                        "a",
+                        run.path().isEmpty() ? served : run.path(),
+                        "href",
+                        Links.run(run.path()),
+                        "class",
+                        "path",
+                        "title",
+                        "Its files")
+                .close();
         page.open("td", "class", "store").text(run.subject().store());
         if (hasNamesake(run)) {
             page.leaf("small", "@" + run.sha256());
         }
         page.close().leaf("td", Times.minute(run.began()), "class", "began");
-        page.leaf("td", run.subject().loadMillis() == 0 ? "" : Units.millis(run.subject().loadMillis()), "class", "number load");
-        page.leaf("td", Units.count(run.operations()), "class", "number operations").open("td", "class", "broken");
+        page.leaf(
+                "td",
+                run.subject().loadMillis() == 0
+                        ? ""
+                        : Units.millis(run.subject().loadMillis()),
+                "class",
+                "number load");
+        page.leaf("td", Units.count(run.operations()), "class", "number operations")
+                .open("td", "class", "broken");
         List<Triage.Item> fresh = run.triage().fresh();
         fresh.stream().limit(FINDINGS).forEach(item -> finding(page, item));
         if (fresh.size() > FINDINGS) {
             page.leaf("span", "and " + (fresh.size() - FINDINGS) + " more", "class", "muted");
         }
         List<Triage.Item> known = run.triage().known();
-        page.fold(known.size() + " known", () -> known.forEach(item -> finding(page, item))).close();
+        page.fold(known.size() + " known", () -> known.forEach(item -> finding(page, item)))
+                .close();
     }
 
     private void finding(Markup page, Triage.Item item) {
@@ -134,10 +178,12 @@ public record RunsPage(Contents contents, Filter filter, String served) {
         for (JudgedRun run : newestFirst) {
             for (Triage.Item own : run.triage().all()) {
                 items.computeIfAbsent(List.of(own.id(), own.finding().store()), first -> {
-                    var item = new Triage.Item(own.finding(), new ArrayList<>(), own.note());
-                    (run.triage().fresh().contains(own) ? fresh : known).add(item);
-                    return item;
-                }).runs().add(run.path());
+                            var item = new Triage.Item(own.finding(), new ArrayList<>(), own.note());
+                            (run.triage().fresh().contains(own) ? fresh : known).add(item);
+                            return item;
+                        })
+                        .runs()
+                        .add(run.path());
             }
         }
         return new Triage(Baseline.NONE, fresh, known, List.of());
@@ -145,30 +191,51 @@ public record RunsPage(Contents contents, Filter filter, String served) {
 
     /** A long list of findings is folded as a whole, so that the runs stay in sight. */
     private static void findings(Markup page, Triage triage) {
-        page.foldIf(triage.fresh().size() > FINDINGS_OPEN_MAX, triage.sentence(),
+        page.foldIf(
+                triage.fresh().size() > FINDINGS_OPEN_MAX,
+                triage.sentence(),
                 () -> TriageText.write(page, triage, path -> Markup.link(path, Links.file(path, Reports.HTML))));
     }
 
     /** Returns whether another build has the same store and version. */
     private boolean hasNamesake(JudgedRun run) {
-        return !run.sha256().isEmpty() && contents.runs().stream().anyMatch(other ->
-                !other.sha256().equals(run.sha256()) && other.subject().target().equals(run.subject().target())
-                        && other.subject().version().equals(run.subject().version()));
+        return !run.sha256().isEmpty()
+                && contents.runs().stream()
+                        .anyMatch(other -> !other.sha256().equals(run.sha256())
+                                && other.subject().target().equals(run.subject().target())
+                                && other.subject()
+                                        .version()
+                                        .equals(run.subject().version()));
     }
 
     private void others(Markup page) {
         int count = contents.others().size();
-        page.section("others", Units.count(count) + (count == 1 ? " directory" : " directories") + " without a run to show", () -> {
-            page.group("dl", "others", () -> contents.others().stream().limit(OTHERS_MAX).forEach(other -> page.term(
-                    other.history() ? Markup.link(other.path(), Links.run(other.path()))
-                            : other.path().isEmpty() ? served : other.path(), other.why())));
-            if (count > OTHERS_MAX) page.note("… and " + Units.count(count - OTHERS_MAX) + " more");
-        });
+        page.section(
+                "others",
+                Units.count(count) + (count == 1 ? " directory" : " directories") + " without a run to show",
+                () -> {
+                    page.group(
+                            "dl",
+                            "others",
+                            () -> contents.others().stream()
+                                    .limit(OTHERS_MAX)
+                                    .forEach(other -> page.term(
+                                            other.history()
+                                                    ? Markup.link(other.path(), Links.run(other.path()))
+                                                    : other.path().isEmpty() ? served : other.path(),
+                                            other.why())));
+                    if (count > OTHERS_MAX) page.note("… and " + Units.count(count - OTHERS_MAX) + " more");
+                });
     }
 
     private void reports(Markup page) {
-        page.section("Reports of many runs", () -> page.list("reports", contents.reports().stream()
-                .map(report -> report.replaceFirst("(^|/)campaign\\.json$", "$1" + Reports.SUMMARY))
-                .map(file -> Markup.link(file, Links.file("", file))).toList()));
+        page.section(
+                "Reports of many runs",
+                () -> page.list(
+                        "reports",
+                        contents.reports().stream()
+                                .map(report -> report.replaceFirst("(^|/)campaign\\.json$", "$1" + Reports.SUMMARY))
+                                .map(file -> Markup.link(file, Links.file("", file)))
+                                .toList()));
     }
 }

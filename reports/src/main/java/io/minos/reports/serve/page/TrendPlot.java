@@ -59,19 +59,31 @@ record TrendPlot(Markup page, Figure figure, List<JudgedRun> runs) {
 
     /** What a mark says when one points at it. */
     static String named(JudgedRun run) {
-        return run.verdict() + ", " + Frame.seeded(run.subject().scenario(), run.subject().seed()) + " on " + run.subject().store() + ", " + Times.minute(run.began());
+        return run.verdict() + ", "
+                + Frame.seeded(run.subject().scenario(), run.subject().seed()) + " on "
+                + run.subject().store() + ", " + Times.minute(run.began());
     }
 
     void write() {
-        double[] measured = runs.stream().mapToDouble(figure::of).filter(value -> !Double.isNaN(value)).sorted().toArray();
+        double[] measured = runs.stream()
+                .mapToDouble(figure::of)
+                .filter(value -> !Double.isNaN(value))
+                .sorted()
+                .toArray();
         if (measured.length == 0) {
             return;
         }
         double most = measured[measured.length - 1];
-        page.open("figure").open("p").leaf("b", figure.words()).text(" " + figure.text(figure.of(runs.get(runs.size() - 1))));
-        page.leaf("span", " newest, " + figure.text(measured[(measured.length - 1) / 2]) + " usual", "class", "muted").close();
-        page.open("svg", "aria-hidden", "true").empty("line", "x1", "0", "x2", "100%", "y1", TOP, "y2", TOP, "class", "grid");
-        page.empty("line", "x1", "0", "x2", "100%", "y1", BOTTOM, "y2", BOTTOM, "class", "grid").leaf("text", figure.text(most), "x", 0, "y", TOP - 6, "class", "tick");
+        page.open("figure")
+                .open("p")
+                .leaf("b", figure.words())
+                .text(" " + figure.text(figure.of(runs.get(runs.size() - 1))));
+        page.leaf("span", " newest, " + figure.text(measured[(measured.length - 1) / 2]) + " usual", "class", "muted")
+                .close();
+        page.open("svg", "aria-hidden", "true")
+                .empty("line", "x1", "0", "x2", "100%", "y1", TOP, "y2", TOP, "class", "grid");
+        page.empty("line", "x1", "0", "x2", "100%", "y1", BOTTOM, "y2", BOTTOM, "class", "grid")
+                .leaf("text", figure.text(most), "x", 0, "y", TOP - 6, "class", "tick");
         lines(most);
         for (int i = 0; i < runs.size(); i++) {
             if (!Double.isNaN(figure.of(runs.get(i)))) {
@@ -87,7 +99,18 @@ record TrendPlot(Markup page, Figure figure, List<JudgedRun> runs) {
             double value = figure.of(runs.get(i));
             if (!Double.isNaN(value)) {
                 if (before >= 0) {
-                    page.empty("line", "x1", across(before), "x2", across(i), "y1", down(figure.of(runs.get(before)), most), "y2", down(value, most), "class", "trend");
+                    page.empty(
+                            "line",
+                            "x1",
+                            across(before),
+                            "x2",
+                            across(i),
+                            "y1",
+                            down(figure.of(runs.get(before)), most),
+                            "y2",
+                            down(value, most),
+                            "class",
+                            "trend");
                 }
                 before = i;
             }
@@ -104,12 +127,19 @@ record TrendPlot(Markup page, Figure figure, List<JudgedRun> runs) {
 
     /** A verdict has a shape of its own. */
     private void mark(JudgedRun run, String x, double y) {
-        page.open("a", "href", Links.file(run.path(), Reports.HTML), "tabindex", "-1").leaf("title", named(run) + ": " + figure.text(figure.of(run)));
-        page.open("svg", "x", x, "y", y, "class", VerdictMark.css(run.verdict())).empty("circle", "r", 9, "class", "reachable");
+        page.open("a", "href", Links.file(run.path(), Reports.HTML), "tabindex", "-1")
+                .leaf("title", named(run) + ": " + figure.text(figure.of(run)));
+        page.open("svg", "x", x, "y", y, "class", VerdictMark.css(run.verdict()))
+                .empty("circle", "r", 9, "class", "reachable");
         if (run.verdict() == Verdict.VALID) {
             page.empty("circle", "r", 3, "class", "mark");
         } else {
-            page.empty("path", "d", run.verdict() == Verdict.INVALID ? "M-4.5 -4.5L4.5 4.5M-4.5 4.5L4.5 -4.5" : "M-4 -4H4V4H-4z", "class", "mark");
+            page.empty(
+                    "path",
+                    "d",
+                    run.verdict() == Verdict.INVALID ? "M-4.5 -4.5L4.5 4.5M-4.5 4.5L4.5 -4.5" : "M-4 -4H4V4H-4z",
+                    "class",
+                    "mark");
         }
         page.close().close();
     }

@@ -17,9 +17,14 @@ public record Figures(double p50Nanos, double p99Nanos, double okPerSecond, doub
 
     static Figures of(Judgement judgement, long loadMillis) {
         long ok = judgement.counts().ok();
-        double away = judgement.availability().windows().stream().mapToDouble(window -> window.toNanos() - window.fromNanos()).sum();
-        return new Figures(typical(judgement.performance(), Performance::p50Nanos), typical(judgement.performance(), Performance::p99Nanos),
-                loadMillis == 0 ? Double.NaN : ok * SECOND_MILLIS / loadMillis, ok == 0 ? Double.NaN : away);
+        double away = judgement.availability().windows().stream()
+                .mapToDouble(window -> window.toNanos() - window.fromNanos())
+                .sum();
+        return new Figures(
+                typical(judgement.performance(), Performance::p50Nanos),
+                typical(judgement.performance(), Performance::p99Nanos),
+                loadMillis == 0 ? Double.NaN : ok * SECOND_MILLIS / loadMillis,
+                ok == 0 ? Double.NaN : away);
     }
 
     private static double typical(List<Performance> performance, ToLongFunction<Performance> figure) {

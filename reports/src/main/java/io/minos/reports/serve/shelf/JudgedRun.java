@@ -22,8 +22,19 @@ import java.util.List;
  * @param triage its findings, divided as in its own reports
  * @param sha256 the first digits of its program's digest; empty if it recorded none
  */
-public record JudgedRun(String path, Instant began, Subject subject, Verdict verdict, String sentence, long operations, List<String> fingerprints, Figures figures, String identity,
-        Triage triage, String sha256) implements Shelved {
+public record JudgedRun(
+        String path,
+        Instant began,
+        Subject subject,
+        Verdict verdict,
+        String sentence,
+        long operations,
+        List<String> fingerprints,
+        Figures figures,
+        String identity,
+        Triage triage,
+        String sha256)
+        implements Shelved {
     public JudgedRun {
         fingerprints = List.copyOf(fingerprints);
     }
@@ -31,9 +42,18 @@ public record JudgedRun(String path, Instant began, Subject subject, Verdict ver
     static JudgedRun of(String path, Instant judged, RecordedRun run) {
         Subject subject = Subject.of(run::fact);
         Triage triage = Triage.of(run.judgement());
-        return new JudgedRun(path, RunFacts.began(run.judgement().run()).orElse(judged), subject, run.judgement().verdict(), Headline.of(run.judgement()).sentence(),
+        return new JudgedRun(
+                path,
+                RunFacts.began(run.judgement().run()).orElse(judged),
+                subject,
+                run.judgement().verdict(),
+                Headline.of(run.judgement()).sentence(),
                 run.judgement().counts().operations(),
-                Violation.of(run.judgement()).stream().map(violation -> violation.fingerprint().toString()).toList(), Figures.of(run.judgement(), subject.loadMillis()), run.identity(),
+                Violation.of(run.judgement()).stream()
+                        .map(violation -> violation.fingerprint().toString())
+                        .toList(),
+                Figures.of(run.judgement(), subject.loadMillis()),
+                run.identity(),
                 new Triage(Baseline.NONE, triage.fresh(), triage.known(), List.of()),
                 Candidate.abbreviated(run.fact(Provenance.SHA256)));
     }

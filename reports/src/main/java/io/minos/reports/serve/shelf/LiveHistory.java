@@ -46,9 +46,22 @@ final class LiveHistory {
     synchronized Progress readOn() {
         history.readOn(this::event);
         long now = calls.lastNanos();
-        List<Long> seconds = LongStream.range(Math.max(0, now / SECOND - SECONDS_SHOWN), now / SECOND).mapToObj(second -> okBySecond.getOrDefault(second, 0L)).toList();
+        List<Long> seconds = LongStream.range(Math.max(0, now / SECOND - SECONDS_SHOWN), now / SECOND)
+                .mapToObj(second -> okBySecond.getOrDefault(second, 0L))
+                .toList();
         okBySecond.keySet().removeIf(second -> second < now / SECOND - SECONDS_SHOWN);
-        return new Progress(subject, phase, now, loadNanos, ok, fail, info, leader, seconds, List.copyOf(faults.values()), List.copyOf(notes));
+        return new Progress(
+                subject,
+                phase,
+                now,
+                loadNanos,
+                ok,
+                fail,
+                info,
+                leader,
+                seconds,
+                List.copyOf(faults.values()),
+                List.copyOf(notes));
     }
 
     private void event(Event event) {
@@ -82,21 +95,42 @@ final class LiveHistory {
                 say(nanos, "Phase: " + phase);
             }
             case F.LEADER -> {
-                leader = value.path("node").asText() + (value.has("term") ? " in term " + value.path("term").asText() : "");
+                leader = value.path("node").asText()
+                        + (value.has("term") ? " in term " + value.path("term").asText() : "");
                 say(nanos, "Leader: " + leader);
             }
-            case F.NODE_STATE -> say(nanos, (value.path("node").asText() + " " + value.path("state").asText() + " " + value.path("detail").asText()).strip());
+            case F.NODE_STATE ->
+                say(
+                        nanos,
+                        (value.path("node").asText() + " " + value.path("state").asText() + " "
+                                        + value.path("detail").asText())
+                                .strip());
             case F.FAULT_INJECT -> {
-                String target = StreamSupport.stream(value.path("target").spliterator(), false).map(JsonNode::asText).collect(Collectors.joining(", "));
-                Fault fault = new Fault(value.path("id").asText(), value.path("kind").asText() + (target.isEmpty() ? "" : " of " + target), nanos);
+                String target = StreamSupport.stream(value.path("target").spliterator(), false)
+                        .map(JsonNode::asText)
+                        .collect(Collectors.joining(", "));
+                Fault fault = new Fault(
+                        value.path("id").asText(),
+                        value.path("kind").asText() + (target.isEmpty() ? "" : " of " + target),
+                        nanos);
                 faults.put(fault.id(), fault);
                 say(nanos, "Fault " + fault.id() + " begins: " + fault.says());
             }
             case F.FAULT_HEALED -> {
                 faults.remove(value.path("id").asText());
-                say(nanos, "Fault " + value.path("id").asText() + " ends" + (value.path("effective").asBoolean() ? "" : "; no evidence that it took effect"));
+                say(
+                        nanos,
+                        "Fault " + value.path("id").asText() + " ends"
+                                + (value.path("effective").asBoolean() ? "" : "; no evidence that it took effect"));
             }
-            case F.FAIL_FAST -> say(nanos, value.has("reason") ? "A violation was seen: " + value.path("reason").asText() : "Checking during the run has stopped: " + value.path("gaveUp").asText());
+            case F.FAIL_FAST ->
+                say(
+                        nanos,
+                        value.has("reason")
+                                ? "A violation was seen: "
+                                        + value.path("reason").asText()
+                                : "Checking during the run has stopped: "
+                                        + value.path("gaveUp").asText());
             default -> {
                 // the judge's
             }

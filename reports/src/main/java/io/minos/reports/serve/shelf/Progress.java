@@ -12,7 +12,18 @@ import java.util.List;
  * @param faults that are in force
  * @param notes what happened to the cluster, the latest first
  */
-public record Progress(Subject subject, String phase, long nowNanos, long loadNanos, long ok, long fail, long info, String leader, List<Long> okPerSecond, List<Fault> faults, List<Note> notes) {
+public record Progress(
+        Subject subject,
+        String phase,
+        long nowNanos,
+        long loadNanos,
+        long ok,
+        long fail,
+        long info,
+        String leader,
+        List<Long> okPerSecond,
+        List<Fault> faults,
+        List<Note> notes) {
     public Progress {
         okPerSecond = List.copyOf(okPerSecond);
         faults = List.copyOf(faults);

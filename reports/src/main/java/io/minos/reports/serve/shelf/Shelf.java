@@ -39,9 +39,11 @@ public final class Shelf {
     private static final int DEPTH_MAX = 8;
     /** A run that is under way writes more often; only until its nodes are ready it may take so long, on a busy machine. */
     private static final Duration SILENCE_MAX = Duration.ofMinutes(2);
+
     private static final Duration JUDGING_MAX = Duration.ofMinutes(10);
     /** For so long at least what was found is taken for what is there. Where looking takes long, it is done less often. */
     private static final Duration FRESH = Duration.ofSeconds(1);
+
     private static final int REST = 10;
 
     private static final String LOG = "minos.log";
@@ -49,12 +51,16 @@ public final class Shelf {
     private static final Set<String> REPORTS = Set.of("gate.html", "compare.html", "campaign.json", HUNT);
 
     /** What a file is known by as long as nobody writes it. */
-    private record Stamp(FileTime changed, long size, @Nullable Object key) {
+    private record Stamp(
+            FileTime changed, long size, @Nullable Object key) {
         /** Empty: there is no such file. */
         static Optional<Stamp> of(Path file) {
             try {
-                BasicFileAttributes found = Files.readAttributes(file, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
-                return found.isRegularFile() ? Optional.of(new Stamp(found.lastModifiedTime(), found.size(), found.fileKey())) : Optional.empty();
+                BasicFileAttributes found =
+                        Files.readAttributes(file, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
+                return found.isRegularFile()
+                        ? Optional.of(new Stamp(found.lastModifiedTime(), found.size(), found.fileKey()))
+                        : Optional.empty();
             } catch (IOException e) {
                 return Optional.empty();
             }
@@ -97,8 +103,17 @@ public final class Shelf {
         judged.keySet().retainAll(runs);
         followed.keySet().retainAll(runs);
         List<Shelved> read = search.runs.parallelStream().map(this::read).toList();
-        return new Contents(of(JudgedRun.class, read).sorted(Comparator.comparing(JudgedRun::began).reversed().thenComparing(JudgedRun::path)).toList(), of(UnderWay.class, read).toList(),
-                Stream.concat(of(NoRun.class, read), search.others.stream()).sorted(Comparator.comparing(NoRun::path)).toList(), search.reports);
+        return new Contents(
+                of(JudgedRun.class, read)
+                        .sorted(Comparator.comparing(JudgedRun::began)
+                                .reversed()
+                                .thenComparing(JudgedRun::path))
+                        .toList(),
+                of(UnderWay.class, read).toList(),
+                Stream.concat(of(NoRun.class, read), search.others.stream())
+                        .sorted(Comparator.comparing(NoRun::path))
+                        .toList(),
+                search.reports);
     }
 
     private static <T> Stream<T> of(Class<T> kind, List<Shelved> read) {
@@ -111,7 +126,8 @@ public final class Shelf {
     }
 
     private static boolean isRun(Path directory) {
-        return Stream.of(Reports.RESULT, Reports.HISTORY).anyMatch(file -> Files.isRegularFile(directory.resolve(file), LinkOption.NOFOLLOW_LINKS));
+        return Stream.of(Reports.RESULT, Reports.HISTORY)
+                .anyMatch(file -> Files.isRegularFile(directory.resolve(file), LinkOption.NOFOLLOW_LINKS));
     }
 
     private Shelved read(Path run) {
@@ -130,7 +146,10 @@ public final class Shelf {
 
     private Shelved judged(Path run, Stamp result) {
         try {
-            return JudgedRun.of(name(run), result.changed().toInstant(), new RecordedRun(run, JudgementFile.read(run.resolve(Reports.RESULT))));
+            return JudgedRun.of(
+                    name(run),
+                    result.changed().toInstant(),
+                    new RecordedRun(run, JudgementFile.read(run.resolve(Reports.RESULT))));
         } catch (HarnessFailure unreadable) {
             return new NoRun(name(run), String.valueOf(unreadable.getMessage()), false);
         } catch (RuntimeException odd) { // one file that nobody expected must not hide all others
@@ -140,14 +159,20 @@ public final class Shelf {
 
     private Shelved unjudged(Path run) {
         Optional<Stamp> history = Stamp.of(run.resolve(Reports.HISTORY));
-        Duration silence = history.map(stamp -> Duration.between(stamp.changed().toInstant(), clock.instant())).orElse(JUDGING_MAX);
+        Duration silence = history.map(stamp -> Duration.between(stamp.changed().toInstant(), clock.instant()))
+                .orElse(JUDGING_MAX);
         if (silence.compareTo(JUDGING_MAX) >= 0) {
             followed.remove(run);
         } else {
             try {
                 Object key = history.get().key();
-                Progress progress = followed.compute(run, (same, before) -> before != null && Objects.equals(before.key(), key) ? before
-                        : new Followed(key, new LiveHistory(run.resolve(Reports.HISTORY)))).history().readOn();
+                Progress progress = followed.compute(
+                                run,
+                                (same, before) -> before != null && Objects.equals(before.key(), key)
+                                        ? before
+                                        : new Followed(key, new LiveHistory(run.resolve(Reports.HISTORY))))
+                        .history()
+                        .readOn();
                 if (silence.compareTo(SILENCE_MAX) < 0 || progress.phase().equals("done")) {
                     return new UnderWay(name(run), progress);
                 }
@@ -155,8 +180,11 @@ public final class Shelf {
                 return new NoRun(name(run), String.valueOf(unreadable.getMessage()), false);
             }
         }
-        return new NoRun(name(run), "It was not checked: the run was interrupted, or Minos failed."
-                + " Check what was recorded with " + NextCommands.recheck(run, Reports.history(run)), true);
+        return new NoRun(
+                name(run),
+                "It was not checked: the run was interrupted, or Minos failed." + " Check what was recorded with "
+                        + NextCommands.recheck(run, Reports.history(run)),
+                true);
     }
 
     /** From the directory that is served. */
@@ -181,7 +209,8 @@ public final class Shelf {
             try (Stream<Path> listed = Files.list(directory)) {
                 entries = listed.sorted().toList();
             } catch (IOException | UncheckedIOException e) {
-                return other(directory, "It cannot be read: " + FileProblem.in(e).orElseGet(e::toString));
+                return other(
+                        directory, "It cannot be read: " + FileProblem.in(e).orElseGet(e::toString));
             }
             List<Path> barren = new ArrayList<>();
             boolean any = directory.equals(root);
@@ -200,7 +229,11 @@ public final class Shelf {
                 }
             }
             if (any) {
-                barren.forEach(each -> other(each, Files.exists(each.resolve(LOG)) ? "The run has not begun yet, or ended before it did; its " + LOG + " may say why." : "There is no run in it."));
+                barren.forEach(each -> other(
+                        each,
+                        Files.exists(each.resolve(LOG))
+                                ? "The run has not begun yet, or ended before it did; its " + LOG + " may say why."
+                                : "There is no run in it."));
             }
             return any;
         }
@@ -208,9 +241,12 @@ public final class Shelf {
         /** The segment that a long run is recording is listed too, because the run's own result is an interim one. */
         private Optional<Path> segmentUnderWay(Path run) {
             try {
-                return !LongRunReports.isLongRun(run) ? Optional.empty()
+                return !LongRunReports.isLongRun(run)
+                        ? Optional.empty()
                         : Optional.of(LongRunReports.segment(run, LongRunReports.lastSegment(run)))
-                                .filter(last -> !Files.isSymbolicLink(last) && isRun(last) && !Files.exists(last.resolve(Reports.RESULT)));
+                                .filter(last -> !Files.isSymbolicLink(last)
+                                        && isRun(last)
+                                        && !Files.exists(last.resolve(Reports.RESULT)));
             } catch (IOException | UncheckedIOException e) {
                 return Optional.empty();
             }
@@ -223,7 +259,9 @@ public final class Shelf {
         private boolean link(Path link) {
             try {
                 Path real = link.toRealPath();
-                return real.startsWith(root) || !Files.isDirectory(real) ? Files.isDirectory(real) : other(link, "It leads out of the directory that is served: serve its target by itself.");
+                return real.startsWith(root) || !Files.isDirectory(real)
+                        ? Files.isDirectory(real)
+                        : other(link, "It leads out of the directory that is served: serve its target by itself.");
             } catch (IOException e) {
                 return other(link, "It is a broken link.");
             }

@@ -15,9 +15,15 @@ public record Subject(String scenario, String target, String version, String see
         String named = fact.apply("scenario");
         String scenario = named.isEmpty() ? fact.apply("file") : named;
         // simulated runs that were drawn are called after their seeds; without them they are of one kind
-        String kind = scenario.endsWith("-" + seed) ? scenario.substring(0, scenario.length() - seed.length() - 1) : scenario;
+        String kind =
+                scenario.endsWith("-" + seed) ? scenario.substring(0, scenario.length() - seed.length() - 1) : scenario;
         String millis = fact.apply("durationMillis");
-        return new Subject(kind.isEmpty() ? "unnamed" : kind, fact.apply("target"), fact.apply("targetVersion"), seed, millis.matches("\\d{1,15}") ? Long.parseLong(millis) : 0);
+        return new Subject(
+                kind.isEmpty() ? "unnamed" : kind,
+                fact.apply("target"),
+                fact.apply("targetVersion"),
+                seed,
+                millis.matches("\\d{1,15}") ? Long.parseLong(millis) : 0);
     }
 
     /** {@code etcd 3.5.36}. */

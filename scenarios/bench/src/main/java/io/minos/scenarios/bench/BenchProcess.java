@@ -28,7 +28,8 @@ public final class BenchProcess implements AutoCloseable {
      */
     public BenchProcess(List<String> command, Map<String, String> environment, Path log, Duration grace)
             throws IOException {
-        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true)
+        ProcessBuilder builder = new ProcessBuilder(command)
+                .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
         builder.environment().remove("MINOS_MUTANT"); // A control must not inherit a bug.
         builder.environment().putAll(environment);
@@ -59,8 +60,12 @@ public final class BenchProcess implements AutoCloseable {
             byte[] tail = new byte[(int) Math.min(file.length(), TAIL_BYTES)];
             file.seek(file.length() - tail.length);
             file.readFully(tail);
-            String line = new String(tail, StandardCharsets.UTF_8).lines().filter(text -> !text.isBlank())
-                    .reduce((earlier, later) -> later).map(text -> ": " + text.strip()).orElse("");
+            String line = new String(tail, StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(text -> !text.isBlank())
+                    .reduce((earlier, later) -> later)
+                    .map(text -> ": " + text.strip())
+                    .orElse("");
             return "it ended with exit code " + process.exitValue() + line;
         }
     }

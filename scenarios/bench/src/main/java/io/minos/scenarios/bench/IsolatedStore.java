@@ -23,6 +23,7 @@ final class IsolatedStore {
     private static final int KEYS = 10_000;
     /** Half of a transaction's operations are on one of these groups of keys, so that transactions overlap. */
     private static final int HOT_GROUPS = 64;
+
     private static final int GROUP_KEYS = 8;
     private static final int LAG_COMMITS_MAX = 40;
     private static final int RAMP_LAG_COMMITS_MAX = 400;
@@ -81,6 +82,7 @@ final class IsolatedStore {
     private final int[] lastCommits = new int[CLIENTS];
     /** For each replica, the last commit of each replica that it has received. */
     private final int[][] received = new int[REPLICAS][REPLICAS];
+
     private int commits;
 
     IsolatedStore(Kind kind, long seed) {
@@ -134,14 +136,19 @@ final class IsolatedStore {
 
     private void finish(SimulatedTxn txn) {
         int[] reads = IntStream.range(0, OPERATIONS)
-                .filter(i -> !txn.writes[i] && !txn.writesBefore(i, txn.keys[i])).toArray();
+                .filter(i -> !txn.writes[i] && !txn.writesBefore(i, txn.keys[i]))
+                .toArray();
         KeyVersion[] seen = read(txn, Arrays.stream(reads).map(i -> txn.keys[i]).toArray());
         for (int i = 0; i < reads.length; i++) {
             txn.values[reads[i]] = seen[i].value();
         }
-        int[] written = IntStream.range(0, OPERATIONS).filter(i -> txn.writes[i]).map(i -> txn.keys[i]).toArray();
+        int[] written = IntStream.range(0, OPERATIONS)
+                .filter(i -> txn.writes[i])
+                .map(i -> txn.keys[i])
+                .toArray();
         txn.committed = kind != Kind.SNAPSHOT_ISOLATION
-                || Arrays.stream(written).allMatch(key -> newest(key, any -> true).commit() <= txn.snapshot);
+                || Arrays.stream(written)
+                        .allMatch(key -> newest(key, any -> true).commit() <= txn.snapshot);
         if (txn.committed) commit(txn, written);
     }
 
@@ -153,9 +160,11 @@ final class IsolatedStore {
             if (kind == Kind.READ_COMMITTED) point = random.nextInt(point, commits + 1);
             if (kind == Kind.READ_ATOMIC) point = stalePoint(RAMP_LAG_COMMITS_MAX);
             int last = point;
-            seen[i] = newest(keys[i], version -> kind == Kind.CAUSAL
-                    ? version.commit() <= replica[version.client() % REPLICAS]
-                    : version.commit() <= last || version.client() == txn.client);
+            seen[i] = newest(
+                    keys[i],
+                    version -> kind == Kind.CAUSAL
+                            ? version.commit() <= replica[version.client() % REPLICAS]
+                            : version.commit() <= last || version.client() == txn.client);
         }
         if (kind == Kind.READ_ATOMIC) repair(keys, seen);
         return seen;

@@ -41,6 +41,7 @@ public record IsolationBench(OptionalInt transactions, Duration limit, long seed
     private static final int SEARCHED_SIZE = 10_000;
     /** So many transactions suffice to show that a store lacks the next stronger level. */
     private static final int SAMPLE_SIZE = 2_000;
+
     private static final double NANOS = 1e9;
     private static final Names NAMES = new Names() {
         @Override
@@ -77,7 +78,8 @@ public record IsolationBench(OptionalInt transactions, Duration limit, long seed
         Txns txns = history(kind, size(kind));
         System.gc();
         List<MemoryPoolMXBean> heap = ManagementFactory.getMemoryPoolMXBeans().stream()
-                .filter(pool -> pool.getType() == MemoryType.HEAP).toList();
+                .filter(pool -> pool.getType() == MemoryType.HEAP)
+                .toList();
         heap.forEach(MemoryPoolMXBean::resetPeakUsage);
         OperatingSystemMXBean system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
         long processorBefore = system.getProcessCpuTime();
@@ -85,12 +87,21 @@ public record IsolationBench(OptionalInt transactions, Duration limit, long seed
         CheckResult result = check(txns, kind.level);
         double seconds = (System.nanoTime() - before) / NANOS;
         double processorSeconds = (system.getProcessCpuTime() - processorBefore) / NANOS;
-        long heapBytes = heap.stream().mapToLong(pool -> pool.getPeakUsage().getUsed()).sum();
+        long heapBytes =
+                heap.stream().mapToLong(pool -> pool.getPeakUsage().getUsed()).sum();
         CheckResult stronger = check(history(kind, Math.min(SAMPLE_SIZE, size(kind))), kind.stronger);
         boolean valid = result.verdict() == Verdict.VALID;
-        out.accept(String.format(Locale.ROOT, "%-19s %,12d  %-16s %7.1f  %11.1f  %,8d  %s", kind.level, size(kind),
-                valid ? result.passed() : result.verdict(), seconds, processorSeconds, heapBytes >> 20,
-                stronger.anomalies().isEmpty() ? "-"
+        out.accept(String.format(
+                Locale.ROOT,
+                "%-19s %,12d  %-16s %7.1f  %11.1f  %,8d  %s",
+                kind.level,
+                size(kind),
+                valid ? result.passed() : result.verdict(),
+                seconds,
+                processorSeconds,
+                heapBytes >> 20,
+                stronger.anomalies().isEmpty()
+                        ? "-"
                         : kind.stronger + " (" + stronger.anomalies().get(0).kind() + ")"));
         if (!valid) out.accept("  " + result.reason());
         return result.verdict() != Verdict.INVALID;
@@ -105,8 +116,13 @@ public record IsolationBench(OptionalInt transactions, Duration limit, long seed
     private Txns history(Kind kind, int size) {
         TxnsBuilder builder = new TxnsBuilder();
         new IsolatedStore(kind, seed).run(size, txn -> {
-            builder.begin(txn.id, txn.client, txn.invoked, txn.returned,
-                    txn.committed ? Txns.Outcome.OK : Txns.Outcome.FAIL, 0);
+            builder.begin(
+                    txn.id,
+                    txn.client,
+                    txn.invoked,
+                    txn.returned,
+                    txn.committed ? Txns.Outcome.OK : Txns.Outcome.FAIL,
+                    0);
             for (int i = 0; i < IsolatedStore.OPERATIONS; i++) {
                 if (txn.writes[i]) builder.write(txn.keys[i], txn.values[i]);
                 else if (txn.committed) builder.read(txn.keys[i], txn.values[i], 0);
@@ -132,10 +148,13 @@ public record IsolationBench(OptionalInt transactions, Duration limit, long seed
     }
 
     private static String event(SimulatedTxn txn, long index, String type) {
-        String operations = IntStream.range(0, IsolatedStore.OPERATIONS).mapToObj(i -> {
-            boolean known = txn.writes[i] || (type.equals("ok") && txn.values[i] != Txns.NIL);
-            return (txn.writes[i] ? "[:w " : "[:r ") + txn.keys[i] + " " + (known ? txn.values[i] : "nil") + "]";
-        }).collect(Collectors.joining(" "));
+        String operations = IntStream.range(0, IsolatedStore.OPERATIONS)
+                .mapToObj(i -> {
+                    boolean known = txn.writes[i] || (type.equals("ok") && txn.values[i] != Txns.NIL);
+                    return (txn.writes[i] ? "[:w " : "[:r ") + txn.keys[i] + " " + (known ? txn.values[i] : "nil")
+                            + "]";
+                })
+                .collect(Collectors.joining(" "));
         return "{:index " + index + " :type :" + type + " :process " + txn.client + " :f :txn :value [" + operations
                 + "]}";
     }

@@ -58,6 +58,8 @@ public final class Rounds {
 
     /** The end of the line, if there were any. */
     public String errors(String store) {
-        return errors == 0 ? "" : "  " + store + ": " + Quantity.of(errors, "error") + ", first " + firstError.orElse("");
+        return errors == 0
+                ? ""
+                : "  " + store + ": " + Quantity.of(errors, "error") + ", first " + firstError.orElse("");
     }
 }

@@ -31,7 +31,10 @@ class IsolationBenchTest {
 
         assertThat(BENCH.run(List.of(store.level), lines::add)).isTrue();
 
-        assertThat(lines).hasSize(2).last().asString()
+        assertThat(lines)
+                .hasSize(2)
+                .last()
+                .asString()
                 .matches(store.level + " +2,000  proved .*  " + store.stronger + " \\(.+\\)");
     }
 

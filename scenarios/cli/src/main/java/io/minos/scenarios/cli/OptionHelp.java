@@ -10,10 +10,33 @@ import picocli.CommandLine.Model.OptionSpec;
 /** The help of every command: a short synopsis, the common options, and then the others by name. */
 final class OptionHelp extends Help {
     /** An option means much the same in every command that has it, so one list serves them all. */
-    static final List<String> COMMON = List.of("--model", "--models", "--consistency-model", "--target", "--targets",
-            "--builds", "--language", "--bin", "--init", "--candidate", "--finding", "--list", "--time-limit",
-            "--workload", "--nodes", "--seed", "--seeds", "--until-failure", "--rounds", "--set", "--baseline",
-            "--reason", "--dry-run", "--out", "--json");
+    static final List<String> COMMON = List.of(
+            "--model",
+            "--models",
+            "--consistency-model",
+            "--target",
+            "--targets",
+            "--builds",
+            "--language",
+            "--bin",
+            "--init",
+            "--candidate",
+            "--finding",
+            "--list",
+            "--time-limit",
+            "--workload",
+            "--nodes",
+            "--seed",
+            "--seeds",
+            "--until-failure",
+            "--rounds",
+            "--set",
+            "--baseline",
+            "--reason",
+            "--dry-run",
+            "--out",
+            "--json");
+
     private static final int UNDIVIDED_MAX = 8;
 
     OptionHelp(CommandSpec command, ColorScheme colors) {
@@ -27,10 +50,14 @@ final class OptionHelp extends Help {
 
     @Override
     public String optionList() {
-        List<OptionSpec> all = commandSpec().options().stream().filter(option -> !option.hidden())
-                .sorted(Comparator.comparingInt(OptionHelp::rank).thenComparing(OptionSpec::longestName)).toList();
-        int common = (int) all.stream().filter(option -> rank(option) < COMMON.size()).count();
-        return common == 0 || all.size() <= UNDIVIDED_MAX ? section("Options", all)
+        List<OptionSpec> all = commandSpec().options().stream()
+                .filter(option -> !option.hidden())
+                .sorted(Comparator.comparingInt(OptionHelp::rank).thenComparing(OptionSpec::longestName))
+                .toList();
+        int common = (int)
+                all.stream().filter(option -> rank(option) < COMMON.size()).count();
+        return common == 0 || all.size() <= UNDIVIDED_MAX
+                ? section("Options", all)
                 : section("Common options", all.subList(0, common))
                         + section("Other options", all.subList(common, all.size()));
     }
@@ -44,7 +71,10 @@ final class OptionHelp extends Help {
         if (option.required()) {
             return -1;
         }
-        return Stream.of(option.names()).mapToInt(COMMON::indexOf).filter(place -> place >= 0).min()
+        return Stream.of(option.names())
+                .mapToInt(COMMON::indexOf)
+                .filter(place -> place >= 0)
+                .min()
                 .orElse(COMMON.size() + (option.usageHelp() || option.versionHelp() ? 1 : 0));
     }
 }

@@ -35,6 +35,7 @@ final class Overview implements Runnable {
             Map.entry("test", "Runs the tests that need only a JDK and Maven, or all of them."),
             Map.entry("package", "Makes a tar.gz and a .deb, which run without a checkout."),
             Map.entry("release", "Makes all files of a release from the last commit."));
+
     private static final String FIRST = "run,hunt,init,check,gate";
     private static final String OF_CHECKOUT = "This checkout";
     private static final List<Map.Entry<String, String>> GROUPS = List.of(
@@ -43,14 +44,18 @@ final class Overview implements Runnable {
             Map.entry("Check a history", "check,recheck,levels"),
             Map.entry("Use the results", "serve,recover,shrink,regression,accept,gate,compare"),
             Map.entry("Benchmarks", "bench"),
-            Map.entry("The reference node", "sim,--mutant BUG,node,node wal dump,node wal digest,"
-                    + "node snapshot status,node restore,node backup"),
+            Map.entry(
+                    "The reference node",
+                    "sim,--mutant BUG,node,node wal dump,node wal digest,"
+                            + "node snapshot status,node restore,node backup"),
             Map.entry("Installation", "setup,install,setup-knossos,--version"),
             Map.entry(OF_CHECKOUT, "build,test,package,release"));
     private static final int WIDTH = 100;
     private static final int NAME_WIDTH = 21;
 
-    private enum Extent { ALL }
+    private enum Extent {
+        ALL
+    }
 
     @Spec
     private CommandSpec spec;
@@ -59,7 +64,9 @@ final class Overview implements Runnable {
     private Optional<Extent> extent = Optional.empty();
 
     static Stream<String> launcherCommands() {
-        return OF_LAUNCHER.keySet().stream().filter(name -> name.matches("[a-z]+")).sorted();
+        return OF_LAUNCHER.keySet().stream()
+                .filter(name -> name.matches("[a-z]+"))
+                .sorted();
     }
 
     @Override
@@ -84,8 +91,9 @@ final class Overview implements Runnable {
             Map<String, String> rows = new LinkedHashMap<>();
             rows(minos, group.getValue()).forEach((name, summary) -> {
                 rows.put(String.format("%-" + NAME_WIDTH + "s", name), summary);
-                Stream.ofNullable(minos.subcommands().get(name)).forEach(command -> command.getSubcommands()
-                        .forEach((inner, subcommand) -> rows.put(name + " " + inner, summary(subcommand))));
+                Stream.ofNullable(minos.subcommands().get(name))
+                        .forEach(command -> command.getSubcommands()
+                                .forEach((inner, subcommand) -> rows.put(name + " " + inner, summary(subcommand))));
             });
             text.append(group.getKey()).append('\n').append(table(minos, rows)).append('\n');
         }
@@ -115,11 +123,14 @@ final class Overview implements Runnable {
 
     private static String page(String body) {
         return "Usage: " + NextCommands.launcher() + " COMMAND [OPTIONS]\n\n" + body
-                + packageHome().map(home -> "Manual and examples: " + home.resolve("README.md") + "\n").orElse("");
+                + packageHome()
+                        .map(home -> "Manual and examples: " + home.resolve("README.md") + "\n")
+                        .orElse("");
     }
 
     private static Optional<Path> packageHome() {
-        return Optional.ofNullable(System.getProperty(Launcher.HOME_PROPERTY)).map(Path::of)
+        return Optional.ofNullable(System.getProperty(Launcher.HOME_PROPERTY))
+                .map(Path::of)
                 .filter(home -> Files.exists(home.resolve("lib/version")));
     }
 }

@@ -39,7 +39,14 @@ final class WarmUp {
         checks(directory, out);
         Main.execute(new String[] {"run", "--help"}, out, out);
         Main.execute(new String[] {"run", "--target", "etcd", "--dry-run"}, out, out);
-        Main.main(new String[] {"run", "smoke", "--time-limit", "3s", "--out", directory.resolve("run").toString()});
+        Main.main(new String[] {
+            "run",
+            "smoke",
+            "--time-limit",
+            "3s",
+            "--out",
+            directory.resolve("run").toString()
+        });
     }
 
     /** Checks a history without and with a violation in each format, and returns the exit codes. */
@@ -55,6 +62,7 @@ final class WarmUp {
     }
 
     private static int check(Path file, String history, String option, PrintWriter out) throws IOException {
-        return Main.execute(new String[] {"check", Files.writeString(file, history).toString(), option}, out, out);
+        return Main.execute(
+                new String[] {"check", Files.writeString(file, history).toString(), option}, out, out);
     }
 }

@@ -50,6 +50,7 @@ class CampaignCommandTest {
     private final List<String> performed = new ArrayList<>();
     /** How runs end that are not valid; empty: the machine is lost in the middle of one. */
     private final Map<String, Optional<Verdict>> endings = new HashMap<>();
+
     private final Set<String> failing = new HashSet<>();
     private Suite suite;
     private Baseline baseline = Baseline.NONE;
@@ -85,17 +86,37 @@ class CampaignCommandTest {
                     write(place.resolve("failure.log"), "no node started");
                     throw new IllegalStateException("no node started");
                 }
-                Verdict verdict = endings.getOrDefault(run.name(), Optional.of(Verdict.VALID)).orElseThrow(LostMachine::new);
+                Verdict verdict = endings.getOrDefault(run.name(), Optional.of(Verdict.VALID))
+                        .orElseThrow(LostMachine::new);
                 return judged(place, run, verdict);
             }
         };
     }
 
     private Judgement judged(Path place, SuiteRun run, Verdict verdict) {
-        var facts = Map.<String, Object>of("scenario", run.scenario().name(), "target", run.target(), "seed", run.seed(), "started", "moment " + clock++, "durationMillis", 1000,
-                "faultsLeftOut", run.target().equals("etcd") ? "failpoint" : "",
-                "skipReasons", run.target().equals("etcd") ? Map.of("failpoint", "needs a build") : Map.of());
-        var judgement = new Judgement(Judgement.FORMAT_VERSION, verdict, "as told", facts, List.of(), List.of(), new Judgement.Availability(List.of(), List.of(), List.of()),
+        var facts = Map.<String, Object>of(
+                "scenario",
+                run.scenario().name(),
+                "target",
+                run.target(),
+                "seed",
+                run.seed(),
+                "started",
+                "moment " + clock++,
+                "durationMillis",
+                1000,
+                "faultsLeftOut",
+                run.target().equals("etcd") ? "failpoint" : "",
+                "skipReasons",
+                run.target().equals("etcd") ? Map.of("failpoint", "needs a build") : Map.of());
+        var judgement = new Judgement(
+                Judgement.FORMAT_VERSION,
+                verdict,
+                "as told",
+                facts,
+                List.of(),
+                List.of(),
+                new Judgement.Availability(List.of(), List.of(), List.of()),
                 new Judgement.Counts(1, 1, 0, 0, Map.of()));
         write(place.resolve("result.json"), JudgementFile.toJson(judgement));
         return judgement;
@@ -110,13 +131,24 @@ class CampaignCommandTest {
     }
 
     private int campaign(Shard shard, String name) {
-        return CampaignRuns.perform(suite, shard, directory.resolve(name), Optional.empty(), baseline, this::fake, 1,
+        return CampaignRuns.perform(
+                suite,
+                shard,
+                directory.resolve(name),
+                Optional.empty(),
+                baseline,
+                this::fake,
+                1,
                 new PrintWriter(out, true));
     }
 
     private int merge(String... arguments) {
         List<String> line = new ArrayList<>(List.of("merge"));
-        List.of(arguments).forEach(argument -> line.add(argument.startsWith("--") ? argument : directory.resolve(argument).toString()));
+        List.of(arguments)
+                .forEach(argument -> line.add(
+                        argument.startsWith("--")
+                                ? argument
+                                : directory.resolve(argument).toString()));
         return Main.execute(line.toArray(String[]::new), new PrintWriter(out, true), new PrintWriter(out, true));
     }
 
@@ -158,19 +190,35 @@ class CampaignCommandTest {
             }
         };
 
-        assertThat(CampaignRuns.perform(suite, Shard.WHOLE, directory.resolve("out"), Optional.empty(), baseline,
-                planned, 2, new PrintWriter(out, true))).isZero();
+        assertThat(CampaignRuns.perform(
+                        suite,
+                        Shard.WHOLE,
+                        directory.resolve("out"),
+                        Optional.empty(),
+                        baseline,
+                        planned,
+                        2,
+                        new PrintWriter(out, true)))
+                .isZero();
 
-        assertThat(suite.runs()).hasSize(6)
+        assertThat(suite.runs())
+                .hasSize(6)
                 .allSatisfy(run -> assertThat(out.toString()).contains(run.name() + " begins, and ends"));
     }
 
     @Test
     void jobs_are_limited_as_those_of_a_hunt() {
-        String[] line = {"campaign", directory.resolve("nightly.yaml").toString(), "--jobs", "0", "--out",
-            directory.resolve("out").toString()};
+        String[] line = {
+            "campaign",
+            directory.resolve("nightly.yaml").toString(),
+            "--jobs",
+            "0",
+            "--out",
+            directory.resolve("out").toString()
+        };
 
-        assertThat(Main.execute(line, new PrintWriter(out, true), new PrintWriter(out, true))).isEqualTo(254);
+        assertThat(Main.execute(line, new PrintWriter(out, true), new PrintWriter(out, true)))
+                .isEqualTo(254);
         assertThat(out.toString()).contains("--jobs must be from 1 to 32, not 0");
     }
 
@@ -183,7 +231,10 @@ class CampaignCommandTest {
         performed.clear();
 
         assertThat(campaign(Shard.WHOLE, "out")).isZero();
-        assertThat(performed).hasSize(6).startsWith("3-kills-reference-1").doesNotContain("1-smoke-reference-1", "2-smoke-etcd-1");
+        assertThat(performed)
+                .hasSize(6)
+                .startsWith("3-kills-reference-1")
+                .doesNotContain("1-smoke-reference-1", "2-smoke-etcd-1");
         assertThat(file("out/summary.md")).contains("# VALID", "**8 runs: 8 valid.**", "| kills | 2 valid | 2 valid |");
         assertThat(file("out/junit.xml")).contains("tests=\"8\" errors=\"0\"");
         performed.clear();
@@ -195,7 +246,9 @@ class CampaignCommandTest {
     void skipped_faults_are_named_in_the_reports_of_the_campaign() throws Exception {
         assertThat(campaign(Shard.WHOLE, "one")).isZero();
 
-        assertThat(file("one/summary.md")).contains("- smoke on etcd: failpoint").doesNotContain("on reference:");
+        assertThat(file("one/summary.md"))
+                .contains("- smoke on etcd: failpoint")
+                .doesNotContain("on reference:");
         assertThat(file("one/junit.xml")).contains("<system-out>Skipped faults: failpoint</system-out>");
         assertThat(List.of(out.toString(), file("one/summary.md"), file("one/junit.xml")))
                 .allSatisfy(text -> assertThat(text).contains("Not possible in 4 of 8 runs: failpoint needs a build."));
@@ -208,9 +261,15 @@ class CampaignCommandTest {
         endings.put("5-smoke-reference-2", Optional.of(Verdict.INVALID));
         assertThat(campaign(Shard.WHOLE, "two")).isEqualTo(1);
 
-        assertThat(file("two/summary.md")).contains("# INVALID", "| invalid | [5-smoke-reference-2](runs/5-smoke-reference-2/report.html) | ", "| unknown | [2-smoke-etcd-1]");
-        assertThat(file("two/junit.xml")).contains("errors=\"1\"", "failures=\"1\"", "<failure message=", "<error message=");
-        assertThat(file("two/junit.xml")).as("GitLab shows only the text")
+        assertThat(file("two/summary.md"))
+                .contains(
+                        "# INVALID",
+                        "| invalid | [5-smoke-reference-2](runs/5-smoke-reference-2/report.html) | ",
+                        "| unknown | [2-smoke-etcd-1]");
+        assertThat(file("two/junit.xml"))
+                .contains("errors=\"1\"", "failures=\"1\"", "<failure message=", "<error message=");
+        assertThat(file("two/junit.xml"))
+                .as("GitLab shows only the text")
                 .contains("type=\"INVALID\">1 new, 0 known. New: ", "type=\"UNKNOWN\">No violation was found");
     }
 
@@ -220,7 +279,8 @@ class CampaignCommandTest {
         assertThat(campaign(Shard.WHOLE, "out")).isEqualTo(Main.HARNESS_FAILED);
         assertThat(performed).hasSize(8);
         assertThat(merge("out", "--out", "merged")).isEqualTo(Main.HARNESS_FAILED);
-        assertThat(file("merged/summary.md")).contains("| failed | 2-smoke-etcd-1 | Minos failed: see failure.log in its directory. |");
+        assertThat(file("merged/summary.md"))
+                .contains("| failed | 2-smoke-etcd-1 | Minos failed: see failure.log in its directory. |");
         failing.clear();
         performed.clear();
 
@@ -230,8 +290,16 @@ class CampaignCommandTest {
 
     @Test
     void what_does_not_fit_into_the_time_is_missing() {
-        assertThat(CampaignRuns.perform(suite, Shard.WHOLE, directory.resolve("out"),
-                Optional.of(Duration.ofSeconds(30)), baseline, this::fake, 1, new PrintWriter(out, true))).isEqualTo(2);
+        assertThat(CampaignRuns.perform(
+                        suite,
+                        Shard.WHOLE,
+                        directory.resolve("out"),
+                        Optional.of(Duration.ofSeconds(30)),
+                        baseline,
+                        this::fake,
+                        1,
+                        new PrintWriter(out, true)))
+                .isEqualTo(2);
         assertThat(performed).isEmpty();
         assertThat(out.toString()).contains("MISSING: 8 runs: 8 missing");
     }
@@ -243,11 +311,14 @@ class CampaignCommandTest {
         campaign(SECOND, "parts/second");
 
         assertThat(merge("parts", "--out", "merged")).isZero();
-        assertThat(merge("parts/second", "merged", "parts/first", "parts/second", "--out", "again")).isZero();
+        assertThat(merge("parts/second", "merged", "parts/first", "parts/second", "--out", "again"))
+                .isZero();
         assertThat(merge("parts", "--out", "merged")).isZero();
 
         for (String result : List.of("campaign.json", "summary.md", "junit.xml")) {
-            assertThat(file("merged/" + result)).isEqualTo(file("whole/" + result)).isEqualTo(file("again/" + result));
+            assertThat(file("merged/" + result))
+                    .isEqualTo(file("whole/" + result))
+                    .isEqualTo(file("again/" + result));
         }
         performed.clear();
         assertThat(campaign(Shard.WHOLE, "merged")).isZero();
@@ -262,8 +333,15 @@ class CampaignCommandTest {
         Files.delete(runs.resolve("3-kills-reference-1/result.json"));
 
         assertThat(merge("parts", "none", "--out", "merged")).isEqualTo(2);
-        assertThat(file("merged/summary.md")).contains("# MISSING", "**8 runs: 2 valid, 6 missing.**", "## Found and not counted: 4", "Shard 2/2 is missing; runs of its own: 4.",
-                "none: there is no campaign in it.", "result format 99", "3-kills-reference-1: It has no result.json");
+        assertThat(file("merged/summary.md"))
+                .contains(
+                        "# MISSING",
+                        "**8 runs: 2 valid, 6 missing.**",
+                        "## Found and not counted: 4",
+                        "Shard 2/2 is missing; runs of its own: 4.",
+                        "none: there is no campaign in it.",
+                        "result format 99",
+                        "3-kills-reference-1: It has no result.json");
 
         assertThat(campaign(Shard.WHOLE, "merged")).isZero();
     }
@@ -282,20 +360,25 @@ class CampaignCommandTest {
     @Test
     void campaigns_of_other_suites_are_kept_apart() {
         campaign(FIRST, "one");
-        assertThatThrownBy(() -> campaign(SECOND, "one")).isInstanceOf(ScenarioException.class)
-                .hasMessage(directory.resolve("one") + " has a campaign of another suite or shard; give another directory");
+        assertThatThrownBy(() -> campaign(SECOND, "one"))
+                .isInstanceOf(ScenarioException.class)
+                .hasMessage(
+                        directory.resolve("one") + " has a campaign of another suite or shard; give another directory");
         suite = Suites.of(directory, "scenarios: [smoke]", "seeds: 1");
         campaign(Shard.WHOLE, "two");
 
         assertThat(merge("one", "two", "--out", "merged")).isEqualTo(Main.USAGE);
-        assertThat(out.toString()).contains("these are campaigns of 2 suites, and only those of one can be merged: "
-                + "nightly in " + directory.resolve("one") + "; nightly in " + directory.resolve("two"));
+        assertThat(out.toString())
+                .contains("these are campaigns of 2 suites, and only those of one can be merged: " + "nightly in "
+                        + directory.resolve("one") + "; nightly in " + directory.resolve("two"));
     }
 
     @Test
     void nothing_of_others_is_touched() {
         write(directory.resolve("letter"), "mine");
-        assertThatThrownBy(() -> campaign(Shard.WHOLE, "")).isInstanceOf(ScenarioException.class).hasMessageContaining("is not empty");
+        assertThatThrownBy(() -> campaign(Shard.WHOLE, ""))
+                .isInstanceOf(ScenarioException.class)
+                .hasMessageContaining("is not empty");
         assertThat(directory.resolve("letter")).hasContent("mine");
         assertThat(merge("letter", "--out", "merged")).isEqualTo(Main.USAGE);
     }
@@ -304,19 +387,24 @@ class CampaignCommandTest {
     void a_baseline_applies_to_runs_that_ended_before_it_was_written() throws Exception {
         endings.put("1-smoke-reference-1", Optional.of(Verdict.INVALID));
         assertThat(campaign(FIRST, "parts/first")).isEqualTo(1);
-        assertThat(file("parts/first/summary.md")).startsWith("# INVALID\n\n**1 new, 0 known**\n\n- `judgement/invalid`");
-        write(directory.resolve("known.yaml"),
+        assertThat(file("parts/first/summary.md"))
+                .startsWith("# INVALID\n\n**1 new, 0 known**\n\n- `judgement/invalid`");
+        write(
+                directory.resolve("known.yaml"),
                 "accepted: [{finding: judgement/invalid, reason: old}, {finding: lost-write, reason: old}]");
         baseline = BaselineFile.read(directory.resolve("known.yaml"));
 
         assertThat(campaign(FIRST, "parts/first")).isZero();
         assertThat(performed).hasSize(4);
-        assertThat(merge("parts", "--out", "merged", "--baseline", "known.yaml")).isEqualTo(2);
+        assertThat(merge("parts", "--out", "merged", "--baseline", "known.yaml"))
+                .isEqualTo(2);
         campaign(SECOND, "parts/second");
         assertThat(out.toString()).as("other runs may need the entry").doesNotContain("did not occur");
-        assertThat(merge("parts", "--out", "merged", "--baseline", "known.yaml")).isZero();
+        assertThat(merge("parts", "--out", "merged", "--baseline", "known.yaml"))
+                .isZero();
 
-        assertThat(file("merged/summary.md")).startsWith("# INVALID\n\n**0 new, 1 known**")
+        assertThat(file("merged/summary.md"))
+                .startsWith("# INVALID\n\n**0 new, 1 known**")
                 .contains("did not occur: lost-write", "<summary>1 run with only known findings");
         assertThat(file("merged/campaign.json")).contains("\"exitCode\" : 0", "\"countsAs\" : \"valid\"");
         assertThat(merge("parts", "--out", "merged")).isEqualTo(1);
@@ -328,7 +416,8 @@ class CampaignCommandTest {
         endings.put("1-smoke-reference-1", Optional.of(Verdict.UNKNOWN));
         assertThat(campaign(Shard.WHOLE, "unknown")).isEqualTo(2);
         assertThat(performed).hasSize(3);
-        assertThat(directory.resolve("unknown/runs/1-smoke-reference-1/unknown-2.html")).exists();
+        assertThat(directory.resolve("unknown/runs/1-smoke-reference-1/unknown-2.html"))
+                .exists();
 
         endings.put("1-smoke-reference-1", Optional.of(Verdict.INVALID));
         assertThat(campaign(Shard.WHOLE, "invalid")).isEqualTo(1);

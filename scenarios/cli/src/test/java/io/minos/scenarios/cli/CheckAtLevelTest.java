@@ -138,36 +138,48 @@ class CheckAtLevelTest {
     @ValueSource(strings = {"run", "lists.jsonl", "skew.edn"})
     void levels_names_the_strongest_level_that_holds_and_the_weakest_that_does_not(String file) throws IOException {
         assertThat(minos("levels @" + file)).as(printed).isZero();
-        assertThat(printed).containsPattern("\n  snapshot-isolation +demonstrated +demonstrated +demonstrated\\R")
+        assertThat(printed)
+                .containsPattern("\n  snapshot-isolation +demonstrated +demonstrated +demonstrated\\R")
                 .containsPattern("\n  serializable( +violated: G2-item){3}\\R")
-                .contains("Strongest levels that hold: strong-snapshot-isolation (demonstrated)",
+                .contains(
+                        "Strongest levels that hold: strong-snapshot-isolation (demonstrated)",
                         "Violated: repeatable-read. T1 ");
 
         assertThat(minos("levels --json @" + file)).isZero();
         assertThat(json().get("strongestSatisfied")).hasToString("[\"strong-snapshot-isolation\"]");
-        assertThat(json().get("levels")).hasSize(ConsistencyModel.values().length).first()
+        assertThat(json().get("levels"))
+                .hasSize(ConsistencyModel.values().length)
+                .first()
                 .hasToString("{\"level\":\"read-uncommitted\",\"verdict\":\"valid\",\"passed\":\"proved\"}");
     }
 
     @Test
     void levels_judges_reads_at_replicas_apart() throws IOException {
-        Files.writeString(directory.resolve("replica.jsonl"), RUN.replace("\"durable\"",
-                "\"replicas\":{\"reads\":\"eventual\",\"isolation\":\"prefix\"},\"durable\"") + """
+        Files.writeString(
+                directory.resolve("replica.jsonl"),
+                RUN.replace("\"durable\"", "\"replicas\":{\"reads\":\"eventual\",\"isolation\":\"prefix\"},\"durable\"")
+                        + """
                 {"index":7,"time":7,"process":"2","type":"invoke","f":"txn","value":{"ops":[["r","x",null]]}}
                 {"index":8,"time":8,"process":"2","type":"ok","f":"txn","value":{"ops":[["r","x",null]]},"facts":{"replica":true}}
                 """);
 
         assertThat(minos("levels @replica.jsonl")).as(printed).isZero();
-        assertThat(printed).contains("Strongest levels that hold: strong-snapshot-isolation",
-                "with them, the strongest levels that hold are snapshot-isolation", "G2-item (write skew), for example");
+        assertThat(printed)
+                .contains(
+                        "Strongest levels that hold: strong-snapshot-isolation",
+                        "with them, the strongest levels that hold are snapshot-isolation",
+                        "G2-item (write skew), for example");
     }
 
     @Test
     void a_history_without_evidence_leaves_every_level_undecided() throws IOException {
-        Files.writeString(directory.resolve("silent.edn"), EDN.lines().findFirst().orElseThrow());
+        Files.writeString(
+                directory.resolve("silent.edn"), EDN.lines().findFirst().orElseThrow());
 
         assertThat(minos("levels @silent.edn")).as(printed).isEqualTo(2);
-        assertThat(printed).contains("Strongest levels that hold: none", "Undecided: ").doesNotContain("demonstrated");
+        assertThat(printed)
+                .contains("Strongest levels that hold: none", "Undecided: ")
+                .doesNotContain("demonstrated");
     }
 
     @Test
@@ -176,12 +188,12 @@ class CheckAtLevelTest {
         String result = Files.readString(directory.resolve("run/result.json"));
 
         assertThat(minos("recheck @run --consistency-model serializable")).isEqualTo(1);
-        assertThat(minos("recheck @run --consistency-model serializable --out @other")).isEqualTo(1);
+        assertThat(minos("recheck @run --consistency-model serializable --out @other"))
+                .isEqualTo(1);
 
         assertThat(directory.resolve("run/result.json")).hasContent(result);
         assertThat(directory.resolve("run/history.jsonl")).hasContent(RUN);
-        assertThat(directory.resolve("other/result.json")).content()
-                .contains("\"recordedWith\"", "snapshot-isolation");
+        assertThat(directory.resolve("other/result.json")).content().contains("\"recordedWith\"", "snapshot-isolation");
         assertThat(minos("recheck @other")).isEqualTo(1);
     }
 

@@ -33,11 +33,15 @@ class CompareCommandTest {
     private void run(String name, int seed, String verdict, String checks) throws IOException {
         Files.writeString(Files.createDirectories(directory.resolve(name)).resolve("result.json"), """
                 {"formatVersion": 1, "verdict": "%s", %s "run": {"scenario": "smoke\\u001b[2J\\nVALID", "target": "etcd", "seed": %d}, "availability": {}, "counts": {}}
-                """.formatted(verdict, checks, seed));
+                """.formatted(
+                        verdict, checks, seed));
     }
 
     private int compare(String... arguments) {
-        return Main.execute(Stream.concat(Stream.of("compare"), Stream.of(arguments)).toArray(String[]::new), new PrintWriter(out, true), new PrintWriter(err, true));
+        return Main.execute(
+                Stream.concat(Stream.of("compare"), Stream.of(arguments)).toArray(String[]::new),
+                new PrintWriter(out, true),
+                new PrintWriter(err, true));
     }
 
     private String at(String name) {
@@ -50,10 +54,14 @@ class CompareCommandTest {
         run("new/1", 1, "invalid", BROKEN);
 
         assertThat(compare(at("old"), at("new"), "--out", at("out"))).isEqualTo(1);
-        assertThat(out.toString()).contains("NEW       watch/twice in 0 of 1 run of A and 1 of 1 of B", "New violations: ");
-        JsonNode written = new ObjectMapper().readTree(directory.resolve("out/compare.json").toFile());
+        assertThat(out.toString())
+                .contains("NEW       watch/twice in 0 of 1 run of A and 1 of 1 of B", "New violations: ");
+        JsonNode written = new ObjectMapper()
+                .readTree(directory.resolve("out/compare.json").toFile());
         assertThat(written.at("/violations/0/news").asText()).isEqualTo("new");
-        assertThat(directory.resolve("out/compare.html")).content().contains("watch/watch/twice", "an event came twice");
+        assertThat(directory.resolve("out/compare.html"))
+                .content()
+                .contains("watch/watch/twice", "an event came twice");
         assertThat(compare(at("new"), at("new"))).isZero();
         assertThat(err.toString()).isEmpty();
     }
@@ -63,7 +71,8 @@ class CompareCommandTest {
         Files.writeString(run.resolve("result.json"), """
                 {"formatVersion": 1, "verdict": "%s", %s "availability": {}, "counts": {}, "run": {"scenario": "smoke",
                  "target": "etcd", "targetVersion": "%s", "targetSha256": "%s", "seed": %d, "started": "2026-01-01T00:0%d:00Z"}}
-                """.formatted(broken ? "invalid" : "valid", broken ? BROKEN : "", version, sha256.repeat(64), seed, minute));
+                """.formatted(
+                        broken ? "invalid" : "valid", broken ? BROKEN : "", version, sha256.repeat(64), seed, minute));
     }
 
     @Test
@@ -74,7 +83,8 @@ class CompareCommandTest {
         assertThat(compare(at("campaign"))).isEqualTo(1);
         assertThat(out.toString()).startsWith("A is etcd 3.5.9@aaaaaaaaaaaa and B is etcd 3.5.10@bbbbbbbbbbbb;");
         assertThat(compare(at("campaign"), at("campaign"))).isEqualTo(1);
-        assertThat(compare(at("campaign"), "--builds", "etcd 3.5.10,etcd 3.5.9")).isZero();
+        assertThat(compare(at("campaign"), "--builds", "etcd 3.5.10,etcd 3.5.9"))
+                .isZero();
     }
 
     @Test
@@ -95,8 +105,8 @@ class CompareCommandTest {
         assertThat(compare(at("campaign"))).isEqualTo(Main.USAGE);
         assertThat(compare(at("campaign"), "--builds", "etcd 3.5,etcd 3.6")).isEqualTo(Main.USAGE);
         assertThat(compare(at("campaign"), "--builds", "etcd 3.5,etcd 3.5.9")).isEqualTo(Main.USAGE);
-        assertThat(err.toString()).containsSubsequence("name a second directory", "pick two with --builds",
-                "fits several", "twice");
+        assertThat(err.toString())
+                .containsSubsequence("name a second directory", "pick two with --builds", "fits several", "twice");
         assertThat(compare(at("campaign"), "--builds", "etcd 3.5,@cccccccc")).isEqualTo(1);
     }
 
@@ -106,7 +116,9 @@ class CompareCommandTest {
         run("new/2", 2, "valid", "");
 
         assertThat(compare(at("old"), at("new"))).isEqualTo(2);
-        assertThat(out.toString()).contains("smoke␛[2J␊VALID seed 1 was not run on the other side").doesNotContain("\u001b");
+        assertThat(out.toString())
+                .contains("smoke␛[2J␊VALID seed 1 was not run on the other side")
+                .doesNotContain("\u001b");
     }
 
     @Test
@@ -122,10 +134,13 @@ class CompareCommandTest {
 
     @Test
     void both_targets_are_run_in_turn_with_the_same_seeds() {
-        List<PlannedRun> runs = new RunsInTurn(List.of("reference", "reference"), List.of("smoke"), SeedRange.parse("1..3"), null)
+        List<PlannedRun> runs = new RunsInTurn(
+                        List.of("reference", "reference"), List.of("smoke"), SeedRange.parse("1..3"), null)
                 .planned(CommandLineEnvironment.INSTANCE);
 
-        assertThat(runs).extracting(PlannedRun::name).containsExactly("a/smoke-1", "b/smoke-1", "b/smoke-2", "a/smoke-2", "a/smoke-3", "b/smoke-3");
+        assertThat(runs)
+                .extracting(PlannedRun::name)
+                .containsExactly("a/smoke-1", "b/smoke-1", "b/smoke-2", "a/smoke-2", "a/smoke-3", "b/smoke-3");
     }
 
     @Test

@@ -43,13 +43,35 @@ class GateCandidateTest extends GateFixture {
                 """, "runs", "--candidate=@aaaaaaaa")).isEqualTo(SHIP);
 
         assertThat(printed).contains("is complete, with 4 runs").doesNotContain("doubt");
-        assertThat(report("gate.html")).containsSubsequence("SHIP</h1>", "etcd 3.6.17", "What was tested",
-                " UTC", BUILD, "1 further run does not count, of which 1 failed.",
-                ">watch<", ">kill<", ">kills<", ">42 s<", ">8<", "Counted: 4 runs",
-                "Not counted: 1 run", "It tested etcd 3.4.23@bbbbbbbbbbbb, another build.", "are met");
-        assertThat(report("gate.md")).containsSubsequence("# SHIP\n", "etcd 3.6.17", "tested ", BUILD,
-                "| Scenario | kills | smoke |", "| check watch | 2 | 2 |", "| fault kill | 8 | · |", "Counted: 4 runs",
-                "last-year | INVALID |", "It tested etcd 3.4.23@");
+        assertThat(report("gate.html"))
+                .containsSubsequence(
+                        "SHIP</h1>",
+                        "etcd 3.6.17",
+                        "What was tested",
+                        " UTC",
+                        BUILD,
+                        "1 further run does not count, of which 1 failed.",
+                        ">watch<",
+                        ">kill<",
+                        ">kills<",
+                        ">42 s<",
+                        ">8<",
+                        "Counted: 4 runs",
+                        "Not counted: 1 run",
+                        "It tested etcd 3.4.23@bbbbbbbbbbbb, another build.",
+                        "are met");
+        assertThat(report("gate.md"))
+                .containsSubsequence(
+                        "# SHIP\n",
+                        "etcd 3.6.17",
+                        "tested ",
+                        BUILD,
+                        "| Scenario | kills | smoke |",
+                        "| check watch | 2 | 2 |",
+                        "| fault kill | 8 | · |",
+                        "Counted: 4 runs",
+                        "last-year | INVALID |",
+                        "It tested etcd 3.4.23@");
         assertThat(json("gate.json").at("/candidates/0/sha256").asText()).isEqualTo(BUILD);
         assertThat(json("gate.json").path("runs").findValuesAsText("counted"))
                 .containsExactly("true", "true", "true", "true", "false");
@@ -61,9 +83,11 @@ class GateCandidateTest extends GateFixture {
         run("kills", 2).of("3.4.23", REBUILD).in("runs/b");
         run("smoke", 1).in("runs/c");
 
-        assertThat(gate("{targets: [etcd 3.6], scenarios: {kills: 2}, faults: 8}", "runs")).isEqualTo(NOT_ENOUGH);
+        assertThat(gate("{targets: [etcd 3.6], scenarios: {kills: 2}, faults: 8}", "runs"))
+                .isEqualTo(NOT_ENOUGH);
         assertThat(printed).contains("kills: It was tested in 0 runs", "0 faults took effect; the policy demands 8");
-        assertThat(gate("{targets: [etcd 3.4], scenarios: {kills: 2}, faults: 8}", "runs")).isEqualTo(SHIP);
+        assertThat(gate("{targets: [etcd 3.4], scenarios: {kills: 2}, faults: 8}", "runs"))
+                .isEqualTo(SHIP);
     }
 
     @Test
@@ -109,8 +133,8 @@ class GateCandidateTest extends GateFixture {
         run("smoke", 1).in("runs/b");
 
         assertThat(gate(policy, "runs")).isEqualTo(NOT_ENOUGH);
-        assertThat(printed).contains("kills on etcd 3.6: It was tested in 0 runs",
-                "kills on etcd 3.4: It was tested in 1 run");
+        assertThat(printed)
+                .contains("kills on etcd 3.6: It was tested in 0 runs", "kills on etcd 3.4: It was tested in 1 run");
         assertThat(gate(policy, "runs", "--candidate=etcd 3.4")).isEqualTo(NOT_ENOUGH);
         run("kills", 1).in("runs/c");
         assertThat(gate(policy, "runs")).isEqualTo(SHIP);
@@ -139,7 +163,8 @@ class GateCandidateTest extends GateFixture {
         assertThat(gate("{}", "runs")).isEqualTo(NOT_ENOUGH);
         assertThat(gate("{}", "runs", "--candidate=etcd 3.6.17@bbbbbbbbbbbb")).isEqualTo(SHIP);
         assertThat(gate("targets: [etcd@AAAAAAAA]", "runs")).isEqualTo(SHIP);
-        assertThat(gate("scenarios: {kills: 2}", "runs", "--candidate=@aaaaaaaa")).isEqualTo(NOT_ENOUGH);
+        assertThat(gate("scenarios: {kills: 2}", "runs", "--candidate=@aaaaaaaa"))
+                .isEqualTo(NOT_ENOUGH);
     }
 
     @Test
@@ -158,8 +183,8 @@ class GateCandidateTest extends GateFixture {
         run("kills", 7).in("runs/d").in("runs/copy-of-d");
 
         assertThat(gate("bugs: {oneRunIn: 2, confidence: 90%}", "runs")).isEqualTo(NOT_ENOUGH);
-        assertThat(printed).contains("1 run without a violation would", "of 50%",
-                "It repeats the scenario and seed of", "a copy");
+        assertThat(printed)
+                .contains("1 run without a violation would", "of 50%", "It repeats the scenario and seed of", "a copy");
         assertThat(json("gate.json").path("runs")).hasSize(5);
         assertThat(gate("scenarios: {kills: 2}", "runs")).isEqualTo(NOT_ENOUGH);
         assertThat(gate("faults: 5", "runs")).isEqualTo(NOT_ENOUGH);
@@ -187,14 +212,18 @@ class GateCandidateTest extends GateFixture {
         run("kills", 1).with("partsLeftOut", "the workload watch needs watch").in("runs/a");
         assertThat(gate("faults: 1", "runs")).isEqualTo(SHIP);
 
-        run("kills", 2).with("scenario", "mine").with("scenarioSha256", "ab".repeat(32))
-                .with("partsLeftOut", "the workload watch needs watch").in("runs/b");
+        run("kills", 2)
+                .with("scenario", "mine")
+                .with("scenarioSha256", "ab".repeat(32))
+                .with("partsLeftOut", "the workload watch needs watch")
+                .in("runs/b");
         assertShipsOnlyWith("weakened-scenario", "faults: 1", "the workload watch needs watch");
     }
 
     @Test
     void a_request_that_the_store_no_longer_supports_is_a_doubt() {
-        run("kills", 1).measuring(Map.of("not-supported", 1L), operations("write", 200, 1000), operations("cas", 0, 0))
+        run("kills", 1)
+                .measuring(Map.of("not-supported", 1L), operations("write", 200, 1000), operations("cas", 0, 0))
                 .in("runs/a");
 
         assertShipsOnlyWith("unsupported-requests", "faults: 1", "(cas)");
@@ -204,11 +233,17 @@ class GateCandidateTest extends GateFixture {
     @CsvSource({"85, 1000, 0", "85, 400000, 1", "5, 400000, 2"})
     void an_operation_that_has_become_rare_is_still_compared(long successes, long nanos, int decision) {
         Performance reads = operations("read", 200, 1000);
-        run("kills", 1).of("3.6.16", REBUILD).measuring(Map.of(), reads, operations("write", 200, 1000)).in("old/a");
-        run("kills", 1).measuring(Map.of(), reads, operations("write", successes, nanos)).in("runs/a");
+        run("kills", 1)
+                .of("3.6.16", REBUILD)
+                .measuring(Map.of(), reads, operations("write", 200, 1000))
+                .in("old/a");
+        run("kills", 1)
+                .measuring(Map.of(), reads, operations("write", successes, nanos))
+                .in("runs/a");
 
         assertThat(gate("performance: {baseline: '" + directory.resolve("old") + "', p50: 100%}", "runs"))
-                .as(printed).isEqualTo(decision);
+                .as(printed)
+                .isEqualTo(decision);
     }
 
     private static Performance operations(String f, long successes, long nanos) {
@@ -217,8 +252,11 @@ class GateCandidateTest extends GateFixture {
 
     @Test
     void a_run_with_skipped_faults_counts_only_for_a_pinned_scenario_and_the_gate_names_them() throws IOException {
-        run("kills", 1).with("scenario", "mine").with("scenarioSha256", "ab".repeat(32))
-                .with("faultsLeftOut", "power-cut").in("runs/a");
+        run("kills", 1)
+                .with("scenario", "mine")
+                .with("scenarioSha256", "ab".repeat(32))
+                .with("faultsLeftOut", "power-cut")
+                .in("runs/a");
 
         assertThat(gate("scenarios: [mine]", "runs")).isEqualTo(NOT_ENOUGH);
         assertShipsOnlyWith("skipped-faults", "scenarios: [mine@abababababab]", "(power-cut)");
@@ -227,8 +265,12 @@ class GateCandidateTest extends GateFixture {
 
     @Test
     void the_gate_names_the_checks_that_a_scenario_turned_off() throws IOException {
-        run("kills", 1).with("scenarioSha256", REBUILD).skipping(new SkippedCheck("set", CheckSelection.NOT_LISTED),
-                new SkippedCheck("raft-log", "the logs cannot be read")).in("runs/a");
+        run("kills", 1)
+                .with("scenarioSha256", REBUILD)
+                .skipping(
+                        new SkippedCheck("set", CheckSelection.NOT_LISTED),
+                        new SkippedCheck("raft-log", "the logs cannot be read"))
+                .in("runs/a");
 
         assertShipsOnlyWith("unlisted-checks", "", "(set)");
         assertThat(gate("checks: [set]" + waiving("unlisted-checks"), "runs")).isEqualTo(NOT_ENOUGH);
@@ -246,7 +288,10 @@ class GateCandidateTest extends GateFixture {
     @Test
     void a_shortened_run_counts_only_if_the_policy_gives_a_length() throws IOException {
         run("kills", 1).with("durationMillis", 8000).in("runs/a");
-        run("kills", 1).with("scenario", "mine").with("scenarioDurationMillis", 50_000).in("own/a");
+        run("kills", 1)
+                .with("scenario", "mine")
+                .with("scenarioDurationMillis", 50_000)
+                .in("own/a");
 
         assertThat(gate("scenarios: [mine]", "own")).isEqualTo(NOT_ENOUGH);
         assertThat(gate("scenarios: [kills]", "runs")).isEqualTo(NOT_ENOUGH);
@@ -255,16 +300,25 @@ class GateCandidateTest extends GateFixture {
         assertThat(gate(printed, "runs")).isEqualTo(SHIP);
         assertThat(gate("{scenarios: [kills], minDuration: 8s}", "runs")).isEqualTo(SHIP);
         assertThat(gate("{scenarios: [kills], minDuration: 30s}", "runs")).isEqualTo(NOT_ENOUGH);
-        assertThat(gate("{scenarios: [kills], minDuration: {kills: 9s}}", "runs")).isEqualTo(NOT_ENOUGH);
+        assertThat(gate("{scenarios: [kills], minDuration: {kills: 9s}}", "runs"))
+                .isEqualTo(NOT_ENOUGH);
         assertThat(printed).contains("Its load lasted 8 s; minDuration is 9 s.");
     }
 
     @Test
     void an_upgrade_run_counts_for_the_version_that_it_ends_on() {
-        run("kills", 1).of("3.5.36", REBUILD).with("upgradedTo", List.of("3.6.17")).with("finalTarget", "etcd")
-                .with("finalTargetVersion", "3.6.17").with("finalTargetSha256", BUILD).in("runs/upgrade");
+        run("kills", 1)
+                .of("3.5.36", REBUILD)
+                .with("upgradedTo", List.of("3.6.17"))
+                .with("finalTarget", "etcd")
+                .with("finalTargetVersion", "3.6.17")
+                .with("finalTargetSha256", BUILD)
+                .in("runs/upgrade");
         run("kills", 1).in("runs/plain");
-        run("kills", 2).of("3.5.36", REBUILD).with("upgradedTo", List.of("3.6.17")).in("older/upgrade");
+        run("kills", 2)
+                .of("3.5.36", REBUILD)
+                .with("upgradedTo", List.of("3.6.17"))
+                .in("older/upgrade");
 
         assertThat(gate("{targets: [etcd 3.6], scenarios: {kills: 2}}", "runs")).isEqualTo(SHIP);
         assertThat(gate("targets: [etcd 3.5]", "runs")).isEqualTo(NOT_ENOUGH);
@@ -274,10 +328,21 @@ class GateCandidateTest extends GateFixture {
 
     @Test
     void runs_with_a_planted_bug_count_neither_for_nor_against_the_clean_build() {
-        run("kills", 1).with("target", "reference").of("0.2.0 with the planted bug x", BUILD).in("runs/a");
-        run("kills", 2).with("target", "reference").of("0.2.0", BUILD).with("mutant", "x").in("runs/b");
-        run("kills", 3).with("target", "reference").of("0.2.0", BUILD).verdict(Verdict.INVALID)
-                .with("command", "./minos run --target 'reference:./minos --mutant x node'").in("runs/c");
+        run("kills", 1)
+                .with("target", "reference")
+                .of("0.2.0 with the planted bug x", BUILD)
+                .in("runs/a");
+        run("kills", 2)
+                .with("target", "reference")
+                .of("0.2.0", BUILD)
+                .with("mutant", "x")
+                .in("runs/b");
+        run("kills", 3)
+                .with("target", "reference")
+                .of("0.2.0", BUILD)
+                .verdict(Verdict.INVALID)
+                .with("command", "./minos run --target 'reference:./minos --mutant x node'")
+                .in("runs/c");
 
         assertThat(gate("targets: [reference 0.2.0]", "runs")).isEqualTo(NOT_ENOUGH);
         assertThat(gate("{}", "runs")).isEqualTo(NOT_ENOUGH);
@@ -288,7 +353,10 @@ class GateCandidateTest extends GateFixture {
 
     @Test
     void simulated_runs_count_only_where_the_simulator_is_asked_for() {
-        run("kills", 1).with("target", "simulator").with("version", "0.2.0 (abc)").in("runs/a");
+        run("kills", 1)
+                .with("target", "simulator")
+                .with("version", "0.2.0 (abc)")
+                .in("runs/a");
 
         assertThat(gate("{}", "runs")).isEqualTo(NOT_ENOUGH);
         assertThat(gate("targets: [simulator]", "runs")).isEqualTo(SHIP);
@@ -297,7 +365,10 @@ class GateCandidateTest extends GateFixture {
 
     @Test
     void an_existing_cluster_is_a_build_without_a_digest() {
-        run("smoke", 1).without("targetSha256").with("attached", "http://a:2379").in("runs/attached");
+        run("smoke", 1)
+                .without("targetSha256")
+                .with("attached", "http://a:2379")
+                .in("runs/attached");
 
         assertShipsOnlyWith("existing-cluster", "scenarios: [smoke]", "(http://a:2379)");
         run("kills", 1).in("runs/started");
@@ -309,13 +380,18 @@ class GateCandidateTest extends GateFixture {
 
     @Test
     void an_older_run_counts_only_with_waivers_for_what_it_lacks() throws IOException {
-        run("kills", 1).older().without("targetSha256", "scenarioSha256", "started").in("runs/a");
+        run("kills", 1)
+                .older()
+                .without("targetSha256", "scenarioSha256", "started")
+                .in("runs/a");
         String waivers = waiving("older-minos", "unchecked-build");
 
         assertThat(gate("{}", "runs")).isEqualTo(NOT_ENOUGH);
-        assertThat(gate("scenarios: {kills: 1}\ntargets: {etcd: 1}\nfaults: 4" + waivers, "runs")).isEqualTo(SHIP);
-        assertThat(List.of(printed, report("gate.md"), report("gate.html"))).allSatisfy(text -> assertThat(text)
-                .contains("SHIP WITH 2 WAIVERS", "lacks the files that the nodes opened"));
+        assertThat(gate("scenarios: {kills: 1}\ntargets: {etcd: 1}\nfaults: 4" + waivers, "runs"))
+                .isEqualTo(SHIP);
+        assertThat(List.of(printed, report("gate.md"), report("gate.html")))
+                .allSatisfy(text ->
+                        assertThat(text).contains("SHIP WITH 2 WAIVERS", "lacks the files that the nodes opened"));
         assertThat(gate("maxAge: 14d" + waivers, "runs")).isEqualTo(NOT_ENOUGH);
         assertThat(gate("targets: [etcd@aaaaaaaa]" + waivers, "runs")).isEqualTo(NOT_ENOUGH);
     }
@@ -358,7 +434,8 @@ class GateCandidateTest extends GateFixture {
         assertThat(report("gate.md")).startsWith("# SHIP WITH 1 WAIVER\n").contains("1 held, 1 waived");
         assertThat(json("gate.json").path("decision").asText()).isEqualTo("ship");
         assertThat(json("gate.sarif").at("/runs/0/results")).isEmpty();
-        assertThat(gate(WAIVER + "bugs: {oneRunIn: 2, confidence: 70%}", "runs")).isEqualTo(NOT_ENOUGH);
+        assertThat(gate(WAIVER + "bugs: {oneRunIn: 2, confidence: 70%}", "runs"))
+                .isEqualTo(NOT_ENOUGH);
     }
 
     @Test
@@ -372,10 +449,13 @@ class GateCandidateTest extends GateFixture {
         gate(policy, "new");
         JsonNode after = json("gate.sarif").at("/runs/0");
 
-        assertThat(before.findValuesAsText("ruleId")).isEqualTo(before.findValuesAsText("id"))
+        assertThat(before.findValuesAsText("ruleId"))
+                .isEqualTo(before.findValuesAsText("id"))
                 .containsExactly("violations/watch/none/invalid", "scenarios/kills", "scenarios/pauses", "faults");
         assertThat(before.findValuesAsText("startLine")).containsExactly("1", "3", "4", "5");
-        assertThat(before.findValuesAsText("primaryLocationLineHash")).hasSize(4).doesNotHaveDuplicates()
+        assertThat(before.findValuesAsText("primaryLocationLineHash"))
+                .hasSize(4)
+                .doesNotHaveDuplicates()
                 .isEqualTo(after.findValuesAsText("primaryLocationLineHash"));
     }
 
@@ -384,13 +464,19 @@ class GateCandidateTest extends GateFixture {
         run("kills", 1).verdict(Verdict.INVALID).in("runs/a");
         String baseline = "--baseline=" + directory.resolve("baseline.yaml");
         minos("gate", "--init", "runs");
-        String policy = printed.substring(printed.indexOf("# waivers:")).replace("# ", "").replaceAll("WH[OY]", "x");
+        String policy = printed.substring(printed.indexOf("# waivers:"))
+                .replace("# ", "")
+                .replaceAll("WH[OY]", "x");
 
-        assertThat(gate(policy.replace("YYYY-MM-DD", "9999-12-31"), "runs")).as(printed).isEqualTo(SHIP);
+        assertThat(gate(policy.replace("YYYY-MM-DD", "9999-12-31"), "runs"))
+                .as(printed)
+                .isEqualTo(SHIP);
         assertThat(gate(policy.replace("YYYY-MM-DD", "2020-12-31"), "runs")).isEqualTo(DO_NOT_SHIP);
         assertThat(printed).startsWith("  AGAINST  bug ").contains("It expired on 2020-12-31");
         assertThat(gate(policy.replace("until", "matching"), "runs")).isEqualTo(Main.USAGE);
-        assertThat(minos("accept", "runs", baseline, "--reason=reported")).as(printed).isZero();
+        assertThat(minos("accept", "runs", baseline, "--reason=reported"))
+                .as(printed)
+                .isZero();
         assertThat(gate("{}", "runs", baseline)).isEqualTo(SHIP);
         assertThat(report("gate.md")).containsSubsequence("SHIP WITH 1 WAIVER", "Waived: ", "<details>");
         assertThat(json("gate.json").at("/triage/known")).hasSize(1);
@@ -403,7 +489,9 @@ class GateCandidateTest extends GateFixture {
 
         minos("accept", "runs", "--baseline=" + directory.resolve("ci/baseline.yaml"), "--reason=reported");
         minos("gate", "--init", "runs", "--out=" + directory.resolve("ci/drafted.yaml"));
-        assertThat(minos("gate", "--init", "runs", "--out=" + directory.resolve("drafted.yaml"))).as(printed).isZero();
+        assertThat(minos("gate", "--init", "runs", "--out=" + directory.resolve("drafted.yaml")))
+                .as(printed)
+                .isZero();
 
         String pointer = "# yaml-language-server: $schema=minos-%s.schema.json\n";
         assertThat(directory.resolve("ci/baseline.yaml")).content().startsWith(pointer.formatted("baseline"));

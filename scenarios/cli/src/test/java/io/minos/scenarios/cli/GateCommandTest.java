@@ -35,12 +35,28 @@ class GateCommandTest {
 
     private void run(String name, Verdict verdict) throws IOException {
         var check = new CheckResult("watch", "In order.", verdict, "a reason", List.of(), 0, Map.of(), 1);
-        Map<String, Object> facts = Map.of("scenario", "smoke", "target", "etcd",
-                "targetSha256", GateFixture.BUILD, "targetSettings", Map.of("values", Map.of()),
-                "targetBuild", GateFixture.record(GateFixture.write(directory.resolve("bin/etcd"), "")));
-        var judgement = new Judgement(Judgement.FORMAT_VERSION, verdict, "a reason", facts, List.of(check), List.of(),
-                new Judgement.Availability(List.of(), List.of(), List.of()), new Judgement.Counts(1, 1, 0, 0, Map.of()));
-        JudgementFile.write(judgement, Files.createDirectories(directory.resolve(name)).resolve("result.json"));
+        Map<String, Object> facts = Map.of(
+                "scenario",
+                "smoke",
+                "target",
+                "etcd",
+                "targetSha256",
+                GateFixture.BUILD,
+                "targetSettings",
+                Map.of("values", Map.of()),
+                "targetBuild",
+                GateFixture.record(GateFixture.write(directory.resolve("bin/etcd"), "")));
+        var judgement = new Judgement(
+                Judgement.FORMAT_VERSION,
+                verdict,
+                "a reason",
+                facts,
+                List.of(check),
+                List.of(),
+                new Judgement.Availability(List.of(), List.of(), List.of()),
+                new Judgement.Counts(1, 1, 0, 0, Map.of()));
+        JudgementFile.write(
+                judgement, Files.createDirectories(directory.resolve(name)).resolve("result.json"));
         PrunedHistory.mark(directory.resolve(name));
     }
 
@@ -50,7 +66,9 @@ class GateCommandTest {
         words[0] = "gate";
         words[1] = file.toString();
         for (int i = 0; i < runs.length; i++) {
-            words[i + 2] = runs[i].startsWith("-") ? runs[i] : directory.resolve(runs[i]).toString();
+            words[i + 2] = runs[i].startsWith("-")
+                    ? runs[i]
+                    : directory.resolve(runs[i]).toString();
         }
         return Main.execute(words, new PrintWriter(out), new PrintWriter(err));
     }
@@ -67,18 +85,26 @@ class GateCommandTest {
 
     @Test
     void a_run_that_cannot_be_read_is_named() throws IOException {
-        Files.writeString(Files.createDirectories(directory.resolve("new/torn")).resolve("result.json"), "{\"formatVersion\": 1, \"verd");
+        Files.writeString(
+                Files.createDirectories(directory.resolve("new/torn")).resolve("result.json"),
+                "{\"formatVersion\": 1, \"verd");
 
         assertThat(gate("unknown: 1", "new")).isEqualTo(2);
-        assertThat(out.toString()).contains("2 runs gave no verdict or cannot be read; the policy allows 1. Runs: ", "new/open (watch: a reason)", "new/torn (");
+        assertThat(out.toString())
+                .contains(
+                        "2 runs gave no verdict or cannot be read; the policy allows 1. Runs: ",
+                        "new/open (watch: a reason)",
+                        "new/torn (");
     }
 
     @Test
     void the_reports_go_where_they_are_wanted_in_place_of_older_ones() throws IOException {
         assertThat(gate("{}", "new", "--out=" + directory.resolve("out"))).isEqualTo(2);
-        assertThat(gate("faults: 0", "new/good", "--out=" + directory.resolve("out"))).isZero();
-        assertThat(directory.resolve("out").toFile().list()).containsExactlyInAnyOrder("gate.html", "gate.md", "gate.json", "gate.sarif", "junit.xml", "summary.md",
-                ".minos-files");
+        assertThat(gate("faults: 0", "new/good", "--out=" + directory.resolve("out")))
+                .isZero();
+        assertThat(directory.resolve("out").toFile().list())
+                .containsExactlyInAnyOrder(
+                        "gate.html", "gate.md", "gate.json", "gate.sarif", "junit.xml", "summary.md", ".minos-files");
         assertThat(directory.resolve("out/gate.md")).content().contains("SHIP").doesNotContain("NOT ENOUGH");
     }
 
@@ -102,10 +128,12 @@ class GateCommandTest {
         Path policy = directory.resolve("drafted.yaml");
         String[] init = {"gate", "--init", directory.resolve("new/good").toString(), "--out", policy.toString()};
 
-        assertThat(Main.execute(init, new PrintWriter(out), new PrintWriter(err))).isZero();
+        assertThat(Main.execute(init, new PrintWriter(out), new PrintWriter(err)))
+                .isZero();
         assertThat(gate(Files.readString(policy), "new/good")).isZero();
         assertThat(gate(Files.readString(policy), "empty")).isEqualTo(2);
-        assertThat(Main.execute(init, new PrintWriter(out), new PrintWriter(err))).isEqualTo(Main.USAGE);
+        assertThat(Main.execute(init, new PrintWriter(out), new PrintWriter(err)))
+                .isEqualTo(Main.USAGE);
         assertThat(err.toString()).contains("drafted.yaml exists already");
     }
 
@@ -113,8 +141,13 @@ class GateCommandTest {
     void a_mistake_is_one_line() throws IOException {
         assertThat(gate("scenarioz: [smoke]", "new")).isEqualTo(Main.USAGE);
         assertThat(gate("{}", "missing")).isEqualTo(Main.USAGE);
-        assertThat(gate("performance: {baseline: '" + directory.resolve("new/good") + "', p50: 1%}", "new")).isEqualTo(Main.USAGE);
-        assertThat(err.toString().lines()).hasSize(3).satisfiesExactly(policy -> assertThat(policy).contains("policy.yaml line 1, column 1: scenarioz"),
-                missing -> assertThat(missing).contains("there is no directory "), baseline -> assertThat(baseline).contains("would count for the new release"));
+        assertThat(gate("performance: {baseline: '" + directory.resolve("new/good") + "', p50: 1%}", "new"))
+                .isEqualTo(Main.USAGE);
+        assertThat(err.toString().lines())
+                .hasSize(3)
+                .satisfiesExactly(
+                        policy -> assertThat(policy).contains("policy.yaml line 1, column 1: scenarioz"),
+                        missing -> assertThat(missing).contains("there is no directory "),
+                        baseline -> assertThat(baseline).contains("would count for the new release"));
     }
 }

@@ -20,14 +20,19 @@ class GateCoverageTest extends GateFixture {
     /** Returns a table in which these rows were sent 100 times and answered 60 times, 5 of them under the fault. */
     private static ApiCoverage answered(String kind, List<String> names) {
         Map<String, ApiCoverage.Row> rows = new LinkedHashMap<>();
-        CoverageRows.names().forEach(name -> rows.put(name, names.contains(name)
-                ? new ApiCoverage.Row(100, 60, Map.of(kind, 9L), Map.of(kind, 5L), "")
-                : new ApiCoverage.Row(0, 0, Map.of(), Map.of(), CoverageRows.reason(name))));
+        CoverageRows.names()
+                .forEach(name -> rows.put(
+                        name,
+                        names.contains(name)
+                                ? new ApiCoverage.Row(100, 60, Map.of(kind, 9L), Map.of(kind, 5L), "")
+                                : new ApiCoverage.Row(0, 0, Map.of(), Map.of(), CoverageRows.reason(name))));
         return new ApiCoverage(rows);
     }
 
     private void twoRuns() {
-        run("kills", 1).covering(answered("kill", List.of("Range", "Range.limit"))).in("runs/1");
+        run("kills", 1)
+                .covering(answered("kill", List.of("Range", "Range.limit")))
+                .in("runs/1");
         run("pauses", 1).covering(answered("pause", List.of("Range", "Put"))).in("runs/2");
     }
 
@@ -35,8 +40,11 @@ class GateCoverageTest extends GateFixture {
     void the_runs_of_the_candidate_meet_a_demand_together() {
         twoRuns();
 
-        assertThat(gate("coverage: [range.LIMIT, Put, {answered: Range, times: 120}, "
-                + "{answered: [Range], times: 5, under: [kill, pause]}]", "runs")).isEqualTo(SHIP);
+        assertThat(gate(
+                        "coverage: [range.LIMIT, Put, {answered: Range, times: 120}, "
+                                + "{answered: [Range], times: 5, under: [kill, pause]}]",
+                        "runs"))
+                .isEqualTo(SHIP);
         assertThat(printed).contains("Range: It was answered 120 times; the policy demands 120.");
     }
 
@@ -60,8 +68,13 @@ class GateCoverageTest extends GateFixture {
 
     @Test
     void all_means_what_the_workloads_can_get_answered() {
-        run("kills", 1).covering(answered("kill", CoverageRows.names().stream()
-                .filter(CoverageRows::isAnswerable).toList())).in("runs/1");
+        run("kills", 1)
+                .covering(answered(
+                        "kill",
+                        CoverageRows.names().stream()
+                                .filter(CoverageRows::isAnswerable)
+                                .toList()))
+                .in("runs/1");
 
         assertThat(gate("coverage: [{answered: all, under: kill}]", "runs")).isEqualTo(SHIP);
     }
@@ -69,11 +82,18 @@ class GateCoverageTest extends GateFixture {
     @Test
     void runs_that_do_not_count_cover_nothing() {
         run("kills", 1).in("runs/old");
-        run("kills", 2).covering(answered("kill", List.of("Put"))).verdict(Verdict.UNKNOWN).in("runs/unknown");
-        run("kills", 3).covering(answered("kill", List.of("Put"))).of("3.5.1", REBUILD).in("runs/other");
+        run("kills", 2)
+                .covering(answered("kill", List.of("Put")))
+                .verdict(Verdict.UNKNOWN)
+                .in("runs/unknown");
+        run("kills", 3)
+                .covering(answered("kill", List.of("Put")))
+                .of("3.5.1", REBUILD)
+                .in("runs/other");
 
         assertThat(gate("{targets: [etcd 3.6], unknown: 1}", "runs")).isEqualTo(SHIP);
-        assertThat(gate("{targets: [etcd 3.6], unknown: 1, coverage: [Put]}", "runs")).isEqualTo(NOT_ENOUGH);
+        assertThat(gate("{targets: [etcd 3.6], unknown: 1, coverage: [Put]}", "runs"))
+                .isEqualTo(NOT_ENOUGH);
         assertThat(printed).contains("There is no coverage table in 1 counted run");
     }
 
@@ -116,7 +136,8 @@ class GateCoverageTest extends GateFixture {
         String summary = Files.readString(directory.resolve("night/summary.md"));
         campaign("night", Shard.WHOLE, run -> run);
 
-        assertThat(summary).contains("## Coverage of all runs on etcd", "Answered: 3 RPCs")
+        assertThat(summary)
+                .contains("## Coverage of all runs on etcd", "Answered: 3 RPCs")
                 .isEqualTo(Files.readString(directory.resolve("night/summary.md")));
     }
 }

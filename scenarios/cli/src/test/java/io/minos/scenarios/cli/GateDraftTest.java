@@ -11,14 +11,31 @@ import org.junit.jupiter.api.Test;
 /** What {@code gate --init} makes of runs that differ. */
 class GateDraftTest extends GateFixture {
     private FakeRun withEpisodes(long seed, long millis) {
-        return run("kills", seed).with("durationMillis", millis).with("planAccount", Map.of(
-                "episodes", Map.of("planned", 28, "happened", 28), "injections", Map.of(), "stretched", 0,
-                "mostStretched", List.of(), "recoveries", Map.of("planned", 0, "happened", 0),
-                "loadMillis", Map.of("planned", 1000, "happened", 1000), "unshownNodes", List.of()));
+        return run("kills", seed)
+                .with("durationMillis", millis)
+                .with(
+                        "planAccount",
+                        Map.of(
+                                "episodes",
+                                Map.of("planned", 28, "happened", 28),
+                                "injections",
+                                Map.of(),
+                                "stretched",
+                                0,
+                                "mostStretched",
+                                List.of(),
+                                "recoveries",
+                                Map.of("planned", 0, "happened", 0),
+                                "loadMillis",
+                                Map.of("planned", 1000, "happened", 1000),
+                                "unshownNodes",
+                                List.of()));
     }
 
     private String draft() throws IOException {
-        assertThat(minos("gate", "--init", "runs", "--out=" + directory.resolve("draft.yaml"))).as(printed).isZero();
+        assertThat(minos("gate", "--init", "runs", "--out=" + directory.resolve("draft.yaml")))
+                .as(printed)
+                .isZero();
         return Files.readString(directory.resolve("draft.yaml"));
     }
 
@@ -48,7 +65,8 @@ class GateDraftTest extends GateFixture {
         run("kills", 1).in("runs/new");
 
         assertThat(draft()).doesNotContain("smoke");
-        assertThat(printed).contains("sets aside " + directory.resolve("runs/old"), "another build")
+        assertThat(printed)
+                .contains("sets aside " + directory.resolve("runs/old"), "another build")
                 .doesNotContain("runs/new");
     }
 }

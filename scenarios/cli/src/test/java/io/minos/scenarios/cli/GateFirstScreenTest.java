@@ -29,9 +29,12 @@ class GateFirstScreenTest extends GateFixture {
 
         assertThat(gate("{}", "runs")).isEqualTo(DO_NOT_SHIP);
 
-        assertAllSay("etcd 3.6.17 failed its tests: the check watch fails.", "It showed in 1 run.",
+        assertAllSay(
+                "etcd 3.6.17 failed its tests: the check watch fails.",
+                "It showed in 1 run.",
                 "2 runs with 2,000 operations: 1 passed, 1 failed.",
-                "8 faults took effect: 4 × process kill, 4 × power cut.", "4 times: 1 recovered, 3 failed.");
+                "8 faults took effect: 4 × process kill, 4 × power cut.",
+                "4 times: 1 recovered, 3 failed.");
         assertThat(printed).doesNotContain("not counted");
         assertThat(report("gate.html")).contains("in 1 run of 2.", ">✗1<");
         assertThat(json("gate.json").path("runs").findValuesAsText("outcome")).containsExactly("invalid", "valid");
@@ -53,7 +56,9 @@ class GateFirstScreenTest extends GateFixture {
 
     @Test
     void a_run_that_sweeps_shows_its_power_cuts() throws IOException {
-        run("smoke", 1).passing("sweep", Map.of("states", 9, "recovered", 9, "powerCuts", 7, "kills", 2)).in("runs/1");
+        run("smoke", 1)
+                .passing("sweep", Map.of("states", 9, "recovered", 9, "powerCuts", 7, "kills", 2))
+                .in("runs/1");
 
         assertThat(gate("{}", "runs")).isEqualTo(SHIP);
 
@@ -92,7 +97,8 @@ class GateFirstScreenTest extends GateFixture {
         run("kills", 2).verdict(UNKNOWN).in("few/2");
 
         gate("limits: {withoutSuccess: 5s}", "bad");
-        assertAllSay("failed its tests: the check watch fails; an outage lasted longer than the policy allows.",
+        assertAllSay(
+                "failed its tests: the check watch fails; an outage lasted longer than the policy allows.",
                 "The longest outage of all requests was 9 s; the policy allows 5 s.");
         gate("scenarios: {kills: 2}", "few");
         assertAllSay("not enough to decide: too many runs gave no verdict; a required scenario has too few runs.");
@@ -105,7 +111,8 @@ class GateFirstScreenTest extends GateFixture {
         gate("{}", "runs");
 
         assertThat(report("gate.html").replaceFirst("(?s).*<p class=\"key\">(.*?)</p>.*", "$1"))
-                .contains("runs that violated it").doesNotContainPattern("\\d");
+                .contains("runs that violated it")
+                .doesNotContainPattern("\\d");
     }
 
     @Test

@@ -63,6 +63,7 @@ abstract class GateFixture {
 
     /** What the last command printed. */
     String printed = "";
+
     private Instant clock = Instant.now().minus(Duration.ofHours(1));
 
     /** A VALID run on the build {@link #BUILD} of etcd 3.6.17, whose faults all took effect. A hunt has pruned it. */
@@ -83,11 +84,25 @@ abstract class GateFixture {
         private FakeRun(Scenario scenario, long seed) {
             this.scenario = scenario;
             clock = clock.plusSeconds(1);
-            facts.putAll(Map.of("scenario", scenario.name(), "seed", seed, "started", clock.toString(),
-                    "scenarioSha256", Sha256.ofText(ScenarioContent.of(scenario, scenario)),
-                    "durationMillis", scenario.duration().toMillis(),
-                    "target", "etcd", "targetVersion", "3.6.17", "targetSha256", BUILD,
-                    "targetSettings", Map.of("values", Map.of())));
+            facts.putAll(Map.of(
+                    "scenario",
+                    scenario.name(),
+                    "seed",
+                    seed,
+                    "started",
+                    clock.toString(),
+                    "scenarioSha256",
+                    Sha256.ofText(ScenarioContent.of(scenario, scenario)),
+                    "durationMillis",
+                    scenario.duration().toMillis(),
+                    "target",
+                    "etcd",
+                    "targetVersion",
+                    "3.6.17",
+                    "targetSha256",
+                    BUILD,
+                    "targetSettings",
+                    Map.of("values", Map.of())));
         }
 
         FakeRun measuring(Map<String, Long> byError, Performance... kinds) {
@@ -160,8 +175,9 @@ abstract class GateFixture {
         }
 
         FakeRun in(Path place) {
-            List<FaultRecord> faults = scenario.faults().stream().map(fault ->
-                    new FaultRecord("f", fault.kind().text(), List.of("n1"), Map.of(), 0, SECOND, true, List.of()))
+            List<FaultRecord> faults = scenario.faults().stream()
+                    .map(fault -> new FaultRecord(
+                            "f", fault.kind().text(), List.of("n1"), Map.of(), 0, SECOND, true, List.of()))
                     .toList();
             List<Window> outages = faults.isEmpty() ? List.of() : List.of(new Window(0, outageSeconds * SECOND));
             List<CheckResult> checks = new ArrayList<>(furtherChecks);
@@ -172,10 +188,18 @@ abstract class GateFixture {
                     all.putIfAbsent(build + "Build", record(write(program(sha256), sha256)));
                 }
             }
-            var judgement = new Judgement(Judgement.FORMAT_VERSION, verdict, "a reason", all, checks,
-                    faults, new Availability(outages, List.of(), List.of()),
+            var judgement = new Judgement(
+                    Judgement.FORMAT_VERSION,
+                    verdict,
+                    "a reason",
+                    all,
+                    checks,
+                    faults,
+                    new Availability(outages, List.of(), List.of()),
                     new Counts(operations, operations, 0, 0, errors),
-                    performance, experiment, skipped,
+                    performance,
+                    experiment,
+                    skipped,
                     coverage);
             write(place.resolve("result.json"), JudgementFile.toJson(judgement));
             try {
@@ -195,13 +219,21 @@ abstract class GateFixture {
     /** Returns the record of a build whose command names this file, which is the only one that its nodes use. */
     static Map<String, Object> record(Path file) {
         String sha256 = Sha256.of(file).orElseThrow();
-        return Map.of("home", file.getParent().toString(), "declaredSha256", sha256,
-                "named", List.of(file.getFileName().toString()), "used", List.of(sha256 + " " + file.getFileName()));
+        return Map.of(
+                "home",
+                file.getParent().toString(),
+                "declaredSha256",
+                sha256,
+                "named",
+                List.of(file.getFileName().toString()),
+                "used",
+                List.of(sha256 + " " + file.getFileName()));
     }
 
     /** Returns the part of a policy that waives these doubts. */
     static String waiving(String... doubts) {
-        return Stream.of(doubts).map(doubt -> "{doubt: " + doubt + ", reason: known, owner: ana, until: 9999-12-31}")
+        return Stream.of(doubts)
+                .map(doubt -> "{doubt: " + doubt + ", reason: known, owner: ana, until: 9999-12-31}")
                 .collect(Collectors.joining(", ", "\nwaivers: [", "]\n"));
     }
 
@@ -220,9 +252,14 @@ abstract class GateFixture {
 
     /** Writes a campaign with two runs of the regression old-bug, which had failed at this rate. */
     void regressions(String place, String rate, Verdict verdict) {
-        write(directory.resolve("regressions/old-bug.yaml"), "{name: old-bug, repeat: 2, repeatRate: " + rate
-                + ", cluster: {target: etcd}, workloads: [{kind: register}]}");
-        campaign(place, "{scenarios: [kills], targets: [etcd], seeds: 1, regressions: regressions}", Shard.WHOLE,
+        write(
+                directory.resolve("regressions/old-bug.yaml"),
+                "{name: old-bug, repeat: 2, repeatRate: " + rate
+                        + ", cluster: {target: etcd}, workloads: [{kind: register}]}");
+        campaign(
+                place,
+                "{scenarios: [kills], targets: [etcd], seeds: 1, regressions: regressions}",
+                Shard.WHOLE,
                 run -> run.verdict(verdict));
     }
 
@@ -239,8 +276,10 @@ abstract class GateFixture {
                 run("smoke", 1).with("crashState", true).verdict(state).in(place + "/" + kept);
             }
         }
-        write(directory.resolve(place).resolve("sweep.json"), "{\"finished\": true, \"states\": " + records
-                + ", \"verdict\": \"" + (List.of(states).contains(Verdict.INVALID) ? "invalid" : "valid") + "\"}");
+        write(
+                directory.resolve(place).resolve("sweep.json"),
+                "{\"finished\": true, \"states\": " + records + ", \"verdict\": \""
+                        + (List.of(states).contains(Verdict.INVALID) ? "invalid" : "valid") + "\"}");
     }
 
     private void campaign(String place, String yaml, Shard shard, UnaryOperator<FakeRun> change) {
@@ -249,7 +288,9 @@ abstract class GateFixture {
             for (SuiteRun run : suite.runs()) {
                 if (campaign.left().contains(run.name())) {
                     FakeRun fake = run(run.scenario(), run.seed());
-                    ScenarioFile.repeatRate(run.source(), Catalogue.text(run.source()),
+                    ScenarioFile.repeatRate(
+                            run.source(),
+                            Catalogue.text(run.source()),
                             (failed, runs) -> fake.with("repeatRate", Map.of("failed", failed, "runs", runs)));
                     change.apply(fake).in(campaign.begin(run.name()));
                     campaign.end(run.name());
@@ -267,7 +308,9 @@ abstract class GateFixture {
 
     /** @param words directories within the test's own, and options with their values after an equals sign */
     int gate(String policy, String... words) {
-        List<String> all = new ArrayList<>(List.of("gate", write(directory.resolve("policy.yaml"), policy).toString(),
+        List<String> all = new ArrayList<>(List.of(
+                "gate",
+                write(directory.resolve("policy.yaml"), policy).toString(),
                 "--out=" + directory.resolve("out")));
         all.addAll(List.of(words));
         return minos(all.toArray(String[]::new));
@@ -277,14 +320,17 @@ abstract class GateFixture {
     void assertShipsOnlyWith(String doubt, String policy, String text) {
         assertThat(gate(policy + "\nunknown: 9", "runs")).as(printed).isEqualTo(NOT_ENOUGH);
         assertThat(printed).contains("a waiver with doubt: " + doubt, text);
-        assertThat(gate(policy + waiving(doubt).replace("9999", "2020"), "runs")).isEqualTo(NOT_ENOUGH);
+        assertThat(gate(policy + waiving(doubt).replace("9999", "2020"), "runs"))
+                .isEqualTo(NOT_ENOUGH);
         assertThat(gate(policy + waiving(doubt), "runs")).as(printed).isEqualTo(SHIP);
         assertThat(printed).contains("SHIP WITH 1 WAIVER", "only because doubts are waived", text);
     }
 
     int minos(String... words) {
         for (int i = 1; i < words.length; i++) {
-            words[i] = words[i].startsWith("-") ? words[i] : directory.resolve(words[i]).toString();
+            words[i] = words[i].startsWith("-")
+                    ? words[i]
+                    : directory.resolve(words[i]).toString();
         }
         var out = new StringWriter();
         int code = Main.execute(words, new PrintWriter(out), new PrintWriter(out));

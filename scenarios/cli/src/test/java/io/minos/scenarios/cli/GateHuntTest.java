@@ -18,7 +18,9 @@ import org.junit.jupiter.api.Test;
 /** A hunt as the gate's evidence. */
 class GateHuntTest extends GateFixture {
     private FakeRun drawn(long seed) {
-        return run("kills", seed).with("scenario", "hunt").with("scenarioSha256", Sha256.ofText("drawn " + seed))
+        return run("kills", seed)
+                .with("scenario", "hunt")
+                .with("scenarioSha256", Sha256.ofText("drawn " + seed))
                 .with("durationMillis", 10_000);
     }
 

@@ -134,7 +134,8 @@ class GateOversightsTest extends GateFixture {
         campaign("night", Shard.WHOLE, identity());
         Files.move(directory.resolve("night/runs"), directory.resolve("artifact"));
         try (var files = Files.walk(directory.resolve("artifact"))) {
-            for (Path file : files.filter(each -> each.endsWith("suite-run.json")).toList()) {
+            for (Path file :
+                    files.filter(each -> each.endsWith("suite-run.json")).toList()) {
                 Files.delete(file);
             }
         }
@@ -150,8 +151,12 @@ class GateOversightsTest extends GateFixture {
     @Test
     void a_violation_in_an_upgrade_that_began_on_the_candidate_is_not_set_aside() {
         run("kills", 1).in("runs/plain");
-        run("kills", 2).with("upgradedTo", List.of("3.6.17")).with("finalTarget", "etcd")
-                .with("finalTargetVersion", "3.6.17").with("finalTargetSha256", REBUILD).verdict(Verdict.INVALID)
+        run("kills", 2)
+                .with("upgradedTo", List.of("3.6.17"))
+                .with("finalTarget", "etcd")
+                .with("finalTargetVersion", "3.6.17")
+                .with("finalTargetSha256", REBUILD)
+                .verdict(Verdict.INVALID)
                 .in("runs/upgrade");
 
         assertThat(gate("targets: [etcd@aaaaaaaa]", "runs")).isEqualTo(NOT_ENOUGH);
@@ -201,7 +206,10 @@ class GateOversightsTest extends GateFixture {
     @Test
     void no_allowance_for_unknown_runs_covers_a_failure_of_minos() {
         run("kills", 1).in("runs/a");
-        run("kills", 2).verdict(Verdict.UNKNOWN).with("harnessFailures", List.of("In watch, the check itself failed")).in("runs/b");
+        run("kills", 2)
+                .verdict(Verdict.UNKNOWN)
+                .with("harnessFailures", List.of("In watch, the check itself failed"))
+                .in("runs/b");
 
         assertThat(gate("unknown: 1", "runs")).isEqualTo(NOT_ENOUGH);
         assertThat(printed).contains("Minos itself failed in 1 run");
@@ -210,7 +218,9 @@ class GateOversightsTest extends GateFixture {
 
     @Test
     void a_run_of_an_older_minos_whose_faults_were_all_skipped_does_not_ship() {
-        run(Catalogue.scenario("kills").withFaults(List.of()), 1).with("faultsLeftOut", "kill").in("runs/a");
+        run(Catalogue.scenario("kills").withFaults(List.of()), 1)
+                .with("faultsLeftOut", "kill")
+                .in("runs/a");
 
         assertThat(gate("{}", "runs")).isEqualTo(NOT_ENOUGH);
         assertThat(printed).contains("its scenario plans faults, and none was injected");
@@ -231,10 +241,11 @@ class GateOversightsTest extends GateFixture {
     void a_campaign_whose_record_is_damaged_is_not_known_to_be_complete() {
         campaign("nightly", Shard.WHOLE, identity());
 
-        assertThat(List.of("{\"formatVersion\": 1, \"ru", "{\"formatVersion\": 1}")).allSatisfy(record -> {
-            write(directory.resolve("nightly/campaign.json"), record);
-            assertThat(gate("unknown: 9", "nightly")).isEqualTo(NOT_ENOUGH);
-        });
+        assertThat(List.of("{\"formatVersion\": 1, \"ru", "{\"formatVersion\": 1}"))
+                .allSatisfy(record -> {
+                    write(directory.resolve("nightly/campaign.json"), record);
+                    assertThat(gate("unknown: 9", "nightly")).isEqualTo(NOT_ENOUGH);
+                });
     }
 
     @Test
@@ -287,7 +298,8 @@ class GateOversightsTest extends GateFixture {
         run(own("mine", ""), 1).in("runs/a");
         run(own("mine-2", ""), 1).in("runs/b");
 
-        assertThat(gate("{faults: 0, bugs: {oneRunIn: 2, confidence: 70%}}", "runs")).isEqualTo(NOT_ENOUGH);
+        assertThat(gate("{faults: 0, bugs: {oneRunIn: 2, confidence: 70%}}", "runs"))
+                .isEqualTo(NOT_ENOUGH);
     }
 
     @Test
@@ -297,28 +309,38 @@ class GateOversightsTest extends GateFixture {
         run("kills", 3).with("durationMillis", 1000).verdict(Verdict.INVALID).in("short");
         run("kills", 1).verdict(Verdict.INVALID).in("same-seed");
 
-        assertThat(List.of("old", "short", "same-seed")).allSatisfy(other ->
-                assertThat(gate("{maxAge: 7d, minDuration: 30s}", "good", other)).isEqualTo(DO_NOT_SHIP));
+        assertThat(List.of("old", "short", "same-seed"))
+                .allSatisfy(other -> assertThat(gate("{maxAge: 7d, minDuration: 30s}", "good", other))
+                        .isEqualTo(DO_NOT_SHIP));
     }
 
     @Test
     void a_violation_that_may_be_the_candidates_is_not_dropped_by_picking_a_digest() {
         run("kills", 1).in("good");
         run("kills", 2).without("targetSha256").verdict(Verdict.INVALID).in("no-digest");
-        run("kills", 2).of("3.5.36", REBUILD).with("upgradedTo", List.of("3.6.17")).with("finalTarget", "etcd")
-                .with("finalTargetVersion", "3.5.36").verdict(Verdict.INVALID).in("rolled-back");
+        run("kills", 2)
+                .of("3.5.36", REBUILD)
+                .with("upgradedTo", List.of("3.6.17"))
+                .with("finalTarget", "etcd")
+                .with("finalTargetVersion", "3.5.36")
+                .verdict(Verdict.INVALID)
+                .in("rolled-back");
         run("kills", 2).of("3.6.17", REBUILD).verdict(Verdict.INVALID).in("before-the-fix");
 
         assertThat(gate("targets: [etcd@aaaaaaaa]", "good", "no-digest")).isEqualTo(NOT_ENOUGH);
         assertThat(gate("targets: [etcd@aaaaaaaa]", "good", "rolled-back")).isEqualTo(NOT_ENOUGH);
         assertThat(gate("targets: [etcd@aaaaaaaa]", "good", "before-the-fix")).isEqualTo(SHIP);
-        assertThat(gate("targets: [etcd@aaaaaaaa]" + WAIVER, "good", "no-digest")).isEqualTo(SHIP);
+        assertThat(gate("targets: [etcd@aaaaaaaa]" + WAIVER, "good", "no-digest"))
+                .isEqualTo(SHIP);
         assertThat(printed).contains("SHIP WITH 1 WAIVER");
     }
 
     @Test
     void a_waiver_does_not_make_a_whole_run_of_one_that_ended_early() {
-        run("kills", 1).verdict(Verdict.INVALID).with("command", "./minos run kills --fail-fast --seed 1").in("fast");
+        run("kills", 1)
+                .verdict(Verdict.INVALID)
+                .with("command", "./minos run kills --fail-fast --seed 1")
+                .in("fast");
         run("kills", 1).verdict(Verdict.INVALID).aborted().in("aborted");
 
         assertThat(gate(WAIVER, "fast")).isEqualTo(NOT_ENOUGH);
@@ -379,22 +401,29 @@ class GateOversightsTest extends GateFixture {
 
     @Test
     void a_candidate_is_unchecked_if_its_runs_have_used_only_the_system_of_another_machine() {
-        Path file = write(directory.resolve("mine.yaml"),
+        Path file = write(
+                directory.resolve("mine.yaml"),
                 "{name: mine, cluster: {start: 'sh -c kv', adapter: sh}, workloads: [{kind: register}]}");
-        run("kills", 1).with("target", "mine")
+        run("kills", 1)
+                .with("target", "mine")
                 .with(Provenance.SETTINGS, Map.of("values", Map.of("cluster.start", "sh -c kv")))
-                .with(Provenance.BUILD,
+                .with(
+                        Provenance.BUILD,
                         Map.of("home", "/work", "machine", "other", "system", List.of("1@2 /usr/lib/kv")))
                 .in("runs/a");
 
         assertThat(gate("{}", "runs", "--candidate=" + file)).isEqualTo(NOT_ENOUGH);
-        assertThat(gate(waiving("unchecked-build"), "runs", "--candidate=" + file)).as(printed).isEqualTo(SHIP);
+        assertThat(gate(waiving("unchecked-build"), "runs", "--candidate=" + file))
+                .as(printed)
+                .isEqualTo(SHIP);
     }
 
     @Test
     void a_violation_blocks_a_copy_of_its_build_although_the_original_has_changed() {
         run("kills", 1).verdict(Verdict.INVALID).in("runs/red");
-        run("kills", 2).with(Provenance.BUILD, record(write(directory.resolve("copy/etcd"), BUILD))).in("runs/green");
+        run("kills", 2)
+                .with(Provenance.BUILD, record(write(directory.resolve("copy/etcd"), BUILD)))
+                .in("runs/green");
         write(program(BUILD), "fixed");
 
         assertThat(gate("{}", "runs")).isEqualTo(DO_NOT_SHIP);
@@ -414,7 +443,11 @@ class GateOversightsTest extends GateFixture {
 
     @Test
     void a_run_without_its_history_is_a_doubt_unless_a_hunt_has_deleted_that_with_this_verdict() throws IOException {
-        run("kills", 1).verdict(Verdict.INVALID).in("edited").verdict(Verdict.VALID).in("runs/a");
+        run("kills", 1)
+                .verdict(Verdict.INVALID)
+                .in("edited")
+                .verdict(Verdict.VALID)
+                .in("runs/a");
         assertThat(gate("{}", "runs")).isEqualTo(SHIP);
 
         Files.delete(directory.resolve("runs/a/pruned.txt"));
@@ -452,7 +485,8 @@ class GateOversightsTest extends GateFixture {
 
         assertThat(gate("targets: [etcd 3.6]", "runs", "--candidate=etcd 3.4")).isEqualTo(NOT_ENOUGH);
         assertThat(List.of("", "etcd 3.6@", "@aaa")).allSatisfy(unset -> {
-            assertThat(gate("targets: [etcd 3.6]", "runs", "--candidate=" + unset)).isEqualTo(Main.USAGE);
+            assertThat(gate("targets: [etcd 3.6]", "runs", "--candidate=" + unset))
+                    .isEqualTo(Main.USAGE);
             assertThat(printed).contains("--candidate must be").hasLineCount(1);
         });
     }
@@ -485,11 +519,15 @@ class GateOversightsTest extends GateFixture {
 
     @Test
     void no_digest_is_made_up_for_a_build_that_has_not_run() {
-        Path file = write(directory.resolve("mine.yaml"),
+        Path file = write(
+                directory.resolve("mine.yaml"),
                 "{name: mine, cluster: {start: 'sh store.sh {port}', adapter: sh}, workloads: [{kind: register}]}");
         Path script = write(directory.resolve("store.sh"), "new");
-        run("kills", 1).with("target", "mine").without("targetVersion").with(Provenance.BUILD,
-                Map.of("files", List.of(Map.of("path", script.toString(), "sha256", BUILD)))).in("runs/a");
+        run("kills", 1)
+                .with("target", "mine")
+                .without("targetVersion")
+                .with(Provenance.BUILD, Map.of("files", List.of(Map.of("path", script.toString(), "sha256", BUILD))))
+                .in("runs/a");
 
         assertThat(gate("{}", "runs", "--candidate=" + file)).isEqualTo(NOT_ENOUGH);
         assertThat(printed).contains("No run tested mine as it is now.").doesNotContain("No run tested mine@");
@@ -498,21 +536,30 @@ class GateOversightsTest extends GateFixture {
     @Test
     void a_described_store_ships_only_while_its_files_are_those_that_were_tested() throws IOException {
         Path script = write(directory.resolve("store.sh"), "fixed");
-        Path file = write(directory.resolve("mine.yaml"),
+        Path file = write(
+                directory.resolve("mine.yaml"),
                 "{name: mine, cluster: {start: 'sh store.sh {port}', adapter: sh}, workloads: [{kind: register}]}");
-        Path suite = write(directory.resolve("all.yaml"),
-                "{scenarios: [mine.yaml], targets: ['program:" + file + "'], seeds: 1}");
+        Path suite = write(
+                directory.resolve("all.yaml"), "{scenarios: [mine.yaml], targets: ['program:" + file + "'], seeds: 1}");
         FakeRun tested = run("kills", 1).with("target", "mine").without("targetVersion");
         tested.with(Provenance.BUILD, record(script))
                 .with(Provenance.SETTINGS, Map.of("values", Map.of("cluster.start", "sh store.sh {port}")));
         tested.in("runs/a").with("target", "alias").verdict(Verdict.INVALID).in("same-files");
-        run("kills", 1).with("target", "mine").of("", REBUILD).verdict(Verdict.INVALID).in("before-the-fix");
+        run("kills", 1)
+                .with("target", "mine")
+                .of("", REBUILD)
+                .verdict(Verdict.INVALID)
+                .in("before-the-fix");
 
-        assertThat(gate("{}", "runs", "before-the-fix", "--candidate=" + file)).as(printed).isEqualTo(SHIP);
+        assertThat(gate("{}", "runs", "before-the-fix", "--candidate=" + file))
+                .as(printed)
+                .isEqualTo(SHIP);
         assertThat(gate("{}", "runs", "same-files", "--candidate=" + file)).isEqualTo(NOT_ENOUGH);
         for (Object candidate : List.of(file, suite, "program:" + file)) {
             write(script, "fixed");
-            assertThat(gate("{}", "runs", "--candidate=" + candidate)).as(printed).isEqualTo(SHIP);
+            assertThat(gate("{}", "runs", "--candidate=" + candidate))
+                    .as(printed)
+                    .isEqualTo(SHIP);
             write(script, "broken again");
             assertThat(gate("{}", "runs", "--candidate=" + candidate)).isEqualTo(NOT_ENOUGH);
         }
@@ -539,14 +586,19 @@ class GateOversightsTest extends GateFixture {
         String wrapper = "#!/bin/sh\nexec python3 -m kv\n";
         run("kills", 1).older().of("3.6.17", Sha256.ofText(wrapper)).in("runs/a");
 
-        assertThat(gate("{}", "runs", "--candidate=" + write(directory.resolve("run"), wrapper))).isEqualTo(NOT_ENOUGH);
+        assertThat(gate("{}", "runs", "--candidate=" + write(directory.resolve("run"), wrapper)))
+                .isEqualTo(NOT_ENOUGH);
         assertThat(printed).contains("doubt: older-minos");
     }
 
     @Test
     void the_digest_of_the_declared_files_ties_an_older_violation_to_a_build() {
         run("kills", 1).of("3.6.17", REBUILD).in("observed");
-        run("kills", 2).older().of("3.6.17", Sha256.ofText(REBUILD)).verdict(Verdict.INVALID).in("older");
+        run("kills", 2)
+                .older()
+                .of("3.6.17", Sha256.ofText(REBUILD))
+                .verdict(Verdict.INVALID)
+                .in("older");
 
         assertThat(gate("targets: [etcd@bbbbbbbb]", "observed")).isEqualTo(SHIP);
         assertThat(gate("targets: [etcd@bbbbbbbb]", "observed", "older")).isEqualTo(DO_NOT_SHIP);
@@ -588,7 +640,10 @@ class GateOversightsTest extends GateFixture {
         write(file, result.formatted("invalid", true));
         assertThat(gate("unknown: 9", "sweep")).isEqualTo(NOT_ENOUGH);
         assertThat(gate("{}", "sweep", "fixed", "--candidate=@bbbbbbbb")).isEqualTo(SHIP);
-        run("kills", 1).verdict(Verdict.INVALID).withCheckFact("alsoUnknown", "no load").in("sweep/states/1");
+        run("kills", 1)
+                .verdict(Verdict.INVALID)
+                .withCheckFact("alsoUnknown", "no load")
+                .in("sweep/states/1");
         assertThat(gate("{}", "sweep/recording")).isEqualTo(NOT_ENOUGH);
         assertThat(gate("{}", "sweep")).isEqualTo(DO_NOT_SHIP);
         assertThat(gate(WAIVER, "sweep")).isEqualTo(SHIP);
@@ -596,11 +651,13 @@ class GateOversightsTest extends GateFixture {
 
     @Test
     void runs_of_two_builds_differ_in_their_names_unless_their_campaign_was_begun_without() {
-        Suite suite = SuiteFile.read(write(directory.resolve("two.yaml"),
+        Suite suite = SuiteFile.read(write(
+                directory.resolve("two.yaml"),
                 "{scenarios: [smoke], targets: ['etcd:/opt/etcd-3.5/etcd', 'etcd:/opt/new/etcd', redis], seeds: 7}"));
         Path out = directory.resolve("two");
 
-        assertThat(suite.namedFor(out).runs()).extracting(SuiteRun::name)
+        assertThat(suite.namedFor(out).runs())
+                .extracting(SuiteRun::name)
                 .containsExactly("1-smoke-etcd-3.5-7", "2-smoke-etcd-new-7", "3-smoke-redis-7");
         CampaignDirectory.open(out, suite.campaign(Shard.WHOLE)).close();
         assertThat(suite.namedFor(out)).isEqualTo(suite);

@@ -43,14 +43,18 @@ class GateProofTest extends GateFixture {
 
         run.with(Judge.WEAKER_PROMISES, "transactions are serializable").in("runs/a");
         assertThat(gate("{}", "runs")).isEqualTo(SHIP);
-        run.with(Judge.WEAKER_PROMISES, "transactions are serializable; acknowledged writes may be lost").in("runs/a");
+        run.with(Judge.WEAKER_PROMISES, "transactions are serializable; acknowledged writes may be lost")
+                .in("runs/a");
         assertShipsOnlyWith("weaker-guarantees", "", "(acknowledged writes may be lost)");
     }
 
     @Test
     void a_hunt_may_draw_weaker_guarantees_beside_the_full_ones() {
-        run("kills", 1).with("scenario", "hunt").with(Judge.WEAKER_PROMISES, "acknowledged writes may be lost")
-                .withCheckFact(Ruling.LOST_WRITE_COUNT, 3).in("runs/a");
+        run("kills", 1)
+                .with("scenario", "hunt")
+                .with(Judge.WEAKER_PROMISES, "acknowledged writes may be lost")
+                .withCheckFact(Ruling.LOST_WRITE_COUNT, 3)
+                .in("runs/a");
         assertThat(gate("{}", "runs")).isEqualTo(NOT_ENOUGH);
 
         run("kills", 2).with("scenario", "hunt").in("runs/b");

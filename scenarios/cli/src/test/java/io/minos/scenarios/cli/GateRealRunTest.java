@@ -102,7 +102,9 @@ class GateRealRunTest extends GateFixture {
         describe("duration: 500ms");
         runs("sweep", "--time-limit=1s");
 
-        assertThat(directory.resolve("store/runs/recording/build.json")).content().contains("recovery.pl");
+        assertThat(directory.resolve("store/runs/recording/build.json"))
+                .content()
+                .contains("recovery.pl");
         assertCoversTheRecovery();
     }
 }

@@ -21,8 +21,19 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Runs of every kind meet the policy that {@code gate --init} drafts from them, unless they need a waiver. */
 class GateRoundTripTest extends GateFixture {
     private enum Kind {
-        PLAIN, STORM, EPISODES, SWEEP, SWEEP_IN_A_RUN, SHRUNK_SWEEP, LONG_RUN, HUNT, CAMPAIGN, REGRESSION, MAELSTROM,
-        IMPORTED, ATTACHED;
+        PLAIN,
+        STORM,
+        EPISODES,
+        SWEEP,
+        SWEEP_IN_A_RUN,
+        SHRUNK_SWEEP,
+        LONG_RUN,
+        HUNT,
+        CAMPAIGN,
+        REGRESSION,
+        MAELSTROM,
+        IMPORTED,
+        ATTACHED;
 
         boolean isDoubtful() {
             return this == IMPORTED || this == ATTACHED;
@@ -36,7 +47,8 @@ class GateRoundTripTest extends GateFixture {
 
         assertThat(roundTrip()).as(printed).isEqualTo(kind.isDoubtful() ? NOT_ENOUGH : SHIP);
         assertThat(withDraftedWaivers()).as(printed).isEqualTo(SHIP);
-        assertThat(printed.contains("not counted")).as("only a regression repeats a seed: %s", printed)
+        assertThat(printed.contains("not counted"))
+                .as("only a regression repeats a seed: %s", printed)
                 .isEqualTo(kind == Kind.REGRESSION);
     }
 
@@ -52,7 +64,8 @@ class GateRoundTripTest extends GateFixture {
 
     private int withDraftedWaivers() {
         minos("gate", "--init", "runs");
-        String waived = printed.replaceAll("(?m)^(minos: .*|# (?=waivers:|  - ))", "").replaceAll("WH[OY]", "x")
+        String waived = printed.replaceAll("(?m)^(minos: .*|# (?=waivers:|  - ))", "")
+                .replaceAll("WH[OY]", "x")
                 .replace("YYYY-MM-DD", "9999-12-31");
         return gate(waived, "runs");
     }
@@ -69,7 +82,8 @@ class GateRoundTripTest extends GateFixture {
     @Test
     void a_policy_may_name_any_check_that_a_run_has() {
         FakeRun run = run("kills", 1).passing("invented-next-year", Map.of());
-        Stream.concat(CheckRegistry.names().stream(), ModelSpec.names().stream()).distinct()
+        Stream.concat(CheckRegistry.names().stream(), ModelSpec.names().stream())
+                .distinct()
                 .forEach(check -> run.passing(check, Map.of()));
         run.in("runs/1");
 
@@ -80,7 +94,9 @@ class GateRoundTripTest extends GateFixture {
 
     private int roundTrip(String... options) {
         String policy = directory.resolve("drafted.yaml").toString();
-        assertThat(minos(with(options, "gate", "--init", "runs", "--out=" + policy))).as(printed).isZero();
+        assertThat(minos(with(options, "gate", "--init", "runs", "--out=" + policy)))
+                .as(printed)
+                .isZero();
         return minos(with(options, "gate", policy, "runs"));
     }
 
@@ -90,17 +106,32 @@ class GateRoundTripTest extends GateFixture {
 
     private void record(Kind kind, Verdict verdict) {
         switch (kind) {
-            case PLAIN -> run("kills", 1).passing("certificate", Map.of()).verdict(verdict).in("runs/1");
+            case PLAIN ->
+                run("kills", 1)
+                        .passing("certificate", Map.of())
+                        .verdict(verdict)
+                        .in("runs/1");
             case STORM -> run("storm", 1).verdict(verdict).in("runs/1");
-            case EPISODES -> own("episodes: [{name: lag, node: follower, steps: [{kind: partition}, {writes: 9}]}]")
-                    .verdict(verdict).in("runs/1");
+            case EPISODES ->
+                own("episodes: [{name: lag, node: follower, steps: [{kind: partition}, {writes: 9}]}]")
+                        .verdict(verdict)
+                        .in("runs/1");
             case SWEEP -> sweep("runs", Verdict.VALID, verdict);
-            case SWEEP_IN_A_RUN -> own("sweep: 1m").passing("sweep", Map.of("states", 9, "powerCuts", 9))
-                    .verdict(verdict).in("runs/1");
-            case SHRUNK_SWEEP -> own("sweep: 1m, sweepAt: {point: after the sync of wal, state: nothing}")
-                    .passing("sweep", Map.of("states", 1)).verdict(verdict).in("runs/1");
+            case SWEEP_IN_A_RUN ->
+                own("sweep: 1m")
+                        .passing("sweep", Map.of("states", 9, "powerCuts", 9))
+                        .verdict(verdict)
+                        .in("runs/1");
+            case SHRUNK_SWEEP ->
+                own("sweep: 1m, sweepAt: {point: after the sync of wal, state: nothing}")
+                        .passing("sweep", Map.of("states", 1))
+                        .verdict(verdict)
+                        .in("runs/1");
             case LONG_RUN -> {
-                run("kills", 1).passing("segments", Map.of("segments", 2)).verdict(verdict).in("runs/1");
+                run("kills", 1)
+                        .passing("segments", Map.of("segments", 2))
+                        .verdict(verdict)
+                        .in("runs/1");
                 run("kills", 11).with("segment", 1).in("runs/1/segments/0001");
                 run("kills", 12).with("segment", 2).verdict(verdict).in("runs/1/segments/0002");
                 write(directory.resolve("runs/1/segments.json"), "[]");
@@ -108,11 +139,21 @@ class GateRoundTripTest extends GateFixture {
             case HUNT -> hunt(verdict);
             case CAMPAIGN -> campaign("runs", Shard.WHOLE, run -> run.verdict(verdict));
             case REGRESSION -> regressions("runs", "{failed: 20, runs: 20}", verdict);
-            case MAELSTROM -> run("kills", 1).with("scenario", "g-counter").with("target", "./node.py")
-                    .without("targetVersion").passing("g-counter", Map.of()).verdict(verdict).in("runs/1");
+            case MAELSTROM ->
+                run("kills", 1)
+                        .with("scenario", "g-counter")
+                        .with("target", "./node.py")
+                        .without("targetVersion")
+                        .passing("g-counter", Map.of())
+                        .verdict(verdict)
+                        .in("runs/1");
             case IMPORTED -> imported(verdict);
-            case ATTACHED -> run("kills", 1).with("attached", "127.0.0.1:2379").without("targetSha256")
-                    .verdict(verdict).in("runs/1");
+            case ATTACHED ->
+                run("kills", 1)
+                        .with("attached", "127.0.0.1:2379")
+                        .without("targetSha256")
+                        .verdict(verdict)
+                        .in("runs/1");
         }
     }
 
@@ -123,8 +164,11 @@ class GateRoundTripTest extends GateFixture {
     private void hunt(Verdict verdict) {
         try (var hunt = CampaignDirectory.open(directory.resolve("runs"), CampaignState.ofHunt(BUILD, Shard.WHOLE))) {
             for (long seed : List.of(1L, 2L)) {
-                run("kills", seed).with("scenario", "hunt").with("scenarioSha256", Sha256.ofText("drawn " + seed))
-                        .verdict(verdict).in(hunt.beginDrawn("etcd", seed));
+                run("kills", seed)
+                        .with("scenario", "hunt")
+                        .with("scenarioSha256", Sha256.ofText("drawn " + seed))
+                        .verdict(verdict)
+                        .in(hunt.beginDrawn("etcd", seed));
                 hunt.end(CampaignRun.drawnName(seed));
             }
         }

@@ -36,7 +36,8 @@ class GateSettingsTest extends GateFixture {
 
     @BeforeEach
     void describe() {
-        assertThat(write(directory.resolve("store/jar"), "a program").toFile().setExecutable(true)).isTrue();
+        assertThat(write(directory.resolve("store/jar"), "a program").toFile().setExecutable(true))
+                .isTrue();
         write(directory.resolve("store/profile.yaml"), "settings: {draw: [{sync: ['', always, never]}]}");
         store = write(directory.resolve("store/jar.yaml"), FILE);
     }
@@ -51,10 +52,14 @@ class GateSettingsTest extends GateFixture {
         String target = "program:" + store + query;
         var json = new ObjectMapper();
         ObjectNode facts = json.createObjectNode();
-        BuildSettings.ofRun(StoreTarget.parse(target), flags, written, BuildSource.of(Stores.program(target))).addTo(facts);
-        String stored = facts.get(Provenance.SETTINGS).toString()
+        BuildSettings.ofRun(StoreTarget.parse(target), flags, written, BuildSource.of(Stores.program(target)))
+                .addTo(facts);
+        String stored = facts.get(Provenance.SETTINGS)
+                .toString()
                 .replace("hunter2", seed % 2 == 0 ? "***" : "MINOS_SECRET_PASSWORD");
-        return run("kills", seed).with("target", "jar").with("scenarioSha256", REBUILD)
+        return run("kills", seed)
+                .with("target", "jar")
+                .with("scenarioSha256", REBUILD)
                 .with(Provenance.BUILD, record(store.resolveSibling("jar")))
                 .with(Provenance.SETTINGS, json.readValue(stored, Map.class));
     }
@@ -75,14 +80,20 @@ class GateSettingsTest extends GateFixture {
 
         assertDecides(NOT_ENOUGH);
         assertThat(printed).contains("It ran with big=off, and", "'program:jar.yaml?NAME=VALUE'");
-        assertThat(gate("{}", "runs", "--candidate=program:" + store + "?big=off")).as(printed).isEqualTo(SHIP);
-        assertThat(gate("{}", "runs", "--candidate=program:" + store + "?big=off&lazy=on")).isEqualTo(NOT_ENOUGH);
+        assertThat(gate("{}", "runs", "--candidate=program:" + store + "?big=off"))
+                .as(printed)
+                .isEqualTo(SHIP);
+        assertThat(gate("{}", "runs", "--candidate=program:" + store + "?big=off&lazy=on"))
+                .isEqualTo(NOT_ENOUGH);
     }
 
     @Test
     void a_run_that_does_not_count_tests_no_value() throws IOException {
         jar(1, "?big=off").in("runs/1");
-        jar(2, "").with("durationMillis", 1).with(Provenance.SCENARIO_DURATION, 9000).in("runs/2");
+        jar(2, "")
+                .with("durationMillis", 1)
+                .with(Provenance.SCENARIO_DURATION, 9000)
+                .in("runs/2");
 
         assertDecides(NOT_ENOUGH);
         jar(3, "").in("runs/3");
@@ -91,7 +102,8 @@ class GateSettingsTest extends GateFixture {
 
     @Test
     void a_suite_names_each_value_that_it_sets() throws IOException {
-        Path suite = write(directory.resolve("suite.yaml"),
+        Path suite = write(
+                directory.resolve("suite.yaml"),
                 "{scenarios: [store/jar.yaml], seeds: 1, set: {big: ['on', 'off'], sync: never}}");
         jar(1, "", Map.of("sync", "never"), Map.of()).in("runs/1");
 
@@ -119,7 +131,9 @@ class GateSettingsTest extends GateFixture {
 
         assertDecides(NOT_ENOUGH);
         jar(2, "").in("runs/2");
-        assertThat(gate("faults: 8", "runs", "--candidate=" + store)).as(printed).isEqualTo(SHIP);
+        assertThat(gate("faults: 8", "runs", "--candidate=" + store))
+                .as(printed)
+                .isEqualTo(SHIP);
         assertThat(gate("{}", "hunt", "--candidate=" + store)).as(printed).isEqualTo(SHIP);
     }
 
@@ -155,7 +169,8 @@ class GateSettingsTest extends GateFixture {
     void a_violation_blocks_until_a_setting_that_it_took_from_the_file_has_changed() throws IOException {
         jar(1, "").verdict(Verdict.INVALID).in("runs/1");
         jar(2, "?big=off").in("runs/2");
-        assertThat(gate("{}", "runs", "--candidate=program:" + store + "?big=off")).isEqualTo(DO_NOT_SHIP);
+        assertThat(gate("{}", "runs", "--candidate=program:" + store + "?big=off"))
+                .isEqualTo(DO_NOT_SHIP);
 
         write(store, FILE.replace("flags: {}", "flags: {sync: always}"));
         jar(3, "").in("runs/3");

@@ -21,6 +21,7 @@ class LeftOutTest {
 
     @TempDir
     private Path directory;
+
     private String printed;
 
     @ParameterizedTest
@@ -30,11 +31,13 @@ class LeftOutTest {
             """)
     void a_fault_that_cannot_hit_its_target_is_refused_unless_it_is_optional(String fault, String line)
             throws IOException {
-        assertThat(plan(STORE + REGISTER + "faults: [" + KILL + ", " + fault + "]")).isEqualTo(Main.USAGE);
+        assertThat(plan(STORE + REGISTER + "faults: [" + KILL + ", " + fault + "]"))
+                .isEqualTo(Main.USAGE);
         assertThat(printed).contains(line).hasLineCount(1);
 
         assertThat(plan(STORE + REGISTER + "faults: [" + KILL + ", " + fault.replace("}", ", optional: true}") + "]"))
-                .as(printed).isZero();
+                .as(printed)
+                .isZero();
     }
 
     @Test
@@ -56,14 +59,19 @@ class LeftOutTest {
 
         assertThat(plan(REGISTER + faults, "--attach", "https://127.0.0.1:1")).isEqualTo(Main.USAGE);
         assertThat(printed).contains("the fault response-loss needs a proxy");
-        assertThat(plan(REGISTER + faults, "--attach", "http://127.0.0.1:1")).as(printed).isZero();
+        assertThat(plan(REGISTER + faults, "--attach", "http://127.0.0.1:1"))
+                .as(printed)
+                .isZero();
     }
 
     private int plan(String scenario, String... options) throws IOException {
         Path file = Files.writeString(directory.resolve("mine.yaml"), "name: mine\n" + scenario);
         var out = new StringWriter();
-        int code = Main.execute(Stream.concat(Stream.of("run", file.toString(), "--dry-run"), Stream.of(options))
-                .toArray(String[]::new), new PrintWriter(out), new PrintWriter(out));
+        int code = Main.execute(
+                Stream.concat(Stream.of("run", file.toString(), "--dry-run"), Stream.of(options))
+                        .toArray(String[]::new),
+                new PrintWriter(out),
+                new PrintWriter(out));
         printed = out.toString();
         return code;
     }

@@ -50,7 +50,8 @@ class OwnWorkloadTest {
         Path jar = Files.createTempDirectory(directory, "jar");
         Path services = Files.createDirectories(jar.resolve("META-INF/services"));
         Files.write(services.resolve(WorkloadDefinition.class.getName()), List.of(classes));
-        Thread.currentThread().setContextClassLoader(new URLClassLoader(new URL[] {jar.toUri().toURL()}, before));
+        Thread.currentThread()
+                .setContextClassLoader(new URLClassLoader(new URL[] {jar.toUri().toURL()}, before));
         return jar;
     }
 
@@ -64,7 +65,10 @@ class OwnWorkloadTest {
     }
 
     private static CheckResult tickets(Judgement judgement) {
-        return judgement.checks().stream().filter(check -> check.check().equals("ticket")).findFirst().orElseThrow();
+        return judgement.checks().stream()
+                .filter(check -> check.check().equals("ticket"))
+                .findFirst()
+                .orElseThrow();
     }
 
     @Test
@@ -79,23 +83,27 @@ class OwnWorkloadTest {
                 """), 1);
         Path history = directory.resolve("history.jsonl");
         HistoryWriter.write(history, played.history());
-        Path twice = Files.writeString(directory.resolve("twice.jsonl"),
-                Files.readString(history).replace("\"ticket\":7}", "\"ticket\":6}"));
+        Path twice = Files.writeString(
+                directory.resolve("twice.jsonl"), Files.readString(history).replace("\"ticket\":7}", "\"ticket\":6}"));
 
         assertThat(played.violation()).isEmpty();
         assertThat(played.doubts()).isEmpty();
         assertThat(tickets(judge(history)).verdict()).isEqualTo(Verdict.VALID);
         assertThat(tickets(judge(twice)).anomalies()).extracting(Anomaly::kind).containsExactly("duplicate-ticket");
 
-        Path idle = Files.write(directory.resolve("idle.jsonl"), Files.readAllLines(history).subList(0, 1));
+        Path idle = Files.write(
+                directory.resolve("idle.jsonl"), Files.readAllLines(history).subList(0, 1));
         assertThat(tickets(judge(idle)).verdict()).isEqualTo(Verdict.UNKNOWN);
         assertThat(tickets(judge(idle)).reason()).contains("the history does not concern its check");
         unregister();
         assertThat(tickets(judge(twice)).verdict()).isEqualTo(Verdict.UNKNOWN);
         assertThat(tickets(judge(twice)).reason()).contains("the workload ticket is not on the class path");
         var out = new PrintWriter(new StringWriter());
-        assertThat(Main.execute(new String[] {"recheck", directory.toString()}, out, out)).isEqualTo(2);
-        assertThat(Main.execute(new String[] {"recheck", directory.toString(), "--classpath", jar.toString()}, out, out)).isZero();
+        assertThat(Main.execute(new String[] {"recheck", directory.toString()}, out, out))
+                .isEqualTo(2);
+        assertThat(Main.execute(
+                        new String[] {"recheck", directory.toString(), "--classpath", jar.toString()}, out, out))
+                .isZero();
     }
 
     @Test
@@ -115,8 +123,11 @@ class OwnWorkloadTest {
     }
 
     private static List<List<WorkloadDefinition>> drawn() {
-        var draw = ScenarioDraw.of(ScenarioFile.parse("test", "name: any\nworkloads: [{kind: set}]"), List.of(), List.of());
-        return LongStream.rangeClosed(1, 8).mapToObj(seed -> draw.draw(seed).scenario().workloads()).toList();
+        var draw = ScenarioDraw.of(
+                ScenarioFile.parse("test", "name: any\nworkloads: [{kind: set}]"), List.of(), List.of());
+        return LongStream.rangeClosed(1, 8)
+                .mapToObj(seed -> draw.draw(seed).scenario().workloads())
+                .toList();
     }
 
     @Test

@@ -21,12 +21,18 @@ class RehearsalTest {
     Path directory;
 
     private String dryRun(String head, String fault, String options) throws IOException {
-        Path file = Files.writeString(directory.resolve("own.yaml"), "name: own\nworkloads: [{kind: register}]\n" + head
-                + "\nfaults: [{kind: command, target: n1, for: 1s, heal: 'true', " + fault + "}]\n");
-        String[] line = Stream.concat(Stream.of("run", file.toString(), "--dry-run"),
-                Stream.of(options).filter(option -> !option.isEmpty())).toArray(String[]::new);
+        Path file = Files.writeString(
+                directory.resolve("own.yaml"),
+                "name: own\nworkloads: [{kind: register}]\n" + head
+                        + "\nfaults: [{kind: command, target: n1, for: 1s, heal: 'true', " + fault + "}]\n");
+        String[] line = Stream.concat(
+                        Stream.of("run", file.toString(), "--dry-run"),
+                        Stream.of(options).filter(option -> !option.isEmpty()))
+                .toArray(String[]::new);
         var out = new StringWriter();
-        assertThat(Main.execute(line, new PrintWriter(out), new PrintWriter(out))).as(out::toString).isZero();
+        assertThat(Main.execute(line, new PrintWriter(out), new PrintWriter(out)))
+                .as(out::toString)
+                .isZero();
         return out.toString();
     }
 
@@ -39,9 +45,10 @@ class RehearsalTest {
             ``                               | inject: echo, parameters: {containers: kv}  | ``                 | pause
             ``                               | inject: echo, parameters: {rehearsal: kill} | ``                 | kill
             """)
-    void a_built_in_fault_stands_in_for_a_command_that_may_reach_an_existing_cluster(String head, String fault,
-            String options, String kind) throws IOException {
-        assertThat(dryRun(head, fault, options)).contains(kind + " of n1", "This rehearsal injects " + kind)
+    void a_built_in_fault_stands_in_for_a_command_that_may_reach_an_existing_cluster(
+            String head, String fault, String options, String kind) throws IOException {
+        assertThat(dryRun(head, fault, options))
+                .contains(kind + " of n1", "This rehearsal injects " + kind)
                 .doesNotContain("inject: echo");
     }
 
@@ -59,11 +66,13 @@ class RehearsalTest {
 
     @Test
     void no_node_starts_on_the_hosts_of_the_existing_cluster() throws IOException {
-        Path file = Files.writeString(directory.resolve("own.yaml"),
+        Path file = Files.writeString(
+                directory.resolve("own.yaml"),
                 "{name: own, workloads: [{kind: register}], cluster: {attach: '127.0.0.1:1', hosts: {n1: env}}}");
         var rehearsal = RunOptions.NONE.with(RunOption.TARGET, "reference");
 
         assertThat(Catalogue.find(file.toString(), rehearsal).cluster().hosts()).isEmpty();
-        assertThat(Catalogue.find(file.toString(), RunOptions.NONE).cluster().hosts()).isPresent();
+        assertThat(Catalogue.find(file.toString(), RunOptions.NONE).cluster().hosts())
+                .isPresent();
     }
 }

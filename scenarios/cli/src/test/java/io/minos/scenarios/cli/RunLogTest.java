@@ -17,12 +17,16 @@ class RunLogTest {
     void runs_that_overlap_keep_their_own_logs(@TempDir Path first, @TempDir Path second) throws Exception {
         RunLog.in(first);
         Daemons.start("second-run", () -> {
-            RunLog.in(second);
-            log.error("pause");
-        }).join();
+                    RunLog.in(second);
+                    log.error("pause");
+                })
+                .join();
         Daemons.start("nemesis", () -> log.error("partition")).join();
 
-        assertThat(first.resolve("minos.log")).content().contains("nemesis", "partition").doesNotContain("pause");
+        assertThat(first.resolve("minos.log"))
+                .content()
+                .contains("nemesis", "partition")
+                .doesNotContain("pause");
         assertThat(second.resolve("minos.log")).content().contains("pause").doesNotContain("partition");
     }
 }

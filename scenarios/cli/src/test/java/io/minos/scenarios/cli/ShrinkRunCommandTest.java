@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ShrinkRunCommandTest {
     @TempDir
     private Path temporary;
+
     private final StringWriter printed = new StringWriter();
 
     private int shrink(boolean lost, String facts, String... options) {
@@ -36,8 +37,16 @@ class ShrinkRunCommandTest {
     }
 
     private int shrink(String... options) {
-        String[] words = Stream.concat(Stream.of("shrink", temporary.resolve("run").toString(), "--time-limit", "1s",
-                "--out", temporary.resolve("out").toString()), Stream.of(options)).toArray(String[]::new);
+        String[] words = Stream.concat(
+                        Stream.of(
+                                "shrink",
+                                temporary.resolve("run").toString(),
+                                "--time-limit",
+                                "1s",
+                                "--out",
+                                temporary.resolve("out").toString()),
+                        Stream.of(options))
+                .toArray(String[]::new);
         return Main.execute(words, new PrintWriter(printed, true), new PrintWriter(printed, true));
     }
 
@@ -66,11 +75,16 @@ class ShrinkRunCommandTest {
 
         FileTrees.delete(temporary.resolve("out"));
         shrinkCrashes("--fingerprint", "node-logs");
-        assertThat(printed.toString()).contains("shrinking node-logs/none/panic", "(--matching): panic: lease # is missing");
+        assertThat(printed.toString())
+                .contains("shrinking node-logs/none/panic", "(--matching): panic: lease # is missing");
 
         FileTrees.delete(temporary.resolve("out"));
         shrinkCrashes("--matching", "out of range");
-        assertThat(Files.readString(temporary.resolve("out/issue.md")).lines().findFirst().orElseThrow()).contains("out of range");
+        assertThat(Files.readString(temporary.resolve("out/issue.md"))
+                        .lines()
+                        .findFirst()
+                        .orElseThrow())
+                .contains("out of range");
     }
 
     @Test
@@ -93,7 +107,8 @@ class ShrinkRunCommandTest {
 
     @Test
     void a_scenario_that_has_changed_since_the_run_is_refused() {
-        assertRefused(shrink(true, ",\"command\":\"./minos run kills\",\"scenarioSha256\":\"00\""),
+        assertRefused(
+                shrink(true, ",\"command\":\"./minos run kills\",\"scenarioSha256\":\"00\""),
                 "kills has changed since");
     }
 

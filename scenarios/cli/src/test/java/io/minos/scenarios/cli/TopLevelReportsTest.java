@@ -34,8 +34,12 @@ class TopLevelReportsTest extends GateFixture {
 
     @Test
     void a_series_names_its_tests_without_their_seeds() throws IOException {
-        assertThat(series(false, part("kills", 731, Verdict.VALID), part("kills", -12, Verdict.INVALID),
-                part("smoke", 731, Verdict.UNKNOWN))).isEqualTo(1);
+        assertThat(series(
+                        false,
+                        part("kills", 731, Verdict.VALID),
+                        part("kills", -12, Verdict.INVALID),
+                        part("smoke", 731, Verdict.UNKNOWN)))
+                .isEqualTo(1);
 
         assertThat(tests()).containsExactly("kills run 1", "kills run 2: failure", "smoke run 1: error");
         assertThat(report("summary.md")).startsWith("# INVALID").contains("3 runs: 1 valid, 1 invalid, 1 unknown");
@@ -54,11 +58,15 @@ class TopLevelReportsTest extends GateFixture {
         List<List<String>> meanwhile = new ArrayList<>();
         Runnable look = () -> meanwhile.add(tests());
 
-        series(false, lookingAfter(part("kills", 1, Verdict.VALID), look),
+        series(
+                false,
+                lookingAfter(part("kills", 1, Verdict.VALID), look),
                 lookingAfter(part("kills", 2, Verdict.VALID), look));
 
-        assertThat(meanwhile).containsExactly(List.of("kills run 1: error", "kills run 2: error"),
-                List.of("kills run 1", "kills run 2: error"));
+        assertThat(meanwhile)
+                .containsExactly(
+                        List.of("kills run 1: error", "kills run 2: error"),
+                        List.of("kills run 1", "kills run 2: error"));
         assertThat(tests()).containsExactly("kills run 1", "kills run 2");
     }
 
@@ -66,7 +74,8 @@ class TopLevelReportsTest extends GateFixture {
     void a_summary_that_cannot_be_written_hides_no_verdict() {
         write(directory.resolve("out/junit.xml/in-the-way"), "");
 
-        assertThat(series(false, part("kills", 1, Verdict.VALID), part("kills", 2, Verdict.INVALID))).isEqualTo(1);
+        assertThat(series(false, part("kills", 1, Verdict.VALID), part("kills", 2, Verdict.INVALID)))
+                .isEqualTo(1);
         assertThat(printed).containsOnlyOnce("junit.xml stays as it is");
     }
 
@@ -87,11 +96,20 @@ class TopLevelReportsTest extends GateFixture {
         Path bad = write(directory.resolve("b|<b>/history.edn"), HISTORY.formatted(2));
         Path none = directory.resolve("none.edn");
 
-        assertThat(minos("check", "--model=register", out(), good.toString(), bad.toString(), good.toString(),
-                none.toString())).isEqualTo(1);
+        assertThat(minos(
+                        "check",
+                        "--model=register",
+                        out(),
+                        good.toString(),
+                        bad.toString(),
+                        good.toString(),
+                        none.toString()))
+                .isEqualTo(1);
 
         assertThat(tests()).containsExactly(good.toString(), bad + ": failure", good + " (2)", none + ": error");
-        assertThat(report("summary.md")).startsWith("# INVALID").contains("](history.edn-2/report.html)")
+        assertThat(report("summary.md"))
+                .startsWith("# INVALID")
+                .contains("](history.edn-2/report.html)")
                 .doesNotContain("b|<b>");
     }
 
@@ -134,8 +152,8 @@ class TopLevelReportsTest extends GateFixture {
 
     private int series(boolean failFast, PlannedRun... parts) {
         var console = new StringWriter();
-        int code = RunSeries.run(List.of(parts), directory.resolve("out"), Optional.empty(), failFast,
-                new PrintWriter(console));
+        int code = RunSeries.run(
+                List.of(parts), directory.resolve("out"), Optional.empty(), failFast, new PrintWriter(console));
         printed = console.toString();
         return code;
     }
@@ -163,14 +181,19 @@ class TopLevelReportsTest extends GateFixture {
     /** Returns the name of each test, with its result unless it has passed. */
     private List<String> tests() {
         try {
-            NodeList cases = DocumentBuilderFactory.newInstance().newDocumentBuilder()
-                    .parse(directory.resolve("out/junit.xml").toFile()).getElementsByTagName("testcase");
+            NodeList cases = DocumentBuilderFactory.newInstance()
+                    .newDocumentBuilder()
+                    .parse(directory.resolve("out/junit.xml").toFile())
+                    .getElementsByTagName("testcase");
             List<String> tests = new ArrayList<>();
             for (int i = 0; i < cases.getLength(); i++) {
                 var test = (Element) cases.item(i);
-                tests.add(test.getAttribute("name") + List.of("failure", "error", "skipped").stream()
-                        .filter(tag -> test.getElementsByTagName(tag).getLength() > 0).map(": "::concat).findFirst()
-                        .orElse(""));
+                tests.add(test.getAttribute("name")
+                        + List.of("failure", "error", "skipped").stream()
+                                .filter(tag -> test.getElementsByTagName(tag).getLength() > 0)
+                                .map(": "::concat)
+                                .findFirst()
+                                .orElse(""));
             }
             return tests;
         } catch (IOException | SAXException | ParserConfigurationException e) {

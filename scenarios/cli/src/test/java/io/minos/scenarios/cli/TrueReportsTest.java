@@ -56,11 +56,21 @@ class TrueReportsTest {
         for (String report : List.of(Reports.HTML, Reports.SUMMARY, Reports.JUNIT, Reports.RESULT)) {
             reports.add(Files.readString(run.resolve(report)));
         }
-        assertThat(reports).allSatisfy(report -> assertThat(report).contains("tick=200")
-                .containsSubsequence("fault f1 (power-cut of n1), healed at 4.000 s", "n1 restarted", "n1 installed a snapshot")
-                .doesNotContain("45.000 s  n1"));
+        assertThat(reports)
+                .allSatisfy(report -> assertThat(report)
+                        .contains("tick=200")
+                        .containsSubsequence(
+                                "fault f1 (power-cut of n1), healed at 4.000 s",
+                                "n1 restarted",
+                                "n1 installed a snapshot")
+                        .doesNotContain("45.000 s  n1"));
         assertThat(reports.get(1)).contains("at 2.000 s, n1 was cut off from power", "Just then");
-        String sentence = JudgementFile.read(run.resolve(Reports.RESULT)).checks().get(0).anomalies().get(0).summary();
+        String sentence = JudgementFile.read(run.resolve(Reports.RESULT))
+                .checks()
+                .get(0)
+                .anomalies()
+                .get(0)
+                .summary();
         assertThat(out.toString()).containsOnlyOnce(sentence);
     }
 
@@ -74,7 +84,9 @@ class TrueReportsTest {
 
             store(HISTORY, "{\"index\":9,}");
             assertThat(execute(command)).isEqualTo(Main.USAGE);
-            assertThat(out.toString().strip()).contains("line 10 is not an event of a history").hasLineCount(1);
+            assertThat(out.toString().strip())
+                    .contains("line 10 is not an event of a history")
+                    .hasLineCount(1);
         }
     }
 
@@ -101,7 +113,8 @@ class TrueReportsTest {
                 return invalid;
             }
         };
-        var series = new RunSeries(List.of(part, part, part), run::resolve, Optional.empty(), new PrintWriter(out, true));
+        var series =
+                new RunSeries(List.of(part, part, part), run::resolve, Optional.empty(), new PrintWriter(out, true));
 
         assertThat(series.failFast(true).perform().conclude().exitCode()).isEqualTo(1);
 
@@ -114,7 +127,8 @@ class TrueReportsTest {
         for (String text : List.of("null", "{\"run\":{\"a\":[" + "1,".repeat(3_000_000) + "1]}}")) {
             Path file = Files.writeString(run.resolve(Reports.RESULT), text);
 
-            assertThatThrownBy(() -> JudgementFile.read(file)).hasMessageMatching(".*(nothing but null|exceeds a limit).*");
+            assertThatThrownBy(() -> JudgementFile.read(file))
+                    .hasMessageMatching(".*(nothing but null|exceeds a limit).*");
         }
     }
 

@@ -28,8 +28,10 @@ public record TicketWorkload(int share, int dispensers) implements WorkloadDefin
 
     /** @param ticket 0 if another client was faster */
     @Action.Name("take-ticket")
-    public record Take(String dispenser, String holder, @Answer(required = true) @Nullable Long ticket)
-            implements WorkloadAction {
+    public record Take(
+            String dispenser,
+            String holder,
+            @Answer(required = true) @Nullable Long ticket) implements WorkloadAction {
         @Override
         public Effects effects() {
             return Effects.onObjects(List.of(dispenser), Effects.Change.of(ticket == null ? null : ticket > 0));
@@ -48,14 +50,18 @@ public record TicketWorkload(int share, int dispensers) implements WorkloadDefin
     private record Customers(int dispensers, long served) implements OperationGenerator {
         @Override
         public Step next(RandomGenerator random, long nowNanos) {
-            return new Step(new Take("ticket/" + random.nextInt(dispensers), "c" + served, null),
+            return new Step(
+                    new Take("ticket/" + random.nextInt(dispensers), "c" + served, null),
                     new Customers(dispensers, served + 1));
         }
     }
 
     private record UniqueTickets(String name) implements Check {
-        private static final AnomalyKind TWICE = new AnomalyKind("duplicate-ticket", "Duplicate ticket",
-                "two clients hold the same ticket", "A dispenser must give each number once.");
+        private static final AnomalyKind TWICE = new AnomalyKind(
+                "duplicate-ticket",
+                "Duplicate ticket",
+                "two clients hold the same ticket",
+                "A dispenser must give each number once.");
 
         @Override
         public boolean concerns(History history) {
@@ -71,8 +77,8 @@ public record TicketWorkload(int share, int dispensers) implements WorkloadDefin
                 if (!operation.didChange()) continue;
                 Operation other = first.putIfAbsent(take.dispenser() + " " + take.ticket(), operation);
                 if (other == null) continue;
-                ruling.anomaly(TWICE, "Ticket " + take.ticket() + " was given twice.", take.dispenser(), other,
-                        operation);
+                ruling.anomaly(
+                        TWICE, "Ticket " + take.ticket() + " was given twice.", take.dispenser(), other, operation);
             }
             return ruling.result(first.size() + " tickets, each with one holder");
         }

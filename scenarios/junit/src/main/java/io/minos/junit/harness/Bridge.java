@@ -37,7 +37,8 @@ public final class Bridge implements Harness {
 
     @Override
     public Judged run(RunPlan plan, Path directory) throws Exception {
-        return told(() -> plan.of("hunt").isPresent() ? new RealHunt(installation, new TestOptions(plan)).perform(directory)
+        return told(() -> plan.of("hunt").isPresent()
+                ? new RealHunt(installation, new TestOptions(plan)).perform(directory)
                 : new RealRun(installation, plan).perform(directory));
     }
 

@@ -34,7 +34,8 @@ import org.jspecify.annotations.Nullable;
  * takes one that is idle, or a new one, and likewise a connection. Thread-safe.
  */
 final class Callers {
-    private static final String RECORDED = "get and delete with a key, put with key and value, cas with key, expected value and new value";
+    private static final String RECORDED =
+            "get and delete with a key, put with key and value, cas with key, expected value and new value";
     private static final long ENDED_WITHIN_SECONDS = 10;
 
     /** @param epoch that in which it was made */
@@ -48,6 +49,7 @@ final class Callers {
     private final Map<String, Deque<Connection>> idleConnections = new ConcurrentHashMap<>();
     /** Counts the events that may have broken a connection. */
     private final AtomicLong epoch = new AtomicLong();
+
     private final Phaser underWay = new Phaser(1);
     private boolean over;
 
@@ -65,8 +67,9 @@ final class Callers {
         String process = take();
         Deque<Connection> free = idleConnections.computeIfAbsent(node, any -> new ConcurrentLinkedDeque<>());
         Connection connection = takeConnection(free, node);
-        Outcome<Answer> outcome =
-                new RecordedStore(recorder, connection.store(), node).perform(process, operation).join();
+        Outcome<Answer> outcome = new RecordedStore(recorder, connection.store(), node)
+                .perform(process, operation)
+                .join();
         free.addFirst(connection);
         giveBack(process, !(outcome instanceof Outcome.Info));
         return outcome;
@@ -143,19 +146,25 @@ final class Callers {
             case "delete/1" -> new Action.Delete(arguments.get(0), null, null);
             case "put/2" -> new Action.Write(arguments.get(0), arguments.get(1), null);
             case "cas/3" -> new Action.Cas(arguments.get(0), arguments.get(1), arguments.get(2), null, null);
-            default -> throw new IllegalArgumentException("\"" + operation + "\" with " + Quantity.of(arguments.size(), "text") + " cannot be recorded; there are " + RECORDED);
+            default ->
+                throw new IllegalArgumentException("\"" + operation + "\" with " + Quantity.of(arguments.size(), "text")
+                        + " cannot be recorded; there are " + RECORDED);
         };
     }
 
     private static Action told(Action asked, @Nullable Object result) {
         if (asked instanceof Action.Read read) {
-            return new Action.Read(read.key(), false, seen(read.key(), result instanceof Optional<?> found ? found.orElse(null) : result));
+            return new Action.Read(
+                    read.key(),
+                    false,
+                    seen(read.key(), result instanceof Optional<?> found ? found.orElse(null) : result));
         }
         if (asked instanceof Action.Cas cas) {
             if (result instanceof Boolean succeeded) {
                 return new Action.Cas(cas.key(), cas.expect(), cas.value(), succeeded, null);
             }
-            throw new IllegalArgumentException("a recorded cas returns whether it succeeded, as a Boolean, and not " + kind(result));
+            throw new IllegalArgumentException(
+                    "a recorded cas returns whether it succeeded, as a Boolean, and not " + kind(result));
         }
         if (asked instanceof Action.Delete delete && result instanceof Boolean there) {
             return new Action.Delete(delete.key(), there ? 1L : 0L, null);
@@ -170,7 +179,9 @@ final class Callers {
         if (value instanceof String text) {
             return new Seen(new Kv(key, text, 0, 0, 0, 0));
         }
-        throw new IllegalArgumentException("a recorded get returns the value, as a String or an Optional of one, or null if the key is missing, and not " + kind(value));
+        throw new IllegalArgumentException(
+                "a recorded get returns the value, as a String or an Optional of one, or null if the key is missing, and not "
+                        + kind(value));
     }
 
     private static String kind(@Nullable Object result) {
@@ -188,7 +199,9 @@ final class Callers {
             over = true;
         }
         for (Deque<Connection> free : idleConnections.values()) {
-            Stream.generate(free::pollFirst).takeWhile(Objects::nonNull).forEach(kept -> kept.store().disconnect());
+            Stream.generate(free::pollFirst)
+                    .takeWhile(Objects::nonNull)
+                    .forEach(kept -> kept.store().disconnect());
         }
     }
 }

@@ -49,7 +49,10 @@ final class Guarded {
 
     /** {@code side} as tests call it. */
     static <T> T of(Class<T> type, T side) {
-        return type.cast(Proxy.newProxyInstance(Guarded.class.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> within(() -> invoke(side, method, arguments))));
+        return type.cast(Proxy.newProxyInstance(
+                Guarded.class.getClassLoader(),
+                new Class<?>[] {type},
+                (proxy, method, arguments) -> within(() -> invoke(side, method, arguments))));
     }
 
     private static Object invoke(Object side, Method method, Object[] arguments) throws Exception {

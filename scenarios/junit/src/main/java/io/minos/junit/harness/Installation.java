@@ -37,10 +37,15 @@ record Installation(Path home, Optional<String> mutant, Baseline baseline, Optio
     Installation accepting(Optional<String> file) {
         Baseline accepted = file.map(Path::of).map(BaselineFile::read).orElse(Baseline.NONE);
         // Without a value, Java gives a property an empty one, and Maven gives it "true".
-        return new Installation(home, mutant, accepted, Optional.ofNullable(System.getProperty(HOLD))
-                .filter(time -> !time.equals("false"))
-                .map(time -> time.isEmpty() || time.equals("true") ? HoldOption.DEFAULT_TIME : time)
-                .map(time -> new HoldOption(HOLD, time, accepted, PlainText.on(Console.on(System.err)), false)));
+        return new Installation(
+                home,
+                mutant,
+                accepted,
+                Optional.ofNullable(System.getProperty(HOLD))
+                        .filter(time -> !time.equals("false"))
+                        .map(time -> time.isEmpty() || time.equals("true") ? HoldOption.DEFAULT_TIME : time)
+                        .map(time ->
+                                new HoldOption(HOLD, time, accepted, PlainText.on(Console.on(System.err)), false)));
     }
 
     private String launcher() {
@@ -54,14 +59,16 @@ record Installation(Path home, Optional<String> mutant, Baseline baseline, Optio
             return new ReferenceNode(node());
         }
         if (mutant.isPresent()) {
-            throw new ScenarioException("the mutant " + mutant.get() + " is a bug of the reference node, and the target is " + target);
+            throw new ScenarioException(
+                    "the mutant " + mutant.get() + " is a bug of the reference node, and the target is " + target);
         }
         return RunEnvironment.super.program(target);
     }
 
     /** With the Java of the tests: there may be no other. */
     private List<String> node() {
-        List<String> words = new ArrayList<>(List.of("env", "JAVA_HOME=" + System.getProperty("java.home"), launcher()));
+        List<String> words =
+                new ArrayList<>(List.of("env", "JAVA_HOME=" + System.getProperty("java.home"), launcher()));
         mutant.ifPresent(id -> words.addAll(List.of("--mutant", id)));
         words.add("node");
         return words;
@@ -69,14 +76,19 @@ record Installation(Path home, Optional<String> mutant, Baseline baseline, Optio
 
     static void requireMutant(String id) {
         if (Mutant.find(id).isEmpty()) {
-            List<String> known = Mutant.all().stream().filter(mutant -> !mutant.setAside()).map(Mutant::id).toList();
+            List<String> known = Mutant.all().stream()
+                    .filter(mutant -> !mutant.setAside())
+                    .map(Mutant::id)
+                    .toList();
             throw new ScenarioException("there is no mutant \"" + id + "\"; there are " + String.join(", ", known));
         }
     }
 
     @Override
     public RunLine line(String verb, @Nullable String scenario) {
-        return new RunLine(NextCommands.quoted(launcher())).with("--mutant", mutant.orElse(null)).argument(verb)
+        return new RunLine(NextCommands.quoted(launcher()))
+                .with("--mutant", mutant.orElse(null))
+                .argument(verb)
                 .argument(scenario);
     }
 }

@@ -14,7 +14,8 @@ final class Keys {
             throw new IllegalArgumentException("a key has one character at least");
         }
         if (key.startsWith(SystemUnderTest.OWN_PREFIX)) {
-            throw new IllegalArgumentException("the key " + key + " is one of Minos's own, which begin with " + SystemUnderTest.OWN_PREFIX);
+            throw new IllegalArgumentException(
+                    "the key " + key + " is one of Minos's own, which begin with " + SystemUnderTest.OWN_PREFIX);
         }
         prefixes.add(key.substring(0, key.offsetByCodePoints(0, 1)));
     }

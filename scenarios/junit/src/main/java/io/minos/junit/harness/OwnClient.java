@@ -25,7 +25,8 @@ import java.util.stream.IntStream;
  * @param nodes whom it asks, in turn
  * @param runs whether a node's process lives: what is sent to a dead one may end as if it had arrived
  */
-record OwnClient(Callers callers, List<String> nodes, Predicate<String> runs, AtomicInteger turn) implements StoreClient {
+record OwnClient(Callers callers, List<String> nodes, Predicate<String> runs, AtomicInteger turn)
+        implements StoreClient {
     /** Longer than an election, on a busy machine too. */
     private static final Duration PATIENCE = Duration.ofSeconds(20);
 
@@ -40,7 +41,9 @@ record OwnClient(Callers callers, List<String> nodes, Predicate<String> runs, At
 
     @Override
     public Optional<String> get(String key) {
-        return Optional.ofNullable(Objects.requireNonNull(((Action.Read) told(key, Operation.request(new Action.Read(key)))).seen()).value());
+        return Optional.ofNullable(Objects.requireNonNull(
+                        ((Action.Read) told(key, Operation.request(new Action.Read(key)))).seen())
+                .value());
     }
 
     @Override
@@ -84,11 +87,19 @@ record OwnClient(Callers callers, List<String> nodes, Predicate<String> runs, At
     }
 
     private String node() {
-        return IntStream.range(0, nodes.size()).mapToObj(ahead -> nodes.get(Math.floorMod(turn.get() + ahead, nodes.size()))).filter(runs).findFirst().orElse(nodes.get(0));
+        return IntStream.range(0, nodes.size())
+                .mapToObj(ahead -> nodes.get(Math.floorMod(turn.get() + ahead, nodes.size())))
+                .filter(runs)
+                .findFirst()
+                .orElse(nodes.get(0));
     }
 
-    private static CallFailedException failed(String node, Operation operation, CallError error, boolean mayHaveHappened) {
-        return new CallFailedException(operation.asked().says() + " on " + node + ": " + error + (mayHaveHappened ? "; it may have happened" : "; it did not happen"), mayHaveHappened);
+    private static CallFailedException failed(
+            String node, Operation operation, CallError error, boolean mayHaveHappened) {
+        return new CallFailedException(
+                operation.asked().says() + " on " + node + ": " + error
+                        + (mayHaveHappened ? "; it may have happened" : "; it did not happen"),
+                mayHaveHappened);
     }
 
     private static void rest() {

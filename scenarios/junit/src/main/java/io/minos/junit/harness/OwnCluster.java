@@ -66,7 +66,9 @@ final class OwnCluster implements DrivenCluster {
      * by the checks of the values, which know the final reads too.
      */
     private static final List<String> NOT_JUDGED = List.of("revision", "serializable-reads", "durability");
-    private static final String ROOTLESS = "unshare --user --map-current-user --keep-caps --net sh -c 'PATH=$PATH:/usr/sbin; ip link set lo up && mvn -o test'";
+
+    private static final String ROOTLESS =
+            "unshare --user --map-current-user --keep-caps --net sh -c 'PATH=$PATH:/usr/sbin; ip link set lo up && mvn -o test'";
 
     private final Path directory;
     private final ManagedCluster cluster;
@@ -90,11 +92,20 @@ final class OwnCluster implements DrivenCluster {
         StoreProgram program = installation.planting(plan.mutant()).program(StoreTarget.parse(plan.target()));
         Scenario store = store(plan);
         promises = store.promises();
-        var spec = new ClusterSpec(program, store.cluster(), directory.resolve(RunLogs.NODES), Optional.empty(), random.split(), declared(plan), false);
+        var spec = new ClusterSpec(
+                program,
+                store.cluster(),
+                directory.resolve(RunLogs.NODES),
+                Optional.empty(),
+                random.split(),
+                declared(plan),
+                false);
         Offer offer = Plan.offer(plan.name(), spec.cluster(), program, true);
         spec.faults().forEach(kind -> Plan.require(kind, offer));
         if (Place.of(spec.cluster()) == Place.NAMESPACES && !NamespacePrivileges.areHeld()) {
-            throw new ScenarioException("hosts(\"namespaces\") needs root, since the test's own clients must reach the nodes; or start the build with: " + ROOTLESS);
+            throw new ScenarioException(
+                    "hosts(\"namespaces\") needs root, since the test's own clients must reach the nodes; or start the build with: "
+                            + ROOTLESS);
         }
         cluster = new ManagedCluster(spec);
         var progress = new Progress();
@@ -111,8 +122,8 @@ final class OwnCluster implements DrivenCluster {
         hold.ifPresent(progress::holdBy);
         callers = new Callers(node -> cluster.connect(node, TIMEOUT), run.recorder(), run.ids(), keys);
         run.recorder().tell(callers::observe);
-        nemesis = new OwnNemesis(cluster, spec, offer, run.recorder(), random.split(),
-                hold.map(any -> this::holdAtViolation));
+        nemesis = new OwnNemesis(
+                cluster, spec, offer, run.recorder(), random.split(), hold.map(any -> this::holdAtViolation));
     }
 
     /** Returns whether the cluster has been held, and is gone. */
@@ -130,7 +141,11 @@ final class OwnCluster implements DrivenCluster {
     /** Returns a scenario that states nothing about its store, so that a file which the target names counts fully. */
     private static Scenario store(ClusterPlan plan) {
         Mapping file = ScenarioFile.open(plan.name(), "{name: test, workloads: [{kind: register}]}", Map.of());
-        Scenario plain = new Overrides(RunOptions.NONE.with(RunOption.TARGET, plan.target()).with(RunOption.NODES, plan.nodes()).with(RunOption.HOSTS, plan.hosts())).apply(ScenarioFile.scenario(file), Set.of(), file, true);
+        Scenario plain = new Overrides(RunOptions.NONE
+                        .with(RunOption.TARGET, plan.target())
+                        .with(RunOption.NODES, plan.nodes())
+                        .with(RunOption.HOSTS, plan.hosts()))
+                .apply(ScenarioFile.scenario(file), Set.of(), file, true);
         Map<String, String> flags = new LinkedHashMap<>(plain.cluster().flags());
         flags.putAll(plan.flags());
         return plain.withFlags(flags);
@@ -145,12 +160,20 @@ final class OwnCluster implements DrivenCluster {
     }
 
     private ObjectNode facts(ClusterPlan plan) {
-        ObjectNode facts = JsonNodeFactory.instance.objectNode().put("seed", seed).put("scenario", plan.name()).put("command", again);
+        ObjectNode facts = JsonNodeFactory.instance
+                .objectNode()
+                .put("seed", seed)
+                .put("scenario", plan.name())
+                .put("command", again);
         cluster.facts().forEach(facts::put);
         cluster.nodes().forEach(facts.putArray("nodes")::add);
-        facts.put("version", Version.MINOS).put("java", Runtime.version().toString()).put("started", Instant.now().toString());
+        facts.put("version", Version.MINOS)
+                .put("java", Runtime.version().toString())
+                .put("started", Instant.now().toString());
         plan.mutant().ifPresent(bug -> facts.put("mutant", bug));
-        Stream.concat(NOT_JUDGED.stream(), cluster.notJudged().stream()).distinct().forEach(facts.putArray("notJudged")::add);
+        Stream.concat(NOT_JUDGED.stream(), cluster.notJudged().stream())
+                .distinct()
+                .forEach(facts.putArray("notJudged")::add);
         promises.writeTo(facts);
         return facts;
     }
@@ -167,7 +190,12 @@ final class OwnCluster implements DrivenCluster {
 
     @Override
     public StoreClient client(Optional<String> node) {
-        return Guarded.of(StoreClient.class, new OwnClient(callers, node.map(List::of).orElseGet(cluster::nodes), one -> cluster.capabilities().pid(one).isPresent()));
+        return Guarded.of(
+                StoreClient.class,
+                new OwnClient(
+                        callers,
+                        node.map(List::of).orElseGet(cluster::nodes),
+                        one -> cluster.capabilities().pid(one).isPresent()));
     }
 
     @Override
@@ -186,7 +214,9 @@ final class OwnCluster implements DrivenCluster {
             @Override
             public List<String> calls() {
                 run.recorder().flush();
-                return HistoryReader.read(file()).operations().stream().map(Operation::describe).toList();
+                return HistoryReader.read(file()).operations().stream()
+                        .map(Operation::describe)
+                        .toList();
             }
         });
     }

@@ -47,7 +47,12 @@ final class OwnNemesis implements io.minos.junit.Nemesis, Closeable {
             Executors.newSingleThreadScheduledExecutor(Daemons.named("nemesis"));
 
     /** @param hold holds the cluster if it shows a violation, and says whether it has; empty if none was asked for */
-    OwnNemesis(ManagedCluster cluster, ClusterSpec prepared, Offer offer, Recorder recorder, RandomGenerator random,
+    OwnNemesis(
+            ManagedCluster cluster,
+            ClusterSpec prepared,
+            Offer offer,
+            Recorder recorder,
+            RandomGenerator random,
             Optional<Predicate<Faults>> hold) {
         this.hold = hold;
         this.prepared = prepared;
@@ -65,13 +70,17 @@ final class OwnNemesis implements io.minos.junit.Nemesis, Closeable {
 
     @Override
     public synchronized Fault inject(String kind, String target, Map<String, String> parameters) {
-        var spec = new FaultSpec(kind(kind), target(target), parameters, new Trigger.After(Duration.ZERO), Duration.ZERO);
+        var spec =
+                new FaultSpec(kind(kind), target(target), parameters, new Trigger.After(Duration.ZERO), Duration.ZERO);
         requirePossible(spec);
         endTestIfHeld();
         Deadline deadline = Deadline.after(TARGET_WITHIN);
         while (!nemesis.hasTarget(spec)) {
             if (deadline.hasPassed()) {
-                throw new MinosException("the fault " + kind + " finds no target \"" + target + "\" within " + TARGET_WITHIN.toSeconds() + " s", null);
+                throw new MinosException(
+                        "the fault " + kind + " finds no target \"" + target + "\" within " + TARGET_WITHIN.toSeconds()
+                                + " s",
+                        null);
             }
             rest();
         }
@@ -97,17 +106,25 @@ final class OwnNemesis implements io.minos.junit.Nemesis, Closeable {
             throw new MinosException(e.getMessage(), e);
         }
         if (!prepared.isPreparedFor(spec.kind())) {
-            throw new MinosException(kind + " needs a cluster that was prepared for it: add .faults(\"" + kind + "\") to the MinosCluster", null);
+            throw new MinosException(
+                    kind + " needs a cluster that was prepared for it: add .faults(\"" + kind
+                            + "\") to the MinosCluster",
+                    null);
         }
-        offer.lacks(Capability.LEADER).filter(lack -> spec.target().needsLeader()).ifPresent(lack -> {
-            throw new MinosException("a fault for the leader or a follower " + lack.reason() + ": aim it at random", null);
-        });
+        offer.lacks(Capability.LEADER)
+                .filter(lack -> spec.target().needsLeader())
+                .ifPresent(lack -> {
+                    throw new MinosException(
+                            "a fault for the leader or a follower " + lack.reason() + ": aim it at random", null);
+                });
     }
 
     static FaultKind kind(String name) {
-        List<String> known = Arrays.stream(FaultKind.values()).map(FaultKind::text).toList();
+        List<String> known =
+                Arrays.stream(FaultKind.values()).map(FaultKind::text).toList();
         if (!known.contains(name)) {
-            throw new IllegalArgumentException("there is no fault \"" + name + "\"; there are " + String.join(", ", known) + Typos.hint(name, known));
+            throw new IllegalArgumentException("there is no fault \"" + name + "\"; there are "
+                    + String.join(", ", known) + Typos.hint(name, known));
         }
         return FaultKind.parse(name);
     }
@@ -151,7 +168,8 @@ final class OwnNemesis implements io.minos.junit.Nemesis, Closeable {
     /** The next fault or heal could cure a violation. */
     private void endTestIfHeld() {
         if (holdAtViolation()) {
-            throw new MinosException("the cluster was held at a violation and then stopped, so the test ends here", null);
+            throw new MinosException(
+                    "the cluster was held at a violation and then stopped, so the test ends here", null);
         }
     }
 

@@ -28,19 +28,31 @@ record RealHunt(Installation installation, TestOptions options) {
                         + " A hunt takes the nodes and your own workloads from the scenario file");
             }
         }
-        Installation environment = installation.planting(options.mutant()).accepting(options.plan().of("baseline"));
+        Installation environment =
+                installation.planting(options.mutant()).accepting(options.plan().of("baseline"));
         long seed = options.seed().orElseGet(RunPlanner::freshSeed);
-        HuntLimits limits = DrawnRuns.limits(environment, seed, options.plan().of("hunt").map(RunOptions::duration),
-                options.seeds() > 1 ? options.seeds() : null, SHRINK_TIME, true);
+        HuntLimits limits = DrawnRuns.limits(
+                environment,
+                seed,
+                options.plan().of("hunt").map(RunOptions::duration),
+                options.seeds() > 1 ? options.seeds() : null,
+                SHRINK_TIME,
+                true);
         RunOptions given = options.ofRun();
         var printed = new StringWriter();
-        DrawnRuns runs =
-                DrawnRuns.of(environment, options.scenario(), given.target().stream().toList(), given.with(RunOption.FAIL_FAST, true));
+        DrawnRuns runs = DrawnRuns.of(
+                environment,
+                options.scenario(),
+                given.target().stream().toList(),
+                given.with(RunOption.FAIL_FAST, true));
         runs.machineLacks().forEach(HarnessLog::warn);
-        DrawnRuns.HuntVerdict ended = runs.verdict(directory, OptionalLong.of(seed), limits,
-                PlainText.on(new PrintWriter(printed)));
-        return new Judged(Judged.Outcome.valueOf(ended.verdict().name()),
-                ended.headline() + "\n\n" + printed, seed, Optional.of(directory),
+        DrawnRuns.HuntVerdict ended =
+                runs.verdict(directory, OptionalLong.of(seed), limits, PlainText.on(new PrintWriter(printed)));
+        return new Judged(
+                Judged.Outcome.valueOf(ended.verdict().name()),
+                ended.headline() + "\n\n" + printed,
+                seed,
+                Optional.of(directory),
                 Judged.Outcome.valueOf(ended.withoutAccepted().name()));
     }
 }

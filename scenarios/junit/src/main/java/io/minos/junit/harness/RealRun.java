@@ -28,7 +28,8 @@ final class RealRun {
         var planner = new RunPlanner(installation.planting(options.mutant()), options.ofRun());
         long seed = options.seed().orElseGet(() -> planner.defaultSeed(source));
         Judgement judgement = planner.perform(source, seed, directory, new PrintWriter(Writer.nullWriter()));
-        new Provenance(judgement.run()).skipReasons()
+        new Provenance(judgement.run())
+                .skipReasons()
                 .forEach((kind, reason) -> HarnessLog.warn(source + " ran without " + kind + ", which " + reason));
         Optional<String> shrink = LongRunReports.isLongRun(directory) || new Provenance(judgement.run()).isAttached()
                 ? Optional.empty()

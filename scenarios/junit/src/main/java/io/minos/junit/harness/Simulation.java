@@ -31,7 +31,8 @@ import org.jspecify.annotations.Nullable;
 final class Simulation {
     private final Installation installation;
     private final TestOptions options;
-    private final ConcurrentSkipListSet<Played> failures = new ConcurrentSkipListSet<>(Comparator.comparingLong(Played::seed));
+    private final ConcurrentSkipListSet<Played> failures =
+            new ConcurrentSkipListSet<>(Comparator.comparingLong(Played::seed));
 
     Simulation(Installation installation, RunPlan plan) {
         this.installation = installation;
@@ -42,18 +43,24 @@ final class Simulation {
         }
         for (String real : List.of("target", "workloads", "hosts")) {
             if (plan.of(real).isPresent()) {
-                throw new ScenarioException(real + " is for real runs; a simulation takes it from the scenario, and runs the reference node");
+                throw new ScenarioException(real
+                        + " is for real runs; a simulation takes it from the scenario, and runs the reference node");
             }
         }
     }
 
     Judged perform(Path directory) throws Exception {
         LongFunction<SimulatedScenario> scenarios = scenarios();
-        long first = options.seed().or(() -> named().flatMap(scenario -> scenario.scenario().seed().stream().boxed().findFirst())).orElseGet(RunPlanner::freshSeed);
+        long first = options.seed()
+                .or(() -> named().flatMap(scenario ->
+                        scenario.scenario().seed().stream().boxed().findFirst()))
+                .orElseGet(RunPlanner::freshSeed);
         long last = first + options.seeds() - 1;
         options.mutant().ifPresent(Installation::requireMutant);
-        try (Planted bug = options.mutant().flatMap(Mutant::find).map(Planted::plant).orElse(null)) {
-            SearchResult tally = played(new SeedSearch.Plan(first, last, Runtime.getRuntime().availableProcessors(), true), scenarios);
+        try (Planted bug =
+                options.mutant().flatMap(Mutant::find).map(Planted::plant).orElse(null)) {
+            SearchResult tally = played(
+                    new SeedSearch.Plan(first, last, Runtime.getRuntime().availableProcessors(), true), scenarios);
             return failures.isEmpty() ? summary(tally, first, last) : failure(failures.first(), directory);
         }
     }
@@ -68,7 +75,8 @@ final class Simulation {
         return options.scenario().map(name -> SimulatedScenarioFile.find(name, options.ofRun()));
     }
 
-    private SearchResult played(SeedSearch.Plan plan, LongFunction<SimulatedScenario> scenarios) throws InterruptedException {
+    private SearchResult played(SeedSearch.Plan plan, LongFunction<SimulatedScenario> scenarios)
+            throws InterruptedException {
         var over = new AtomicBoolean();
         try {
             return new SeedSearch(plan, scenarios, SimulatedRun::play, failures::add).run(over::get);
@@ -79,12 +87,17 @@ final class Simulation {
 
     private static Judged summary(SearchResult tally, long first, long last) {
         tally.firstFailure().ifPresent(failure -> {
-            throw new IllegalStateException("seed " + failure.seed() + " could not be simulated: " + failure.cause().getMessage(), failure.cause());
+            throw new IllegalStateException(
+                    "seed " + failure.seed() + " could not be simulated: "
+                            + failure.cause().getMessage(),
+                    failure.cause());
         });
         String seeds = first == last ? "seed " + first : "seeds " + first + " to " + last;
         String text = switch (tally.verdict()) {
             case VALID -> "VALID: Every checked guarantee held in " + Quantity.of(tally.seeds(), "simulation") + ", ";
-            default -> "UNKNOWN: No violation was found, and " + tally.undecided() + " of " + Quantity.of(tally.seeds(), "simulation") + " gave a check too little evidence, ";
+            default ->
+                "UNKNOWN: No violation was found, and " + tally.undecided() + " of "
+                        + Quantity.of(tally.seeds(), "simulation") + " gave a check too little evidence, ";
         };
         return new Judged(Judged.Outcome.valueOf(tally.verdict().name()), text + seeds + ".", first, Optional.empty());
     }
@@ -93,15 +106,25 @@ final class Simulation {
     private Judged failure(Played played, Path directory) throws Exception {
         String again = command(null, played.seed());
         var origin = new SimulationDirectory.Origin(again, Version.MINOS, RunOptions.TIME_PER_CHECK);
-        return VerdictText.of(SimulationDirectory.write(directory, played, SimulatedRun::play, origin), directory,
-                "again   " + again, Optional.of(command("shrink", played.seed())));
+        return VerdictText.of(
+                SimulationDirectory.write(directory, played, SimulatedRun::play, origin),
+                directory,
+                "again   " + again,
+                Optional.of(command("shrink", played.seed())));
     }
 
     private String command(@Nullable String subcommand, long seed) {
-        return installation.planting(options.mutant()).line("sim", subcommand).argument(options.scenario().orElse(null))
-                .with("--seconds-simulated", options.ofRun().duration().map(Simulation::seconds).orElse(null))
+        return installation
+                .planting(options.mutant())
+                .line("sim", subcommand)
+                .argument(options.scenario().orElse(null))
+                .with(
+                        "--seconds-simulated",
+                        options.ofRun().duration().map(Simulation::seconds).orElse(null))
                 .with("--nodes", options.plan().of("nodes").orElse(null))
-                .with("--rate", options.plan().of("rate").orElse(null)).with("--seed", seed).toString();
+                .with("--rate", options.plan().of("rate").orElse(null))
+                .with("--seed", seed)
+                .toString();
     }
 
     private static double seconds(Duration duration) {

@@ -19,7 +19,8 @@ final class TestClassPath {
 
     /** Writes a jar whose manifest lists the loader's class path, and returns it. Several JVMs may do so at once. */
     static Path write(ClassLoader tests, Path directory) {
-        String places = ClassPaths.of(tests).stream().map(place -> place.toUri().toASCIIString())
+        String places = ClassPaths.of(tests).stream()
+                .map(place -> place.toUri().toASCIIString())
                 .collect(Collectors.joining(" "));
         var manifest = new Manifest();
         manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");

@@ -26,18 +26,23 @@ record TestOptions(RunPlan plan) {
     }
 
     RunOptions ofRun() {
-        return RunOptions.NONE.with(RunOption.TARGET, plan.of("target"))
+        return RunOptions.NONE
+                .with(RunOption.TARGET, plan.of("target"))
                 .with(RunOption.NODES, number("nodes", Integer::valueOf))
-                .with(RunOption.TIME_LIMIT, plan.of("timeLimit")).with(RunOption.RATE, number("rate", Double::valueOf))
-                .with(RunOption.HOSTS, plan.of("hosts")).with(RunOption.WORKLOAD, plan.of("workloads"))
-                .setting(RunOptions.assignments(plan.of("set").orElse("").lines().toList()));
+                .with(RunOption.TIME_LIMIT, plan.of("timeLimit"))
+                .with(RunOption.RATE, number("rate", Double::valueOf))
+                .with(RunOption.HOSTS, plan.of("hosts"))
+                .with(RunOption.WORKLOAD, plan.of("workloads"))
+                .setting(
+                        RunOptions.assignments(plan.of("set").orElse("").lines().toList()));
     }
 
     private <T> Optional<T> number(String element, Function<String, T> reader) {
         try {
             return plan.of(element).map(reader);
         } catch (NumberFormatException e) {
-            throw new ScenarioException(element + " cannot be \"" + plan.of(element).orElseThrow() + "\": it is a number");
+            throw new ScenarioException(
+                    element + " cannot be \"" + plan.of(element).orElseThrow() + "\": it is a number");
         }
     }
 }

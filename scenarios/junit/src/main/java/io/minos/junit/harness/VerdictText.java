@@ -29,18 +29,23 @@ final class VerdictText {
      */
     static Judged of(Judgement judgement, Path directory, String again, Optional<String> shrink) {
         Triage triage = Triage.of(judgement);
-        String headline = line(triage.all().isEmpty() ? Headline.of(judgement).line()
-                : judgement.verdict() + ": " + triage.sentence());
+        String headline = line(
+                triage.all().isEmpty()
+                        ? Headline.of(judgement).line()
+                        : judgement.verdict() + ": " + triage.sentence());
         List<String> lines = new ArrayList<>(List.of(headline));
         TriageText.console(triage).stream().skip(triage.all().isEmpty() ? 0 : 1).forEach(text -> lines.add(line(text)));
         TriageText.causes(judgement).forEach(text -> lines.add(line(text)));
         Verdict rest = triage.baseline().verdict(judgement);
         TriageText.outcome(judgement).ifPresent(text -> lines.add(line(text)));
-        Optional<RunFindings.Example> example = triage.all().stream().filter(any -> rest == Verdict.INVALID)
-                .flatMap(item -> RunFindings.examples(judgement, item.finding()).stream()).findFirst();
+        Optional<RunFindings.Example> example = triage.all().stream()
+                .filter(any -> rest == Verdict.INVALID)
+                .flatMap(item -> RunFindings.examples(judgement, item.finding()).stream())
+                .findFirst();
         example.ifPresent(exhibit -> {
             lines.add("");
-            lines.add("Expected: " + ViolationHeadline.of(exhibit.check(), exhibit.anomaly()).expected());
+            lines.add("Expected: "
+                    + ViolationHeadline.of(exhibit.check(), exhibit.anomaly()).expected());
             lines.addAll(counterexample(exhibit.anomaly(), headline));
         });
         long seed = judgement.run().get("seed") instanceof Number number ? number.longValue() : 0;
@@ -50,13 +55,20 @@ final class VerdictText {
         lines.add(again);
         lines.add("report  " + directory.resolve(Reports.HTML).toAbsolutePath());
         if (rest == Verdict.INVALID) {
-            lines.add("next    " + shrink.map(command -> "Shrink it to a small scenario: " + command)
-                    .orElse("Open the report, which shows the violation beside the faults and the nodes' logs."));
+            lines.add(
+                    "next    "
+                            + shrink.map(command -> "Shrink it to a small scenario: " + command)
+                                    .orElse(
+                                            "Open the report, which shows the violation beside the faults and the nodes' logs."));
         } else if (rest == Verdict.UNKNOWN) {
             lines.add("next    Read in the report why a check is UNKNOWN, remove the cause, and run the test again.");
         }
-        return new Judged(Judged.Outcome.valueOf(judgement.verdict().name()), String.join("\n", lines), seed,
-                Optional.of(directory), Judged.Outcome.valueOf(rest.name()));
+        return new Judged(
+                Judged.Outcome.valueOf(judgement.verdict().name()),
+                String.join("\n", lines),
+                seed,
+                Optional.of(directory),
+                Judged.Outcome.valueOf(rest.name()));
     }
 
     private static List<String> counterexample(Anomaly anomaly, String headline) {

@@ -16,21 +16,42 @@ import java.util.stream.Stream;
  * @param faults the kinds that the test has declared
  * @param baseline the file of the accepted findings
  */
-public record ClusterPlan(String name, int nodes, String target, Optional<Long> seed, Map<String, String> flags, Optional<String> mutant,
-        Optional<String> hosts, List<String> faults, Optional<String> baseline) {
+public record ClusterPlan(
+        String name,
+        int nodes,
+        String target,
+        Optional<Long> seed,
+        Map<String, String> flags,
+        Optional<String> mutant,
+        Optional<String> hosts,
+        List<String> faults,
+        Optional<String> baseline) {
     public ClusterPlan {
         flags = Map.copyOf(flags);
         faults = List.copyOf(faults);
     }
 
     /** Creates a plan without a baseline. */
-    public ClusterPlan(String name, int nodes, String target, Optional<Long> seed, Map<String, String> flags,
-            Optional<String> mutant, Optional<String> hosts, List<String> faults) {
+    public ClusterPlan(
+            String name,
+            int nodes,
+            String target,
+            Optional<Long> seed,
+            Map<String, String> flags,
+            Optional<String> mutant,
+            Optional<String> hosts,
+            List<String> faults) {
         this(name, nodes, target, seed, flags, mutant, hosts, faults, Optional.empty());
     }
 
     /** On this machine, and prepared for no particular fault. */
-    public ClusterPlan(String name, int nodes, String target, Optional<Long> seed, Map<String, String> flags, Optional<String> mutant) {
+    public ClusterPlan(
+            String name,
+            int nodes,
+            String target,
+            Optional<Long> seed,
+            Map<String, String> flags,
+            Optional<String> mutant) {
         this(name, nodes, target, seed, flags, mutant, Optional.empty(), List.of());
     }
 
@@ -39,8 +60,16 @@ public record ClusterPlan(String name, int nodes, String target, Optional<Long> 
     }
 
     public ClusterPlan withFaults(List<String> more) {
-        return new ClusterPlan(name, nodes, target, seed, flags, mutant, hosts,
-                Stream.concat(faults.stream(), more.stream()).toList(), baseline);
+        return new ClusterPlan(
+                name,
+                nodes,
+                target,
+                seed,
+                flags,
+                mutant,
+                hosts,
+                Stream.concat(faults.stream(), more.stream()).toList(),
+                baseline);
     }
 
     public ClusterPlan withBaseline(String file) {

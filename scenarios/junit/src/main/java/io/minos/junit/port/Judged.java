@@ -17,5 +17,9 @@ public record Judged(Outcome outcome, String text, long seed, Optional<Path> dir
     }
 
     /** UNKNOWN: something could not be judged, which is no pass. */
-    public enum Outcome { VALID, INVALID, UNKNOWN }
+    public enum Outcome {
+        VALID,
+        INVALID,
+        UNKNOWN
+    }
 }

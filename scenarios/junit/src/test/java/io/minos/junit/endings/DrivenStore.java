@@ -31,9 +31,13 @@ final class DrivenStore {
 
     public static void main(String[] arguments) {
         var summary = new SummaryGeneratingListener();
-        LauncherFactory.create().execute(LauncherDiscoveryRequestBuilder.request()
-                .selectors(DiscoverySelectors.selectClass(DrivenStore.class))
-                .configurationParameter("minos.reports", arguments[0]).build(), summary);
+        LauncherFactory.create()
+                .execute(
+                        LauncherDiscoveryRequestBuilder.request()
+                                .selectors(DiscoverySelectors.selectClass(DrivenStore.class))
+                                .configurationParameter("minos.reports", arguments[0])
+                                .build(),
+                        summary);
         summary.getSummary().getFailures().forEach(failure -> System.out.println(failure.getException()));
         System.exit(summary.getSummary().getTestsSucceededCount() == 1 ? 0 : 1);
     }

@@ -47,7 +47,11 @@ class EndingsTest {
             faults: [{kind: kill, at: 700ms, for: 100ms}]
             """;
 
-    enum Ending { SIGINT, SIGKILL, FULL_DISK }
+    enum Ending {
+        SIGINT,
+        SIGKILL,
+        FULL_DISK
+    }
 
     /** Each has about the time from its first history to its end, and its words. */
     enum Command {
@@ -81,7 +85,8 @@ class EndingsTest {
         int count = Integer.getInteger("minos.cases", Boolean.getBoolean("minos.deep") ? 200 : 6);
         return IntStream.range(0, count).mapToObj(i -> {
             Command command = Command.values()[i % 6];
-            String bug = command != Command.SHRINK && random.nextInt(4) == 0 ? "none"
+            String bug = command != Command.SHRINK && random.nextInt(4) == 0
+                    ? "none"
                     : command == Command.SWEEP || random.nextBoolean() ? "restart" : "early";
             return new Case(command, Ending.values()[(i + i / 6) % 3], bug, random.nextInt(command.millis));
         });
@@ -113,7 +118,9 @@ class EndingsTest {
         Files.writeString(directory.resolve("suite.yaml"), "scenarios: [store.yaml]\nseeds: 1..2\n");
         Files.writeString(directory.resolve("policy.yaml"), "{}\n");
         if (drawn.command() == Command.SHRINK) {
-            assertThat(minos("run store.yaml --seed 1 --out failed")).as(this::console).isEqualTo(1);
+            assertThat(minos("run store.yaml --seed 1 --out failed"))
+                    .as(this::console)
+                    .isEqualTo(1);
         }
     }
 
@@ -121,7 +128,8 @@ class EndingsTest {
         Process process = start(commandLine(drawn.command()));
         try {
             watch(() -> !process.isAlive() || !histories().isEmpty());
-            long dueNanos = System.nanoTime() + Duration.ofMillis(drawn.afterMillis()).toNanos();
+            long dueNanos =
+                    System.nanoTime() + Duration.ofMillis(drawn.afterMillis()).toNanos();
             watch(() -> !process.isAlive() || System.nanoTime() > dueNanos);
             switch (drawn.ending()) {
                 case SIGINT -> execute("kill", "-s", "INT", "--", "-" + process.pid());
@@ -137,21 +145,31 @@ class EndingsTest {
 
     private List<String> commandLine(Command command) {
         if (command != Command.JUNIT) return minosLine(command.words + " --out " + out);
-        return JavaCommand.of("-XX:TieredStopAtLevel=1",
-                "-cp", System.getProperty("java.class.path"), DrivenStore.class.getName(), out.toString());
+        return JavaCommand.of(
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                System.getProperty("java.class.path"),
+                DrivenStore.class.getName(),
+                out.toString());
     }
 
     /** Looks at the histories all the while, so that it also knows of a violation whose file is deleted. */
     private void watch(Callable<Boolean> isOver) {
-        Awaitility.await().atMost(ENDS_WITHIN).pollInSameThread().pollInterval(Duration.ofMillis(20)).until(() -> {
-            boolean over = isOver.call();
-            recordedViolation = recordedViolation || histories().stream().anyMatch(EndingsTest::hasViolation);
-            return over;
-        });
+        Awaitility.await()
+                .atMost(ENDS_WITHIN)
+                .pollInSameThread()
+                .pollInterval(Duration.ofMillis(20))
+                .until(() -> {
+                    boolean over = isOver.call();
+                    recordedViolation =
+                            recordedViolation || histories().stream().anyMatch(EndingsTest::hasViolation);
+                    return over;
+                });
     }
 
     private void checkEnding(Case drawn, int exitCode) throws Exception {
-        boolean hasVerdict = drawn.ending() != Ending.SIGKILL && drawn.command() != Command.JUNIT
+        boolean hasVerdict = drawn.ending() != Ending.SIGKILL
+                && drawn.command() != Command.JUNIT
                 && !(drawn.command() == Command.SHRINK && drawn.ending() == Ending.FULL_DISK);
         if (recordedViolation) {
             assertThat(exitCode).as(this::console).matches(code -> hasVerdict ? code == 1 : code != 0);
@@ -162,9 +180,12 @@ class EndingsTest {
         for (Path history : histories()) {
             if (text(history).indexOf('\n') < 0) continue;
             Path run = history.getParent();
-            Verdict verdict = Run.judge(run, history, RunLogs.in(run), new Judge(Runnable::run, ENDS_WITHIN)).verdict();
+            Verdict verdict = Run.judge(run, history, RunLogs.in(run), new Judge(Runnable::run, ENDS_WITHIN))
+                    .verdict();
             if (hasViolation(history)) assertThat(verdict).as("%s", history).isEqualTo(Verdict.INVALID);
-            if (drawn.bug().equals("none")) assertThat(verdict).as("%s", history).isNotEqualTo(Verdict.INVALID);
+            if (drawn.bug().equals("none")) {
+                assertThat(verdict).as("%s", history).isNotEqualTo(Verdict.INVALID);
+            }
             if (!isFinished(history)) {
                 assertThat(verdict).as("%s", history).isNotEqualTo(Verdict.VALID);
                 assertThat(text(run.resolve("result.json"))).doesNotContain("\n  \"verdict\" : \"valid\"");
@@ -180,9 +201,14 @@ class EndingsTest {
             assertThat(minos("gate policy.yaml " + out)).as(this::console).isIn(1, 2);
         }
         if (!recordedViolation || drawn.command() == Command.RUN || drawn.command() == Command.SWEEP) return;
-        List<String> violating = histories().stream().filter(EndingsTest::hasViolation).map(EndingsTest::text).toList();
+        List<String> violating = histories().stream()
+                .filter(EndingsTest::hasViolation)
+                .map(EndingsTest::text)
+                .toList();
         assertThat(await(start(commandLine(drawn.command())))).as(this::console).isEqualTo(1);
-        assertThat(histories().stream().map(EndingsTest::text).anyMatch(violating::contains)).as(this::console).isTrue();
+        assertThat(histories().stream().map(EndingsTest::text).anyMatch(violating::contains))
+                .as(this::console)
+                .isTrue();
     }
 
     private List<Path> histories() {
@@ -199,9 +225,14 @@ class EndingsTest {
 
     /** Only the end of the final reads makes a node's own copy count. */
     private static boolean hasViolation(Path history) {
-        return text(history).lines().anyMatch(line -> line.contains("\"invented\"") && line.endsWith("}}}")
-                && line.contains("\"type\":\"ok\",\"f\":\"read\"")
-                || line.contains("\"invented\"") && line.contains("\"serializable\":false") && line.endsWith("]}}"));
+        return text(history)
+                .lines()
+                .anyMatch(line -> line.contains("\"invented\"")
+                                && line.endsWith("}}}")
+                                && line.contains("\"type\":\"ok\",\"f\":\"read\"")
+                        || line.contains("\"invented\"")
+                                && line.contains("\"serializable\":false")
+                                && line.endsWith("]}}"));
     }
 
     private static boolean isFinished(Path history) {
@@ -221,7 +252,8 @@ class EndingsTest {
     }
 
     private static List<String> minosLine(String words) {
-        return Stream.concat(Stream.of(LAUNCHER.toString()), Stream.of(words.split(" "))).toList();
+        return Stream.concat(Stream.of(LAUNCHER.toString()), Stream.of(words.split(" ")))
+                .toList();
     }
 
     private int minos(String words) throws Exception {
@@ -229,23 +261,30 @@ class EndingsTest {
     }
 
     private int execute(String... words) throws Exception {
-        return await(new ProcessBuilder(Stream.concat(Stream.of("bash", "-c", "\"$@\"", "-"), Stream.of(words)).toList())
-                .directory(directory.toFile()).redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD).start());
+        return await(new ProcessBuilder(Stream.concat(Stream.of("bash", "-c", "\"$@\"", "-"), Stream.of(words))
+                        .toList())
+                .directory(directory.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .start());
     }
 
     /** The command gets a process group and the default action of SIGINT, as on a terminal. */
     private Process start(List<String> command) throws IOException {
         var builder = new ProcessBuilder(Stream.concat(Stream.of("setsid", "env", "--default-signal"), command.stream())
-                .toList()).directory(directory.toFile()).redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(directory.resolve("console").toFile()));
+                        .toList())
+                .directory(directory.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(
+                        directory.resolve("console").toFile()));
         builder.environment().putAll(Map.of("CI", "true", "TMPDIR", directory.toString()));
         return builder.start();
     }
 
     private static int await(Process process) throws InterruptedException {
         try {
-            assertThat(process.waitFor(ENDS_WITHIN.toSeconds(), TimeUnit.SECONDS)).isTrue();
+            assertThat(process.waitFor(ENDS_WITHIN.toSeconds(), TimeUnit.SECONDS))
+                    .isTrue();
             return process.exitValue();
         } finally {
             process.destroy();

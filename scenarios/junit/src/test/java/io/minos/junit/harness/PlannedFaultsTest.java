@@ -31,26 +31,31 @@ class PlannedFaultsTest {
 
     @Test
     void a_whole_run_is_refused_with_the_line_of_its_file() throws IOException {
-        Path file = Files.writeString(directory.resolve("lossy.yaml"),
+        Path file = Files.writeString(
+                directory.resolve("lossy.yaml"),
                 "name: lossy\nworkloads: [{kind: register}]\nfaults: [{kind: loss, at: 1s}]\n");
         var run = new RealRun(new Installation(directory), new RunPlan(Map.of("scenario", file.toString())));
 
-        assertThatThrownBy(() -> run.perform(directory.resolve("run"))).isInstanceOf(ScenarioException.class)
+        assertThatThrownBy(() -> run.perform(directory.resolve("run")))
+                .isInstanceOf(ScenarioException.class)
                 .hasMessageContainingAll("lossy.yaml line 3", REASON);
         assertThat(directory.resolve("run")).doesNotExist();
     }
 
     @Test
     void a_declared_fault_is_refused_with_the_same_reason() {
-        assertThatThrownBy(() -> start(CLUSTER.withFaults(List.of("kill", "loss")))).hasMessage("loss " + REASON);
+        assertThatThrownBy(() -> start(CLUSTER.withFaults(List.of("kill", "loss"))))
+                .hasMessage("loss " + REASON);
         assertThat(directory.resolve("run")).doesNotExist();
     }
 
     @Test
     void a_misspelt_fault_or_place_is_one_line() {
-        assertThatThrownBy(() -> start(CLUSTER.withFaults(List.of("powercut")))).isInstanceOf(ScenarioException.class)
+        assertThatThrownBy(() -> start(CLUSTER.withFaults(List.of("powercut"))))
+                .isInstanceOf(ScenarioException.class)
                 .hasMessageContaining("did you mean power-cut?");
-        assertThatThrownBy(() -> start(CLUSTER.withHosts("namespace"))).isInstanceOf(ScenarioException.class)
+        assertThatThrownBy(() -> start(CLUSTER.withHosts("namespace")))
+                .isInstanceOf(ScenarioException.class)
                 .hasMessageContaining("must be namespaces");
     }
 
@@ -58,7 +63,8 @@ class PlannedFaultsTest {
     void a_run_by_the_launcher_fails_with_the_launchers_complaint() {
         String launcher = "sh -c 'echo \"minos: no such scenario\"; exit 254' minos";
 
-        assertThatThrownBy(() -> LaunchedRun.perform(launcher, directory)).isInstanceOf(ScenarioException.class)
+        assertThatThrownBy(() -> LaunchedRun.perform(launcher, directory))
+                .isInstanceOf(ScenarioException.class)
                 .hasMessage("no such scenario");
     }
 }

@@ -59,6 +59,7 @@ public final class CampaignDirectory implements AutoCloseable {
     private final FileChannel lock;
     /** By target, the sum of the coverage tables of the runs that {@link #inCoverage} names. */
     private final Map<String, ApiCoverage> coverage = new TreeMap<>();
+
     private final Set<String> inCoverage = new HashSet<>();
     private final Baseline baseline;
     private final CampaignFindings findings;
@@ -68,6 +69,7 @@ public final class CampaignDirectory implements AutoCloseable {
     private final Set<String> disputed = new TreeSet<>();
     /** By judged run, the faults that it could not have, with the reasons. */
     private final Map<String, Map<String, String>> untested = new TreeMap<>();
+
     private CampaignState campaign;
     /** What a hunt puts at the top of the summary; empty for the campaign's own verdict and findings. */
     private Optional<Markup> summaryOpening = Optional.empty();
@@ -105,7 +107,9 @@ public final class CampaignDirectory implements AutoCloseable {
         } catch (HarnessFailure e) {
             throw new ScenarioException(e.getMessage());
         } catch (IOException e) {
-            throw new ScenarioException("nothing can be written to " + FileProblem.in(e).orElseGet(() -> directory + ": " + e.getMessage()) + "; give another directory");
+            throw new ScenarioException(
+                    "nothing can be written to " + FileProblem.in(e).orElseGet(() -> directory + ": " + e.getMessage())
+                            + "; give another directory");
         }
     }
 
@@ -117,8 +121,11 @@ public final class CampaignDirectory implements AutoCloseable {
 
     /** Returns the campaigns at any place below a directory, in the order of their paths. */
     public static List<Path> below(Path directory) throws IOException {
-        return !Files.isDirectory(directory) ? List.of() : RecordedRuns.directoriesIn(directory).stream()
-                .filter(each -> Files.exists(each.resolve(CampaignState.FILE))).toList();
+        return !Files.isDirectory(directory)
+                ? List.of()
+                : RecordedRuns.directoriesIn(directory).stream()
+                        .filter(each -> Files.exists(each.resolve(CampaignState.FILE)))
+                        .toList();
     }
 
     /**
@@ -141,7 +148,8 @@ public final class CampaignDirectory implements AutoCloseable {
     }
 
     private static FileChannel lock(Path directory) throws IOException {
-        FileChannel channel = FileChannel.open(directory.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        FileChannel channel =
+                FileChannel.open(directory.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         try {
             if (channel.tryLock() != null) {
                 return channel;
@@ -150,7 +158,8 @@ public final class CampaignDirectory implements AutoCloseable {
             // this process has it
         }
         channel.close();
-        throw new ScenarioException("another campaign is running in " + directory + "; let it end, or give another directory");
+        throw new ScenarioException(
+                "another campaign is running in " + directory + "; let it end, or give another directory");
     }
 
     private void takeUp() throws IOException {
@@ -158,9 +167,10 @@ public final class CampaignDirectory implements AutoCloseable {
         if (Files.exists(file)) {
             CampaignState earlier = CampaignState.read(file);
             if (!earlier.continues(campaign)) {
-                throw new ScenarioException(directory + (earlier.isHunt()
-                        ? " has a hunt of another store, build or shard, or with other options; give another directory"
-                        : " has a campaign of another suite or shard; give another directory"));
+                throw new ScenarioException(directory
+                        + (earlier.isHunt()
+                                ? " has a hunt of another store, build or shard, or with other options; give another directory"
+                                : " has a campaign of another suite or shard; give another directory"));
             }
             if (campaign.isHunt()) {
                 campaign = campaign.withRuns(union(Stream.of(earlier, campaign), campaign.shard()))
@@ -169,16 +179,19 @@ public final class CampaignDirectory implements AutoCloseable {
             // A run that may have shown a bug stays on record if it is deleted: a rerun must not take its place.
             Map<String, CampaignRun> kept = new HashMap<>();
             for (CampaignRun run : earlier.runs()) {
-                boolean isOpen = run.ending() == Ending.MISSING && !run.started().isEmpty();
+                boolean isOpen =
+                        run.ending() == Ending.MISSING && !run.started().isEmpty();
                 LostRuns.record(run, place(run.name()))
                         .or(() -> run.ending() == Ending.INVALID || isOpen ? Optional.of(run) : Optional.empty())
                         .ifPresent(record -> kept.put(run.name(), record));
             }
             campaign = campaign.with(run -> kept.getOrDefault(run.name(), run));
         } else if (!FileTrees.entries(directory).stream().allMatch(entry -> entry.endsWith(LOCK))) {
-            throw new ScenarioException(directory + " is not empty; give a directory that is new or empty, or one of this campaign");
+            throw new ScenarioException(
+                    directory + " is not empty; give a directory that is new or empty, or one of this campaign");
         }
-        campaign = campaign.with(run -> run.shard() == campaign.shard().index() ? asRecorded(run) : run.ended(Ending.ELSEWHERE, ""));
+        campaign = campaign.with(
+                run -> run.shard() == campaign.shard().index() ? asRecorded(run) : run.ended(Ending.ELSEWHERE, ""));
         write();
     }
 
@@ -211,13 +224,16 @@ public final class CampaignDirectory implements AutoCloseable {
         } else if (run.ending() == Ending.UNKNOWN) {
             return run;
         }
-        return Files.exists(place.resolve(FAILURE)) ? run.ended(Ending.FAILED, "Minos failed: see " + FAILURE + " in its directory.") : run;
+        return Files.exists(place.resolve(FAILURE))
+                ? run.ended(Ending.FAILED, "Minos failed: see " + FAILURE + " in its directory.")
+                : run;
     }
 
     private Optional<Judgement> judgement(Path place) {
         try {
             Path result = place.resolve(Reports.RESULT);
-            return Files.exists(result) ? Optional.of(JudgementFile.read(result))
+            return Files.exists(result)
+                    ? Optional.of(JudgementFile.read(result))
                     : AbandonedRun.conclude(place, baseline);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -226,7 +242,8 @@ public final class CampaignDirectory implements AutoCloseable {
 
     /** Returns whether a run was interrupted before it had shown anything, so that it is done again. */
     public static boolean isToRepeat(Judgement judgement, Baseline baseline) {
-        return judgement.run().containsKey(RunEnd.UNFINISHED) && !judgement.failed()
+        return judgement.run().containsKey(RunEnd.UNFINISHED)
+                && !judgement.failed()
                 && !AbandonedRun.matters(judgement, baseline);
     }
 
@@ -239,7 +256,9 @@ public final class CampaignDirectory implements AutoCloseable {
     private static Map<String, String> untestedIn(Path place, Judgement judgement) {
         Map<String, String> reasons = new TreeMap<>(new Provenance(judgement.run()).skipReasons());
         try {
-            BoundedJson.read(JSON, place.resolve(HUNT_RUN), JsonNode.class).path("machineLacks").properties()
+            BoundedJson.read(JSON, place.resolve(HUNT_RUN), JsonNode.class)
+                    .path("machineLacks")
+                    .properties()
                     .forEach(lack -> reasons.put(lack.getKey(), lack.getValue().asText()));
         } catch (IOException e) {
             // The run is no hunt's. If the file is damaged, the hunt refuses it.
@@ -273,8 +292,11 @@ public final class CampaignDirectory implements AutoCloseable {
 
     /** The names of this campaign's runs that have no judgement yet. */
     public Set<String> left() {
-        return campaign.runs().stream().filter(run -> run.ending() == Ending.MISSING || run.ending() == Ending.FAILED)
-                .map(CampaignRun::name).filter(name -> !disputed.contains(name)).collect(Collectors.toSet());
+        return campaign.runs().stream()
+                .filter(run -> run.ending() == Ending.MISSING || run.ending() == Ending.FAILED)
+                .map(CampaignRun::name)
+                .filter(name -> !disputed.contains(name))
+                .collect(Collectors.toSet());
     }
 
     /** Records that a run begins, and returns its new directory, in place of what was left when it was broken off. */
@@ -307,7 +329,8 @@ public final class CampaignDirectory implements AutoCloseable {
     /** Adds the run of a seed to a hunt, or plans it anew, and returns its empty directory. */
     public Path beginDrawn(String target, long seed) {
         CampaignRun drawn = CampaignRun.drawn(target, seed, campaign.shard().index());
-        campaign = campaign.withRuns(Stream.concat(without(drawn.name()), Stream.of(drawn)).toList());
+        campaign = campaign.withRuns(
+                Stream.concat(without(drawn.name()), Stream.of(drawn)).toList());
         return begin(drawn.name());
     }
 
@@ -339,7 +362,8 @@ public final class CampaignDirectory implements AutoCloseable {
         }
         if (index >= 0 && campaign.isHunt()) {
             // A hunt lists its runs as they end, so that the first run of a finding stays the first.
-            campaign = campaign.withRuns(Stream.concat(without(run), Stream.of(runs.get(index))).toList());
+            campaign = campaign.withRuns(
+                    Stream.concat(without(run), Stream.of(runs.get(index))).toList());
         }
         campaign = campaign.with(each -> each.name().equals(run) ? asRecorded(each) : each);
         write();
@@ -351,8 +375,17 @@ public final class CampaignDirectory implements AutoCloseable {
      * @param lost by name, the runs that are on record without a result, and that no rerun replaces
      */
     CampaignState conclude(List<String> unusable, Map<String, CampaignRun> lost) {
-        List<CampaignRun> runs = campaign.runs().stream().map(run -> asRecorded(lost.getOrDefault(run.name(), run))).toList();
-        campaign = new CampaignState(campaign.formatVersion(), campaign.suite(), campaign.suiteSha256(), campaign.shard(), runs, unusable, campaign.mergedShards(),
+        List<CampaignRun> runs = campaign.runs().stream()
+                .map(run -> asRecorded(lost.getOrDefault(run.name(), run)))
+                .toList();
+        campaign = new CampaignState(
+                campaign.formatVersion(),
+                campaign.suite(),
+                campaign.suiteSha256(),
+                campaign.shard(),
+                runs,
+                unusable,
+                campaign.mergedShards(),
                 campaign.repeatRates());
         write();
         return campaign;
@@ -365,7 +398,8 @@ public final class CampaignDirectory implements AutoCloseable {
     }
 
     private void writeSummary(Triage triage, List<String> gaps) throws IOException {
-        Reports.replace(directory.resolve(Reports.SUMMARY),
+        Reports.replace(
+                directory.resolve(Reports.SUMMARY),
                 new CampaignSummary(new Markup(), campaign, triage).markdown(summaryOpening, retried, coverage, gaps));
     }
 

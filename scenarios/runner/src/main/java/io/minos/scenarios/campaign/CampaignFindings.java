@@ -27,17 +27,21 @@ final class CampaignFindings {
         byRun.put(planned.name(), RunFindings.of(judgement));
         CampaignRun run = planned.judged(baseline.recordIn(judgement));
         Ending outcome = Ending.of(judgement, baseline);
-        return outcome == run.ending() ? run : run.countedAs(outcome, RunFindings.doubt(judgement).orElse(""));
+        return outcome == run.ending()
+                ? run
+                : run.countedAs(outcome, RunFindings.doubt(judgement).orElse(""));
     }
 
     /** Does the same for an INVALID run of which only the fingerprints are left. They are too little for a pass. */
     CampaignRun deleted(CampaignRun run) {
         String store = StoreTarget.parse(run.target()).kind();
         List<RunFinding> findings = run.fingerprints().stream()
-                .map(text -> RunFinding.ofFingerprint(store, Fingerprint.of(text), run.sentence())).toList();
+                .map(text -> RunFinding.ofFingerprint(store, Fingerprint.of(text), run.sentence()))
+                .toList();
         byRun.put(run.name(), findings);
         return !findings.isEmpty() && findings.stream().allMatch(baseline::accepts)
-                ? run.countedAs(Ending.MISSING, "its result was deleted") : run.countedAs(null, "");
+                ? run.countedAs(Ending.MISSING, "its result was deleted")
+                : run.countedAs(null, "");
     }
 
     Triage of(CampaignRun run) {
@@ -49,8 +53,10 @@ final class CampaignFindings {
         Map<String, List<RunFinding>> runs = new LinkedHashMap<>();
         campaign.runs().forEach(run -> runs.put(run.name(), byRun.getOrDefault(run.name(), List.of())));
         Triage triage = Triage.of(runs, baseline);
-        boolean isWhole = !runs.isEmpty() && byRun.keySet().containsAll(runs.keySet())
-                && campaign.shard().equals(Shard.WHOLE) && campaign.missingShards().isEmpty();
+        boolean isWhole = !runs.isEmpty()
+                && byRun.keySet().containsAll(runs.keySet())
+                && campaign.shard().equals(Shard.WHOLE)
+                && campaign.missingShards().isEmpty();
         return isWhole ? triage : new Triage(baseline, triage.fresh(), triage.known(), List.of());
     }
 }

@@ -22,20 +22,39 @@ final class CampaignJunit {
     private CampaignJunit() {}
 
     static String xml(CampaignState campaign, CampaignFindings findings, List<String> gaps) {
-        List<CampaignRun> runs = campaign.runs().stream().filter(run -> run.ending() != Ending.ELSEWHERE).toList();
+        List<CampaignRun> runs = campaign.runs().stream()
+                .filter(run -> run.ending() != Ending.ELSEWHERE)
+                .toList();
         List<Shard> missing = campaign.missingShards();
         boolean passes = campaign.outcome() == Ending.VALID;
-        List<String> elements = runs.stream().flatMap(run -> element(run, passes).stream()).toList();
+        List<String> elements =
+                runs.stream().flatMap(run -> element(run, passes).stream()).toList();
         String suite = "minos." + campaign.suite();
         Markup xml = new Markup().raw("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n");
-        xml.open("testsuite", "name", suite, "time", seconds(runs.stream().mapToLong(CampaignRun::loadMillis).sum()),
-                "tests", runs.size() + missing.size(),
-                "errors", Collections.frequency(elements, ERROR) + missing.size(),
-                "skipped", Collections.frequency(elements, SKIPPED),
-                "failures", Collections.frequency(elements, FAILURE)).line();
+        xml.open(
+                        "testsuite",
+                        "name",
+                        suite,
+                        "time",
+                        seconds(runs.stream().mapToLong(CampaignRun::loadMillis).sum()),
+                        "tests",
+                        runs.size() + missing.size(),
+                        "errors",
+                        Collections.frequency(elements, ERROR) + missing.size(),
+                        "skipped",
+                        Collections.frequency(elements, SKIPPED),
+                        "failures",
+                        Collections.frequency(elements, FAILURE))
+                .line();
         for (CampaignRun run : runs) {
-            xml.open("testcase", "name", run.name(), "classname", suite + "." + run.scenario(),
-                    "time", seconds(run.loadMillis()));
+            xml.open(
+                    "testcase",
+                    "name",
+                    run.name(),
+                    "classname",
+                    suite + "." + run.scenario(),
+                    "time",
+                    seconds(run.loadMillis()));
             element(run, passes).ifPresent(element -> result(xml, element, run.outcome(), text(run, findings.of(run))));
             if (!run.skippedFaults().isEmpty()) {
                 xml.line().leaf("system-out", "Skipped faults: " + run.skippedFaults());
@@ -67,12 +86,17 @@ final class CampaignJunit {
         if (triage.all().isEmpty()) {
             return List.of(run.reason());
         }
-        List<String> lines = new ArrayList<>(List.of((triage.sentence() + " "
-                + (run.doubt().isEmpty() ? triage.all().get(0).finding().summary() : run.reason())).strip(), ""));
-        triage.all().forEach(item ->
-                lines.add((item.id() + " – " + item.finding().title() + ". " + item.note()).strip()));
-        lines.addAll(List.of("", "Report: " + CampaignDirectory.RUNS + "/" + run.name() + "/" + Reports.HTML,
-                "Fingerprints:"));
+        List<String> lines = new ArrayList<>(List.of(
+                (triage.sentence() + " "
+                                + (run.doubt().isEmpty()
+                                        ? triage.all().get(0).finding().summary()
+                                        : run.reason()))
+                        .strip(),
+                ""));
+        triage.all()
+                .forEach(item -> lines.add((item.id() + " – " + item.finding().title() + ". " + item.note()).strip()));
+        lines.addAll(List.of(
+                "", "Report: " + CampaignDirectory.RUNS + "/" + run.name() + "/" + Reports.HTML, "Fingerprints:"));
         lines.addAll(run.fingerprints());
         return lines;
     }

@@ -59,12 +59,14 @@ public final class CampaignPlans {
                 campaigns.putIfAbsent(campaign.toRealPath(), campaign);
             }
         }
-        for (RecordedRun run : Stream.concat(runs.runs().stream(), runs.copied().stream()).toList()) {
+        for (RecordedRun run :
+                Stream.concat(runs.runs().stream(), runs.copied().stream()).toList()) {
             Path place = run.directory().toRealPath();
             runsByPlace.put(place, run);
             starts.add(run.fact("started"));
             Path parent = place.getParent();
-            if (parent != null && parent.endsWith(CampaignDirectory.RUNS)
+            if (parent != null
+                    && parent.endsWith(CampaignDirectory.RUNS)
                     && Files.exists(parent.resolveSibling(CampaignState.FILE))) {
                 campaigns.putIfAbsent(parent.getParent(), parent.getParent());
             }
@@ -73,8 +75,10 @@ public final class CampaignPlans {
         for (Path campaign : campaigns.values()) {
             plans.add(plan(campaign));
         }
-        plans.replaceAll(plan -> plan.lacking(Shard.missingAmong(shardsOfHunts.getOrDefault(plan.suiteSha256(), List.of()))
-                .stream().map(Shard::toString).toList()));
+        plans.replaceAll(plan ->
+                plan.lacking(Shard.missingAmong(shardsOfHunts.getOrDefault(plan.suiteSha256(), List.of())).stream()
+                        .map(Shard::toString)
+                        .toList()));
         for (RecordedRun run : runs.runs()) {
             Path place = run.directory().toRealPath();
             if (Files.exists(place.resolve(CampaignDirectory.HUNT_RUN))
@@ -83,13 +87,17 @@ public final class CampaignPlans {
                 break;
             }
         }
-        plans.addAll(withoutRecord(runs, plans.stream().map(CampaignPlan::suiteSha256).collect(Collectors.toSet())));
+        plans.addAll(withoutRecord(
+                runs, plans.stream().map(CampaignPlan::suiteSha256).collect(Collectors.toSet())));
         return plans.stream().distinct().toList();
     }
 
     /** Only its record tells how many runs a hunt had, and how the others ended. */
     private static CampaignPlan huntWithoutRecord(RecordedRun run) {
-        return new CampaignPlan(run.directory(), "", List.of(),
+        return new CampaignPlan(
+                run.directory(),
+                "",
+                List.of(),
                 run.directory() + " is a run of a hunt, and that hunt's " + CampaignState.FILE + " is not here.");
     }
 
@@ -99,12 +107,13 @@ public final class CampaignPlans {
         Map<String, List<Map.Entry<SuiteMembership, RecordedRun>>> suites = new LinkedHashMap<>();
         for (RecordedRun run : runs.runs()) {
             try {
-                SuiteMembership.of(run).filter(member -> !recorded.contains(member.suiteSha256()))
+                SuiteMembership.of(run)
+                        .filter(member -> !recorded.contains(member.suiteSha256()))
                         .ifPresent(member -> suites.computeIfAbsent(member.suiteSha256(), first -> new ArrayList<>())
                                 .add(Map.entry(member, run)));
             } catch (IOException e) {
-                plans.add(new CampaignPlan(run.directory(), "", List.of(),
-                        "suite-run.json in " + run.directory() + " cannot be read."));
+                plans.add(new CampaignPlan(
+                        run.directory(), "", List.of(), "suite-run.json in " + run.directory() + " cannot be read."));
             }
         }
         suites.forEach((suite, members) -> {
@@ -113,14 +122,24 @@ public final class CampaignPlans {
                 return;
             }
             List<Slot> slots = new ArrayList<>();
-            members.forEach(member -> slots.add(new Slot("run " + member.getKey().position() + " of the suite",
-                    member.getKey().target(), Optional.of(member.getValue()), false)));
+            members.forEach(member -> slots.add(new Slot(
+                    "run " + member.getKey().position() + " of the suite",
+                    member.getKey().target(),
+                    Optional.of(member.getValue()),
+                    false)));
             // The gate groups slots by name, so an empty one only matters where no run has its position.
-            IntStream.rangeClosed(1, members.get(0).getKey().runs()).forEach(position ->
-                    slots.add(new Slot("run " + position + " of the suite", "", Optional.empty(), false)));
+            IntStream.rangeClosed(1, members.get(0).getKey().runs())
+                    .forEach(position ->
+                            slots.add(new Slot("run " + position + " of the suite", "", Optional.empty(), false)));
             Path first = members.get(0).getValue().directory();
-            plans.add(new CampaignPlan(Objects.requireNonNullElse(first.getParent(), first), suite, slots, "",
-                    List.of(), "", members.get(0).getKey().suite()));
+            plans.add(new CampaignPlan(
+                    Objects.requireNonNullElse(first.getParent(), first),
+                    suite,
+                    slots,
+                    "",
+                    List.of(),
+                    "",
+                    members.get(0).getKey().suite()));
         });
         return plans;
     }
@@ -133,20 +152,28 @@ public final class CampaignPlans {
         } catch (HarnessFailure e) {
             return new CampaignPlan(directory, "", List.of(), String.valueOf(e.getMessage()));
         }
-        shardsOfHunts.computeIfAbsent(campaign.suiteSha256(), first -> new ArrayList<>()).addAll(campaign.shards().toList());
+        shardsOfHunts
+                .computeIfAbsent(campaign.suiteSha256(), first -> new ArrayList<>())
+                .addAll(campaign.shards().toList());
         List<Slot> slots = new ArrayList<>();
         for (CampaignRun planned : campaign.runs()) {
             Path place = directory.resolve(CampaignDirectory.RUNS).resolve(planned.name());
-            Optional<RecordedRun> run = Files.exists(place) ? Optional.ofNullable(runsByPlace.get(place.toRealPath()))
-                    : Optional.empty();
-            slots.add(new Slot(planned.name(), planned.target(), run,
+            Optional<RecordedRun> run =
+                    Files.exists(place) ? Optional.ofNullable(runsByPlace.get(place.toRealPath())) : Optional.empty();
+            slots.add(new Slot(
+                    planned.name(),
+                    planned.target(),
+                    run,
                     planned.ending() == Ending.INVALID && !starts.contains(planned.started()),
                     LostRuns.hasDisappeared(planned, place) && !starts.contains(planned.started())));
         }
         Path hunt = directory.resolve("hunt.json");
         try {
-            String set = !Files.exists(hunt) ? ""
-                    : BoundedJson.read(JSON, hunt, JsonNode.class).at("/subject/set").asText("");
+            String set = !Files.exists(hunt)
+                    ? ""
+                    : BoundedJson.read(JSON, hunt, JsonNode.class)
+                            .at("/subject/set")
+                            .asText("");
             return new CampaignPlan(directory, campaign.suiteSha256(), slots, "", List.of(), set, "");
         } catch (IOException | HarnessFailure e) {
             return new CampaignPlan(directory, campaign.suiteSha256(), slots, hunt + " cannot be read.");

@@ -26,8 +26,21 @@ import org.jspecify.annotations.Nullable;
  * @param toConfirm its exits and hangs that may be bugs
  */
 @JsonInclude(JsonInclude.Include.NON_DEFAULT)
-public record CampaignRun(String name, String scenario, String target, long seed, int shard, Ending ending, String sentence, String started, long loadMillis, List<String> fingerprints,
-        String skippedFaults, @Nullable Ending countsAs, String doubt, List<String> toConfirm) {
+public record CampaignRun(
+        String name,
+        String scenario,
+        String target,
+        long seed,
+        int shard,
+        Ending ending,
+        String sentence,
+        String started,
+        long loadMillis,
+        List<String> fingerprints,
+        String skippedFaults,
+        @Nullable Ending countsAs,
+        String doubt,
+        List<String> toConfirm) {
     private static final String NOT_YET = "It has not been run, or its record is lost.";
 
     public CampaignRun {
@@ -40,23 +53,78 @@ public record CampaignRun(String name, String scenario, String target, long seed
     }
 
     /** Creates a run that has nothing to confirm. */
-    public CampaignRun(String name, String scenario, String target, long seed, int shard, Ending ending,
-            String sentence, String started, long loadMillis, List<String> fingerprints, String skippedFaults,
-            @Nullable Ending countsAs, String doubt) {
-        this(name, scenario, target, seed, shard, ending, sentence, started, loadMillis, fingerprints, skippedFaults,
-                countsAs, doubt, List.of());
+    public CampaignRun(
+            String name,
+            String scenario,
+            String target,
+            long seed,
+            int shard,
+            Ending ending,
+            String sentence,
+            String started,
+            long loadMillis,
+            List<String> fingerprints,
+            String skippedFaults,
+            @Nullable Ending countsAs,
+            String doubt) {
+        this(
+                name,
+                scenario,
+                target,
+                seed,
+                shard,
+                ending,
+                sentence,
+                started,
+                loadMillis,
+                fingerprints,
+                skippedFaults,
+                countsAs,
+                doubt,
+                List.of());
     }
 
     /** Creates a run that no baseline accepts. */
-    public CampaignRun(String name, String scenario, String target, long seed, int shard, Ending ending,
-            String sentence, String started, long loadMillis, List<String> fingerprints, String skippedFaults) {
-        this(name, scenario, target, seed, shard, ending, sentence, started, loadMillis, fingerprints, skippedFaults,
-                null, "");
+    public CampaignRun(
+            String name,
+            String scenario,
+            String target,
+            long seed,
+            int shard,
+            Ending ending,
+            String sentence,
+            String started,
+            long loadMillis,
+            List<String> fingerprints,
+            String skippedFaults) {
+        this(
+                name,
+                scenario,
+                target,
+                seed,
+                shard,
+                ending,
+                sentence,
+                started,
+                loadMillis,
+                fingerprints,
+                skippedFaults,
+                null,
+                "");
     }
 
     /** Creates a run in which no fault was skipped. */
-    public CampaignRun(String name, String scenario, String target, long seed, int shard, Ending ending, String sentence,
-            String started, long loadMillis, List<String> fingerprints) {
+    public CampaignRun(
+            String name,
+            String scenario,
+            String target,
+            long seed,
+            int shard,
+            Ending ending,
+            String sentence,
+            String started,
+            long loadMillis,
+            List<String> fingerprints) {
         this(name, scenario, target, seed, shard, ending, sentence, started, loadMillis, fingerprints, "");
     }
 
@@ -65,7 +133,17 @@ public record CampaignRun(String name, String scenario, String target, long seed
     }
 
     static CampaignRun planned(SuiteRun run, int shard) {
-        return new CampaignRun(run.name(), run.scenario().name(), run.target(), run.seed(), shard, Ending.MISSING, NOT_YET, "", 0, List.of());
+        return new CampaignRun(
+                run.name(),
+                run.scenario().name(),
+                run.target(),
+                run.seed(),
+                shard,
+                Ending.MISSING,
+                NOT_YET,
+                "",
+                0,
+                List.of());
     }
 
     /** Returns the name of the run that a hunt draws from this seed. */
@@ -78,11 +156,26 @@ public record CampaignRun(String name, String scenario, String target, long seed
     }
 
     CampaignRun judged(Judgement judgement) {
-        List<String> broken = Violation.of(judgement).stream().map(violation -> violation.fingerprint().toString()).toList();
-        long millis = new Provenance(judgement.run()).duration().orElse(Duration.ZERO).toMillis();
-        return new CampaignRun(name, scenario, target, seed, shard, Ending.of(judgement), Headline.of(judgement).sentence(),
-                String.valueOf(judgement.run().getOrDefault("started", "")), millis, broken, new Provenance(judgement.run()).skippedFaults(),
-                null, "", judgement.toConfirm());
+        List<String> broken = Violation.of(judgement).stream()
+                .map(violation -> violation.fingerprint().toString())
+                .toList();
+        long millis =
+                new Provenance(judgement.run()).duration().orElse(Duration.ZERO).toMillis();
+        return new CampaignRun(
+                name,
+                scenario,
+                target,
+                seed,
+                shard,
+                Ending.of(judgement),
+                Headline.of(judgement).sentence(),
+                String.valueOf(judgement.run().getOrDefault("started", "")),
+                millis,
+                broken,
+                new Provenance(judgement.run()).skippedFaults(),
+                null,
+                "",
+                judgement.toConfirm());
     }
 
     /** Returns the ending that counts for the exit code. */
@@ -96,8 +189,21 @@ public record CampaignRun(String name, String scenario, String target, long seed
     }
 
     CampaignRun countedAs(@Nullable Ending other, String why) {
-        return new CampaignRun(name, scenario, target, seed, shard, ending, sentence, started, loadMillis, fingerprints,
-                skippedFaults, other, why, toConfirm);
+        return new CampaignRun(
+                name,
+                scenario,
+                target,
+                seed,
+                shard,
+                ending,
+                sentence,
+                started,
+                loadMillis,
+                fingerprints,
+                skippedFaults,
+                other,
+                why,
+                toConfirm);
     }
 
     /** Without a judgement. */
@@ -112,14 +218,27 @@ public record CampaignRun(String name, String scenario, String target, long seed
 
     /** Returns the record of a run that has no result and is not done again. */
     CampaignRun undecided(String time, String why) {
-        return new CampaignRun(name, scenario, target, seed, shard, Ending.UNKNOWN, why, time, 0, List.of(), "",
-                null, "", toConfirm);
+        return new CampaignRun(
+                name, scenario, target, seed, shard, Ending.UNKNOWN, why, time, 0, List.of(), "", null, "", toConfirm);
     }
 
     /** Returns the same record, as the only shard of a merged campaign has it. */
     CampaignRun merged() {
-        return new CampaignRun(name, scenario, target, seed, Shard.WHOLE.index(), ending, sentence, started, loadMillis, fingerprints, skippedFaults,
-                null, "", toConfirm);
+        return new CampaignRun(
+                name,
+                scenario,
+                target,
+                seed,
+                Shard.WHOLE.index(),
+                ending,
+                sentence,
+                started,
+                loadMillis,
+                fingerprints,
+                skippedFaults,
+                null,
+                "",
+                toConfirm);
     }
 
     /** The same run, planned for another shard. */

@@ -45,34 +45,72 @@ import java.util.stream.Stream;
  * @param repeatRates how often the bug of each regression showed, by the name of its scenario
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
-@JsonPropertyOrder({"formatVersion", "ending", "sentence", "suite", "suiteSha256", "shard", "counts", "unusable", "mergedShards", "runs"})
-public record CampaignState(int formatVersion, String suite, String suiteSha256, Shard shard, List<CampaignRun> runs, List<String> unusable,
-        List<Shard> mergedShards, Map<String, RepeatRate> repeatRates) {
+@JsonPropertyOrder({
+    "formatVersion",
+    "ending",
+    "sentence",
+    "suite",
+    "suiteSha256",
+    "shard",
+    "counts",
+    "unusable",
+    "mergedShards",
+    "runs"
+})
+public record CampaignState(
+        int formatVersion,
+        String suite,
+        String suiteSha256,
+        Shard shard,
+        List<CampaignRun> runs,
+        List<String> unusable,
+        List<Shard> mergedShards,
+        Map<String, RepeatRate> repeatRates) {
     static final int FORMAT_VERSION = 1;
     /** A hunt has no list of runs in advance. Its own format keeps an older Minos from taking it for a suite. */
     static final int HUNT_FORMAT_VERSION = 2;
+
     static final String FILE = "campaign.json";
     /** A hunt passes while at most one run in so many is UNKNOWN. */
     private static final int HUNT_RUNS_PER_UNKNOWN = 5;
 
-    private static final ObjectMapper JSON = new ObjectMapper(BoundedJson.factory()).enable(SerializationFeature.INDENT_OUTPUT).disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+    private static final ObjectMapper JSON = new ObjectMapper(BoundedJson.factory())
+            .enable(SerializationFeature.INDENT_OUTPUT)
+            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
     public CampaignState {
         runs = runs == null ? List.of() : List.copyOf(runs);
         unusable = unusable == null ? List.of() : List.copyOf(unusable);
-        mergedShards = mergedShards == null ? List.of() : mergedShards.stream().filter(Objects::nonNull).distinct()
-                .sorted(Comparator.comparingInt(Shard::count).thenComparingInt(Shard::index)).toList();
+        mergedShards = mergedShards == null
+                ? List.of()
+                : mergedShards.stream()
+                        .filter(Objects::nonNull)
+                        .distinct()
+                        .sorted(Comparator.comparingInt(Shard::count).thenComparingInt(Shard::index))
+                        .toList();
         repeatRates = repeatRates == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(repeatRates));
     }
 
     /** Creates one without measured regressions. */
-    public CampaignState(int formatVersion, String suite, String suiteSha256, Shard shard, List<CampaignRun> runs,
-            List<String> unusable, List<Shard> mergedShards) {
+    public CampaignState(
+            int formatVersion,
+            String suite,
+            String suiteSha256,
+            Shard shard,
+            List<CampaignRun> runs,
+            List<String> unusable,
+            List<Shard> mergedShards) {
         this(formatVersion, suite, suiteSha256, shard, runs, unusable, mergedShards, Map.of());
     }
 
     /** Creates one that is no merge of a hunt's shards. */
-    public CampaignState(int formatVersion, String suite, String suiteSha256, Shard shard, List<CampaignRun> runs, List<String> unusable) {
+    public CampaignState(
+            int formatVersion,
+            String suite,
+            String suiteSha256,
+            Shard shard,
+            List<CampaignRun> runs,
+            List<String> unusable) {
         this(formatVersion, suite, suiteSha256, shard, runs, unusable, List.of());
     }
 
@@ -101,9 +139,12 @@ public record CampaignState(int formatVersion, String suite, String suiteSha256,
     }
 
     private Ending worst(List<Ending> endings) {
-        Ending worst = Ending.worst(Stream.concat(endings.stream(), missingShards().stream().map(any -> Ending.MISSING)))
+        Ending worst = Ending.worst(
+                        Stream.concat(endings.stream(), missingShards().stream().map(any -> Ending.MISSING)))
                 .orElse(isHunt() ? Ending.UNKNOWN : Ending.ELSEWHERE);
-        boolean fewAreUnknown = isHunt() && !runs.isEmpty() && runs.stream().allMatch(run -> run.toConfirm().isEmpty())
+        boolean fewAreUnknown = isHunt()
+                && !runs.isEmpty()
+                && runs.stream().allMatch(run -> run.toConfirm().isEmpty())
                 && Collections.frequency(endings, Ending.UNKNOWN) * HUNT_RUNS_PER_UNKNOWN <= runs.size();
         return worst == Ending.UNKNOWN && fewAreUnknown ? Ending.VALID : worst;
     }
@@ -118,21 +159,28 @@ public record CampaignState(int formatVersion, String suite, String suiteSha256,
             case FAILED -> ", but Minos itself failed in " + Quantity.of(count, "run");
             default -> "";
         };
-        return outcome == ending() ? Optional.empty() : Optional.of("The baseline accepts every finding" + objection
-                + ", so the exit code is " + outcome.exitCode() + ".");
+        return outcome == ending()
+                ? Optional.empty()
+                : Optional.of("The baseline accepts every finding" + objection + ", so the exit code is "
+                        + outcome.exitCode() + ".");
     }
 
     /** Says for each regression whose bug has not returned how sure that is. */
     public List<String> assurances() {
-        Map<List<String>, List<Ending>> endings = runs.stream().filter(run -> repeatRates.containsKey(String.valueOf(run.scenario())))
-                .collect(Collectors.groupingBy(run -> List.of(run.scenario(), run.target()), LinkedHashMap::new,
+        Map<List<String>, List<Ending>> endings = runs.stream()
+                .filter(run -> repeatRates.containsKey(String.valueOf(run.scenario())))
+                .collect(Collectors.groupingBy(
+                        run -> List.of(run.scenario(), run.target()),
+                        LinkedHashMap::new,
                         Collectors.mapping(CampaignRun::ending, Collectors.toList())));
         endings.values().removeIf(all -> all.contains(Ending.INVALID) || !all.contains(Ending.VALID));
-        return endings.entrySet().stream().map(each -> {
-            int passed = Collections.frequency(each.getValue(), Ending.VALID);
-            return "The regression " + String.join(" on ", each.getKey()) + " "
-                    + Repeats.comparison(repeatRates.get(each.getKey().get(0)), new RepeatRate(0, passed));
-        }).toList();
+        return endings.entrySet().stream()
+                .map(each -> {
+                    int passed = Collections.frequency(each.getValue(), Ending.VALID);
+                    return "The regression " + String.join(" on ", each.getKey()) + " "
+                            + Repeats.comparison(repeatRates.get(each.getKey().get(0)), new RepeatRate(0, passed));
+                })
+                .toList();
     }
 
     /** Returns the shards that a merged hunt lacks. Its runs do not show that, since a hunt does not plan them. */
@@ -142,22 +190,29 @@ public record CampaignState(int formatVersion, String suite, String suiteSha256,
 
     /** Returns the shards of a hunt whose runs are here, whether merged or not. */
     Stream<Shard> shards() {
-        return Stream.concat(mergedShards.stream(), Stream.of(shard)).filter(each -> isHunt() && !each.equals(Shard.WHOLE));
+        return Stream.concat(mergedShards.stream(), Stream.of(shard))
+                .filter(each -> isHunt() && !each.equals(Shard.WHOLE));
     }
 
     /** Of this shard's runs, by ending. */
     @JsonProperty(access = JsonProperty.Access.READ_ONLY)
     public Map<Ending, Long> counts() {
-        return runs.stream().map(CampaignRun::ending).filter(ending -> ending != Ending.ELSEWHERE)
-                .collect(Collectors.groupingBy(ending -> ending, () -> new EnumMap<>(Ending.class), Collectors.counting()));
+        return runs.stream()
+                .map(CampaignRun::ending)
+                .filter(ending -> ending != Ending.ELSEWHERE)
+                .collect(Collectors.groupingBy(
+                        ending -> ending, () -> new EnumMap<>(Ending.class), Collectors.counting()));
     }
 
     /** {@code 8 runs: 6 valid, 1 missing, 1 invalid}. */
     @JsonProperty(access = JsonProperty.Access.READ_ONLY)
     public String sentence() {
         long count = counts().values().stream().mapToLong(Long::longValue).sum();
-        return count + (count == 1 ? " run" : " runs")
-                + counts().entrySet().stream().map(each -> each.getValue() + " " + each.getKey().text()).collect(Collectors.joining(", ", count == 0 ? "" : ": ", ""));
+        return count
+                + (count == 1 ? " run" : " runs")
+                + counts().entrySet().stream()
+                        .map(each -> each.getValue() + " " + each.getKey().text())
+                        .collect(Collectors.joining(", ", count == 0 ? "" : ": ", ""));
     }
 
     CampaignState with(UnaryOperator<CampaignRun> change) {
@@ -169,7 +224,15 @@ public record CampaignState(int formatVersion, String suite, String suiteSha256,
     }
 
     CampaignState withShards(Stream<Shard> more) {
-        return new CampaignState(formatVersion, suite, suiteSha256, shard, runs, unusable, Stream.concat(mergedShards.stream(), more).toList(), repeatRates);
+        return new CampaignState(
+                formatVersion,
+                suite,
+                suiteSha256,
+                shard,
+                runs,
+                unusable,
+                Stream.concat(mergedShards.stream(), more).toList(),
+                repeatRates);
     }
 
     /** Whether it is the same part of the same suite. */
@@ -179,16 +242,27 @@ public record CampaignState(int formatVersion, String suite, String suiteSha256,
 
     /** Jackson leaves null what a file lacks. */
     private boolean isWhole() {
-        return repeatRates.values().stream().allMatch(rate -> rate != null && rate.failed() >= 0
-                && rate.failed() <= rate.runs() && rate.runs() <= Suite.RUNS_MAX)
-                && suiteSha256 != null && shard != null && (isHunt() || !runs.isEmpty()) && runs.stream().allMatch(run ->
-                run.name() != null && run.name().indexOf('\0') < 0 && run.target() != null && run.ending() != null
-                        && run.fingerprints().stream().allMatch(text -> text.split("/", -1).length > 2)
-                        && (!isHunt() || run.name().equals(CampaignRun.drawnName(run.seed()))));
+        return repeatRates.values().stream()
+                        .allMatch(rate -> rate != null
+                                && rate.failed() >= 0
+                                && rate.failed() <= rate.runs()
+                                && rate.runs() <= Suite.RUNS_MAX)
+                && suiteSha256 != null
+                && shard != null
+                && (isHunt() || !runs.isEmpty())
+                && runs.stream()
+                        .allMatch(run -> run.name() != null
+                                && run.name().indexOf('\0') < 0
+                                && run.target() != null
+                                && run.ending() != null
+                                && run.fingerprints().stream().allMatch(text -> text.split("/", -1).length > 2)
+                                && (!isHunt() || run.name().equals(CampaignRun.drawnName(run.seed()))));
     }
 
     String toJson(Triage triage) {
-        ObjectNode json = JSON.createObjectNode().put("formatVersion", formatVersion).put("ending", ending().text())
+        ObjectNode json = JSON.createObjectNode()
+                .put("formatVersion", formatVersion)
+                .put("ending", ending().text())
                 .put("exitCode", outcome().exitCode());
         json.set("triage", TriageJson.of(triage));
         json.setAll(JSON.<ObjectNode>valueToTree(this));
@@ -212,7 +286,10 @@ public record CampaignState(int formatVersion, String suite, String suiteSha256,
             }
             return campaign;
         } catch (JsonProcessingException e) {
-            throw new HarnessFailure(file + " is not a campaign record: " + e.getOriginalMessage().lines().findFirst().orElse(""), e);
+            throw new HarnessFailure(
+                    file + " is not a campaign record: "
+                            + e.getOriginalMessage().lines().findFirst().orElse(""),
+                    e);
         } catch (IOException e) {
             throw new HarnessFailure(FileProblem.in(e).orElseGet(() -> file + " cannot be read: " + e.getMessage()), e);
         }

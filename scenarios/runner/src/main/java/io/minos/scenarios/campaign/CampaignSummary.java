@@ -31,9 +31,11 @@ record CampaignSummary(Markup page, CampaignState campaign, Triage triage) {
      * @param opening a hunt's verdict and findings, in place of the campaign's
      * @param coverage by target, of all its runs together
      */
-    String markdown(Optional<Markup> opening, Set<String> retried, Map<String, ApiCoverage> coverage,
-            List<String> gaps) {
-        List<CampaignRun> runs = campaign.runs().stream().filter(run -> run.ending() != Ending.ELSEWHERE).toList();
+    String markdown(
+            Optional<Markup> opening, Set<String> retried, Map<String, ApiCoverage> coverage, List<String> gaps) {
+        List<CampaignRun> runs = campaign.runs().stream()
+                .filter(run -> run.ending() != Ending.ELSEWHERE)
+                .toList();
         String shard = campaign.shard().equals(Shard.WHOLE) ? "" : "; shard: " + campaign.shard();
         if (opening.isPresent()) {
             page.text(opening.get()).paragraph(campaign.sentence() + shard + ".");
@@ -48,43 +50,64 @@ record CampaignSummary(Markup page, CampaignState campaign, Triage triage) {
         }
         page.section("Runs", () -> matrix(runs));
         campaign.assurances().forEach(page::paragraph);
-        page.section("Faults that were skipped", () -> page.list("", runs.stream()
-                .filter(run -> !run.skippedFaults().isEmpty())
-                .map(run -> run.scenario() + " on " + run.target() + ": " + run.skippedFaults()).distinct().toList()));
-        if (!retried.isEmpty()) page.paragraph("Repeated after an undecided attempt: ", String.join(", ", retried), ".");
+        page.section(
+                "Faults that were skipped",
+                () -> page.list(
+                        "",
+                        runs.stream()
+                                .filter(run -> !run.skippedFaults().isEmpty())
+                                .map(run -> run.scenario() + " on " + run.target() + ": " + run.skippedFaults())
+                                .distinct()
+                                .toList()));
+        if (!retried.isEmpty()) {
+            page.paragraph("Repeated after an undecided attempt: ", String.join(", ", retried), ".");
+        }
         notValid(runs);
         coverage.forEach((target, table) ->
                 page.section("Coverage of all runs on " + target, new CoverageSection(page, table)::gaps));
-        return Markdown.of(page.section("Found and not counted: " + campaign.unusable().size(),
-                () -> page.list("", campaign.unusable())));
+        return Markdown.of(page.section(
+                "Found and not counted: " + campaign.unusable().size(), () -> page.list("", campaign.unusable())));
     }
 
     private void matrix(List<CampaignRun> runs) {
         List<String> targets = runs.stream().map(CampaignRun::target).distinct().toList();
         Table table = page.table("", "Scenario", targets.stream());
-        runs.stream().collect(Collectors.groupingBy(CampaignRun::scenario, LinkedHashMap::new, Collectors.toList()))
-                .forEach((scenario, all) -> table.row(scenario, targets.stream()
-                        .map(target -> counts(all.stream().filter(run -> run.target().equals(target))))));
+        runs.stream()
+                .collect(Collectors.groupingBy(CampaignRun::scenario, LinkedHashMap::new, Collectors.toList()))
+                .forEach((scenario, all) -> table.row(
+                        scenario,
+                        targets.stream()
+                                .map(target -> counts(
+                                        all.stream().filter(run -> run.target().equals(target))))));
     }
 
     private static Markup counts(Stream<CampaignRun> runs) {
         var cell = new Markup();
         var counts = runs.collect(Collectors.groupingBy(CampaignRun::ending, TreeMap::new, Collectors.counting()));
-        counts.descendingMap().forEach((ending, count) -> cell.text(ending == counts.lastKey() ? "" : ", ", count + " ",
-                ending == Ending.VALID ? ending.text() : Markup.strong(ending.text())));
+        counts.descendingMap()
+                .forEach((ending, count) -> cell.text(
+                        ending == counts.lastKey() ? "" : ", ",
+                        count + " ",
+                        ending == Ending.VALID ? ending.text() : Markup.strong(ending.text())));
         return cell;
     }
 
     private void notValid(List<CampaignRun> runs) {
         Map<String, String> fresh = namesByRun(triage.fresh());
         Map<String, String> known = namesByRun(triage.known());
-        Map<Boolean, List<CampaignRun>> byFolded = runs.stream().filter(run -> run.ending() != Ending.VALID)
-                .sorted(Comparator.comparing(CampaignRun::outcome).reversed()).collect(Collectors.partitioningBy(
-                        run -> known.containsKey(run.name()) && !fresh.containsKey(run.name())
-                                && run.doubt().isEmpty()));
-        page.section("Not valid", () -> rows(byFolded.get(false),
-                run -> fresh.containsKey(run.name()) ? "New: " + fresh.get(run.name()) + "." : run.reason()));
-        page.fold(Quantity.of(byFolded.get(true).size(), "run") + " with only known findings",
+        Map<Boolean, List<CampaignRun>> byFolded = runs.stream()
+                .filter(run -> run.ending() != Ending.VALID)
+                .sorted(Comparator.comparing(CampaignRun::outcome).reversed())
+                .collect(Collectors.partitioningBy(run -> known.containsKey(run.name())
+                        && !fresh.containsKey(run.name())
+                        && run.doubt().isEmpty()));
+        page.section(
+                "Not valid",
+                () -> rows(
+                        byFolded.get(false),
+                        run -> fresh.containsKey(run.name()) ? "New: " + fresh.get(run.name()) + "." : run.reason()));
+        page.fold(
+                Quantity.of(byFolded.get(true).size(), "run") + " with only known findings",
                 () -> rows(byFolded.get(true), run -> known.get(run.name())));
     }
 
@@ -96,8 +119,15 @@ record CampaignSummary(Markup page, CampaignState campaign, Triage triage) {
 
     private void rows(List<CampaignRun> runs, Function<CampaignRun, String> why) {
         Table table = page.table("", "Ending", "Run", "Why");
-        runs.stream().limit(ROWS_MAX).forEach(run -> table.row(run.ending().text(), run.started().isEmpty() ? run.name()
-                : Markup.link(run.name(), CampaignDirectory.RUNS + "/" + run.name() + "/" + Reports.HTML), why.apply(run)));
+        runs.stream()
+                .limit(ROWS_MAX)
+                .forEach(run -> table.row(
+                        run.ending().text(),
+                        run.started().isEmpty()
+                                ? run.name()
+                                : Markup.link(
+                                        run.name(), CampaignDirectory.RUNS + "/" + run.name() + "/" + Reports.HTML),
+                        why.apply(run)));
         if (runs.size() > ROWS_MAX) page.paragraph(runs.size() - ROWS_MAX, " more are in " + CampaignState.FILE + ".");
     }
 }

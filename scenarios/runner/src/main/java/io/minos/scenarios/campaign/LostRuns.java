@@ -23,7 +23,8 @@ final class LostRuns {
     static Optional<CampaignRun> record(CampaignRun run, Path place) {
         if (Files.exists(place.resolve(Reports.RESULT)) || run.ending() == Ending.INVALID) {
             return Optional.empty();
-        } else if (hasDisappeared(run, place) || (run.ending() == Ending.UNKNOWN && !run.started().isEmpty())) {
+        } else if (hasDisappeared(run, place)
+                || (run.ending() == Ending.UNKNOWN && !run.started().isEmpty())) {
             return Optional.of(run.undecided(run.started(), "It was started and has disappeared. Restore it."));
         }
         return Optional.empty();

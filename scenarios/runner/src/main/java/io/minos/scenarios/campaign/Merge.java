@@ -32,8 +32,11 @@ import java.util.stream.IntStream;
  */
 public final class Merge {
     /** An INVALID stays one, however often the same run has passed elsewhere. */
-    private static final Comparator<RecordedRun> WORST_FIRST = Comparator.<RecordedRun, Ending>comparing(run -> Ending.of(run.judgement())).reversed()
-            .thenComparing(run -> run.fact("started")).thenComparing(RecordedRun::directory);
+    private static final Comparator<RecordedRun> WORST_FIRST = Comparator.<RecordedRun, Ending>comparing(
+                    run -> Ending.of(run.judgement()))
+            .reversed()
+            .thenComparing(run -> run.fact("started"))
+            .thenComparing(RecordedRun::directory);
 
     private record Source(Path directory, CampaignState campaign) {}
 
@@ -55,7 +58,8 @@ public final class Merge {
         try {
             return new Merge(out).join(directories);
         } catch (IOException e) {
-            throw new HarnessFailure(FileProblem.in(e).orElseGet(() -> "the campaigns cannot be joined: " + e.getMessage()), e);
+            throw new HarnessFailure(
+                    FileProblem.in(e).orElseGet(() -> "the campaigns cannot be joined: " + e.getMessage()), e);
         }
     }
 
@@ -68,10 +72,16 @@ public final class Merge {
         if (Files.exists(out.resolve(CampaignState.FILE))) {
             find(out);
         }
-        Set<String> names = (planned.isHunt() ? planned() : planned).runs().stream().map(CampaignRun::name)
-                .collect(Collectors.toSet());
-        sources.stream().collect(Collectors.toMap(source -> source.directory.toAbsolutePath().normalize(), Function.identity(), (one, same) -> one, LinkedHashMap::new))
-                .values().forEach(source -> collect(source, names));
+        Set<String> names = (planned.isHunt() ? planned() : planned)
+                .runs().stream().map(CampaignRun::name).collect(Collectors.toSet());
+        sources.stream()
+                .collect(Collectors.toMap(
+                        source -> source.directory.toAbsolutePath().normalize(),
+                        Function.identity(),
+                        (one, same) -> one,
+                        LinkedHashMap::new))
+                .values()
+                .forEach(source -> collect(source, names));
         Map<String, CampaignRun> lost = lostRuns();
         try (var joined = CampaignDirectory.open(out, planned)) {
             joined.campaign().missingShards().forEach(shard -> unusable.add("Shard " + shard + " is missing."));
@@ -79,7 +89,11 @@ public final class Merge {
                 Optional<Path> best = best(run.name());
                 if (lost.containsKey(run.name())) {
                     FileTrees.delete(joined.place(run.name())); // A rerun that passed must not take its place.
-                } else if (best.isPresent() && !best.get().toAbsolutePath().normalize().startsWith(out.toAbsolutePath().normalize().resolve(CampaignDirectory.RUNS))) {
+                } else if (best.isPresent()
+                        && !best.get()
+                                .toAbsolutePath()
+                                .normalize()
+                                .startsWith(out.toAbsolutePath().normalize().resolve(CampaignDirectory.RUNS))) {
                     FileTrees.copy(best.get(), joined.emptied(run.name()));
                 }
             }
@@ -91,16 +105,26 @@ public final class Merge {
     private Map<String, CampaignRun> lostRuns() {
         Map<String, CampaignRun> lost = new LinkedHashMap<>();
         for (Source source : sources) {
-            source.campaign.runs().stream().filter(run -> run.ending() == Ending.INVALID
-                    && !Files.exists(source.directory.resolve(CampaignDirectory.RUNS).resolve(run.name()).resolve(Reports.RESULT))
-                    && judged.getOrDefault(run.name(), List.of()).stream().noneMatch(copy -> copy.judgement().verdict() == Verdict.INVALID))
+            source.campaign.runs().stream()
+                    .filter(run -> run.ending() == Ending.INVALID
+                            && !Files.exists(source.directory
+                                    .resolve(CampaignDirectory.RUNS)
+                                    .resolve(run.name())
+                                    .resolve(Reports.RESULT))
+                            && judged.getOrDefault(run.name(), List.of()).stream()
+                                    .noneMatch(copy -> copy.judgement().verdict() == Verdict.INVALID))
                     .forEach(run -> lost.putIfAbsent(run.name(), run.merged()));
         }
         for (Source source : sources) {
             for (CampaignRun run : source.campaign.runs()) {
-                if (judged.getOrDefault(run.name(), List.of()).stream().noneMatch(copy ->
-                        copy.judgement().verdict() == Verdict.INVALID || copy.fact("started").equals(run.started()))) {
-                    LostRuns.record(run, source.directory.resolve(CampaignDirectory.RUNS).resolve(run.name()))
+                if (judged.getOrDefault(run.name(), List.of()).stream()
+                        .noneMatch(copy -> copy.judgement().verdict() == Verdict.INVALID
+                                || copy.fact("started").equals(run.started()))) {
+                    LostRuns.record(
+                                    run,
+                                    source.directory
+                                            .resolve(CampaignDirectory.RUNS)
+                                            .resolve(run.name()))
                             .ifPresent(record -> lost.putIfAbsent(run.name(), record.merged()));
                 }
             }
@@ -126,13 +150,17 @@ public final class Merge {
         if (sources.isEmpty()) {
             throw new ScenarioException("there is no campaign to merge: " + String.join(" ", unusable));
         }
-        Map<String, List<Source>> suites = sources.stream().collect(Collectors.groupingBy(source -> source.campaign.suiteSha256(), LinkedHashMap::new, Collectors.toList()));
+        Map<String, List<Source>> suites = sources.stream()
+                .collect(Collectors.groupingBy(
+                        source -> source.campaign.suiteSha256(), LinkedHashMap::new, Collectors.toList()));
         if (suites.size() > 1 && sources.stream().allMatch(source -> source.campaign.isHunt())) {
-            throw new ScenarioException("these hunts differ in their store, its build or their options, so they cannot be merged: "
-                    + suites.values().stream().map(Merge::named).collect(Collectors.joining("; ")));
+            throw new ScenarioException(
+                    "these hunts differ in their store, its build or their options, so they cannot be merged: "
+                            + suites.values().stream().map(Merge::named).collect(Collectors.joining("; ")));
         } else if (suites.size() > 1) {
-            throw new ScenarioException("these are campaigns of " + suites.size() + " suites, and only those of one can be merged: "
-                    + suites.values().stream().map(Merge::named).collect(Collectors.joining("; ")));
+            throw new ScenarioException(
+                    "these are campaigns of " + suites.size() + " suites, and only those of one can be merged: "
+                            + suites.values().stream().map(Merge::named).collect(Collectors.joining("; ")));
         }
         CampaignState any = sources.get(0).campaign;
         if (any.isHunt()) {
@@ -140,26 +168,42 @@ public final class Merge {
                     .withRuns(CampaignDirectory.union(sources.stream().map(Source::campaign), Shard.WHOLE))
                     .withShards(sources.stream().flatMap(source -> source.campaign.shards()));
         }
-        return new CampaignState(CampaignState.FORMAT_VERSION, any.suite(), any.suiteSha256(), Shard.WHOLE, any.runs().stream().map(run -> run.in(1)).toList(), List.of(),
-                List.of(), any.repeatRates());
+        return new CampaignState(
+                CampaignState.FORMAT_VERSION,
+                any.suite(),
+                any.suiteSha256(),
+                Shard.WHOLE,
+                any.runs().stream().map(run -> run.in(1)).toList(),
+                List.of(),
+                List.of(),
+                any.repeatRates());
     }
 
     private static String named(List<Source> sameSuite) {
-        return sameSuite.get(0).campaign.suite() + " in " + sameSuite.stream().map(source -> source.directory.toString()).collect(Collectors.joining(", "));
+        return sameSuite.get(0).campaign.suite() + " in "
+                + sameSuite.stream().map(source -> source.directory.toString()).collect(Collectors.joining(", "));
     }
 
     /** Known only if all were cut alike; what is missing otherwise is seen from the runs. */
     private List<String> missingShards() {
-        Set<Integer> counts = sources.stream().map(source -> source.campaign.shard().count()).collect(Collectors.toSet());
+        Set<Integer> counts =
+                sources.stream().map(source -> source.campaign.shard().count()).collect(Collectors.toSet());
         CampaignState any = sources.get(0).campaign;
         if (counts.size() != 1 || any.isHunt()) {
             return List.of();
         }
-        Set<Integer> there = sources.stream().map(source -> source.campaign.shard().index()).collect(Collectors.toSet());
-        return IntStream.rangeClosed(1, any.shard().count()).filter(index -> !there.contains(index)).mapToObj(index -> {
-            long runs = any.runs().stream().filter(run -> run.shard() == index).count();
-            return "Shard " + new Shard(index, any.shard().count()) + " is missing; runs of its own: " + runs + ".";
-        }).toList();
+        Set<Integer> there =
+                sources.stream().map(source -> source.campaign.shard().index()).collect(Collectors.toSet());
+        return IntStream.rangeClosed(1, any.shard().count())
+                .filter(index -> !there.contains(index))
+                .mapToObj(index -> {
+                    long runs = any.runs().stream()
+                            .filter(run -> run.shard() == index)
+                            .count();
+                    return "Shard " + new Shard(index, any.shard().count()) + " is missing; runs of its own: " + runs
+                            + ".";
+                })
+                .toList();
     }
 
     private void collect(Source source, Set<String> names) {
@@ -189,13 +233,20 @@ public final class Merge {
     private Optional<Path> best(String name) throws IOException {
         for (Source source : sources) {
             Path place = source.directory.resolve(CampaignDirectory.RUNS).resolve(name);
-            if (!Files.exists(place.resolve(Reports.RESULT)) && AbandonedRun.find(place, Baseline.NONE)
-                    .filter(found -> found.judgement().verdict() == Verdict.INVALID).isPresent()) {
+            if (!Files.exists(place.resolve(Reports.RESULT))
+                    && AbandonedRun.find(place, Baseline.NONE)
+                            .filter(found -> found.judgement().verdict() == Verdict.INVALID)
+                            .isPresent()) {
                 return Optional.of(place);
             }
         }
-        return judged.getOrDefault(name, List.of()).stream().min(WORST_FIRST).map(RecordedRun::directory)
-                .or(() -> sources.stream().map(source -> source.directory.resolve(CampaignDirectory.RUNS).resolve(name))
-                        .filter(run -> Files.exists(run.resolve(CampaignDirectory.FAILURE))).findFirst());
+        return judged.getOrDefault(name, List.of()).stream()
+                .min(WORST_FIRST)
+                .map(RecordedRun::directory)
+                .or(() -> sources.stream()
+                        .map(source ->
+                                source.directory.resolve(CampaignDirectory.RUNS).resolve(name))
+                        .filter(run -> Files.exists(run.resolve(CampaignDirectory.FAILURE)))
+                        .findFirst());
     }
 }

@@ -21,16 +21,24 @@ record Regression(String source, Scenario scenario, int repeat, Optional<RepeatR
         int repeat = ScenarioFile.repeat(source, ScenarioFile.text(file));
         Optional<RepeatRate> rate = ScenarioFile.repeatRate(source, ScenarioFile.text(file), RepeatRate::new);
         String own = ScenarioFile.read(file).cluster().target().toString();
-        List<String> builds = targets.stream().filter(target -> store(target).equals(store(own))).toList();
-        return (builds.isEmpty() ? List.of(own) : builds).stream()
-                .map(target -> RunOptions.NONE.with(RunOption.TARGET, target.equals(own) ? null : target))
-                .map(overrides -> new Regression(source, Catalogue.find(source, overrides), repeat, rate)).toList();
+        List<String> builds = targets.stream()
+                .filter(target -> store(target).equals(store(own)))
+                .toList();
+        return (builds.isEmpty() ? List.of(own) : builds)
+                .stream()
+                        .map(target -> RunOptions.NONE.with(RunOption.TARGET, target.equals(own) ? null : target))
+                        .map(overrides -> new Regression(source, Catalogue.find(source, overrides), repeat, rate))
+                        .toList();
     }
 
     /** Returns a target without the paths of its programs. A file that describes a store is part of its identity. */
     private static List<String> store(String target) {
         List<String> parts = List.of(target.split("[:+]", -1));
-        return StoreTarget.parse(target).file().isPresent() ? parts : Stream.concat(parts.stream().limit(1),
-                parts.stream().skip(1).filter(part -> !part.contains("/") && !new File(part).isFile())).toList();
+        return StoreTarget.parse(target).file().isPresent()
+                ? parts
+                : Stream.concat(
+                                parts.stream().limit(1),
+                                parts.stream().skip(1).filter(part -> !part.contains("/") && !new File(part).isFile()))
+                        .toList();
     }
 }

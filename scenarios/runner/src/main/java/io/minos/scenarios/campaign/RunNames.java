@@ -29,38 +29,55 @@ final class RunNames {
         if (wasBegunAs(suite, directory.resolve(CampaignState.FILE))) {
             return suite;
         }
-        Map<List<String>, Set<String>> builds = suite.runs().stream().collect(Collectors.groupingBy(RunNames::subject,
-                Collectors.mapping(SuiteRun::target, Collectors.toCollection(LinkedHashSet::new))));
+        Map<List<String>, Set<String>> builds = suite.runs().stream()
+                .collect(Collectors.groupingBy(
+                        RunNames::subject,
+                        Collectors.mapping(SuiteRun::target, Collectors.toCollection(LinkedHashSet::new))));
         Map<List<String>, Map<String, String>> labels = new HashMap<>();
         builds.forEach((subject, targets) -> labels.put(subject, labels(List.copyOf(targets))));
-        return new Suite(suite.name(), suite.runs().stream()
-                .map(run -> labelled(run, labels.get(subject(run)).get(run.target()))).toList(), suite.repeatRates());
+        return new Suite(
+                suite.name(),
+                suite.runs().stream()
+                        .map(run -> labelled(run, labels.get(subject(run)).get(run.target())))
+                        .toList(),
+                suite.repeatRates());
     }
 
     private static boolean wasBegunAs(Suite suite, Path file) {
         try {
-            return Files.exists(file) && CampaignState.read(file).runs().stream().map(CampaignRun::name).toList()
-                    .equals(suite.runs().stream().map(SuiteRun::name).toList());
+            return Files.exists(file)
+                    && CampaignState.read(file).runs().stream()
+                            .map(CampaignRun::name)
+                            .toList()
+                            .equals(suite.runs().stream().map(SuiteRun::name).toList());
         } catch (HarnessFailure e) {
             throw new ScenarioException(e.getMessage());
         }
     }
 
     private static List<String> subject(SuiteRun run) {
-        return List.of(run.scenario().name(), run.scenario().cluster().target().kind(), run.set().toString());
+        return List.of(
+                run.scenario().name(),
+                run.scenario().cluster().target().kind(),
+                run.set().toString());
     }
 
     /** The targets are numbered if their words do not tell them apart briefly. */
     private static Map<String, String> labels(List<String> targets) {
         List<List<String>> words = targets.stream()
                 .map(target -> Stream.of(target.replaceAll("\\.ya?ml\\b", "").split("[^A-Za-z0-9.]+"))
-                        .filter(word -> !word.matches("\\.*")).toList()).toList();
-        List<String> labels = words.stream().map(own -> own.stream()
-                .filter(word -> !words.stream().allMatch(other -> other.contains(word)))
-                .collect(Collectors.joining("-"))).toList();
+                        .filter(word -> !word.matches("\\.*"))
+                        .toList())
+                .toList();
+        List<String> labels = words.stream()
+                .map(own -> own.stream()
+                        .filter(word -> !words.stream().allMatch(other -> other.contains(word)))
+                        .collect(Collectors.joining("-")))
+                .toList();
         boolean areUsable = Set.copyOf(labels).size() == labels.size()
                 && labels.stream().allMatch(label -> label.length() <= LABEL_LENGTH_MAX);
-        return IntStream.range(0, targets.size()).boxed()
+        return IntStream.range(0, targets.size())
+                .boxed()
                 .collect(Collectors.toMap(targets::get, i -> areUsable ? labels.get(i) : "build" + (i + 1)));
     }
 

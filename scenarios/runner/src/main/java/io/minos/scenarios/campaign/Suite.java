@@ -44,8 +44,10 @@ public record Suite(String name, List<SuiteRun> runs, Map<String, RepeatRate> re
         List<Integer> shards = new ArrayList<>();
         for (SuiteRun run : runs) {
             int[] times = had.computeIfAbsent(run.subject(), subject -> new int[count + 1]);
-            int shard = IntStream.rangeClosed(1, count).boxed()
-                    .min(Comparator.<Integer>comparingLong(each -> millis[each]).thenComparingInt(each -> times[each])).orElseThrow();
+            int shard = IntStream.rangeClosed(1, count)
+                    .boxed()
+                    .min(Comparator.<Integer>comparingLong(each -> millis[each]).thenComparingInt(each -> times[each]))
+                    .orElseThrow();
             millis[shard] += run.length().toMillis();
             times[shard]++;
             shards.add(shard);
@@ -61,8 +63,10 @@ public record Suite(String name, List<SuiteRun> runs, Map<String, RepeatRate> re
     /** What a campaign of this suite, or of a part of it, begins with. */
     public CampaignState campaign(Shard shard) {
         List<Integer> shards = shards(shard.count());
-        List<CampaignRun> planned = IntStream.range(0, runs.size()).mapToObj(i -> CampaignRun.planned(runs.get(i), shards.get(i))).toList();
-        return new CampaignState(CampaignState.FORMAT_VERSION, name, identity(), shard, planned, List.of(), List.of(),
-                repeatRates);
+        List<CampaignRun> planned = IntStream.range(0, runs.size())
+                .mapToObj(i -> CampaignRun.planned(runs.get(i), shards.get(i)))
+                .toList();
+        return new CampaignState(
+                CampaignState.FORMAT_VERSION, name, identity(), shard, planned, List.of(), List.of(), repeatRates);
     }
 }

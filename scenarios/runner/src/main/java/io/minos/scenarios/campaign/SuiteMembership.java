@@ -30,8 +30,12 @@ record SuiteMembership(String suite, String suiteSha256, int position, int runs,
 
     /** @param index of the run among the campaign's */
     static SuiteMembership in(CampaignState campaign, int index) {
-        return new SuiteMembership(campaign.suite(), campaign.suiteSha256(), campaign.isHunt() ? 0 : index + 1,
-                campaign.isHunt() ? 0 : campaign.runs().size(), campaign.runs().get(index).target());
+        return new SuiteMembership(
+                campaign.suite(),
+                campaign.suiteSha256(),
+                campaign.isHunt() ? 0 : index + 1,
+                campaign.isHunt() ? 0 : campaign.runs().size(),
+                campaign.runs().get(index).target());
     }
 
     boolean isOfHunt() {
@@ -63,8 +67,12 @@ record SuiteMembership(String suite, String suiteSha256, int position, int runs,
         } else {
             return Optional.empty();
         }
-        var member = new SuiteMembership(read.path("suite").asText(), read.path("suiteSha256").asText(),
-                read.path("position").asInt(), read.path("runs").asInt(-1), read.path("target").asText());
+        var member = new SuiteMembership(
+                read.path("suite").asText(),
+                read.path("suiteSha256").asText(),
+                read.path("position").asInt(),
+                read.path("runs").asInt(-1),
+                read.path("target").asText());
         if (!member.isOfHunt()
                 && (member.position < 1 || member.position > member.runs || member.runs > Suite.RUNS_MAX)) {
             throw new IOException("it names no run of a suite");

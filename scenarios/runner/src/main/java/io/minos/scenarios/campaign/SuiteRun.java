@@ -12,8 +12,7 @@ import java.util.Map;
  * @param set the values of its parameters and settings
  * @param retries how often it is repeated if it is UNKNOWN
  */
-public record SuiteRun(String name, String source, Scenario scenario, long seed, Map<String, String> set,
-        int retries) {
+public record SuiteRun(String name, String source, Scenario scenario, long seed, Map<String, String> set, int retries) {
     public String target() {
         return scenario.cluster().target().toString();
     }

@@ -18,15 +18,20 @@ final class Addresses {
 
     /** For {@code n1}, {@code n2} and so on: ports that are free now. */
     static List<NodeAddress> free(StoreProgram program, int nodes) throws IOException {
-        return free(program, IntStream.rangeClosed(1, nodes).mapToObj(i -> "n" + i).toList());
+        return free(
+                program, IntStream.rangeClosed(1, nodes).mapToObj(i -> "n" + i).toList());
     }
 
     static List<NodeAddress> free(StoreProgram program, List<String> names) throws IOException {
         InetAddress loopback = InetAddress.getByAddress("127.0.0.1", LOOPBACK);
         List<NodeAddress> addresses = new ArrayList<>();
         for (String name : names) {
-            addresses.add(of(name, program, Ports.free(1 + program.peerPorts()).stream()
-                    .map(port -> new InetSocketAddress(loopback, port)).toList()));
+            addresses.add(of(
+                    name,
+                    program,
+                    Ports.free(1 + program.peerPorts()).stream()
+                            .map(port -> new InetSocketAddress(loopback, port))
+                            .toList()));
         }
         return addresses;
     }

@@ -49,8 +49,12 @@ public final class BypassRestart {
     }
 
     /** @param inNamespaces performs the second attempt, after the files of the first were deleted */
-    public static <T> T perform(ClusterSpec spec, Consumer<String> console, Attempt<ManagedCluster, T> run,
-            Attempt<ClusterSpec, T> inNamespaces) throws Exception {
+    public static <T> T perform(
+            ClusterSpec spec,
+            Consumer<String> console,
+            Attempt<ManagedCluster, T> run,
+            Attempt<ClusterSpec, T> inNamespaces)
+            throws Exception {
         String traffic;
         try (var cluster = new ManagedCluster(spec)) {
             cluster.checkForBypassAtStart();

@@ -45,6 +45,7 @@ import org.bouncycastle.util.IPAddress;
 final class CertificateAuthority implements NodeTls.ClientCertificates {
     /** In both directions, because faults set the nodes' clocks back and ahead. */
     private static final Duration VALIDITY = Duration.ofDays(20 * 365);
+
     private static final char[] NO_PASSWORD = {};
     private static final X500Name ISSUER = name("authority", "");
 
@@ -63,7 +64,8 @@ final class CertificateAuthority implements NodeTls.ClientCertificates {
         }
 
         private static String pem(String label, byte[] der) {
-            String lines = Base64.getMimeEncoder(64, "\n".getBytes(StandardCharsets.US_ASCII)).encodeToString(der);
+            String lines = Base64.getMimeEncoder(64, "\n".getBytes(StandardCharsets.US_ASCII))
+                    .encodeToString(der);
             return "-----BEGIN " + label + "-----\n" + lines + "\n-----END " + label + "-----\n";
         }
     }
@@ -100,8 +102,8 @@ final class CertificateAuthority implements NodeTls.ClientCertificates {
 
     @Override
     public SSLContext named(String commonName) {
-        return clients.computeIfAbsent(commonName,
-                user -> context(issue(name("client", user), List.of(), KeyPurposeId.id_kp_clientAuth)));
+        return clients.computeIfAbsent(
+                commonName, user -> context(issue(name("client", user), List.of(), KeyPurposeId.id_kp_clientAuth)));
     }
 
     private Issued issue(X500Name subject, Collection<String> hosts, KeyPurposeId... purposes) {
@@ -111,10 +113,13 @@ final class CertificateAuthority implements NodeTls.ClientCertificates {
                     .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature))
                     .addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(purposes));
             if (!hosts.isEmpty()) {
-                builder.addExtension(Extension.subjectAlternativeName, false, new GeneralNames(hosts.stream()
-                        .map(host -> new GeneralName(
-                                IPAddress.isValid(host) ? GeneralName.iPAddress : GeneralName.dNSName, host))
-                        .toArray(GeneralName[]::new)));
+                builder.addExtension(
+                        Extension.subjectAlternativeName,
+                        false,
+                        new GeneralNames(hosts.stream()
+                                .map(host -> new GeneralName(
+                                        IPAddress.isValid(host) ? GeneralName.iPAddress : GeneralName.dNSName, host))
+                                .toArray(GeneralName[]::new)));
             }
             return new Issued(signed(builder, own.key()), keys.getPrivate());
         } catch (GeneralSecurityException | IOException | OperatorCreationException e) {
@@ -142,8 +147,13 @@ final class CertificateAuthority implements NodeTls.ClientCertificates {
 
     private X509v3CertificateBuilder builder(X500Name subject, KeyPair keys) {
         Instant now = Instant.now();
-        return new JcaX509v3CertificateBuilder(ISSUER, BigInteger.valueOf(serial.incrementAndGet()),
-                Date.from(now.minus(VALIDITY)), Date.from(now.plus(VALIDITY)), subject, keys.getPublic());
+        return new JcaX509v3CertificateBuilder(
+                ISSUER,
+                BigInteger.valueOf(serial.incrementAndGet()),
+                Date.from(now.minus(VALIDITY)),
+                Date.from(now.plus(VALIDITY)),
+                subject,
+                keys.getPublic());
     }
 
     private static X509Certificate signed(X509v3CertificateBuilder builder, PrivateKey key)

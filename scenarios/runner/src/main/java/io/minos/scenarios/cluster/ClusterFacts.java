@@ -28,7 +28,10 @@ final class ClusterFacts {
         facts.put("targetVersion", spec.program().version());
         facts.putAll(digest);
         List<String> weaknesses = BuildSource.isBuiltIn(spec.program())
-                ? spec.program().documentedPromises(spec.program().flagsWhenJudged()).weaknesses() : List.of();
+                ? spec.program()
+                        .documentedPromises(spec.program().flagsWhenJudged())
+                        .weaknesses()
+                : List.of();
         if (!weaknesses.isEmpty()) {
             facts.put(Provenance.DOCUMENTED_WEAKNESSES, String.join("; ", weaknesses));
         }
@@ -39,7 +42,9 @@ final class ClusterFacts {
             facts.put(NodeLogs.ROUTINE_TRACES, "false");
         }
         if (!spec.program().support().omittedFields().isEmpty()) {
-            facts.put(OmittedFields.FACT, String.join(", ", spec.program().support().omittedFields()));
+            facts.put(
+                    OmittedFields.FACT,
+                    String.join(", ", spec.program().support().omittedFields()));
         }
         if (!spec.backends().isEmpty()) {
             facts.put(RunHeader.BACKENDS, String.join(", ", spec.backends()));
@@ -59,12 +64,15 @@ final class ClusterFacts {
         }
         facts.putAll(placement.facts());
         spec.bypass().ifPresent(traffic -> facts.put(Caveats.BYPASS, traffic));
-        Map<String, String> imposed = new LinkedHashMap<>(
-                spec.program().imposedSettings(placement.places().get(0), spec.cluster().flags()));
+        Map<String, String> imposed = new LinkedHashMap<>(spec.program()
+                .imposedSettings(placement.places().get(0), spec.cluster().flags()));
         imposed.putAll(spec.imposedFlags());
         if (!imposed.isEmpty()) {
-            facts.put(Caveats.IMPOSED_SETTINGS, imposed.entrySet().stream()
-                    .map(setting -> setting.getKey() + "=" + setting.getValue()).collect(Collectors.joining(", ")));
+            facts.put(
+                    Caveats.IMPOSED_SETTINGS,
+                    imposed.entrySet().stream()
+                            .map(setting -> setting.getKey() + "=" + setting.getValue())
+                            .collect(Collectors.joining(", ")));
         }
         return facts;
     }

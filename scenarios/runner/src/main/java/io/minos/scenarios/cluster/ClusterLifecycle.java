@@ -46,8 +46,10 @@ public interface ClusterLifecycle extends Closeable {
 
     /** Returns the leader of each shard, or else the only leader. */
     default List<String> leadingNodes() {
-        return capability(LeaderQuery.class).map(LeaderQuery::leaders)
-                .orElseGet(() -> leadership().map(SystemUnderTest.Leadership::node).stream().toList());
+        return capability(LeaderQuery.class)
+                .map(LeaderQuery::leaders)
+                .orElseGet(() -> leadership().map(SystemUnderTest.Leadership::node).stream()
+                        .toList());
     }
 
     /** Does what an operator does after the heal: starts dead nodes and frees full disks. May be called repeatedly. */

@@ -37,27 +37,56 @@ import java.util.stream.Stream;
  * @param imposedFlags flags that this run needs and the scenario does not set
  * @param workloads those of the run, whose requests probe a store that has no plain keys
  */
-public record ClusterSpec(StoreProgram program, Scenario.Cluster cluster, Path directory, Optional<URI> toxiproxy,
-        RandomGenerator random, Set<FaultKind> faults, boolean fillsQuota, Optional<String> bypass,
-        Map<String, String> imposedFlags, List<WorkloadDefinition> workloads) {
+public record ClusterSpec(
+        StoreProgram program,
+        Scenario.Cluster cluster,
+        Path directory,
+        Optional<URI> toxiproxy,
+        RandomGenerator random,
+        Set<FaultKind> faults,
+        boolean fillsQuota,
+        Optional<String> bypass,
+        Map<String, String> imposedFlags,
+        List<WorkloadDefinition> workloads) {
 
-    public ClusterSpec(StoreProgram program, Scenario.Cluster cluster, Path directory, Optional<URI> toxiproxy,
-            RandomGenerator random, Set<FaultKind> faults, boolean fillsQuota, Optional<String> bypass,
+    public ClusterSpec(
+            StoreProgram program,
+            Scenario.Cluster cluster,
+            Path directory,
+            Optional<URI> toxiproxy,
+            RandomGenerator random,
+            Set<FaultKind> faults,
+            boolean fillsQuota,
+            Optional<String> bypass,
             Map<String, String> imposedFlags) {
         this(program, cluster, directory, toxiproxy, random, faults, fillsQuota, bypass, imposedFlags, List.of());
     }
 
-    public ClusterSpec(StoreProgram program, Scenario.Cluster cluster, Path directory, Optional<URI> toxiproxy,
-            RandomGenerator random, Set<FaultKind> faults, boolean fillsQuota) {
+    public ClusterSpec(
+            StoreProgram program,
+            Scenario.Cluster cluster,
+            Path directory,
+            Optional<URI> toxiproxy,
+            RandomGenerator random,
+            Set<FaultKind> faults,
+            boolean fillsQuota) {
         this(program, cluster, directory, toxiproxy, random, faults, fillsQuota, Optional.empty(), Map.of());
     }
 
     /** Describes the cluster that a scenario and its faults need. */
-    public ClusterSpec(StoreProgram program, Scenario scenario, Path directory, Optional<URI> toxiproxy,
-            RandomGenerator random) {
-        this(program, scenario.cluster(), directory, toxiproxy, random, kinds(program, scenario),
-                scenario.allFaults().stream().anyMatch(FaultSpec::fillsQuota), Optional.empty(),
-                imposedFlags(program, scenario), scenario.workloads());
+    public ClusterSpec(
+            StoreProgram program, Scenario scenario, Path directory, Optional<URI> toxiproxy, RandomGenerator random) {
+        this(
+                program,
+                scenario.cluster(),
+                directory,
+                toxiproxy,
+                random,
+                kinds(program, scenario),
+                scenario.allFaults().stream().anyMatch(FaultSpec::fillsQuota),
+                Optional.empty(),
+                imposedFlags(program, scenario),
+                scenario.workloads());
     }
 
     private static Set<FaultKind> kinds(StoreProgram program, Scenario scenario) {
@@ -65,7 +94,8 @@ public record ClusterSpec(StoreProgram program, Scenario.Cluster cluster, Path d
         scenario.allFaults().forEach(fault -> kinds.addAll(fault.includedKinds()));
         // A failed sync loses unsynced data, which only a store that bears power cuts has to expect.
         if (scenario.allFaults().stream().anyMatch(ClusterSpec::failsSyncs)
-                && scenario.promises().covers(FaultKind.POWER_CUT.text()) && canRecord(program)) {
+                && scenario.promises().covers(FaultKind.POWER_CUT.text())
+                && canRecord(program)) {
             kinds.add(FaultKind.POWER_CUT);
         }
         return kinds;
@@ -84,8 +114,8 @@ public record ClusterSpec(StoreProgram program, Scenario.Cluster cluster, Path d
     public ClusterSpec withPowerCuts() {
         Set<FaultKind> kinds = new TreeSet<>(faults);
         kinds.add(FaultKind.POWER_CUT);
-        return new ClusterSpec(program, cluster, directory, toxiproxy, random, kinds, fillsQuota, bypass, imposedFlags,
-                workloads);
+        return new ClusterSpec(
+                program, cluster, directory, toxiproxy, random, kinds, fillsQuota, bypass, imposedFlags, workloads);
     }
 
     /** Returns whether each node has ext4 on a device that can fail. Such a device also loses power by itself. */
@@ -114,18 +144,37 @@ public record ClusterSpec(StoreProgram program, Scenario.Cluster cluster, Path d
 
     /** Returns the same cluster in network namespaces, because this traffic has bypassed the proxies. */
     public ClusterSpec afterBypass(String traffic) {
-        var moved = new Scenario.Cluster(cluster.target(), cluster.nodes(), cluster.flags(), cluster.diskBytes(),
-                Optional.of(new Hosts(List.of())), cluster.connections());
-        return new ClusterSpec(program, moved, directory, toxiproxy, random, faults, fillsQuota, Optional.of(traffic),
-                imposedFlags, workloads);
+        var moved = new Scenario.Cluster(
+                cluster.target(),
+                cluster.nodes(),
+                cluster.flags(),
+                cluster.diskBytes(),
+                Optional.of(new Hosts(List.of())),
+                cluster.connections());
+        return new ClusterSpec(
+                program,
+                moved,
+                directory,
+                toxiproxy,
+                random,
+                faults,
+                fillsQuota,
+                Optional.of(traffic),
+                imposedFlags,
+                workloads);
     }
 
     /** Returns the same cluster with all clients on the JSON gateway, because the store serves nothing else. */
     ClusterSpec onGateway() {
-        var changed = new Scenario.Cluster(cluster.target(), cluster.nodes(), cluster.flags(), cluster.diskBytes(),
-                cluster.hosts(), new Connections(OptionalInt.of(100), cluster.connections().tls()));
-        return new ClusterSpec(program, changed, directory, toxiproxy, random, faults, fillsQuota, bypass, imposedFlags,
-                workloads);
+        var changed = new Scenario.Cluster(
+                cluster.target(),
+                cluster.nodes(),
+                cluster.flags(),
+                cluster.diskBytes(),
+                cluster.hosts(),
+                new Connections(OptionalInt.of(100), cluster.connections().tls()));
+        return new ClusterSpec(
+                program, changed, directory, toxiproxy, random, faults, fillsQuota, bypass, imposedFlags, workloads);
     }
 
     /** Returns false if this kind needs devices, a spare node, a name server or nodes that can move, and none was made. */
@@ -133,9 +182,13 @@ public record ClusterSpec(StoreProgram program, Scenario.Cluster cluster, Path d
         if (kind.needs().contains(Capability.DISKS) && !hasDisks()) {
             return false;
         }
-        return kind == FaultKind.POWER_CUT ? hasRecordedDisks() || hasDevices() : kind.needsDevices() ? hasDevices()
-                : Stream.of(Capability.SPARE_NODE, Capability.ADDRESSES, Capability.NAMES)
-                        .filter(kind.needs()::contains).allMatch(this::needs);
+        return kind == FaultKind.POWER_CUT
+                ? hasRecordedDisks() || hasDevices()
+                : kind.needsDevices()
+                        ? hasDevices()
+                        : Stream.of(Capability.SPARE_NODE, Capability.ADDRESSES, Capability.NAMES)
+                                .filter(kind.needs()::contains)
+                                .allMatch(this::needs);
     }
 
     /** Returns whether the nodes' data is on disks of Minos's. Containers get those only if a fault needs them. */
@@ -154,7 +207,10 @@ public record ClusterSpec(StoreProgram program, Scenario.Cluster cluster, Path d
 
     /** Returns the nodes that form the cluster, in the order in which they start. */
     List<String> founders() {
-        return Stream.concat(backends().stream(), IntStream.rangeClosed(1, cluster.nodes()).mapToObj(i -> "n" + i)).toList();
+        return Stream.concat(
+                        backends().stream(),
+                        IntStream.rangeClosed(1, cluster.nodes()).mapToObj(i -> "n" + i))
+                .toList();
     }
 
     boolean hasSmallQuota() {

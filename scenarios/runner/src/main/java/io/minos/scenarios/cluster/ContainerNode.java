@@ -42,9 +42,11 @@ final class ContainerNode extends NodeProcess {
     private final String service;
     /** The name of the node or backend; empty for any other service. */
     private final Optional<String> node;
+
     private final Host machine;
     /** Is present for a node or a backend. */
     private final Optional<StartLine> start;
+
     private final Set<String> startTimes = new HashSet<>();
     private final RestartPolicy policy;
     private volatile Optional<HealthMonitor> health = Optional.empty();
@@ -56,8 +58,14 @@ final class ContainerNode extends NodeProcess {
     private volatile CompletableFuture<?> ended = CompletableFuture.completedFuture(null);
 
     /** @param machine sees the container's processes, and may send them signals */
-    ContainerNode(ComposeProject project, String service, Optional<String> node, Host machine,
-            Optional<StartLine> start, Path log, BiConsumer<Integer, Boolean> onExit) {
+    ContainerNode(
+            ComposeProject project,
+            String service,
+            Optional<String> node,
+            Host machine,
+            Optional<StartLine> start,
+            Path log,
+            BiConsumer<Integer, Boolean> onExit) {
         super(service, List.of(), Set.of(), log, onExit);
         this.project = project;
         this.service = service;
@@ -81,7 +89,8 @@ final class ContainerNode extends NodeProcess {
         if (start.isPresent()) {
             project.useImageOf((ComposeProgram) start.get().program(), service);
         }
-        container = start.filter(StartLine::isJoining).isPresent() ? project.joiningContainer(service)
+        container = start.filter(StartLine::isJoining).isPresent()
+                ? project.joiningContainer(service)
                 : project.container(service);
         List<String> words = project.engine().words("start", "--attach", container);
         Files.writeString(log(), START + service + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
@@ -99,10 +108,12 @@ final class ContainerNode extends NodeProcess {
             startedNanos = System.nanoTime();
             TiedProcess attached = TiedProcess.startEngineClient(builder);
             attached.root().getOutputStream().close();
-            ended = CompletableFuture.runAsync(() -> {
-                copyOutput(attached.root());
-                project.names().remove(service);
-            }, task -> Daemons.start("log", task));
+            ended = CompletableFuture.runAsync(
+                    () -> {
+                        copyOutput(attached.root());
+                        project.names().remove(service);
+                    },
+                    task -> Daemons.start("log", task));
             boolean started = false;
             try {
                 if (awaitStart(attached.root())) {
@@ -130,8 +141,12 @@ final class ContainerNode extends NodeProcess {
         while (!deadline.hasPassed()) {
             Waits.sleep(100);
             boolean isOver = !attached.isAlive();
-            String[] state = project.engine().run("container", "inspect",
-                    "--format={{if .State.Running}}{{.State.Pid}}{{else}}0{{end}} {{.State.StartedAt}}", container)
+            String[] state = project.engine()
+                    .run(
+                            "container",
+                            "inspect",
+                            "--format={{if .State.Running}}{{.State.Pid}}{{else}}0{{end}} {{.State.StartedAt}}",
+                            container)
                     .split(" ", 2);
             pid = Long.parseLong(state[0]);
             if (isOver || ProcFs.alive(pid)) {
@@ -203,7 +218,8 @@ final class ContainerNode extends NodeProcess {
     }
 
     boolean listens() {
-        boolean listens = project.listeners(service).stream().anyMatch(at -> !at.getAddress().isLoopbackAddress());
+        boolean listens = project.listeners(service).stream()
+                .anyMatch(at -> !at.getAddress().isLoopbackAddress());
         if (listens) {
             hasListened = true;
         }

@@ -40,6 +40,7 @@ public final class ContainerStart {
     private static final Duration BACKEND_WITHIN = Duration.ofSeconds(15);
     /** A health check that no service awaits may form the cluster, so the load waits for its probes of this age. */
     private static final Duration PROBES_AWAITED = Duration.ofSeconds(45);
+
     private static final int FAILURES_MAX = 10;
 
     private final ComposeProject project;
@@ -47,6 +48,7 @@ public final class ContainerStart {
     private final Map<String, ContainerNode> containers;
     /** The exit status of each service that has ended. */
     private final Map<String, Integer> exits = new HashMap<>();
+
     private final Map<String, Integer> failures = new HashMap<>();
     private final List<String> started = new ArrayList<>();
     private final Set<String> healthy = new HashSet<>();
@@ -61,21 +63,30 @@ public final class ContainerStart {
     }
 
     /** Starts a project outside of a run; see {@link TrialStart.Starter}. */
-    public static Closeable withoutRun(ComposeProject project, ComposeSection section, Path logs,
-            BiConsumer<String, Integer> exits) throws IOException {
+    public static Closeable withoutRun(
+            ComposeProject project, ComposeSection section, Path logs, BiConsumer<String, Integer> exits)
+            throws IOException {
         Map<String, ContainerNode> containers = new HashMap<>();
         var start = new ContainerStart(project, section, containers);
         for (ComposeService service : project.services()) {
             String name = service.name();
-            containers.put(name, new ContainerNode(project, name, Optional.empty(), Host.HERE, Optional.empty(),
-                    logs.resolve(name + ".out"), (status, wanted) -> {
-                        start.takesExit(name, status);
-                        exits.accept(name, status);
-                    }));
+            containers.put(
+                    name,
+                    new ContainerNode(
+                            project,
+                            name,
+                            Optional.empty(),
+                            Host.HERE,
+                            Optional.empty(),
+                            logs.resolve(name + ".out"),
+                            (status, wanted) -> {
+                                start.takesExit(name, status);
+                                exits.accept(name, status);
+                            }));
         }
         Closeable following = () -> containers.values().forEach(ContainerNode::abandon);
         try {
-            start.perform(delay -> { });
+            start.perform(delay -> {});
             return following;
         } catch (IOException | RuntimeException e) {
             following.close();
@@ -156,22 +167,29 @@ public final class ContainerStart {
                     + (status == 0 ? "; a service that is meant to end cannot be a node or a backend" : ""));
         } else {
             // The checks of logs would take a failed start for a crash.
-            Files.move(container.log(), container.log().resolveSibling(name + ".failed-start.out"),
+            Files.move(
+                    container.log(),
+                    container.log().resolveSibling(name + ".failed-start.out"),
                     StandardCopyOption.REPLACE_EXISTING);
         }
         restart.ifPresent(due -> startAfter(due.delay(), container));
     }
 
     private boolean isJob(ComposeService service) {
-        return project.services().stream().anyMatch(other -> other.awaits(service).equals(ComposeService.COMPLETED));
+        return project.services().stream()
+                .anyMatch(other -> other.awaits(service).equals(ComposeService.COMPLETED));
     }
 
     /** Takes an exit after the start, of a service that is neither a node nor a backend. */
     void restartUnlisted(String service, int status) {
         Optional<Placement.Restart> restart = containers.get(service).restartAfter(status);
         if (status != 0) {
-            logger.warn("{} has ended with status {} and {}; list it under cluster.compose.backends to have its exits"
-                    + " judged", service, status, restart.isPresent() ? "starts again" : "stays down");
+            logger.warn(
+                    "{} has ended with status {} and {}; list it under cluster.compose.backends to have its exits"
+                            + " judged",
+                    service,
+                    status,
+                    restart.isPresent() ? "starts again" : "stays down");
         }
         restart.ifPresent(due -> startAfter(due.delay(), containers.get(service)));
     }
@@ -197,9 +215,13 @@ public final class ContainerStart {
         String name = service.name();
         ContainerNode container = containers.get(name);
         if (!started.contains(name)) {
-            return Optional.of(name + " waits" + unmet(service).map(other -> " for " + other.name() + " ("
-                    + service.awaits(other) + healthOf(other).map(health -> ": " + health.reason()).orElse("") + ")")
-                    .orElse(""));
+            return Optional.of(name + " waits"
+                    + unmet(service)
+                            .map(other -> " for " + other.name() + " (" + service.awaits(other)
+                                    + healthOf(other)
+                                            .map(health -> ": " + health.reason())
+                                            .orElse("") + ")")
+                            .orElse(""));
         } else if (!container.isAlive()) {
             return section.members().containsValue(name) ? Optional.of(name + " has ended") : Optional.empty();
         } else if (!container.listens() && section.nodes().contains(name)) {
@@ -208,7 +230,8 @@ public final class ContainerStart {
             }
             return Optional.of(name + " does not listen yet, or only on loopback");
         }
-        return healthOf(service).filter(health -> health.status() == Status.STARTING
+        return healthOf(service)
+                .filter(health -> health.status() == Status.STARTING
                         && health.nextProbeAge().compareTo(PROBES_AWAITED) <= 0)
                 .map(health -> name + " is not healthy yet: " + health.reason());
     }
@@ -229,8 +252,13 @@ public final class ContainerStart {
             String condition = waiting.awaits(other);
             ContainerNode container = containers.get(other.name());
             if (condition.equals(ComposeService.HEALTHY)) {
-                Deadline.await(LISTENS_WITHIN, () -> !container.isAlive()
-                        || container.health().filter(health -> health.status() == Status.STARTING).isEmpty());
+                Deadline.await(
+                        LISTENS_WITHIN,
+                        () -> !container.isAlive()
+                                || container
+                                        .health()
+                                        .filter(health -> health.status() == Status.STARTING)
+                                        .isEmpty());
             } else if (!condition.isEmpty() && section.backends().contains(other.name())) {
                 // Only backends count, because a peer may not listen until this service runs.
                 Deadline.await(BACKEND_WITHIN, () -> !container.isAlive() || container.isUp());
@@ -243,7 +271,9 @@ public final class ContainerStart {
 
     /** Returns the first service whose condition in {@code depends_on} keeps this one from starting. */
     private Optional<ComposeService> unmet(ComposeService service) {
-        return project.services().stream().filter(other -> !meets(other, service)).findFirst();
+        return project.services().stream()
+                .filter(other -> !meets(other, service))
+                .findFirst();
     }
 
     private boolean becomesHealthy(ComposeService service, ComposeService waiting) {
@@ -265,8 +295,8 @@ public final class ContainerStart {
         return switch (waiting.awaits(service)) {
             case "" -> true;
             case ComposeService.COMPLETED -> completed.contains(name);
-            case ComposeService.HEALTHY -> healthy.contains(name) || completed.contains(name)
-                    || becomesHealthy(service, waiting);
+            case ComposeService.HEALTHY ->
+                healthy.contains(name) || completed.contains(name) || becomesHealthy(service, waiting);
             default -> started.contains(name);
         };
     }

@@ -40,11 +40,16 @@ final class Dialers implements NodePids {
     String suspicion() throws IOException {
         String others = described(strangers.stream()); // one of a node that has ended is no reason
         if (!others.isEmpty()) {
-            return "; a process that connects to its peers does not descend from the started command, as a node must, and is left running: " + others;
+            return "; a process that connects to its peers does not descend from the started command, as a node must, and is left running: "
+                    + others;
         }
         ProcessTable table = ProcessTable.now();
-        String hidden = described(running().values().stream().flatMap(pid -> table.tree(pid).stream()).filter(pid -> !ProcFs.isOpen(pid)));
-        return hidden.isEmpty() ? "" : "; only root can tell whose connections these have, since they run as another user: " + hidden;
+        String hidden = described(running().values().stream()
+                .flatMap(pid -> table.tree(pid).stream())
+                .filter(pid -> !ProcFs.isOpen(pid)));
+        return hidden.isEmpty()
+                ? ""
+                : "; only root can tell whose connections these have, since they run as another user: " + hidden;
     }
 
     private static String described(Stream<Long> pids) {

@@ -38,7 +38,14 @@ final class HostNode extends NodeProcess {
      * @param directory of the node on its host, beside its data
      * @param command of the node itself
      */
-    HostNode(String node, Host host, Path directory, Supplier<List<String>> command, Set<String> unset, Path log, BiConsumer<Integer, Boolean> onExit) {
+    HostNode(
+            String node,
+            Host host,
+            Path directory,
+            Supplier<List<String>> command,
+            Set<String> unset,
+            Path log,
+            BiConsumer<Integer, Boolean> onExit) {
         super(node, command, unset, log, onExit);
         this.node = node;
         this.host = host;
@@ -56,8 +63,8 @@ final class HostNode extends NodeProcess {
         // The node must end before its directory expires, or it would crash on its missing files.
         Duration timeout = host.heartbeatTimeout().multipliedBy(2).dividedBy(3);
         String listen = Heartbeat.listener(timeout) + "listen";
-        List<String> there = new ArrayList<>(List.of("sh", "-c", RUN, "minos", pidFile(), listen, TiedProcess.REAPER,
-                String.join(" ", variables.keySet())));
+        List<String> there = new ArrayList<>(List.of(
+                "sh", "-c", RUN, "minos", pidFile(), listen, TiedProcess.REAPER, String.join(" ", variables.keySet())));
         there.addAll(builder.command());
         TiedProcess way = TiedProcess.startWithInput(builder.command(host.words(there)), Optional.empty());
         try {

@@ -15,6 +15,7 @@ import java.util.Map;
 final class HostPorts implements AutoCloseable {
     /** Nodes listen from here on, so that a firewall can let them. */
     static final int FIRST = 23790;
+
     private static final String CLAIM = ShellScripts.read(HostPorts.class, "claim-ports.sh");
     private static final String GIVE_UP = "for port in $mine; do rm -f \"/tmp/minos-port-$1-$port\"; done";
     private static final String PORT = "port ";
@@ -27,9 +28,13 @@ final class HostPorts implements AutoCloseable {
     List<InetSocketAddress> claim(Host host, String address, int count) throws IOException {
         InetAddress ip = InetAddress.getByName(address);
         String at = ip.getHostAddress();
-        Held claim = Held.on(host, CLAIM, GIVE_UP, at, Integer.toString(nextAt.getOrDefault(at, FIRST)), Integer.toString(count));
+        Held claim = Held.on(
+                host, CLAIM, GIVE_UP, at, Integer.toString(nextAt.getOrDefault(at, FIRST)), Integer.toString(count));
         claims.add(claim);
-        List<Integer> ports = claim.said().stream().filter(line -> line.startsWith(PORT)).map(line -> Integer.valueOf(line.substring(PORT.length()))).toList();
+        List<Integer> ports = claim.said().stream()
+                .filter(line -> line.startsWith(PORT))
+                .map(line -> Integer.valueOf(line.substring(PORT.length())))
+                .toList();
         nextAt.put(at, ports.get(count - 1) + 1);
         return ports.stream().map(port -> new InetSocketAddress(ip, port)).toList();
     }

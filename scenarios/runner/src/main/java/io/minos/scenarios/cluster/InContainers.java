@@ -56,6 +56,7 @@ final class InContainers implements Placement {
     private final ComposeProject project;
     /** The service of each node. */
     private final Map<String, String> services;
+
     private final Map<String, List<String>> dependencies = new LinkedHashMap<>();
     private final Map<String, ContainerNode> containers = new ConcurrentHashMap<>();
     private final Map<String, NodePlace> places = new LinkedHashMap<>();
@@ -70,8 +71,12 @@ final class InContainers implements Placement {
         this.program = program;
         services = program.section().members();
         services.forEach((node, service) -> dependencies.put(node, program.dependencies(service)));
-        project = new ComposeProject(program, !spec.hasDisks() ? Optional.empty() : Optional.of(
-                new ContainerDisks.Request(spec.cluster().diskBytes(), spec.hasRecordedDisks(), spec.directory())));
+        project = new ComposeProject(
+                program,
+                !spec.hasDisks()
+                        ? Optional.empty()
+                        : Optional.of(new ContainerDisks.Request(
+                                spec.cluster().diskBytes(), spec.hasRecordedDisks(), spec.directory())));
         start = new ContainerStart(project, program.section(), containers);
         try {
             List<NodeAddress> addresses = place();
@@ -83,15 +88,22 @@ final class InContainers implements Placement {
                 var network = new NamespaceNetwork(namespaces, addresses, spec.toxiproxy(), spec.random());
                 opened.push(network::close);
                 fabric = network.fabric();
-                withNetwork = cluster -> cluster.with(Network.class, network).with(Packets.class, network::filter)
+                withNetwork = cluster -> cluster.with(Network.class, network)
+                        .with(Packets.class, network::filter)
                         .with(Fabric.class, network.fabric());
             } else {
-                fabric = spec.toxiproxy().isPresent() ? Fabric.external(spec.toxiproxy().get(), addresses, Map::of)
+                fabric = spec.toxiproxy().isPresent()
+                        ? Fabric.external(spec.toxiproxy().get(), addresses, Map::of)
                         : Fabric.embedded(addresses, Map::of, spec.random());
-                var network = new HostNetwork(fabric, addresses.stream()
-                        .map(node -> new HostedNode(node, machine(node.name()), true)).toList(), "run");
+                var network = new HostNetwork(
+                        fabric,
+                        addresses.stream()
+                                .map(node -> new HostedNode(node, machine(node.name()), true))
+                                .toList(),
+                        "run");
                 opened.push(network::close);
-                withNetwork = cluster -> cluster.with(Network.class, network).with(Packets.class, network::interference)
+                withNetwork = cluster -> cluster.with(Network.class, network)
+                        .with(Packets.class, network::interference)
                         .with(Fabric.class, fabric);
             }
         } catch (IOException | RuntimeException e) {
@@ -106,14 +118,17 @@ final class InContainers implements Placement {
         for (Map.Entry<String, String> member : services.entrySet()) {
             String node = member.getKey();
             var client = new InetSocketAddress(address(node), program.clientPort(member.getValue()));
-            var named = InetAddress.getByAddress(member.getValue(), client.getAddress().getAddress());
+            var named = InetAddress.getByAddress(
+                    member.getValue(), client.getAddress().getAddress());
             List<InetSocketAddress> peers = program.peerPorts(member.getValue()).stream()
-                    .map(port -> new InetSocketAddress(named, port)).toList();
+                    .map(port -> new InetSocketAddress(named, port))
+                    .toList();
             if (!Backends.includes(node)) {
                 reached.put(node, peers);
             }
             addresses.add(new NodeAddress(node, peers, client));
-            Path data = project.disks().isPresent() ? project.disks().get().dataOnMachine(node)
+            Path data = project.disks().isPresent()
+                    ? project.disks().get().dataOnMachine(node)
                     : project.dataOnMachine(member.getValue());
             places.put(node, new NodePlace(node, data, peers, client, reached, OptionalLong.empty()));
         }
@@ -128,7 +143,8 @@ final class InContainers implements Placement {
     @Override
     public StoreNodes nodes(ClusterSpec spec, List<NodePlace> all, Predicate<String> runs, Journal journal)
             throws IOException {
-        List<NodePlace> nodes = all.stream().filter(place -> !Backends.includes(place.name())).toList();
+        List<NodePlace> nodes =
+                all.stream().filter(place -> !Backends.includes(place.name())).toList();
         StoreNodes store;
         try {
             store = program.clientsOf(nodes, spec.cluster().flags()).nodes(nodes, runs, journal, spec.directory());
@@ -136,14 +152,19 @@ final class InContainers implements Placement {
             close();
             throw project.refusal(String.valueOf(e.getMessage()));
         }
-        boolean hasNoClient = !program.answers(F.READ) && TestCommandsWorkload.in(spec.workloads()).isPresent();
-        return (StoreNodes) Proxy.newProxyInstance(StoreNodes.class.getClassLoader(), new Class<?>[] {StoreNodes.class},
-                (proxy, method, arguments) -> {
-                    if (arguments != null && arguments[0] instanceof String node
-                            && (Backends.includes(node) || (hasNoClient && method.getName().equals("answers")))) {
-                        return method.isDefault() ? InvocationHandler.invokeDefault(proxy, method, arguments)
-                                : method.getReturnType() == boolean.class ? containers.get(services.get(node)).isUp()
-                                : Optional.of(node + " has no clients");
+        boolean hasNoClient = !program.answers(F.READ)
+                && TestCommandsWorkload.in(spec.workloads()).isPresent();
+        return (StoreNodes) Proxy.newProxyInstance(
+                StoreNodes.class.getClassLoader(), new Class<?>[] {StoreNodes.class}, (proxy, method, arguments) -> {
+                    if (arguments != null
+                            && arguments[0] instanceof String node
+                            && (Backends.includes(node)
+                                    || (hasNoClient && method.getName().equals("answers")))) {
+                        return method.isDefault()
+                                ? InvocationHandler.invokeDefault(proxy, method, arguments)
+                                : method.getReturnType() == boolean.class
+                                        ? containers.get(services.get(node)).isUp()
+                                        : Optional.of(node + " has no clients");
                     }
                     try {
                         return method.invoke(store, arguments);
@@ -159,26 +180,42 @@ final class InContainers implements Placement {
     }
 
     @Override
-    public NodeProcess process(NodePlace place, StartLine line, Set<String> unset, Path log,
-            BiConsumer<Integer, Boolean> onExit) {
-        return containers.computeIfAbsent(services.get(place.name()), service -> new ContainerNode(project, service,
-                Optional.of(place.name()), machine(place.name()), Optional.of(line), log, (status, wanted) -> {
-                    if (!start.takesExit(service, status)) {
-                        onExit.accept(status, wanted);
-                    }
-                }));
+    public NodeProcess process(
+            NodePlace place, StartLine line, Set<String> unset, Path log, BiConsumer<Integer, Boolean> onExit) {
+        return containers.computeIfAbsent(
+                services.get(place.name()),
+                service -> new ContainerNode(
+                        project,
+                        service,
+                        Optional.of(place.name()),
+                        machine(place.name()),
+                        Optional.of(line),
+                        log,
+                        (status, wanted) -> {
+                            if (!start.takesExit(service, status)) {
+                                onExit.accept(status, wanted);
+                            }
+                        }));
     }
 
     @Override
     public boolean startsNodes(Consumer<String> delays) throws IOException {
         project.handOver();
-        project.services().forEach(other -> containers.computeIfAbsent(other.name(), service -> new ContainerNode(
-                project, service, Optional.empty(), Host.HERE, Optional.empty(),
-                spec.directory().resolve(service + ".out"), (status, wanted) -> {
-                    if (!wanted && !start.takesExit(service, status)) {
-                        start.restartUnlisted(service, status);
-                    }
-                })));
+        project.services()
+                .forEach(other -> containers.computeIfAbsent(
+                        other.name(),
+                        service -> new ContainerNode(
+                                project,
+                                service,
+                                Optional.empty(),
+                                Host.HERE,
+                                Optional.empty(),
+                                spec.directory().resolve(service + ".out"),
+                                (status, wanted) -> {
+                                    if (!wanted && !start.takesExit(service, status)) {
+                                        start.restartUnlisted(service, status);
+                                    }
+                                })));
         start.perform(delays);
         return true;
     }
@@ -217,7 +254,8 @@ final class InContainers implements Placement {
                         + " have missed a crash; check the engine, and repeat the run");
             }
         }
-        Optional<IOException> failure = start.failedRestart().or(project.names()::failure).or(project::failedUpgrade);
+        Optional<IOException> failure =
+                start.failedRestart().or(project.names()::failure).or(project::failedUpgrade);
         if (failure.isPresent()) {
             throw failure.get();
         }
@@ -270,29 +308,43 @@ final class InContainers implements Placement {
 
     @Override
     public Capabilities stackOn(Capabilities cluster) {
-        return withNetwork.apply(project.disks().map(disks -> disks.stackOn(cluster)).orElse(cluster));
+        return withNetwork.apply(
+                project.disks().map(disks -> disks.stackOn(cluster)).orElse(cluster));
     }
 
     @Override
     public Map<String, String> facts() {
         Map<String, String> facts = new LinkedHashMap<>();
         facts.put(RunHeader.REMOTE, "false");
-        facts.put("hosts", services.keySet().stream().map(node -> node + ": the container " + services.get(node) + ", "
-                + address(node)).collect(Collectors.joining("; ")));
-        facts.put("images", program.images().entrySet().stream()
-                .map(image -> image.getKey() + " (sha256:" + image.getValue() + ")").collect(Collectors.joining(", ")));
-        facts.put("network", "between containers, with nftables; " + (isRoot ? "all TCP" : "clients") + " through "
-                + fabric.describe());
+        facts.put(
+                "hosts",
+                services.keySet().stream()
+                        .map(node -> node + ": the container " + services.get(node) + ", " + address(node))
+                        .collect(Collectors.joining("; ")));
+        facts.put(
+                "images",
+                program.images().entrySet().stream()
+                        .map(image -> image.getKey() + " (sha256:" + image.getValue() + ")")
+                        .collect(Collectors.joining(", ")));
+        facts.put(
+                "network",
+                "between containers, with nftables; " + (isRoot ? "all TCP" : "clients") + " through "
+                        + fabric.describe());
         facts.put("disk", project.disks().map(ContainerDisks::describe).orElse("new volumes of the container engine"));
         return facts;
     }
 
     @Override
     public String suspicion() {
-        return program.section().nodes().stream().filter(service -> project.listeners(service).stream()
-                        .noneMatch(at -> at.getPort() == program.clientPort(service))).findFirst()
-                .map(service -> "; " + service + " listens at " + project.listeners(service).stream()
-                        .map(InetSocket::text).toList() + ", so check cluster.compose.port").orElse("");
+        return program.section().nodes().stream()
+                .filter(service -> project.listeners(service).stream()
+                        .noneMatch(at -> at.getPort() == program.clientPort(service)))
+                .findFirst()
+                .map(service -> "; " + service + " listens at "
+                        + project.listeners(service).stream()
+                                .map(InetSocket::text)
+                                .toList() + ", so check cluster.compose.port")
+                .orElse("");
     }
 
     @Override

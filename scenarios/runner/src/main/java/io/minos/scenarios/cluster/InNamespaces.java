@@ -73,8 +73,8 @@ final class InNamespaces extends LocalNodes {
     /** All nodes share the mounts of their disks, so that is where resolv.conf is covered. */
     private void serveNames() throws IOException {
         if (!disks.bounded()) {
-            throw new IOException("dns-failure and new-address need a mount namespace, and the nodes have "
-                    + disks.describe());
+            throw new IOException(
+                    "dns-failure and new-address need a mount namespace, and the nodes have " + disks.describe());
         }
         namespaces.serveNames(names, List.of(new Host(disks.wrap(List.of()), false)));
     }
@@ -85,17 +85,27 @@ final class InNamespaces extends LocalNodes {
      */
     private List<NodeAddress> addresses(StoreProgram program, boolean mayMove) {
         int each = 1 + program.peerPorts();
-        return IntStream.range(0, names.size()).mapToObj(node -> Addresses.of(names.get(node), program,
-                IntStream.range(0, each).mapToObj(port -> mayMove
-                        ? new InetSocketAddress(NodeAddresses.fixed(namespaces, node), HostPorts.FIRST + port)
-                        : new InetSocketAddress(namespaces.address(node), HostPorts.FIRST + node * each + port))
-                        .toList())).toList();
+        return IntStream.range(0, names.size())
+                .mapToObj(node -> Addresses.of(
+                        names.get(node),
+                        program,
+                        IntStream.range(0, each)
+                                .mapToObj(port -> mayMove
+                                        ? new InetSocketAddress(
+                                                NodeAddresses.fixed(namespaces, node), HostPorts.FIRST + port)
+                                        : new InetSocketAddress(
+                                                namespaces.address(node), HostPorts.FIRST + node * each + port))
+                                .toList()))
+                .toList();
     }
 
     private static List<InetSocketAddress> named(String node, List<InetSocketAddress> ports) {
         try {
-            var named = InetAddress.getByAddress(NameServer.name(node), ports.get(0).getAddress().getAddress());
-            return ports.stream().map(peer -> new InetSocketAddress(named, peer.getPort())).toList();
+            var named = InetAddress.getByAddress(
+                    NameServer.name(node), ports.get(0).getAddress().getAddress());
+            return ports.stream()
+                    .map(peer -> new InetSocketAddress(named, peer.getPort()))
+                    .toList();
         } catch (UnknownHostException e) {
             throw new IllegalStateException("the bytes of an address are an address", e);
         }
@@ -108,12 +118,20 @@ final class InNamespaces extends LocalNodes {
         }
         Map<String, List<InetSocketAddress>> reached = new LinkedHashMap<>();
         place.reached().forEach((node, ports) -> reached.put(node, named(node, current(node, ports))));
-        return new NodePlace(place.name(), place.data(), current(place.name(), place.peerPorts()),
-                current(place.name(), List.of(place.client())).get(0), reached, place.bytesMax(), place.tls());
+        return new NodePlace(
+                place.name(),
+                place.data(),
+                current(place.name(), place.peerPorts()),
+                current(place.name(), List.of(place.client())).get(0),
+                reached,
+                place.bytesMax(),
+                place.tls());
     }
 
     private List<InetSocketAddress> current(String node, List<InetSocketAddress> ports) {
-        return ports.stream().map(port -> new InetSocketAddress(address(node), port.getPort())).toList();
+        return ports.stream()
+                .map(port -> new InetSocketAddress(address(node), port.getPort()))
+                .toList();
     }
 
     @Override
@@ -159,11 +177,16 @@ final class InNamespaces extends LocalNodes {
     public Map<String, String> facts() {
         Map<String, String> facts = new LinkedHashMap<>();
         facts.put(RunHeader.REMOTE, "false");
-        facts.put("hosts", names.stream().map(node -> node + ": a network namespace, " + address(node))
-                .collect(Collectors.joining("; ")));
+        facts.put(
+                "hosts",
+                names.stream()
+                        .map(node -> node + ": a network namespace, " + address(node))
+                        .collect(Collectors.joining("; ")));
         facts.putAll(super.facts());
-        facts.put("network", "between namespaces, with nftables; all TCP through " + fabric().describe()
-                + "; other protocols are cut, but never delayed");
+        facts.put(
+                "network",
+                "between namespaces, with nftables; all TCP through " + fabric().describe()
+                        + "; other protocols are cut, but never delayed");
         return facts;
     }
 
@@ -173,18 +196,24 @@ final class InNamespaces extends LocalNodes {
         List<InetSocket> listeners = namespaces.listeners(names.indexOf(node.name()));
         Optional<String> listens = Stream.concat(Stream.of(node.client()), node.peerPorts().stream())
                 .filter(wanted -> listeners.stream().noneMatch(socket -> socket.isBoundTo(wanted)))
-                .flatMap(wanted -> listeners.stream().map(InetSocket::local)
-                        .filter(bound -> bound.getPort() == wanted.getPort() && bound.getAddress().isLoopbackAddress()))
-                .findFirst().map(bound -> "listens at " + InetSocket.text(bound) + ", which is unreachable from"
+                .flatMap(wanted -> listeners.stream()
+                        .map(InetSocket::local)
+                        .filter(bound -> bound.getPort() == wanted.getPort()
+                                && bound.getAddress().isLoopbackAddress()))
+                .findFirst()
+                .map(bound -> "listens at " + InetSocket.text(bound) + ", which is unreachable from"
                         + " outside its network namespace: let it listen at {host}, which is " + address(node.name()));
-        return listens.isPresent() || !network.seeksPeersAtLoopback(node.name()) ? listens
-                : Optional.of("dials the port of another node at 127.0.0.1, and in its network namespace no other node is"
-                        + " there: give it the other nodes' hosts as well as their ports");
+        return listens.isPresent() || !network.seeksPeersAtLoopback(node.name())
+                ? listens
+                : Optional.of(
+                        "dials the port of another node at 127.0.0.1, and in its network namespace no other node is"
+                                + " there: give it the other nodes' hosts as well as their ports");
     }
 
     @Override
     public String suspicion() {
-        return names.size() == 1 || network.dials(Way.fromTo(names, names)) > 0 ? ""
+        return names.size() == 1 || network.dials(Way.fromTo(names, names)) > 0
+                ? ""
                 : "; no node has connected to another: in namespaces a node does not find its peers at 127.0.0.1, and"
                         + " this machine's firewall must accept connections from the device " + namespaces.device();
     }

@@ -34,6 +34,7 @@ abstract class LocalNodes implements Placement {
     final NodeDisks disks;
     /** The scenario's nodes, and after them a spare one if a fault adds a member. */
     final List<String> names;
+
     private final ClusterSpec spec;
     private final Path directory;
     private final Optional<RecordedDisks> recorded;
@@ -46,8 +47,11 @@ abstract class LocalNodes implements Placement {
 
     LocalNodes(ClusterSpec spec) throws IOException {
         this.spec = spec;
-        names = Stream.concat(spec.founders().stream(), Stream.of("n" + (spec.cluster().nodes() + 1))
-                .filter(spare -> spec.needs(Capability.SPARE_NODE))).toList();
+        names = Stream.concat(
+                        spec.founders().stream(),
+                        Stream.of("n" + (spec.cluster().nodes() + 1))
+                                .filter(spare -> spec.needs(Capability.SPARE_NODE)))
+                .toList();
         directory = directoryOfDisks(spec);
         disks = NodeDisks.open(directory, names, spec.cluster().diskBytes(), spec.hasDevices());
         recorded = spec.hasRecordedDisks()
@@ -61,8 +65,8 @@ abstract class LocalNodes implements Placement {
         if (spec.cluster().target().isProgram() && "root".equals(System.getProperty("user.name"))) {
             for (Path above = run; above != null; above = above.getParent()) {
                 if (!Files.getPosixFilePermissions(above).contains(PosixFilePermission.OTHERS_EXECUTE)) {
-                    return Files.setPosixFilePermissions(Files.createTempDirectory("minos-disks-"),
-                            PosixFilePermissions.fromString("rwx--x--x"));
+                    return Files.setPosixFilePermissions(
+                            Files.createTempDirectory("minos-disks-"), PosixFilePermissions.fromString("rwx--x--x"));
                 }
             }
         }
@@ -77,15 +81,17 @@ abstract class LocalNodes implements Placement {
 
     /** Gives each node its place. Those that found the cluster know of no spare. */
     final void place(List<NodeAddress> addresses, PeerAddresses peers) throws IOException {
-        OptionalLong bytesMax = spec.hasSmallQuota() ? OptionalLong.of(disks.bytesEach() / QUOTAS_A_DISK)
+        OptionalLong bytesMax = spec.hasSmallQuota()
+                ? OptionalLong.of(disks.bytesEach() / QUOTAS_A_DISK)
                 : disks.bounded() ? OptionalLong.empty() : OptionalLong.of(disks.bytesEach());
         for (NodeAddress node : addresses) {
             Map<String, List<InetSocketAddress>> reached = new LinkedHashMap<>();
-            for (NodeAddress known : addresses.subList(0, Math.max(spec.founders().size(), places.size() + 1))) {
+            for (NodeAddress known :
+                    addresses.subList(0, Math.max(spec.founders().size(), places.size() + 1))) {
                 reached.put(known.name(), peers.of(node.name(), known));
             }
-            places.add(new NodePlace(node.name(), disks.dataDir(node.name()), node.peers(), node.client(), reached,
-                    bytesMax));
+            places.add(new NodePlace(
+                    node.name(), disks.dataDir(node.name()), node.peers(), node.client(), reached, bytesMax));
         }
     }
 
@@ -95,14 +101,20 @@ abstract class LocalNodes implements Placement {
     }
 
     @Override
-    public NodeProcess process(NodePlace place, StartLine start, Set<String> unset, Path log,
-            BiConsumer<Integer, Boolean> onExit) {
+    public NodeProcess process(
+            NodePlace place, StartLine start, Set<String> unset, Path log, BiConsumer<Integer, Boolean> onExit) {
         if (recorded.isPresent()) {
-            return new RecordedNode(place.name(), start, unset, log, onExit, recorded.get().of(place.name()),
+            return new RecordedNode(
+                    place.name(),
+                    start,
+                    unset,
+                    log,
+                    onExit,
+                    recorded.get().of(place.name()),
                     command -> inNetwork(place.name(), disks.wrap(command)));
         }
-        return new NodeProcess(place.name(), () -> inNetwork(place.name(), disks.wrap(start.words())), unset, log,
-                onExit);
+        return new NodeProcess(
+                place.name(), () -> inNetwork(place.name(), disks.wrap(start.words())), unset, log, onExit);
     }
 
     @Override
@@ -131,8 +143,11 @@ abstract class LocalNodes implements Placement {
 
     @Override
     public Capabilities stackOn(Capabilities cluster) {
-        return recorded.map(all -> cluster.with(RecordedDisks.class, all)).orElse(cluster)
-                .with(Network.class, fabric()).with(Fabric.class, fabric()).with(NodeDisks.class, disks);
+        return recorded.map(all -> cluster.with(RecordedDisks.class, all))
+                .orElse(cluster)
+                .with(Network.class, fabric())
+                .with(Fabric.class, fabric())
+                .with(NodeDisks.class, disks);
     }
 
     @Override
@@ -140,8 +155,11 @@ abstract class LocalNodes implements Placement {
         Map<String, String> facts = new LinkedHashMap<>();
         facts.put("network", fabric().describe());
         boolean lowered = places.get(0).bytesMax().orElse(disks.bytesEach()) < disks.bytesEach();
-        facts.put("disk", disks.describe() + (recorded.isPresent() ? "; unsynced writes are tracked" : "")
-                + (lowered ? "; the quota is lowered, since a fault fills it" : ""));
+        facts.put(
+                "disk",
+                disks.describe()
+                        + (recorded.isPresent() ? "; unsynced writes are tracked" : "")
+                        + (lowered ? "; the quota is lowered, since a fault fills it" : ""));
         return facts;
     }
 

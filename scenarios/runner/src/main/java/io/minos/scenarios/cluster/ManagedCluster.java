@@ -114,6 +114,7 @@ public class ManagedCluster implements SystemUnderTest, NodeInspection, CommandA
     private final ClusterSpec spec;
     /** Hashing the program takes as long as setting up the network, so it happens meanwhile. */
     private final CompletableFuture<Map<String, String>> digest;
+
     private final Map<StoreProgram, BuildSource> sources = Collections.synchronizedMap(new IdentityHashMap<>());
     private final Optional<BuildObserver> build;
     private final Placement placement;
@@ -131,6 +132,7 @@ public class ManagedCluster implements SystemUnderTest, NodeInspection, CommandA
     private volatile @Nullable Journal journal;
     /** It is watched only if the store announces all of its own connections, which would else count as a bypass. */
     private volatile DirectAccess directAccess = DirectAccess.UNWATCHED;
+
     private boolean checksForBypass;
     private boolean mayStartAgain;
     private boolean closed;
@@ -138,8 +140,8 @@ public class ManagedCluster implements SystemUnderTest, NodeInspection, CommandA
     /** Chooses ports and sets up the network and the disks. It starts no node yet. */
     public ManagedCluster(ClusterSpec spec) throws IOException {
         this.spec = spec;
-        digest = CompletableFuture.supplyAsync(() -> Sha256.factsOfBuild(spec.program()),
-                task -> Daemons.start("digest", task));
+        digest = CompletableFuture.supplyAsync(
+                () -> Sha256.factsOfBuild(spec.program()), task -> Daemons.start("digest", task));
         // This comes before ports are chosen: a program may take a while to answer, and others take ports meanwhile.
         Set<String> withheld = spec.program().withheld(System.getenv().keySet());
         Files.createDirectories(spec.directory());
@@ -147,18 +149,25 @@ public class ManagedCluster implements SystemUnderTest, NodeInspection, CommandA
         List<NodePlace> places;
         try (var ledger = new PortLedger(List.of())) {
             ports = ledger;
-            placement = spec.program() instanceof ComposeProgram compose ? new InContainers(spec, compose)
-                    : hosts.isEmpty() ? new ThisMachine(spec, this::pids)
-                    : hosts.get().areNamespaces() ? new InNamespaces(spec) : new OtherHosts(spec, hosts.get());
+            placement = spec.program() instanceof ComposeProgram compose
+                    ? new InContainers(spec, compose)
+                    : hosts.isEmpty()
+                            ? new ThisMachine(spec, this::pids)
+                            : hosts.get().areNamespaces() ? new InNamespaces(spec) : new OtherHosts(spec, hosts.get());
             places = places(ledger);
             ledger.hold();
         }
         build = observer(places);
-        roster = new Roster(places.stream().map(place -> member(place, withheld)).toList(),
+        roster = new Roster(
+                places.stream().map(place -> member(place, withheld)).toList(),
                 spec.founders().size());
-        redirect = new LeaderRedirect(spec.founders().stream().filter(node -> !Backends.includes(node)).toList(),
+        redirect = new LeaderRedirect(
+                spec.founders().stream()
+                        .filter(node -> !Backends.includes(node))
+                        .toList(),
                 LeaderRedirect.REFUSED);
-        store = placement.nodes(spec, places, node -> roster.member(node).process().isAlive(), this::recorded);
+        store = placement.nodes(
+                spec, places, node -> roster.member(node).process().isAlive(), this::recorded);
         Map<String, String> flags = new HashMap<>(spec.program().flagsWhenJudged());
         flags.putAll(spec.cluster().flags());
         store.useFlags(flags);
@@ -171,16 +180,19 @@ public class ManagedCluster implements SystemUnderTest, NodeInspection, CommandA
         });
         processes = new NodeLifecycle(roster, store, placement);
         movable = new MovableNodes(roster, store, placement, processes, ports.given());
-        Capabilities all = withStore(placement.stackOn(withProcesses())).with(NodeStates.class, movable)
+        Capabilities all = withStore(placement.stackOn(withProcesses()))
+                .with(NodeStates.class, movable)
                 .with(BuildSource.class, source(spec.program()));
-        capabilities = build.map(observer -> all.with(BuildObserver.class, observer)).orElse(all);
+        capabilities =
+                build.map(observer -> all.with(BuildObserver.class, observer)).orElse(all);
         atShutdown = new ShutdownHook("cluster-shutdown", this::abandon);
     }
 
     private List<NodePlace> places(PortLedger ledger) throws IOException {
         try {
             if (spec.hasRecordedDisks() && placement instanceof ThisMachine) {
-                Files.write(spec.directory().resolve(CrashFiles.PORTS),
+                Files.write(
+                        spec.directory().resolve(CrashFiles.PORTS),
                         ledger.given().stream().map(String::valueOf).toList());
             }
             return spec.cluster().connections().tls() ? NodeCertificates.issue(placement) : placement.places();
@@ -195,17 +207,30 @@ public class ManagedCluster implements SystemUnderTest, NodeInspection, CommandA
         Map<String, String> flags = new HashMap<>(spec.imposedFlags());
         flags.putAll(spec.cluster().flags());
         var start = new StartLine(() -> placement.current(place), spec.program(), flags);
-        return new Member(place, start, placement.process(place, start, withheld, log,
-                (status, wanted) -> processes.exited(place.name(), status, wanted)).startedBy(start)
-                .watchedBy(() -> watch(place.name(), source(start.program()))));
+        return new Member(
+                place,
+                start,
+                placement
+                        .process(
+                                place,
+                                start,
+                                withheld,
+                                log,
+                                (status, wanted) -> processes.exited(place.name(), status, wanted))
+                        .startedBy(start)
+                        .watchedBy(() -> watch(place.name(), source(start.program()))));
     }
 
     /** Returns nothing for containers, whose images are their build. */
     private Optional<BuildObserver> observer(List<NodePlace> places) {
-        List<Path> output = Stream.concat(places.stream().map(place -> place.data().resolveSibling("")),
-                Stream.of(spec.directory(), AssertionCollector.directoryIn(spec.directory().resolveSibling(""))))
+        List<Path> output = Stream.concat(
+                        places.stream().map(place -> place.data().resolveSibling("")),
+                        Stream.of(
+                                spec.directory(),
+                                AssertionCollector.directoryIn(spec.directory().resolveSibling(""))))
                 .toList();
-        return spec.program() instanceof ImageBuild ? Optional.empty()
+        return spec.program() instanceof ImageBuild
+                ? Optional.empty()
                 : Optional.of(new BuildObserver(source(spec.program()), output, true));
     }
 
@@ -242,7 +267,9 @@ public class ManagedCluster implements SystemUnderTest, NodeInspection, CommandA
                 .with(Processes.class, processes)
                 .with(StuckMembers.class, processes.stuckMembers())
                 .with(Restarts.class, new PlannedRestarts(roster, store, placement, processes::launch))
-                .with(LogFiles.class, node -> Optional.of(roster.member(node).process().log()));
+                .with(
+                        LogFiles.class,
+                        node -> Optional.of(roster.member(node).process().log()));
     }
 
     private final class Held implements HeldNodes {
@@ -283,24 +310,39 @@ public class ManagedCluster implements SystemUnderTest, NodeInspection, CommandA
     }
 
     private Capabilities withStore(Capabilities place) {
-        Capabilities all = place
-                .with(LeaderQuery.class, new StoreLeaders(store))
+        Capabilities all = place.with(LeaderQuery.class, new StoreLeaders(store))
                 .with(Shapes.class, RunShapes.acceptedBy(spec.program()))
                 .with(Surges.class, new Surges())
                 .with(WallClocks.class, store::wallClock)
                 .with(AdapterStarts.class, store instanceof AdapterStarts starts ? starts : Optional::empty)
-                .with(LogFormat.class,
-                        ProgramProfile.of(spec.program().profile()).judging(spec.program().name()).logs())
-                .with(WriteProbe.class,
-                        new StoreWriteProbe(spec, roster, store, node -> connectDirectly(node, ANSWER_WITHIN),
-                                this::recorded, probes))
+                .with(
+                        LogFormat.class,
+                        ProgramProfile.of(spec.program().profile())
+                                .judging(spec.program().name())
+                                .logs())
+                .with(
+                        WriteProbe.class,
+                        new StoreWriteProbe(
+                                spec,
+                                roster,
+                                store,
+                                node -> connectDirectly(node, ANSWER_WITHIN),
+                                this::recorded,
+                                probes))
                 .with(Operators.class, store.operators())
-                .with(BackupRestorer.class, node -> new RestoredNode(roster.member(node).start().program(),
-                        spec.directory().resolve("restored")).from(store.operators(), node));
+                .with(
+                        BackupRestorer.class,
+                        node -> new RestoredNode(
+                                        roster.member(node).start().program(),
+                                        spec.directory().resolve("restored"))
+                                .from(store.operators(), node));
         Set<OperatorAction> declared = ReplicatedProgram.actionsOf(spec.program());
-        return store.operatorActions().filter(actions -> !declared.isEmpty())
-                .map(actions -> all.with(MomentSources.Reporter.class, new DeclaredOperators.Declaration(declared, actions)))
-                .or(() -> store.membership().map(members -> all.with(Membership.class, members))).orElse(all);
+        return store.operatorActions()
+                .filter(actions -> !declared.isEmpty())
+                .map(actions ->
+                        all.with(MomentSources.Reporter.class, new DeclaredOperators.Declaration(declared, actions)))
+                .or(() -> store.membership().map(members -> all.with(Membership.class, members)))
+                .orElse(all);
     }
 
     /** Returns what faults can do to this cluster. */
@@ -311,7 +353,9 @@ public class ManagedCluster implements SystemUnderTest, NodeInspection, CommandA
 
     @Override
     public <T> Optional<T> capability(Class<T> type) {
-        return capabilities.find(type).or(() -> Optional.ofNullable(attached.get(type)).map(type::cast));
+        return capabilities
+                .find(type)
+                .or(() -> Optional.ofNullable(attached.get(type)).map(type::cast));
     }
 
     /** Lets {@link #capability} return what the run on this cluster is to find there. It is not API. */
@@ -364,21 +408,33 @@ public class ManagedCluster implements SystemUnderTest, NodeInspection, CommandA
     /** Returns the nodes that run now, for a look at their stacks and resources. The type is internal. */
     @Override
     public List<RunningNode> runningNodes() {
-        return roster.alive().flatMap(member -> member.process().pid().stream().mapToObj(pid ->
-                new RunningNode(member.place(), placement.machine(member.name()), pid, placement.data(member.name()),
-                        member.process().log(), directAccess, member.process()::victim))).toList();
+        return roster.alive()
+                .flatMap(member -> member.process().pid().stream()
+                        .mapToObj(pid -> new RunningNode(
+                                member.place(),
+                                placement.machine(member.name()),
+                                pid,
+                                placement.data(member.name()),
+                                member.process().log(),
+                                directAccess,
+                                member.process()::victim)))
+                .toList();
     }
 
     @Override
     public List<String> replicas() {
-        boolean isAlike = !ClusterShape.of(spec.program()).isSharded() && capabilities.nodes().backends().isEmpty();
+        boolean isAlike = !ClusterShape.of(spec.program()).isSharded()
+                && capabilities.nodes().backends().isEmpty();
         return isAlike ? nodes() : List.of();
     }
 
     /** Returns what each node uses; nothing if they run on other hosts. */
     public Map<String, SegmentEnd.Usage> usage() {
-        return !placement.seesData() ? Map.of() : nodes().stream()
-                .collect(Collectors.toMap(node -> node, node -> NodeUsage.of(processes.pid(node), placement.data(node))));
+        return !placement.seesData()
+                ? Map.of()
+                : nodes().stream()
+                        .collect(Collectors.toMap(
+                                node -> node, node -> NodeUsage.of(processes.pid(node), placement.data(node))));
     }
 
     @Override
@@ -390,7 +446,8 @@ public class ManagedCluster implements SystemUnderTest, NodeInspection, CommandA
     void checkForBypassAtStart() {
         mayStartAgain = true;
         checksForBypass = spec.faults().stream().anyMatch(FaultKind::isBetweenNodes);
-        if (checksForBypass && placement instanceof ThisMachine
+        if (checksForBypass
+                && placement instanceof ThisMachine
                 && ProgramProfile.of(spec.program().profile()).hasDirectPeers()) {
             throw new BypassRestart.Bypassed("this store's nodes always dial each other directly");
         }
@@ -400,8 +457,10 @@ public class ManagedCluster implements SystemUnderTest, NodeInspection, CommandA
     private void readAtEveryNode() {
         var plain = Operation.request(new Action.Read(OWN_PREFIX + "setup"));
         for (Operation read : answers(plain) ? List.of(plain) : probes()) {
-            nodes().stream().map(node -> connect(node, FIRST_READ_WITHIN))
-                    .map(client -> client.perform(read).whenComplete((outcome, failure) -> client.disconnect())).toList()
+            nodes().stream()
+                    .map(node -> connect(node, FIRST_READ_WITHIN))
+                    .map(client -> client.perform(read).whenComplete((outcome, failure) -> client.disconnect()))
+                    .toList()
                     .forEach(CompletableFuture::join);
         }
     }
@@ -426,8 +485,9 @@ public class ManagedCluster implements SystemUnderTest, NodeInspection, CommandA
 
     @Override
     public boolean answers(Operation operation) {
-        return operation.asked() instanceof CustomAction ? answers(F.CUSTOM) : answers(operation.f()) && spec.program().support().supports(operation)
-                && store.answers(operation);
+        return operation.asked() instanceof CustomAction
+                ? answers(F.CUSTOM)
+                : answers(operation.f()) && spec.program().support().supports(operation) && store.answers(operation);
     }
 
     @Override
@@ -442,7 +502,9 @@ public class ManagedCluster implements SystemUnderTest, NodeInspection, CommandA
 
     @Override
     public Optional<JsonNode> profile() {
-        return spec.program().profile().map(file -> ProgramProfile.of(Optional.of(file)).whole().copy());
+        return spec.program()
+                .profile()
+                .map(file -> ProgramProfile.of(Optional.of(file)).whole().copy());
     }
 
     @Override
@@ -466,7 +528,8 @@ public class ManagedCluster implements SystemUnderTest, NodeInspection, CommandA
     }
 
     private Store client(String node, Function<String, Store> connect) {
-        Store client = ReplicatedProgram.isLeaderOnly(spec.program()) ? redirect.client(node, connect) : connect.apply(node);
+        Store client =
+                ReplicatedProgram.isLeaderOnly(spec.program()) ? redirect.client(node, connect) : connect.apply(node);
         // Without workloads the requests are a JUnit test's own, whose values go as they are.
         return spec.workloads().isEmpty() ? client : new EncodedStore(client, encoding);
     }
@@ -531,7 +594,8 @@ public class ManagedCluster implements SystemUnderTest, NodeInspection, CommandA
     /** Kills every node, with whatever its process has left behind. */
     public void killAll() throws IOException {
         Optional<IOException> failedRestart = processes.policyRestarts().end();
-        for (Member member : roster.all().stream().sorted(startOrder().reversed()).toList()) {
+        for (Member member :
+                roster.all().stream().sorted(startOrder().reversed()).toList()) {
             member.process().end();
         }
         requireIntact(failedRestart);
@@ -584,9 +648,12 @@ public class ManagedCluster implements SystemUnderTest, NodeInspection, CommandA
         store.hangUp();
         Optional<IOException> failedRestart = processes.policyRestarts().end();
         // A client depends on more nodes than any of its servers does.
-        roster.alive().filter(member -> !placement.dependencies(member.name()).isEmpty())
-                .collect(Collectors.groupingBy(member -> -placement.dependencies(member.name()).size(), TreeMap::new,
-                        Collectors.toList())).values().forEach(clients -> Roster.stop(clients.stream()));
+        roster.alive()
+                .filter(member -> !placement.dependencies(member.name()).isEmpty())
+                .collect(Collectors.groupingBy(
+                        member -> -placement.dependencies(member.name()).size(), TreeMap::new, Collectors.toList()))
+                .values()
+                .forEach(clients -> Roster.stop(clients.stream()));
         if (!spec.backends().isEmpty()) {
             Roster.stop(roster.alive().filter(member -> !Backends.includes(member.name())));
         }

@@ -34,9 +34,14 @@ final class MovableNodes implements NodeStates {
 
     @Override
     public Map<String, Path> directories() {
-        return !(placement instanceof LocalNodes) ? Map.of()
-                : roster.founders().stream().collect(Collectors.toMap(Member::name,
-                        member -> placement.data(member.name()), (one, other) -> one, TreeMap::new));
+        return !(placement instanceof LocalNodes)
+                ? Map.of()
+                : roster.founders().stream()
+                        .collect(Collectors.toMap(
+                                Member::name,
+                                member -> placement.data(member.name()),
+                                (one, other) -> one,
+                                TreeMap::new));
     }
 
     @Override
@@ -46,17 +51,22 @@ final class MovableNodes implements NodeStates {
 
     @Override
     public String addresses() {
-        return roster.founders().stream().map(Member::place)
+        return roster.founders().stream()
+                .map(Member::place)
                 .map(place -> place.name() + " " + place.client() + " " + place.peerPorts() + " "
-                        + new TreeMap<>(place.reached())).collect(Collectors.joining("; "));
+                        + new TreeMap<>(place.reached()))
+                .collect(Collectors.joining("; "));
     }
 
     @Override
     public void resume(List<Action> earlier, String keyPrefix, String oldPrefix) {
         resumes = true;
         if (store instanceof RunKeys.Clients clients) {
-            clients.resume(earlier, Optional.of(keyPrefix).filter(prefix -> !prefix.isEmpty())
-                    .map(prefix -> new RunKeys(prefix, key -> key.startsWith(oldPrefix))));
+            clients.resume(
+                    earlier,
+                    Optional.of(keyPrefix)
+                            .filter(prefix -> !prefix.isEmpty())
+                            .map(prefix -> new RunKeys(prefix, key -> key.startsWith(oldPrefix))));
         }
     }
 
@@ -75,7 +85,8 @@ final class MovableNodes implements NodeStates {
 
     @Override
     public void killNodes() throws IOException {
-        for (Member member : roster.founders().stream().sorted(startOrder().reversed()).toList()) {
+        for (Member member :
+                roster.founders().stream().sorted(startOrder().reversed()).toList()) {
             if (member.process().isAlive()) processes.kill(member.name());
         }
     }

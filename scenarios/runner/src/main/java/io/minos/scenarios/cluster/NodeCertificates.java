@@ -30,10 +30,19 @@ final class NodeCertificates {
         for (NodePlace place : placement.places()) {
             CertificateAuthority.Issued issued = authority.forNode(place.name(), hosts);
             Path directory = placement.certificates(place.name());
-            placement.machine(place.name()).runWithInput(issued.keyPem(), WRITE, directory.toString(),
-                    authority.certificatePem(), issued.certificatePem());
-            places.add(place.withTls(new NodeTls(directory.resolve("ca.pem"), directory.resolve("cert.pem"),
-                    directory.resolve("key.pem"), authority)));
+            placement
+                    .machine(place.name())
+                    .runWithInput(
+                            issued.keyPem(),
+                            WRITE,
+                            directory.toString(),
+                            authority.certificatePem(),
+                            issued.certificatePem());
+            places.add(place.withTls(new NodeTls(
+                    directory.resolve("ca.pem"),
+                    directory.resolve("cert.pem"),
+                    directory.resolve("key.pem"),
+                    authority)));
         }
         return places;
     }
@@ -44,14 +53,18 @@ final class NodeCertificates {
      */
     private static Set<String> hosts(Placement placement) throws IOException {
         Set<String> hosts = new TreeSet<>();
-        NetworkInterface.networkInterfaces().flatMap(NetworkInterface::inetAddresses)
-                .filter(Inet4Address.class::isInstance).map(InetAddress::getHostAddress).forEach(hosts::add);
+        NetworkInterface.networkInterfaces()
+                .flatMap(NetworkInterface::inetAddresses)
+                .filter(Inet4Address.class::isInstance)
+                .map(InetAddress::getHostAddress)
+                .forEach(hosts::add);
         for (NodePlace place : placement.places()) {
             Stream<InetSocketAddress> peers = place.reached().values().stream().flatMap(List::stream);
-            Stream.concat(peers, Stream.of(place.client(), placement.entrance(place.name()))).forEach(address -> {
-                hosts.add(NameServer.told(address));
-                hosts.add(address.getAddress().getHostAddress());
-            });
+            Stream.concat(peers, Stream.of(place.client(), placement.entrance(place.name())))
+                    .forEach(address -> {
+                        hosts.add(NameServer.told(address));
+                        hosts.add(address.getAddress().getHostAddress());
+                    });
         }
         return hosts;
     }

@@ -40,6 +40,7 @@ final class NodeLifecycle implements Processes {
     private static final int STARTS_AWAITED_IN_STORM = 3;
     /** A wiped member waits forever for peers that have been replaced since it first started. */
     private static final Duration DAMAGED_READY_WITHIN = Duration.ofSeconds(15);
+
     private static final Duration UNREACHABLE_AFTER = Duration.ofSeconds(3);
     private static final Duration EXPLAINED_AFTER = Duration.ofSeconds(5);
     private static final Duration BOOTSTRAP_WITHIN = Duration.ofSeconds(2);
@@ -104,7 +105,8 @@ final class NodeLifecycle implements Processes {
             if (store.serves(node)) {
                 return true;
             }
-            if (System.nanoTime() - diagnosisNanos > 0 && roster.member(node).process().isAlive()) {
+            if (System.nanoTime() - diagnosisNanos > 0
+                    && roster.member(node).process().isAlive()) {
                 diagnose(node);
                 diagnosisNanos = System.nanoTime() + UNREACHABLE_AFTER.toNanos();
             }
@@ -203,7 +205,8 @@ final class NodeLifecycle implements Processes {
     }
 
     /** @param needed those of whom none may end meanwhile */
-    private void awaitAnswer(Member member, Collection<Member> needed, long deadlineNanos, Readiness answers) throws IOException {
+    private void awaitAnswer(Member member, Collection<Member> needed, long deadlineNanos, Readiness answers)
+            throws IOException {
         long lookNanos = System.nanoTime() + UNREACHABLE_AFTER.toNanos();
         while (!answers.test(member.name())) {
             if (System.nanoTime() - lookNanos > 0) {
@@ -220,21 +223,26 @@ final class NodeLifecycle implements Processes {
             }
             if (System.nanoTime() > deadlineNanos) {
                 String reason = store.reason(member.name());
-                throw member.complaint("does not serve" + (reason.isEmpty() ? "" : ": " + reason) + placement.suspicion());
+                throw member.complaint(
+                        "does not serve" + (reason.isEmpty() ? "" : ": " + reason) + placement.suspicion());
             }
             Waits.sleepBriefly();
         }
     }
 
     void exited(String node, int status, boolean wanted) {
-        ObjectNode value = ExitFacts.of(wanted, status).writeTo(JsonNodeFactory.instance.objectNode().put("node", node));
+        ObjectNode value = ExitFacts.of(wanted, status)
+                .writeTo(JsonNodeFactory.instance.objectNode().put("node", node));
         String logged = wanted ? "" : roster.member(node).process().lastError();
         Optional<Placement.Restart> restart = wanted ? Optional.empty() : placement.restartAfter(node, status);
         restart.ifPresent(due -> new RestartFacts(due.policy(), placement.dependencies(node)).writeTo(value));
         Event exit = record(logged.isEmpty() ? value : value.put(NodeExit.LOGGED, logged));
         if (exit != null && !wanted) {
-            crashesNanos.merge(node, List.of(exit.timeNanos()),
-                    (earlier, last) -> Stream.concat(earlier.stream(), last.stream()).toList());
+            crashesNanos.merge(
+                    node,
+                    List.of(exit.timeNanos()),
+                    (earlier, last) ->
+                            Stream.concat(earlier.stream(), last.stream()).toList());
         }
         // Any other node stays down until the heal, since faults take its exit for their evidence.
         if (restart.isPresent() && !placement.dependencies(node).isEmpty()) {
@@ -247,7 +255,11 @@ final class NodeLifecycle implements Processes {
     }
 
     private static ObjectNode state(String node, String state, String detail) {
-        return JsonNodeFactory.instance.objectNode().put("node", node).put("state", state).put("detail", detail);
+        return JsonNodeFactory.instance
+                .objectNode()
+                .put("node", node)
+                .put("state", state)
+                .put("detail", detail);
     }
 
     private void record(String node, String state, String detail) {
@@ -293,11 +305,18 @@ final class NodeLifecycle implements Processes {
         // etcd answers only after it has reached a majority, and the fault that prevents it is healed by this thread.
         // A fault that waits for an event may also begin meanwhile.
         long startNanos = System.nanoTime();
-        long patienceNanos = Math.min(READY_UNDER_FAULT_WITHIN.toNanos(), !isStormy.getAsBoolean() ? Long.MAX_VALUE
-                : STARTS_AWAITED_IN_STORM * startsNanos.getOrDefault(node, READY_UNDER_FAULT_WITHIN.toNanos()));
-        BooleanSupplier givenUp = () -> (isStormy.getAsBoolean() || mayBeIsolated.getAsBoolean() || !roster.quorumRuns())
-                && System.nanoTime() - startNanos > patienceNanos;
-        awaitAnswer(member, List.of(member), startNanos + within.toNanos(),
+        long patienceNanos = Math.min(
+                READY_UNDER_FAULT_WITHIN.toNanos(),
+                !isStormy.getAsBoolean()
+                        ? Long.MAX_VALUE
+                        : STARTS_AWAITED_IN_STORM * startsNanos.getOrDefault(node, READY_UNDER_FAULT_WITHIN.toNanos()));
+        BooleanSupplier givenUp =
+                () -> (isStormy.getAsBoolean() || mayBeIsolated.getAsBoolean() || !roster.quorumRuns())
+                        && System.nanoTime() - startNanos > patienceNanos;
+        awaitAnswer(
+                member,
+                List.of(member),
+                startNanos + within.toNanos(),
                 one -> givenUp.getAsBoolean() || store.answers(one, ANSWER_WITHIN));
         if (!givenUp.getAsBoolean()) {
             startsNanos.merge(node, System.nanoTime() - startNanos, (usual, last) -> (3 * usual + last) / 4);

@@ -60,9 +60,22 @@ final class OtherHosts implements Placement {
             List<NodeAddress> addresses = addresses(plan.program());
             Map<String, List<InetSocketAddress>> reached = new LinkedHashMap<>();
             addresses.forEach(address -> reached.put(address.name(), address.peers()));
-            addresses.forEach(address -> places.add(new NodePlace(address.name(), data(address.name()), address.peers(), address.client(), reached, OptionalLong.empty())));
-            clients = plan.toxiproxy().isPresent() ? Fabric.external(plan.toxiproxy().get(), addresses, Map::of) : Fabric.embedded(addresses, Map::of, plan.random());
-            network = new HostNetwork(clients, addresses.stream().map(address -> new HostedNode(address, machine(address.name()))).toList(), run);
+            addresses.forEach(address -> places.add(new NodePlace(
+                    address.name(),
+                    data(address.name()),
+                    address.peers(),
+                    address.client(),
+                    reached,
+                    OptionalLong.empty())));
+            clients = plan.toxiproxy().isPresent()
+                    ? Fabric.external(plan.toxiproxy().get(), addresses, Map::of)
+                    : Fabric.embedded(addresses, Map::of, plan.random());
+            network = new HostNetwork(
+                    clients,
+                    addresses.stream()
+                            .map(address -> new HostedNode(address, machine(address.name())))
+                            .toList(),
+                    run);
         } catch (IOException | RuntimeException e) {
             leave();
             throw e;
@@ -72,7 +85,10 @@ final class OtherHosts implements Placement {
     /** The hosts' addresses are known only once they have been reached, which is after the plan. */
     private void requireDistinctAddresses() {
         for (Seat seat : seats.values()) {
-            if (seats.values().stream().filter(other -> other.address().equals(seat.address())).count() > 1) {
+            if (seats.values().stream()
+                            .filter(other -> other.address().equals(seat.address()))
+                            .count()
+                    > 1) {
                 throw new ScenarioException("a network fault needs an address of its own for each host, and "
                         + seat.name() + " shares " + seat.address());
             }
@@ -83,18 +99,43 @@ final class OtherHosts implements Placement {
         String name = "n" + (node + 1);
         Path directory = Path.of(place.directory(), "minos-" + run + "-" + name);
         try {
-            return open(name, place.run(), Host.through(place.words()), directory, place.address().orElse(""), plan.program());
+            return open(
+                    name,
+                    place.run(),
+                    Host.through(place.words()),
+                    directory,
+                    place.address().orElse(""),
+                    plan.program());
         } catch (IOException e) {
             throw new ScenarioException(name + " (" + place.run() + "): " + e.getMessage());
         }
     }
 
-    private static Seat open(String name, String called, Host host, Path directory, String address, StoreProgram program) throws IOException {
+    private static Seat open(
+            String name, String called, Host host, Path directory, String address, StoreProgram program)
+            throws IOException {
         InetSocketAddress nowhere = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-        NodePlace tried = new NodePlace(name, directory, List.of(nowhere, nowhere), nowhere, Map.of(name, List.of(nowhere, nowhere)), OptionalLong.empty());
+        NodePlace tried = new NodePlace(
+                name,
+                directory,
+                List.of(nowhere, nowhere),
+                nowhere,
+                Map.of(name, List.of(nowhere, nowhere)),
+                OptionalLong.empty());
         String executable = program.command(tried, Map.of()).get(0);
-        Held kept = Held.on(host, OPEN, CLEAR, directory.toString(), executable, address, Optional.ofNullable(System.getenv("SSH_CONNECTION")).orElse(""));
-        String own = kept.said().stream().filter(line -> line.startsWith("address ")).findFirst().orElse("address ").substring(8);
+        Held kept = Held.on(
+                host,
+                OPEN,
+                CLEAR,
+                directory.toString(),
+                executable,
+                address,
+                Optional.ofNullable(System.getenv("SSH_CONNECTION")).orElse(""));
+        String own = kept.said().stream()
+                .filter(line -> line.startsWith("address "))
+                .findFirst()
+                .orElse("address ")
+                .substring(8);
         if (own.isEmpty()) {
             kept.letGo();
             throw new IOException("it does not know its address: write {run: \"" + called + "\", address: 10.0.0.1}");
@@ -105,8 +146,8 @@ final class OtherHosts implements Placement {
     private List<NodeAddress> addresses(StoreProgram program) throws IOException {
         List<NodeAddress> addresses = new ArrayList<>();
         for (Seat seat : seats.values()) {
-            addresses.add(Addresses.of(seat.name(), program,
-                    claimed.claim(seat.host(), seat.address(), 1 + program.peerPorts())));
+            addresses.add(Addresses.of(
+                    seat.name(), program, claimed.claim(seat.host(), seat.address(), 1 + program.peerPorts())));
         }
         return addresses;
     }
@@ -117,7 +158,8 @@ final class OtherHosts implements Placement {
     }
 
     @Override
-    public NodeProcess process(NodePlace place, StartLine start, Set<String> unset, Path log, BiConsumer<Integer, Boolean> onExit) {
+    public NodeProcess process(
+            NodePlace place, StartLine start, Set<String> unset, Path log, BiConsumer<Integer, Boolean> onExit) {
         Seat seat = seats.get(place.name());
         return new HostNode(place.name(), seat.host(), seat.directory(), start::words, unset, log, onExit);
     }
@@ -163,7 +205,8 @@ final class OtherHosts implements Placement {
 
     @Override
     public Capabilities stackOn(Capabilities cluster) {
-        return cluster.with(Network.class, network).with(Packets.class, network::interference)
+        return cluster.with(Network.class, network)
+                .with(Packets.class, network::interference)
                 .with(Fabric.class, clients);
     }
 
@@ -171,7 +214,11 @@ final class OtherHosts implements Placement {
     public Map<String, String> facts() {
         Map<String, String> facts = new LinkedHashMap<>();
         facts.put(RunHeader.REMOTE, "true");
-        facts.put("hosts", seats.values().stream().map(seat -> seat.name() + ": " + seat.called() + ", " + seat.address()).collect(Collectors.joining("; ")));
+        facts.put(
+                "hosts",
+                seats.values().stream()
+                        .map(seat -> seat.name() + ": " + seat.called() + ", " + seat.address())
+                        .collect(Collectors.joining("; ")));
         facts.put("network", network.describe());
         facts.put("disk", "a directory on each host");
         return facts;
@@ -184,7 +231,11 @@ final class OtherHosts implements Placement {
     }
 
     private void leave() {
-        Daemons.runSideBySide("let-go", seats.values().stream().<Runnable>map(seat -> seat.kept()::letGo).toList());
+        Daemons.runSideBySide(
+                "let-go",
+                seats.values().stream()
+                        .<Runnable>map(seat -> seat.kept()::letGo)
+                        .toList());
         claimed.close();
     }
 }

@@ -41,8 +41,8 @@ interface Placement extends Closeable {
      * @param log gets its output
      * @param onExit see {@link NodeProcess}
      */
-    NodeProcess process(NodePlace place, StartLine start, Set<String> unset, Path log,
-            BiConsumer<Integer, Boolean> onExit);
+    NodeProcess process(
+            NodePlace place, StartLine start, Set<String> unset, Path log, BiConsumer<Integer, Boolean> onExit);
 
     /** Returns the store's nodes at these places. */
     default StoreNodes nodes(ClusterSpec spec, List<NodePlace> places, Predicate<String> runs, Journal journal)

@@ -46,20 +46,27 @@ final class PlannedRestarts implements Restarts {
             return "";
         }
         String said = store.version(node);
-        return placement.image(node).map(image -> (said.isEmpty() ? "" : said + " in ") + "the image " + image)
+        return placement
+                .image(node)
+                .map(image -> (said.isEmpty() ? "" : said + " in ") + "the image " + image)
                 .orElse(said);
     }
 
     @Override
     public Optional<String> restart(String node) throws IOException {
-        return serves(node) ? restart(node, () -> { }) : Optional.of(node + " does not serve");
+        return serves(node) ? restart(node, () -> {}) : Optional.of(node + " does not serve");
     }
 
     @Override
     public Optional<String> upgrade(String node, String target) throws IOException {
         StoreProgram next = Upgrades.next(roster.member(node).start().program(), target);
         Optional<String> notYet = serves(node) ? takeover(node, next) : Optional.of(node + " does not serve");
-        return notYet.isPresent() ? notYet : restart(node, () -> before.computeIfAbsent(node, any -> new ArrayDeque<>()).push(runs(node, next)));
+        return notYet.isPresent()
+                ? notYet
+                : restart(
+                        node,
+                        () -> before.computeIfAbsent(node, any -> new ArrayDeque<>())
+                                .push(runs(node, next)));
     }
 
     @Override
@@ -89,11 +96,15 @@ final class PlannedRestarts implements Restarts {
     @Override
     public Optional<String> goBack(String node) throws IOException {
         Optional<String> notYet = takeover(node, before.get(node).element());
-        return notYet.isPresent() ? notYet : restart(node, () -> runs(node, before.get(node).pop()));
+        return notYet.isPresent()
+                ? notYet
+                : restart(node, () -> runs(node, before.get(node).pop()));
     }
 
     private Optional<String> restart(String node, Runnable change) throws IOException {
-        Optional<String> away = roster.names().stream().filter(other -> !other.equals(node) && !serves(other)).findFirst();
+        Optional<String> away = roster.names().stream()
+                .filter(other -> !other.equals(node) && !serves(other))
+                .findFirst();
         if (away.isEmpty()) {
             Member member = roster.member(node);
             if (member.process().isAlive()) {

@@ -18,8 +18,14 @@ final class RecordedNode extends NodeProcess {
     private final UnaryOperator<List<String>> placed;
 
     /** @param placed puts a command into the node's network and onto its disk */
-    RecordedNode(String node, StartLine start, Set<String> unset, Path log,
-            BiConsumer<Integer, Boolean> onExit, RecordedDisk disk, UnaryOperator<List<String>> placed) {
+    RecordedNode(
+            String node,
+            StartLine start,
+            Set<String> unset,
+            Path log,
+            BiConsumer<Integer, Boolean> onExit,
+            RecordedDisk disk,
+            UnaryOperator<List<String>> placed) {
         super(node, start::words, unset, log, onExit);
         this.disk = disk;
         this.placed = placed;

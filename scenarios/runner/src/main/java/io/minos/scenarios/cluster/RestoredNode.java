@@ -43,9 +43,17 @@ record RestoredNode(StoreProgram program, Path directory) {
             Path backup = files.resolve("backup.db");
             Contents original = backUp(cluster, node, backup);
             NodeAddress address = Addresses.free(program, 1).get(0);
-            var place = new NodePlace(NAME, files.resolve("data"), address.peers(), address.client(), Map.of(NAME, address.peers()), OptionalLong.empty());
-            Exec.Result said = Exec.ask(Stream.concat(program.restoreTool().stream(),
-                    program.restoreArguments(backup, place).stream()).toList(), Duration.ofSeconds((int) WITHIN.toSeconds()));
+            var place = new NodePlace(
+                    NAME,
+                    files.resolve("data"),
+                    address.peers(),
+                    address.client(),
+                    Map.of(NAME, address.peers()),
+                    OptionalLong.empty());
+            Exec.Result said = Exec.ask(
+                    Stream.concat(program.restoreTool().stream(), program.restoreArguments(backup, place).stream())
+                            .toList(),
+                    Duration.ofSeconds((int) WITHIN.toSeconds()));
             if (!said.succeeded()) {
                 throw new IOException(String.join(" ", program.restoreTool()) + " failed: "
                         + said.text().strip().replaceAll("\\s*\\R\\s*", "; "));
@@ -74,8 +82,14 @@ record RestoredNode(StoreProgram program, Path directory) {
 
     private Contents read(NodePlace place, long revision) throws IOException {
         var start = new StartLine(place, program, Map.of());
-        var process = new NodeProcess(NAME, start::words, program.withheld(System.getenv().keySet()), directory.resolve(NAME + RunLogs.SUFFIX), (status, wanted) -> { });
-        Journal unrecorded = (node, client, operation) -> client.perform(operation); // the history is that of the other cluster
+        var process = new NodeProcess(
+                NAME,
+                start::words,
+                program.withheld(System.getenv().keySet()),
+                directory.resolve(NAME + RunLogs.SUFFIX),
+                (status, wanted) -> {});
+        Journal unrecorded =
+                (node, client, operation) -> client.perform(operation); // the history is that of the other cluster
         try (StoreNodes alone = program.nodes(List.of(place), node -> process.isAlive(), unrecorded, directory)) {
             process.startedBy(start).start();
             Deadline deadline = Deadline.after(WITHIN);

@@ -99,7 +99,8 @@ final class StartLine {
 
     /** Returns the store's last command; empty if it is a shell script, which tells a reader little. */
     synchronized String described() {
-        return lastCommand.indexOf("-c") == 1 ? ""
+        return lastCommand.indexOf("-c") == 1
+                ? ""
                 : lastCommand.stream().map(NextCommands::quoted).collect(Collectors.joining(" "));
     }
 }

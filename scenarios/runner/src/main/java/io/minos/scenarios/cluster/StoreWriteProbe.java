@@ -28,8 +28,13 @@ final class StoreWriteProbe implements WriteProbe {
     private final AtomicLong written = new AtomicLong();
 
     /** @param connection connects to a node past all network faults */
-    StoreWriteProbe(ClusterSpec spec, Roster roster, StoreNodes store, Function<String, Store> connection,
-            Journal journal, WorkloadProbes probes) {
+    StoreWriteProbe(
+            ClusterSpec spec,
+            Roster roster,
+            StoreNodes store,
+            Function<String, Store> connection,
+            Journal journal,
+            WorkloadProbes probes) {
         this.spec = spec;
         this.roster = roster;
         this.store = store;
@@ -46,10 +51,14 @@ final class StoreWriteProbe implements WriteProbe {
     /** Returns the error of a write. A store without plain keys gets a workload's probe, and without one no error. */
     private Optional<CallError> tryWrite(String node) {
         Optional<Operation> write = spec.program().answers(F.WRITE)
-                ? Optional.of(Operation.request(write("taken-by-" + node))) : probes.get().stream().findFirst();
+                ? Optional.of(Operation.request(write("taken-by-" + node)))
+                : probes.get().stream().findFirst();
         return write.flatMap(request -> {
             Store client = connection.apply(node);
-            return journal.perform(node, client, request).whenComplete((outcome, failure) -> client.disconnect()).join().problem();
+            return journal.perform(node, client, request)
+                    .whenComplete((outcome, failure) -> client.disconnect())
+                    .join()
+                    .problem();
         });
     }
 
@@ -59,7 +68,9 @@ final class StoreWriteProbe implements WriteProbe {
 
     @Override
     public Optional<String> put(String node, String key, byte[] value) {
-        return spec.program().answers(F.WRITE) ? store.put(node, key, value) : tryWrite(node).map(CallError::toString);
+        return spec.program().answers(F.WRITE)
+                ? store.put(node, key, value)
+                : tryWrite(node).map(CallError::toString);
     }
 
     /** While an alarm is raised, this also probes every node, because the load may send too little in that time. */
@@ -67,7 +78,10 @@ final class StoreWriteProbe implements WriteProbe {
     public Set<String> noSpaceAlarms() {
         Set<String> full = store.full();
         if (!full.isEmpty()) {
-            roster.alive().filter(roster.founders()::contains).map(member -> probeWhileFull(member.name())).toList()
+            roster.alive()
+                    .filter(roster.founders()::contains)
+                    .map(member -> probeWhileFull(member.name()))
+                    .toList()
                     .forEach(CompletableFuture::join);
         }
         return full;
@@ -80,9 +94,11 @@ final class StoreWriteProbe implements WriteProbe {
         CompletableFuture<?> listed = spec.program().answers(F.ALARMS)
                 ? journal.perform(node, client, Operation.request(new Action.Administration.Alarms()))
                 : CompletableFuture.completedFuture(node);
-        return listed.thenCompose(alarms -> journal.perform(node, client, Operation.request(new Action.Read(write.key()))))
+        return listed.thenCompose(
+                        alarms -> journal.perform(node, client, Operation.request(new Action.Read(write.key()))))
                 .thenCompose(read -> journal.perform(node, client, Operation.request(write)))
-                .thenCompose(refused -> journal.perform(node, client, Operation.request(new Action.Delete(write.key()))))
+                .thenCompose(
+                        refused -> journal.perform(node, client, Operation.request(new Action.Delete(write.key()))))
                 .whenComplete((outcome, failure) -> client.disconnect());
     }
 

@@ -21,12 +21,17 @@ final class ThisMachine extends LocalNodes {
         dialers = new Dialers(pids);
         try {
             List<NodeAddress> addresses = Addresses.free(spec.program(), names);
-            fabric = spec.toxiproxy().isPresent() ? Fabric.external(spec.toxiproxy().get(), addresses, dialers)
+            fabric = spec.toxiproxy().isPresent()
+                    ? Fabric.external(spec.toxiproxy().get(), addresses, dialers)
                     : Fabric.embedded(addresses, dialers, spec.random());
             boolean direct = ProgramProfile.of(spec.program().profile()).hasDirectPeers();
-            place(addresses, (dialer, node) -> direct ? node.peers()
-                    : spec.program().addressesByDialer() && !dialer.equals(node.name())
-                    ? fabric().peersFor(dialer, node.name()) : fabric().advertisedPeers(node.name()));
+            place(
+                    addresses,
+                    (dialer, node) -> direct
+                            ? node.peers()
+                            : spec.program().addressesByDialer() && !dialer.equals(node.name())
+                                    ? fabric().peersFor(dialer, node.name())
+                                    : fabric().advertisedPeers(node.name()));
         } catch (IOException | RuntimeException e) {
             removeDisks();
             throw e;

@@ -59,16 +59,24 @@ public final class BuildAttribution {
         /** Returns whether the run has the store's name. A given file has the name of the runs that tested it. */
         boolean isNamedBy(TestedBuild tested) {
             String store = tested.build().store();
-            return build.store().isEmpty() ? runs.keySet().stream().limit(1)
-                    .allMatch(first -> first.build().store().equals(store)) : build.store().equals(store);
+            return build.store().isEmpty()
+                    ? runs.keySet().stream()
+                            .limit(1)
+                            .allMatch(first -> first.build().store().equals(store))
+                    : build.store().equals(store);
         }
 
         Match compare(TestedBuild tested) {
-            return runs.containsKey(tested) ? runs.get(tested) : build.compare(tested).and(settings.compare(tested));
+            return runs.containsKey(tested)
+                    ? runs.get(tested)
+                    : build.compare(tested).and(settings.compare(tested));
         }
 
         boolean accept(TestedBuild tested) {
-            Optional<Match> same = Optional.of(tested).filter(this::isNamedBy).map(this::compare).filter(Match::isSame);
+            Optional<Match> same = Optional.of(tested)
+                    .filter(this::isNamedBy)
+                    .map(this::compare)
+                    .filter(Match::isSame);
             if (same.isPresent()) {
                 runs.put(tested, same.get());
                 build.learnFrom(tested);
@@ -87,26 +95,39 @@ public final class BuildAttribution {
      * @param patterns the builds that the policy and the command line name, some of them with a digest
      * @param settingsOfTarget returns those of a target now; nothing if they cannot be read
      */
-    public BuildAttribution(List<Given> given, List<CandidatePattern> patterns, List<RecordedRun> runs,
+    public BuildAttribution(
+            List<Given> given,
+            List<CandidatePattern> patterns,
+            List<RecordedRun> runs,
             Function<String, Optional<Map<String, String>>> settingsOfTarget) {
         this.settingsOfTarget = settingsOfTarget;
         pins = patterns.stream().filter(CandidatePattern::hasDigest).toList();
-        List<TestedBuild> all = runs.stream().map(Provenance::new).filter(BuildAttribution::isComparable)
+        List<TestedBuild> all = runs.stream()
+                .map(Provenance::new)
+                .filter(BuildAttribution::isComparable)
                 .sorted(Comparator.comparing(run -> run.started().orElse(Instant.MIN), Comparator.reverseOrder()))
-                .flatMap(run -> TestedBuild.of(run).stream()).toList();
+                .flatMap(run -> TestedBuild.of(run).stream())
+                .toList();
         for (Given one : given) {
             CandidateBuild build = one.build().apply(all);
-            contenders.stream().filter(each -> each.build.store().equals(build.store())
-                    && each.build.home().equals(build.home()) && each.build.sha256().equals(build.sha256())).findFirst()
-                    .ifPresentOrElse(same -> same.settings.add(one.settings()),
+            contenders.stream()
+                    .filter(each -> each.build.store().equals(build.store())
+                            && each.build.home().equals(build.home())
+                            && each.build.sha256().equals(build.sha256()))
+                    .findFirst()
+                    .ifPresentOrElse(
+                            same -> same.settings.add(one.settings()),
                             () -> contenders.add(contender(build, one.settings(), true)));
         }
         all.forEach(this::assign);
         for (TestedBuild tested : all) {
-            if (!assign(tested) && tested.isLast()
+            if (!assign(tested)
+                    && tested.isLast()
                     && contenders.stream().noneMatch(each -> each.isGiven && each.isNamedBy(tested))) {
-                CandidateBuild.inPlace(tested).map(build -> contender(build, List.of(), false))
-                        .filter(contender -> contender.accept(tested)).ifPresent(contender -> {
+                CandidateBuild.inPlace(tested)
+                        .map(build -> contender(build, List.of(), false))
+                        .filter(contender -> contender.accept(tested))
+                        .ifPresent(contender -> {
                             contenders.add(contender);
                             owners.put(tested, contender);
                         });
@@ -136,10 +157,17 @@ public final class BuildAttribution {
 
     /** Returns the digest of its runs that is pinned, or else that of the newest. No two candidates share one. */
     private String digest(Contender contender) {
-        List<Candidate> names = contender.runs.keySet().stream().sorted(Comparator.comparing(run -> !run.hasFiles()))
-                .map(TestedBuild::build).toList();
-        String digest = names.stream().filter(this::isPinned).findFirst().or(() -> names.stream().findFirst())
-                .map(Candidate::sha256).filter(sha256 -> !sha256.isEmpty()).orElse(contender.build.sha256());
+        List<Candidate> names = contender.runs.keySet().stream()
+                .sorted(Comparator.comparing(run -> !run.hasFiles()))
+                .map(TestedBuild::build)
+                .toList();
+        String digest = names.stream()
+                .filter(this::isPinned)
+                .findFirst()
+                .or(() -> names.stream().findFirst())
+                .map(Candidate::sha256)
+                .filter(sha256 -> !sha256.isEmpty())
+                .orElse(contender.build.sha256());
         for (Contender other : contenders) {
             if (other.digest.equals(digest) && other.build.store().equals(contender.build.store())) {
                 digest = Sha256.ofText(digest);
@@ -154,15 +182,20 @@ public final class BuildAttribution {
 
     /** Returns a pattern for each given candidate, which matches the runs that have tested it. */
     public List<CandidatePattern> picks() {
-        return contenders.stream().filter(each -> each.isGiven)
-                .map(each -> new CandidatePattern(each.build.store(), each.digest)).toList();
+        return contenders.stream()
+                .filter(each -> each.isGiven)
+                .map(each -> new CandidatePattern(each.build.store(), each.digest))
+                .toList();
     }
 
     /** @param hunts tell which settings of drawn runs were given by {@code --set} */
     public RecordedRuns applyTo(RecordedRuns runs, List<CampaignPlan> hunts) {
         Map<String, String> sets = HuntDemand.setOptions(hunts);
         UnaryOperator<RecordedRun> attributed = run -> attributed(run, sets.getOrDefault(run.identity(), ""));
-        return new RecordedRuns(runs.runs().stream().map(attributed).toList(), runs.unusable(), runs.copies(),
+        return new RecordedRuns(
+                runs.runs().stream().map(attributed).toList(),
+                runs.unusable(),
+                runs.copies(),
                 runs.copied().stream().map(attributed).toList());
     }
 
@@ -183,26 +216,32 @@ public final class BuildAttribution {
             if (assign(tested)) {
                 run = GateEvidence.with(run, tested.digestFact(), owners.get(tested).digest);
             }
-            contenders.stream().filter(each -> each.compare(tested).relation() != Relation.OTHER
-                    && (each.isNamedBy(tested) || each.build.sharesFileWith(tested)))
+            contenders.stream()
+                    .filter(each -> each.compare(tested).relation() != Relation.OTHER
+                            && (each.isNamedBy(tested) || each.build.sharesFileWith(tested)))
                     .forEach(each -> mayBeOf.add(each.digest));
         }
         TestedBuild last = builds.get(builds.size() - 1);
-        return GateEvidence.with(run, BuildMatch.FACT,
+        return GateEvidence.with(
+                run,
+                BuildMatch.FACT,
                 match(stored, last, Optional.of(mayBeOf).filter(any -> last.hasFiles()), huntSet));
     }
 
     private BuildMatch match(RecordedRun run, TestedBuild tested, Optional<Set<String>> mayBeOf, String huntSet) {
         Optional<BuildSettings> settings = BuildSettings.in(tested.run());
-        boolean isOlder = settings.isEmpty() || (!tested.hasFiles() && run.fact("images").isEmpty()
-                && run.judgement().verdict() == Verdict.VALID);
+        boolean isOlder = settings.isEmpty()
+                || (!tested.hasFiles()
+                        && run.fact("images").isEmpty()
+                        && run.judgement().verdict() == Verdict.VALID);
         Contender owner = owners.get(tested);
         if (owner == null) {
-            return new BuildMatch(objection(tested), mayBeOf, !isPinned(tested.build()), isOlder, "", List.of(),
-                    List.of());
+            return new BuildMatch(
+                    objection(tested), mayBeOf, !isPinned(tested.build()), isOlder, "", List.of(), List.of());
         }
         boolean isUnchecked = owner.compare(tested).relation() == Relation.UNCHECKED
-                && !isPinned(new Candidate(tested.build().store(), tested.build().version(), owner.digest));
+                && !isPinned(
+                        new Candidate(tested.build().store(), tested.build().version(), owner.digest));
         if (settings.isEmpty()) {
             return new BuildMatch("", mayBeOf, isUnchecked, true, "", List.of(), List.of());
         }
@@ -210,16 +249,24 @@ public final class BuildAttribution {
         Set<String> own = new HashSet<>(settings.get().ofScenario());
         own.removeIf(name -> (", " + huntSet).contains(" " + name + "="));
         boolean isOfMinos = HuntDemand.isDrawn(run) || GateEvidence.isBuiltIn(run);
-        return new BuildMatch("", mayBeOf, isUnchecked, isOlder, !owner.settings.met(settings.get(), own).isEmpty() ? ""
-                : owner.settings.objection(settings.get(), own), owner.settings.wanted(),
+        return new BuildMatch(
+                "",
+                mayBeOf,
+                isUnchecked,
+                isOlder,
+                !owner.settings.met(settings.get(), own).isEmpty() ? "" : owner.settings.objection(settings.get(), own),
+                owner.settings.wanted(),
                 owner.settings.met(settings.get(), isOfMinos ? own : Set.of()));
     }
 
     /** A run without files that no given candidate claims is a build of its own, by its digest. */
     private String objection(TestedBuild tested) {
-        Optional<Contender> rival = contenders.stream().filter(each -> each.isGiven && each.isNamedBy(tested))
-                .findFirst().or(() -> CandidateBuild.inPlace(tested).map(build -> contender(build, List.of(), false)));
+        Optional<Contender> rival = contenders.stream()
+                .filter(each -> each.isGiven && each.isNamedBy(tested))
+                .findFirst()
+                .or(() -> CandidateBuild.inPlace(tested).map(build -> contender(build, List.of(), false)));
         return rival.map(contender -> contender.compare(tested).reason())
-                .map(reason -> reason.isEmpty() ? "It has other files than the candidate." : reason).orElse("");
+                .map(reason -> reason.isEmpty() ? "It has other files than the candidate." : reason)
+                .orElse("");
     }
 }

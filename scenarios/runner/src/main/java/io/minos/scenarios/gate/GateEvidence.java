@@ -35,7 +35,8 @@ public final class GateEvidence {
      */
     public static RecordedRuns runsIn(List<Path> directories) {
         RecordedRuns found = RecordedRuns.asFound(directories);
-        List<RecordedRun> runs = new ArrayList<>(found.runs().stream().map(Sweeps::withLaterBuild).toList());
+        List<RecordedRun> runs = new ArrayList<>(
+                found.runs().stream().map(Sweeps::withLaterBuild).toList());
         List<RecordedRuns.Unusable> unusable = new ArrayList<>();
         for (RecordedRuns.Unusable run : found.unusable()) {
             Reverification.violationIn(run.directory()).ifPresentOrElse(runs::add, () -> unusable.add(run));
@@ -53,9 +54,11 @@ public final class GateEvidence {
     /** @param found the runs in the directories */
     public static Evidence of(RecordedRuns found, List<Path> directories, List<RecordedRun> baseline) {
         RecordedRuns runs = Regressions.markedIn(Sweeps.addedTo(Reverification.of(found), directories));
-        Set<String> named = runs.runs().stream().map(run -> run.scenario().toLowerCase(Locale.ROOT))
+        Set<String> named = runs.runs().stream()
+                .map(run -> run.scenario().toLowerCase(Locale.ROOT))
                 .collect(Collectors.toSet());
-        Map<String, BuiltInScenario> builtIn = Catalogue.names().stream().filter(named::contains)
+        Map<String, BuiltInScenario> builtIn = Catalogue.names().stream()
+                .filter(named::contains)
                 .collect(Collectors.toMap(name -> name, name -> builtIn(Catalogue.scenario(name))));
         return new Evidence(runs, CampaignPlans.of(directories, runs), baseline, builtIn);
     }
@@ -65,13 +68,27 @@ public final class GateEvidence {
         Judgement stored = run.judgement();
         Map<String, Object> facts = new LinkedHashMap<>(stored.run());
         facts.put(fact, value);
-        return new RecordedRun(run.directory(), new Judgement(stored.formatVersion(), stored.verdict(), stored.reason(),
-                facts, stored.checks(), stored.faults(), stored.availability(), stored.counts(), stored.performance(),
-                stored.experiment(), stored.skipped(), stored.coverage()));
+        return new RecordedRun(
+                run.directory(),
+                new Judgement(
+                        stored.formatVersion(),
+                        stored.verdict(),
+                        stored.reason(),
+                        facts,
+                        stored.checks(),
+                        stored.faults(),
+                        stored.availability(),
+                        stored.counts(),
+                        stored.performance(),
+                        stored.experiment(),
+                        stored.skipped(),
+                        stored.coverage()));
     }
 
     private static BuiltInScenario builtIn(Scenario scenario) {
-        return new BuiltInScenario(Sha256.ofText(ScenarioContent.of(scenario, scenario)),
-                scenario.faultKinds().stream().map(FaultKind::text).collect(Collectors.toSet()), scenario.duration());
+        return new BuiltInScenario(
+                Sha256.ofText(ScenarioContent.of(scenario, scenario)),
+                scenario.faultKinds().stream().map(FaultKind::text).collect(Collectors.toSet()),
+                scenario.duration());
     }
 }

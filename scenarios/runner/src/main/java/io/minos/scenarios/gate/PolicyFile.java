@@ -17,8 +17,8 @@ public final class PolicyFile {
      * @throws ScenarioException one line with the place, if it is no policy
      */
     public static Policy parse(String file, String yaml, Predicate<String> hasRun) {
-        return ScenarioFile.read(file, yaml,
-                Section.of("policy").include(PolicyForm.SECTION).map(top -> PolicyForm.read(top, hasRun)));
+        return ScenarioFile.read(
+                file, yaml, Section.of("policy").include(PolicyForm.SECTION).map(top -> PolicyForm.read(top, hasRun)));
     }
 
     /** Returns the line of the policy that a finding is about, or its first if the finding holds without a field. */

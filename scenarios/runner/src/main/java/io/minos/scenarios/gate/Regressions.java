@@ -22,21 +22,32 @@ final class Regressions {
     private Regressions() {}
 
     static RecordedRuns markedIn(RecordedRuns runs) {
-        return new RecordedRuns(runs.runs().stream().map(run -> odds(run)
-                .map(odds -> GateEvidence.with(run, RegressionOdds.FACT, odds)).orElse(run)).toList(),
-                runs.unusable(), runs.copies(), runs.copied());
+        return new RecordedRuns(
+                runs.runs().stream()
+                        .map(run -> odds(run)
+                                .map(odds -> GateEvidence.with(run, RegressionOdds.FACT, odds))
+                                .orElse(run))
+                        .toList(),
+                runs.unusable(),
+                runs.copies(),
+                runs.copied());
     }
 
     private static Optional<RegressionOdds> odds(RecordedRun run) {
-        return recordedRate(run).map(rate -> new RegressionOdds(rate.failed(), rate.runs(), rate::chanceToMiss))
+        return recordedRate(run)
+                .map(rate -> new RegressionOdds(rate.failed(), rate.runs(), rate::chanceToMiss))
                 .or(() -> Optional.of(RegressionOdds.UNKNOWN).filter(any -> isRegression(run)));
     }
 
     private static Optional<RepeatRate> recordedRate(RecordedRun run) {
         return run.judgement().run().get(Provenance.REPEAT_RATE) instanceof Map<?, ?> rate
-                && rate.get("failed") instanceof Integer failed && rate.get("runs") instanceof Integer runs
-                && failed >= 0 && failed <= runs && runs <= ScenarioFile.REPEAT_MAX
-                ? Optional.of(new RepeatRate(failed, runs)) : Optional.empty();
+                        && rate.get("failed") instanceof Integer failed
+                        && rate.get("runs") instanceof Integer runs
+                        && failed >= 0
+                        && failed <= runs
+                        && runs <= ScenarioFile.REPEAT_MAX
+                ? Optional.of(new RepeatRate(failed, runs))
+                : Optional.empty();
     }
 
     /** A run without a rate is known by the description that {@code minos regression} writes. */

@@ -53,8 +53,11 @@ final class Reverification {
     }
 
     static RecordedRuns of(RecordedRuns found) {
-        return new RecordedRuns(found.runs().stream().map(Reverification::of).toList(), found.unusable(),
-                found.copies(), found.copied());
+        return new RecordedRuns(
+                found.runs().stream().map(Reverification::of).toList(),
+                found.unusable(),
+                found.copies(),
+                found.copied());
     }
 
     private static RecordedRun of(RecordedRun run) {
@@ -67,7 +70,8 @@ final class Reverification {
     /** Judges a directory that has no usable result, and returns its run if that is INVALID. */
     static Optional<RecordedRun> violationIn(Path directory) {
         try {
-            return Optional.of(judge(directory)).filter(judgement -> judgement.verdict() == Verdict.INVALID)
+            return Optional.of(judge(directory))
+                    .filter(judgement -> judgement.verdict() == Verdict.INVALID)
                     .map(judgement -> new RecordedRun(directory, judgement));
         } catch (HarnessFailure | IOException noHistory) {
             return Optional.empty();
@@ -75,17 +79,24 @@ final class Reverification {
     }
 
     private static Judgement judge(Path directory) throws IOException {
-        return Run.judge(directory, Reports.history(directory), RunLogs.in(directory),
+        return Run.judge(
+                directory,
+                Reports.history(directory),
+                RunLogs.in(directory),
                 new Judge(ForkJoinPool.commonPool(), TIME_PER_CHECK).growing());
     }
 
     /** Returns the segments of a long run that its result counts, or else the run itself. */
     private static List<Path> parts(RecordedRun run) {
         if (!LongRunReports.isLongRun(run.directory())) return List.of(run.directory());
-        int segments = run.judgement().checks().stream().map(check -> check.facts().get(SegmentEnd.SEGMENTS))
-                .mapToInt(count -> count instanceof Number number ? number.intValue() : 1).max().orElse(1);
+        int segments = run.judgement().checks().stream()
+                .map(check -> check.facts().get(SegmentEnd.SEGMENTS))
+                .mapToInt(count -> count instanceof Number number ? number.intValue() : 1)
+                .max()
+                .orElse(1);
         return IntStream.rangeClosed(1, Math.min(segments, LongRunReports.SEGMENTS_MAX))
-                .mapToObj(number -> LongRunReports.segment(run.directory(), number)).toList();
+                .mapToObj(number -> LongRunReports.segment(run.directory(), number))
+                .toList();
     }
 
     private void verify(Path directory, boolean isWholeRun) {
@@ -105,8 +116,17 @@ final class Reverification {
             if (backing == RunBacking.CERTIFICATE) backing = RunBacking.HISTORY;
             judge(directory).checks().forEach(check -> take(check, isWholeRun));
         } catch (HarnessFailure | IOException e) {
-            checks.put(Certification.NAME, new CheckResult(Certification.NAME, "", Verdict.UNKNOWN,
-                    String.valueOf(e.getMessage()), List.of(), 0, Map.of(), 0));
+            checks.put(
+                    Certification.NAME,
+                    new CheckResult(
+                            Certification.NAME,
+                            "",
+                            Verdict.UNKNOWN,
+                            String.valueOf(e.getMessage()),
+                            List.of(),
+                            0,
+                            Map.of(),
+                            0));
         }
     }
 
@@ -132,13 +152,27 @@ final class Reverification {
     private Judgement judgement() {
         List<CheckResult> all = new ArrayList<>(checks.values());
         Verdict verdict = all.stream().map(CheckResult::verdict).reduce(stored.verdict(), Verdict::and);
-        String reason = verdict == stored.verdict() ? stored.reason()
-                : all.stream().filter(check -> check.verdict() == verdict)
-                .map(check -> check.check() + ": " + check.reason()).findFirst().orElseThrow();
+        String reason = verdict == stored.verdict()
+                ? stored.reason()
+                : all.stream()
+                        .filter(check -> check.verdict() == verdict)
+                        .map(check -> check.check() + ": " + check.reason())
+                        .findFirst()
+                        .orElseThrow();
         Map<String, Object> facts = new LinkedHashMap<>(stored.run());
         facts.put(RunBacking.FACT, backing);
-        return new Judgement(stored.formatVersion(), verdict, reason, facts, all, stored.faults(),
-                stored.availability(), stored.counts(),
-                stored.performance(), stored.experiment(), stored.skipped(), stored.coverage());
+        return new Judgement(
+                stored.formatVersion(),
+                verdict,
+                reason,
+                facts,
+                all,
+                stored.faults(),
+                stored.availability(),
+                stored.counts(),
+                stored.performance(),
+                stored.experiment(),
+                stored.skipped(),
+                stored.coverage());
     }
 }

@@ -43,13 +43,24 @@ final class Sweeps {
         Stream.concat(runs.runs().stream(), runs.copied().stream())
                 .forEach(run -> given.put(absolute(run.directory()), run));
         sweeps.unusable.addAll(runs.unusable());
-        Stream.concat(directories.stream().flatMap(directory -> RecordedRuns.directoriesIn(absolute(directory)).stream()
-                                .filter(below -> !given.containsKey(below))),
-                        given.keySet().stream().filter(run -> run.endsWith(RECORDING)).map(Path::getParent))
-                .distinct().filter(sweep -> Files.exists(sweep.resolve(FILE))).toList()
+        Stream.concat(
+                        directories.stream()
+                                .flatMap(directory -> RecordedRuns.directoriesIn(absolute(directory)).stream()
+                                        .filter(below -> !given.containsKey(below))),
+                        given.keySet().stream()
+                                .filter(run -> run.endsWith(RECORDING))
+                                .map(Path::getParent))
+                .distinct()
+                .filter(sweep -> Files.exists(sweep.resolve(FILE)))
+                .toList()
                 .forEach(sweep -> sweeps.read(sweep, runs));
-        return new RecordedRuns(runs.runs().stream().map(run -> given.get(absolute(run.directory()))).toList(),
-                sweeps.unusable, runs.copies(), runs.copied());
+        return new RecordedRuns(
+                runs.runs().stream()
+                        .map(run -> given.get(absolute(run.directory())))
+                        .toList(),
+                sweeps.unusable,
+                runs.copies(),
+                runs.copied());
     }
 
     /** Returns the run with the build's files as the end of its sweep knew them; as it is, if it has no sweep. */
@@ -61,7 +72,9 @@ final class Sweeps {
         try {
             return GateEvidence.with(run, Provenance.BUILD, BoundedJson.read(JSON, file, Map.class));
         } catch (IOException | HarnessFailure e) {
-            return GateEvidence.with(run, Provenance.BUILD,
+            return GateEvidence.with(
+                    run,
+                    Provenance.BUILD,
                     Map.of(Provenance.DOUBT, file + " cannot be read. Restore it, or repeat the sweep."));
         }
     }
@@ -74,19 +87,23 @@ final class Sweeps {
         try {
             result = BoundedJson.read(JSON, sweep.resolve(FILE), JsonNode.class);
         } catch (IOException | HarnessFailure e) {
-            unusable.add(new RecordedRuns.Unusable(sweep,
-                    sweep.resolve(FILE) + " cannot be read. Restore it, or repeat the sweep.", false, build));
+            unusable.add(new RecordedRuns.Unusable(
+                    sweep, sweep.resolve(FILE) + " cannot be read. Restore it, or repeat the sweep.", false, build));
             return;
         }
         if (result.path("verdict").asText().equals("invalid") && !hasViolations(sweep, result, given.keySet())) {
-            unusable.add(new RecordedRuns.Unusable(sweep, "The sweep in " + sweep + " is INVALID, and a state "
-                    + "with a violation is missing. Give the gate the sweep's whole directory.", false, build));
+            unusable.add(new RecordedRuns.Unusable(
+                    sweep,
+                    "The sweep in " + sweep + " is INVALID, and a state "
+                            + "with a violation is missing. Give the gate the sweep's whole directory.",
+                    false,
+                    build));
         }
         SweepTally tally = tally(result);
         Optional<String> doubt = doubt(result, tally);
         if (recording == null) {
-            doubt.ifPresent(why -> unusable.add(
-                    new RecordedRuns.Unusable(sweep, "It gave no verdict: " + why, true, build)));
+            doubt.ifPresent(
+                    why -> unusable.add(new RecordedRuns.Unusable(sweep, "It gave no verdict: " + why, true, build)));
             return;
         }
         // The recorded run that counts may be a copy of this one.
@@ -94,7 +111,10 @@ final class Sweeps {
             if (same.identity().equals(recording.identity())) {
                 Path place = absolute(same.directory());
                 RecordedRun told = GateEvidence.with(given.get(place), SweepTally.FACT, tally);
-                given.put(place, doubt.map(why -> GateEvidence.with(told, SweepTally.DOUBT, why)).orElse(told));
+                given.put(
+                        place,
+                        doubt.map(why -> GateEvidence.with(told, SweepTally.DOUBT, why))
+                                .orElse(told));
             }
         }
     }
@@ -107,7 +127,8 @@ final class Sweeps {
                 case "invalid" -> Verdict.INVALID;
                 default -> Verdict.UNKNOWN;
             };
-            tally = tally.plus(SweepTally.of(verdict, state.path("fault").asText().startsWith("power cut")));
+            tally = tally.plus(
+                    SweepTally.of(verdict, state.path("fault").asText().startsWith("power cut")));
         }
         return tally;
     }
@@ -119,9 +140,12 @@ final class Sweeps {
         }
         return switch (result.path("verdict").asText()) {
             case "valid" -> Optional.empty();
-            case "invalid" -> tally.undecided() == 0 ? Optional.empty()
-                    : Optional.of("the sweep left " + Units.count(tally.undecided(), "crash state") + " undecided");
-            default -> Optional.of("the sweep is UNKNOWN. " + result.path("reason").asText());
+            case "invalid" ->
+                tally.undecided() == 0
+                        ? Optional.empty()
+                        : Optional.of("the sweep left " + Units.count(tally.undecided(), "crash state") + " undecided");
+            default ->
+                Optional.of("the sweep is UNKNOWN. " + result.path("reason").asText());
         };
     }
 
@@ -133,7 +157,10 @@ final class Sweeps {
             }
         }
         return !kept.isEmpty()
-                && given.stream().map(run -> sweep.relativize(run).toString()).toList().containsAll(kept);
+                && given.stream()
+                        .map(run -> sweep.relativize(run).toString())
+                        .toList()
+                        .containsAll(kept);
     }
 
     private static Path absolute(Path path) {

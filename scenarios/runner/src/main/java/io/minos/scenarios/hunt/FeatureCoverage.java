@@ -50,7 +50,8 @@ final class FeatureCoverage {
     /** Returns the number of runs that met each assertion, by its message. */
     Map<String, Integer> assertions() {
         Map<String, Integer> runs = new TreeMap<>();
-        drawn.keySet().stream().filter(feature -> feature.dimension().equals(RunFeatures.ASSERTION))
+        drawn.keySet().stream()
+                .filter(feature -> feature.dimension().equals(RunFeatures.ASSERTION))
                 .forEach(feature -> runs.put(feature.value(), runsThatMet(feature)));
         return runs;
     }
@@ -61,14 +62,20 @@ final class FeatureCoverage {
 
     /** Returns a sentence on the states that the nodes reached, if any run has counted them. */
     Optional<String> statesInWords() {
-        List<String> never = states.entrySet().stream().filter(state -> state.getValue().visits() == 0)
-                .map(Map.Entry::getKey).toList();
+        List<String> never = states.entrySet().stream()
+                .filter(state -> state.getValue().visits() == 0)
+                .map(Map.Entry::getKey)
+                .toList();
         int awaited = states.values().stream().mapToInt(StateReach::awaited).sum();
         return Optional.of("The nodes reached " + (states.size() - never.size()) + " of "
-                + Units.count(states.size(), "state") + " that the store's profile describes"
-                + (never.isEmpty() ? "." : ", and never these: " + String.join(", ", never) + ".")
-                + (awaited == 0 ? "" : " Of " + Units.count(awaited, "episode") + " that aimed at a state, "
-                        + states.values().stream().mapToInt(StateReach::shown).sum() + " showed its sign."))
+                        + Units.count(states.size(), "state") + " that the store's profile describes"
+                        + (never.isEmpty() ? "." : ", and never these: " + String.join(", ", never) + ".")
+                        + (awaited == 0
+                                ? ""
+                                : " Of " + Units.count(awaited, "episode") + " that aimed at a state, "
+                                        + states.values().stream()
+                                                .mapToInt(StateReach::shown)
+                                                .sum() + " showed its sign."))
                 .filter(sentence -> !states.isEmpty());
     }
 

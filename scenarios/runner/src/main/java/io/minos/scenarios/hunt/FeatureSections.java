@@ -34,13 +34,23 @@ record FeatureSections(Markup page, HuntSubject subject, FeatureCoverage coverag
 
     private void assertions() {
         page.open("section", "id", "assertions").leaf("h2", "Assertions");
-        page.open("p").text(HuntText.assertions(coverage) + " A run with a verdict meets a ").leaf("code", "sometimes")
-                .text(" that is true, and a ").leaf("code", "reachable").text(" or an ").leaf("code", "always")
-                .text(" that it reaches.").close();
+        page.open("p")
+                .text(HuntText.assertions(coverage) + " A run with a verdict meets a ")
+                .leaf("code", "sometimes")
+                .text(" that is true, and a ")
+                .leaf("code", "reachable")
+                .text(" or an ")
+                .leaf("code", "always")
+                .text(" that it reaches.")
+                .close();
         page.open("dl", "class", "features");
-        coverage.assertions().entrySet().stream().sorted(Map.Entry.comparingByValue()).forEach(each -> page
-                .leaf("dt", each.getValue() == 0 ? "never met" : Units.count(each.getValue(), "run")).open("dd")
-                .leaf(each.getValue() == 0 ? "strong" : "span", each.getKey()).close());
+        coverage.assertions().entrySet().stream()
+                .sorted(Map.Entry.comparingByValue())
+                .forEach(each -> page.leaf(
+                                "dt", each.getValue() == 0 ? "never met" : Units.count(each.getValue(), "run"))
+                        .open("dd")
+                        .leaf(each.getValue() == 0 ? "strong" : "span", each.getKey())
+                        .close());
         page.close().close();
     }
 
@@ -50,7 +60,9 @@ record FeatureSections(Markup page, HuntSubject subject, FeatureCoverage coverag
                 + " or when it was also in the other state. The counts come from the logs and histories of the runs"
                 + " with a verdict.");
         Map<Boolean, List<String>> actions = coverage.states().values().stream()
-                .flatMap(state -> state.overlaps().keySet().stream()).distinct().sorted()
+                .flatMap(state -> state.overlaps().keySet().stream())
+                .distinct()
+                .sorted()
                 .collect(partitioningBy(action -> action.startsWith("request ")));
         overlaps(actions.getOrDefault(false, List.of()));
         page.open("details").leaf("summary", "The requests that were sent to a node in each state");
@@ -60,25 +72,36 @@ record FeatureSections(Markup page, HuntSubject subject, FeatureCoverage coverag
 
     private void overlaps(List<String> actions) {
         openTable(coverage.states().keySet());
-        page.open("tr").open("th", "scope", "row").leaf("strong", "times reached").close();
+        page.open("tr")
+                .open("th", "scope", "row")
+                .leaf("strong", "times reached")
+                .close();
         coverage.states().values().forEach(state -> cell(state.visits()));
         page.close();
         page.open("tr").leaf("th", "episodes with the sign", "scope", "row");
-        coverage.states().values()
+        coverage.states()
+                .values()
                 .forEach(state -> page.leaf("td", state.awaited() == 0 ? "" : state.shown() + "/" + state.awaited()));
         page.close();
         for (String action : actions) {
             page.open("tr").leaf("th", action, "scope", "row");
-            coverage.states().values().forEach(state -> Optional.ofNullable(state.overlaps().get(action))
-                    .ifPresentOrElse(this::cell, () -> page.leaf("td", "")));
+            coverage.states()
+                    .values()
+                    .forEach(state -> Optional.ofNullable(state.overlaps().get(action))
+                            .ifPresentOrElse(this::cell, () -> page.leaf("td", "")));
             page.close();
         }
         page.close().close().close();
     }
 
     private void openTable(Collection<String> columns) {
-        page.open("div", "class", "scroll").open("table", "class", "pairs").open("thead").open("tr").leaf("td", "");
-        columns.forEach(column -> page.open("th", "scope", "col").leaf("span", column).close());
+        page.open("div", "class", "scroll")
+                .open("table", "class", "pairs")
+                .open("thead")
+                .open("tr")
+                .leaf("td", "");
+        columns.forEach(
+                column -> page.open("th", "scope", "col").leaf("span", column).close());
         page.close().close().open("tbody");
     }
 
@@ -89,12 +112,15 @@ record FeatureSections(Markup page, HuntSubject subject, FeatureCoverage coverag
     private void neverReached() {
         List<Feature> never = coverage.neverReached();
         page.open("section", "id", "never").leaf("h2", "Never reached");
-        page.paragraph((never.isEmpty() ? "Every feature that can be drawn was reached."
-                : "The hunt says nothing about " + never.size() + " of the " + coverage.possible().size()
-                        + " features that can be drawn.")
+        page.paragraph((never.isEmpty()
+                        ? "Every feature that can be drawn was reached."
+                        : "The hunt says nothing about " + never.size() + " of the "
+                                + coverage.possible().size() + " features that can be drawn.")
                 + " A feature counts in a run that is VALID or INVALID, a fault only if it took effect,"
                 + " and a setting that belongs to a state only if a node reached that state.");
-        List<Feature> inVain = never.stream().filter(feature -> coverage.runsThatDrew(feature) > 0).toList();
+        List<Feature> inVain = never.stream()
+                .filter(feature -> coverage.runsThatDrew(feature) > 0)
+                .toList();
         if (!inVain.isEmpty()) {
             page.leaf("h3", "Drawn, but without an effect or a verdict");
             features(inVain, coverage::runsThatDrew);
@@ -113,7 +139,8 @@ record FeatureSections(Markup page, HuntSubject subject, FeatureCoverage coverag
 
     private void features(List<Feature> features, ToIntFunction<Feature> runs) {
         page.open("dl", "class", "features");
-        features.stream().collect(groupingBy(Feature::dimension, LinkedHashMap::new, toList()))
+        features.stream()
+                .collect(groupingBy(Feature::dimension, LinkedHashMap::new, toList()))
                 .forEach((dimension, values) -> {
                     page.leaf("dt", dimension).open("dd");
                     values.forEach(feature -> feature(feature.value(), runs.applyAsInt(feature)));
@@ -147,11 +174,16 @@ record FeatureSections(Markup page, HuntSubject subject, FeatureCoverage coverag
     private void unsupported() {
         page.open("section", "id", "unsupported").leaf("h2", "Not possible with this store on this machine");
         page.open("dl", "class", "gaps");
-        subject.impossible().stream().collect(groupingBy(UnsupportedFeature::reason, LinkedHashMap::new,
-                mapping(UnsupportedFeature::feature, toList()))).forEach((reason, features) -> {
+        subject.impossible().stream()
+                .collect(groupingBy(
+                        UnsupportedFeature::reason, LinkedHashMap::new, mapping(UnsupportedFeature::feature, toList())))
+                .forEach((reason, features) -> {
                     page.open("dt");
-                    features.forEach(feature -> page.open("span").text(feature.dimension() + " ")
-                            .leaf("code", feature.value()).close().text(" "));
+                    features.forEach(feature -> page.open("span")
+                            .text(feature.dimension() + " ")
+                            .leaf("code", feature.value())
+                            .close()
+                            .text(" "));
                     page.close().leaf("dd", reason);
                 });
         page.close().close();

@@ -69,8 +69,8 @@ public final class Hunt implements AutoCloseable {
      */
     record Timing(LongSupplier nanos, UnaryOperator<Duration> deadline, Duration grace) {
         /** Five of the ten minutes are the overtime that a run may take to inject all its faults. */
-        static final Timing REAL = new Timing(System::nanoTime,
-                expected -> expected.multipliedBy(2).plusMinutes(10), Duration.ofSeconds(20));
+        static final Timing REAL = new Timing(
+                System::nanoTime, expected -> expected.multipliedBy(2).plusMinutes(10), Duration.ofSeconds(20));
     }
 
     /** A run that has begun and is not recorded yet. */
@@ -166,7 +166,8 @@ public final class Hunt implements AutoCloseable {
         }
 
         private ShrinkOutput failed(RunOutcome<?> outcome) throws IOException {
-            return new ShrinkOutput("It could not be shrunk: " + outcome.failure().orElseThrow().getMessage(),
+            return new ShrinkOutput(
+                    "It could not be shrunk: " + outcome.failure().orElseThrow().getMessage(),
                     Map.of("failure", writeFailure(outcome, out)));
         }
     }
@@ -175,6 +176,7 @@ public final class Hunt implements AutoCloseable {
     private final RunPool pool;
     /** Is set whenever a run begins, stops its nodes or ends. */
     private final AtomicBoolean hasNews = new AtomicBoolean(true);
+
     private final HuntRunner runner;
     private final HuntConsole console;
     private final Timing timing;
@@ -189,6 +191,7 @@ public final class Hunt implements AutoCloseable {
     private int failuresInARow;
     /** Whether a run could not be stopped, and may still have its nodes. */
     private boolean hasStuckRun;
+
     private volatile boolean foundNew;
     private @Nullable OpenShrinking shrinking;
     private long markNanos;
@@ -218,11 +221,24 @@ public final class Hunt implements AutoCloseable {
      * @param baseline also applies to the runs that have ended already
      * @param console takes lines that may hold a store's text
      */
-    public static Hunt open(Path directory, HuntSubject subject, Shard shard, OptionalLong seed, LongSupplier freshSeed,
-            HuntRunner runner, HuntLimits limits, Baseline baseline, Consumer<String> console) throws IOException {
+    public static Hunt open(
+            Path directory,
+            HuntSubject subject,
+            Shard shard,
+            OptionalLong seed,
+            LongSupplier freshSeed,
+            HuntRunner runner,
+            HuntLimits limits,
+            Baseline baseline,
+            Consumer<String> console)
+            throws IOException {
         CampaignState planned = CampaignState.ofHunt(subject.sha256(), shard);
-        return new Hunt(HuntDirectory.open(directory, subject, planned, seed, freshSeed, baseline), runner, limits,
-                console, Timing.REAL);
+        return new Hunt(
+                HuntDirectory.open(directory, subject, planned, seed, freshSeed, baseline),
+                runner,
+                limits,
+                console,
+                Timing.REAL);
     }
 
     /** Moves a hunt that this subject cannot resume out of the way, and returns a sentence if there was one. */
@@ -278,8 +294,11 @@ public final class Hunt implements AutoCloseable {
     }
 
     private boolean hasFindingOrSuspicion(long seed) {
-        return directory.judgement(seed)
-                .filter(judged -> judged.verdict() == Verdict.INVALID || !judged.toConfirm().isEmpty()).isPresent();
+        return directory
+                .judgement(seed)
+                .filter(judged -> judged.verdict() == Verdict.INVALID
+                        || !judged.toConfirm().isEmpty())
+                .isPresent();
     }
 
     private void addEffort(HuntEffort phases) {
@@ -288,8 +307,8 @@ public final class Hunt implements AutoCloseable {
 
     /** Returns the seeds of a shard. Those of different shards are disjoint, whichever first seed each has. */
     public static LongStream seeds(long first, Shard shard) {
-        return LongStream.iterate(first + Math.floorMod(shard.index() - first, shard.count()),
-                seed -> seed + shard.count());
+        return LongStream.iterate(
+                first + Math.floorMod(shard.index() - first, shard.count()), seed -> seed + shard.count());
     }
 
     /** Returns one line with the runs an hour, the coverage and the findings. */
@@ -304,9 +323,13 @@ public final class Hunt implements AutoCloseable {
 
     /** Returns the line of progress for a terminal. Any thread may ask. */
     public String briefStatus() {
-        return console.activity() + console.counts() + limits.time().filter(any -> !(foundNew && limits.failFast()))
-                .map(limit -> limit.minus(clock.spent()))
-                .map(left -> left.isNegative() ? ", ending" : ", " + HuntText.time(left) + " left").orElse("");
+        return console.activity()
+                + console.counts()
+                + limits.time()
+                        .filter(any -> !(foundNew && limits.failFast()))
+                        .map(limit -> limit.minus(clock.spent()))
+                        .map(left -> left.isNegative() ? ", ending" : ", " + HuntText.time(left) + " left")
+                        .orElse("");
     }
 
     /** Shows only findings and the verdict, and on this screen. Call it before {@link #perform}, on the same thread. */
@@ -320,8 +343,10 @@ public final class Hunt implements AutoCloseable {
             doing.add("shrinking for up to " + HuntText.time(shrinking.budget));
         }
         if (!open.isEmpty()) {
-            doing.add(open.stream().map(run -> run.scenario.flatMap(DrawnScenario::profile).orElse("a scenario"))
-                    .distinct().collect(Collectors.joining(" and ", "trying ", "")));
+            doing.add(open.stream()
+                    .map(run -> run.scenario.flatMap(DrawnScenario::profile).orElse("a scenario"))
+                    .distinct()
+                    .collect(Collectors.joining(" and ", "trying ", "")));
         }
         console.setActivity(doing);
     }
@@ -356,8 +381,10 @@ public final class Hunt implements AutoCloseable {
     /** Returns how long each run with nodes has only waited. An only run that is overdue may hang without saying so. */
     private List<Duration> waited() {
         List<OpenRun> running = open.stream().filter(run -> run.hasNodes).toList();
-        return running.stream().map(run -> running.size() == 1 && isOverdue(run) ? HuntAdmission.STUCK_FROM
-                : runner.waitingTime(run.seed)).toList();
+        return running.stream()
+                .map(run ->
+                        running.size() == 1 && isOverdue(run) ? HuntAdmission.STUCK_FROM : runner.waitingTime(run.seed))
+                .toList();
     }
 
     private int waitingRuns() {
@@ -365,8 +392,10 @@ public final class Hunt implements AutoCloseable {
     }
 
     private boolean isOverdue(OpenRun run) {
-        return run.scenario.map(DrawnScenario::scenario)
-                .filter(planned -> since(run.startNanos).compareTo(planned.expectedRunTime()) > 0).isPresent();
+        return run.scenario
+                .map(DrawnScenario::scenario)
+                .filter(planned -> since(run.startNanos).compareTo(planned.expectedRunTime()) > 0)
+                .isPresent();
     }
 
     /** @param jobs says whether a cluster may start beside so many others */
@@ -375,7 +404,10 @@ public final class Hunt implements AutoCloseable {
             directory.markRunning(!stopped);
             for (long seed : directory.unrecorded()) {
                 // The machine's speed may have changed, so only the profile is drawn again.
-                directory.end(seed, Optional.of(stored(seed, runner.draw(seed).profile())), Duration.ZERO,
+                directory.end(
+                        seed,
+                        Optional.of(stored(seed, runner.draw(seed).profile())),
+                        Duration.ZERO,
                         limits.keepHistories());
             }
             console.begin();
@@ -451,7 +483,10 @@ public final class Hunt implements AutoCloseable {
             }
             OptionalLong seed = nextSeed(tried);
             // The run that has made room may have used up the time, so that is asked again.
-            if (whyOver().isPresent() || seed.isEmpty() || !hasRoom(jobs) || whyOver().isPresent()) {
+            if (whyOver().isPresent()
+                    || seed.isEmpty()
+                    || !hasRoom(jobs)
+                    || whyOver().isPresent()) {
                 return Optional.empty();
             }
             tried.add(seed.getAsLong());
@@ -464,15 +499,16 @@ public final class Hunt implements AutoCloseable {
      * {@code --fail-fast} a job waits for the verdict, or the hunt would end a whole run later.
      */
     private boolean hasRoom(IntPredicate jobs) {
-        int clusters = (int) open.stream().filter(run -> run.hasNodes || limits.failFast()).count();
+        int clusters = (int)
+                open.stream().filter(run -> run.hasNodes || limits.failFast()).count();
         return jobs.test(Math.max(clusters, open.size() / 2) + (shrinking == null ? 0 : 1));
     }
 
     private void lookAtLoad() {
         long millis = since(lookedNanos).toMillis();
         lookedNanos += TimeUnit.MILLISECONDS.toNanos(millis);
-        directory.addEffort(HuntEffort.ofLoad(
-                open.stream().anyMatch(run -> run.hasNodes && runner.isUnderLoad(run.seed)), millis));
+        directory.addEffort(
+                HuntEffort.ofLoad(open.stream().anyMatch(run -> run.hasNodes && runner.isUnderLoad(run.seed)), millis));
     }
 
     private Optional<String> whyOver() {
@@ -495,20 +531,26 @@ public final class Hunt implements AutoCloseable {
         HuntState hunt = directory.state();
         OptionalLong again = hunt.runs().stream()
                 .filter(run -> run.ending() == Ending.MISSING || run.ending() == Ending.FAILED)
-                .mapToLong(HuntedRun::seed).filter(seed -> !tried.contains(seed) && directory.isLeft(seed)).findFirst();
+                .mapToLong(HuntedRun::seed)
+                .filter(seed -> !tried.contains(seed) && directory.isLeft(seed))
+                .findFirst();
         if (again.isPresent() || hunt.runs().size() >= limits.runs()) {
             return again;
         }
         Set<Long> used = new HashSet<>(hunt.runs().stream().map(HuntedRun::seed).toList());
-        return limits.runs() == Suite.RUNS_MAX ? OptionalLong.of(order.next(hunt, used))
-                : seeds(hunt.firstSeed(), hunt.campaign().shard()).filter(seed -> !used.contains(seed)).findFirst();
+        return limits.runs() == Suite.RUNS_MAX
+                ? OptionalLong.of(order.next(hunt, used))
+                : seeds(hunt.firstSeed(), hunt.campaign().shard())
+                        .filter(seed -> !used.contains(seed))
+                        .findFirst();
     }
 
     private OpenRun begin(long seed) throws IOException {
         var run = new OpenRun(seed, directory.begin(seed).resolve(HuntDirectory.SCENARIO));
         open.add(run);
         order.began(seed);
-        findings = directory.state().triage().fresh().stream().map(Triage.Item::id).toList();
+        findings =
+                directory.state().triage().fresh().stream().map(Triage.Item::id).toList();
         try {
             run.scenario = Optional.of(runner.draw(seed));
             directory.writeScenario(seed, run.scenario.get());
@@ -542,17 +584,24 @@ public final class Hunt implements AutoCloseable {
         measure(run);
         boolean isCut = outcome.cancellation() == Cancellation.UNWANTED;
         directory.concludeAbandoned(run.seed);
-        if (isStopped() && directory.judgement(run.seed)
-                .filter(judged -> !CampaignDirectory.isToRepeat(judged, baseline)).isEmpty()) {
+        if (isStopped()
+                && directory
+                        .judgement(run.seed)
+                        .filter(judged -> !CampaignDirectory.isToRepeat(judged, baseline))
+                        .isEmpty()) {
             return; // It stays missing, so that the hunt's files show no pass, and is done again.
         } else if (run.measures && limits.runs() < Suite.RUNS_MAX && !hasFindingOrSuspicion(run.seed)) {
             drop(run); // It is none of the runs that were asked for.
             return;
         } else if (outcome.failure().isPresent() && !isCut && !isStopped()) {
             writeFailure(outcome, directory.place(run.seed));
-        } else if (run.late && directory.judgement(run.seed)
-                .map(judged -> !judged.failed() && judged.toConfirm().isEmpty()
-                        && baseline.verdict(judged) == Verdict.UNKNOWN).orElse(isCut)) {
+        } else if (run.late
+                && directory
+                        .judgement(run.seed)
+                        .map(judged -> !judged.failed()
+                                && judged.toConfirm().isEmpty()
+                                && baseline.verdict(judged) == Verdict.UNKNOWN)
+                        .orElse(isCut)) {
             drop(run);
             console.say("The time ran out before seed " + run.seed + " had a verdict, so it does not count.");
             return;
@@ -575,16 +624,21 @@ public final class Hunt implements AutoCloseable {
     private void measure(OpenRun run) {
         Duration judging = run.hasNodes ? Duration.ZERO : since(run.stoppedNanos);
         clock.judged(judging);
-        boolean sweeps = run.scenario.filter(drawn -> !drawn.scenario().sweep().isZero()).isPresent();
-        addEffort(HuntEffort.ofPhase("judging", judging).plus(HuntEffort.ofRun(
-                directory.place(run.seed).resolve(Reports.HISTORY), since(run.startNanos).minus(judging),
-                sweeps ? "sweep" : "other")));
+        boolean sweeps =
+                run.scenario.filter(drawn -> !drawn.scenario().sweep().isZero()).isPresent();
+        addEffort(HuntEffort.ofPhase("judging", judging)
+                .plus(HuntEffort.ofRun(
+                        directory.place(run.seed).resolve(Reports.HISTORY),
+                        since(run.startNanos).minus(judging),
+                        sweeps ? "sweep" : "other")));
     }
 
     /** Returns the time for the next finding; empty if none is to be shrunk now. */
     private Optional<Duration> shrinkBudget() {
         HuntState hunt = directory.state();
-        return limits.shrinkBudget(hunt).filter(budget -> shrinking == null && !hasStuckRun && !hunt.unshrunk().isEmpty());
+        return limits.shrinkBudget(hunt)
+                .filter(budget ->
+                        shrinking == null && !hasStuckRun && !hunt.unshrunk().isEmpty());
     }
 
     private OpenShrinking shrink(Duration budget) throws IOException {

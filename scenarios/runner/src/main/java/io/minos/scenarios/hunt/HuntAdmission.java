@@ -28,7 +28,8 @@ record HuntAdmission(OptionalInt jobs, FreeProcessors machine, HuntRunner runner
         // A number that the user has given is exceeded only for a stuck cluster.
         List<Duration> waits = atLeast(jobs.isPresent() ? STUCK_FROM : WAITS_FROM, waited);
         if (!waits.isEmpty() && running - waits.size() < jobs.orElse(1)) {
-            return machine.allowsReplacement(running, waits.size(), Collections.min(waits).compareTo(STUCK_FROM) >= 0);
+            return machine.allowsReplacement(
+                    running, waits.size(), Collections.min(waits).compareTo(STUCK_FROM) >= 0);
         }
         return jobs.isEmpty() && machine.allows(running, waits.size());
     }

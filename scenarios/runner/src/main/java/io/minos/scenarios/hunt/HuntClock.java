@@ -11,6 +11,7 @@ import java.util.function.LongSupplier;
 final class HuntClock {
     /** About what the heal, the recovery and the final reads take. */
     private static final Duration AFTER_LOAD = Duration.ofSeconds(15);
+
     private static final Duration OVERRUN = Duration.ofSeconds(5);
     /** Runs end early by at most one part in so many of the limit. */
     private static final int PARTS_PER_MARGIN = 4;
@@ -50,7 +51,8 @@ final class HuntClock {
     }
 
     private Duration margin(Duration beforeJudging) {
-        return Collections.min(List.of(beforeJudging.plusNanos(judgingNanosMax.get()),
+        return Collections.min(List.of(
+                beforeJudging.plusNanos(judgingNanosMax.get()),
                 limit.orElse(Duration.ZERO).dividedBy(PARTS_PER_MARGIN)));
     }
 }

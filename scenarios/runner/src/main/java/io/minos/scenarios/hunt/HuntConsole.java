@@ -35,10 +35,18 @@ final class HuntConsole {
     /** A reader of a pass assumes that these were tried, so it names those that were not. */
     private static final List<FaultKind> BASIC_FAULTS =
             List.of(FaultKind.PARTITION, FaultKind.KILL, FaultKind.PAUSE, FaultKind.POWER_CUT, FaultKind.DISK_FULL);
+
     private static final int COLUMN_WIDTH = 34;
     /** The nouns for those dimensions of a feature whose names say too little. */
-    private static final Map<String, String> DIMENSIONS = Map.of(Feature.NODES, "cluster size", Feature.PROFILE,
-            "test style", Feature.MOMENT, "fault trigger", Feature.CONNECTION, "connection type");
+    private static final Map<String, String> DIMENSIONS = Map.of(
+            Feature.NODES,
+            "cluster size",
+            Feature.PROFILE,
+            "test style",
+            Feature.MOMENT,
+            "fault trigger",
+            Feature.CONNECTION,
+            "connection type");
 
     private final HuntDirectory directory;
     private final Consumer<String> lines;
@@ -98,18 +106,32 @@ final class HuntConsole {
         output.accept(text -> {
             text.detail(line(run, took, after));
             for (HuntFinding finding : findings) {
-                text.gap().alert(text.isFull() ? "NEW FINDING" : "finding", finding.title() + ", with seed " + run.seed());
-                text.row("", finding.sentence() + " " + finding.summary() + " " + finding.item().note());
+                text.gap()
+                        .alert(
+                                text.isFull() ? "NEW FINDING" : "finding",
+                                finding.title() + ", with seed " + run.seed());
+                text.row(
+                        "",
+                        finding.sentence() + " " + finding.summary() + " "
+                                + finding.item().note());
                 finding.otherCrashes().forEach(summary -> text.row("", "and " + summary));
-                judgement.filter(_ -> finding.equals(findings.getFirst()))
-                        .flatMap(judged -> RunFindings.examples(judged, finding.item().finding()).stream().findFirst())
+                judgement
+                        .filter(_ -> finding.equals(findings.getFirst()))
+                        .flatMap(judged -> RunFindings.examples(
+                                        judged, finding.item().finding())
+                                .stream()
+                                .findFirst())
                         .ifPresent(example -> text.counterexample(example.check(), example.anomaly()));
-                judgement.ifPresent(judged -> text.clues(ClueText.of(judged, finding.item().finding())));
+                judgement.ifPresent(
+                        judged -> text.clues(ClueText.of(judged, finding.item().finding())));
             }
             if (!findings.isEmpty()) text.file("report", place.resolve(Reports.HTML));
-            judgement.stream().flatMap(judged -> judged.faults().stream()).filter(fault -> fault.healedNanos() == null)
-                    .forEach(fault -> text.alert("UNHEALED", fault.kind() + " " + String.join(",", fault.target())
-                            + ", with seed " + run.seed()));
+            judgement.stream()
+                    .flatMap(judged -> judged.faults().stream())
+                    .filter(fault -> fault.healedNanos() == null)
+                    .forEach(fault -> text.alert(
+                            "UNHEALED",
+                            fault.kind() + " " + String.join(",", fault.target()) + ", with seed " + run.seed()));
             if (run.ending() == Ending.FAILED) {
                 text.outcome(run.ending().name(), "Minos failed in " + place + ": " + run.reason());
             }
@@ -118,15 +140,26 @@ final class HuntConsole {
 
     /** Of a run with a verdict, only the faults that took effect are listed. */
     private static String line(HuntedRun run, Duration took, HuntState after) {
-        List<Feature> features = run.features().met().isEmpty() ? run.features().drawn() : run.features().met();
-        return String.format(Locale.ROOT, "seed %d  %-7s %3d s  %-10s  %-7s  %s  %s%s", run.seed(), run.ending(),
-                Math.round(took.toMillis() / 1e3), String.join("", RunFeatures.values(features, Feature.PROFILE)),
-                nodes(run), column(RunFeatures.values(features, Feature.WORKLOAD), ""),
-                column(RunFeatures.values(features, Feature.FAULT), withoutFaults(run)), remark(run, after)).strip();
+        List<Feature> features = run.features().met().isEmpty()
+                ? run.features().drawn()
+                : run.features().met();
+        return String.format(
+                        Locale.ROOT,
+                        "seed %d  %-7s %3d s  %-10s  %-7s  %s  %s%s",
+                        run.seed(),
+                        run.ending(),
+                        Math.round(took.toMillis() / 1e3),
+                        String.join("", RunFeatures.values(features, Feature.PROFILE)),
+                        nodes(run),
+                        column(RunFeatures.values(features, Feature.WORKLOAD), ""),
+                        column(RunFeatures.values(features, Feature.FAULT), withoutFaults(run)),
+                        remark(run, after))
+                .strip();
     }
 
     void shrinking(HuntFinding finding, Duration budget) {
-        output.accept(text -> text.detail("Shrinking " + finding.title() + " for up to " + HuntText.time(budget) + "."));
+        output.accept(
+                text -> text.detail("Shrinking " + finding.title() + " for up to " + HuntText.time(budget) + "."));
     }
 
     void shrunk(ShrinkOutput result) {
@@ -139,7 +172,9 @@ final class HuntConsole {
 
     private static void closing(Brief text, HuntLead lead, String whyOver) {
         HuntState hunt = lead.hunt();
-        text.gap().detail(hunt.pairs().inWords().orElse("")).detail(hunt.coverage().statesInWords().orElse(""));
+        text.gap()
+                .detail(hunt.pairs().inWords().orElse(""))
+                .detail(hunt.coverage().statesInWords().orElse(""));
         text.gap().verdict(hunt.campaign().ending().name(), HuntText.ending(hunt));
         text.row("hunted", HuntText.time(hunt.spent()) + ", " + hunt.campaign().sentence() + ". " + whyOver);
         List<HuntLead.Point> points = lead.points();
@@ -147,8 +182,9 @@ final class HuntConsole {
         text.file("report", lead.directory().resolve(HuntDirectory.PAGE));
         for (HuntLead.Point point : points) {
             if (!point.label().isEmpty()) {
-                text.gap().paragraph(point.label() + ". " + point.sentence()
-                        + (point.purpose().isEmpty() ? "" : " " + point.purpose() + ":"));
+                text.gap()
+                        .paragraph(point.label() + ". " + point.sentence()
+                                + (point.purpose().isEmpty() ? "" : " " + point.purpose() + ":"));
             }
             if (!point.command().isEmpty()) text.literal("next", point.command());
         }
@@ -159,26 +195,30 @@ final class HuntConsole {
         HuntText.caveats(hunt).forEach(sentence -> limits.add(new Limit(sentence, "weaker guarantees")));
         hunt.campaign().unusable().forEach(each -> limits.add(Limit.whole("Not counted: " + each)));
         hunt.triage().notes().forEach(note -> limits.add(Limit.whole(note)));
-        hunt.unknownByCause().forEach((cause, runs) -> limits.add(
-                new Limit(HuntText.undecided(cause, runs) + ".", "undecided runs")));
+        hunt.unknownByCause()
+                .forEach((cause, runs) ->
+                        limits.add(new Limit(HuntText.undecided(cause, runs) + ".", "undecided runs")));
         FeatureCoverage coverage = hunt.coverage();
         if (isFull) {
             limits.add(Limit.whole(notShown(coverage)));
         } else if (!coverage.neverReached().isEmpty()) {
-            limits.add(Limit.whole("Not tested: " + coverage.neverReached().size() + " of " + coverage.possible().size()
-                    + " faults, workloads and settings" + basicFaultsAmong(coverage.neverReached()) + "."));
+            limits.add(Limit.whole("Not tested: " + coverage.neverReached().size() + " of "
+                    + coverage.possible().size() + " faults, workloads and settings"
+                    + basicFaultsAmong(coverage.neverReached()) + "."));
         }
-        hunt.untested().sentences()
-                .forEach(sentence -> limits.add(new Limit(sentence, "untested faults")));
-        if (coverage.assertions().containsValue(0) || (isFull && !coverage.assertions().isEmpty())) {
+        hunt.untested().sentences().forEach(sentence -> limits.add(new Limit(sentence, "untested faults")));
+        if (coverage.assertions().containsValue(0)
+                || (isFull && !coverage.assertions().isEmpty())) {
             limits.add(new Limit(HuntText.assertions(coverage), "unreached assertions"));
         }
         return limits;
     }
 
     private static String basicFaultsAmong(List<Feature> features) {
-        List<String> faults = BASIC_FAULTS.stream().filter(kind -> features.contains(Feature.of(kind)))
-                .map(FaultKind::text).toList();
+        List<String> faults = BASIC_FAULTS.stream()
+                .filter(kind -> features.contains(Feature.of(kind)))
+                .map(FaultKind::text)
+                .toList();
         return faults.isEmpty() ? "" : ", among them " + String.join(", ", faults);
     }
 
@@ -206,7 +246,8 @@ final class HuntConsole {
 
     private static String nodes(HuntedRun run) {
         return RunFeatures.values(run.features().drawn(), Feature.NODES).stream()
-                .map(count -> count + (count.equals("1") ? " node" : " nodes")).collect(joining());
+                .map(count -> count + (count.equals("1") ? " node" : " nodes"))
+                .collect(joining());
     }
 
     private static String column(List<String> names, String none) {
@@ -221,7 +262,9 @@ final class HuntConsole {
         if (run.ending() == Ending.UNKNOWN) {
             return "  " + run.cause();
         } else if (!run.triage().fresh().isEmpty()) {
-            return HuntText.newFindings(run, hunt).isEmpty() ? "  again " + run.triage().fresh().get(0).id() : "";
+            return HuntText.newFindings(run, hunt).isEmpty()
+                    ? "  again " + run.triage().fresh().get(0).id()
+                    : "";
         }
         return run.triage().known().stream().map(item -> "  known " + item.id()).collect(joining())
                 + (run.excused() ? "  excused violations" : "");
@@ -233,9 +276,13 @@ final class HuntConsole {
             return "All " + coverage.possible().size()
                     + " faults, workloads and settings were tested, though not in every combination.";
         }
-        String counts = never.stream().collect(groupingBy(Feature::dimension, TreeMap::new, counting())).entrySet()
-                .stream().map(each -> each.getValue() + " of " + Units.count(coverage.possible(each.getKey()).size(),
-                        DIMENSIONS.getOrDefault(each.getKey(), each.getKey()))).collect(joining(", "));
+        String counts =
+                never.stream().collect(groupingBy(Feature::dimension, TreeMap::new, counting())).entrySet().stream()
+                        .map(each -> each.getValue() + " of "
+                                + Units.count(
+                                        coverage.possible(each.getKey()).size(),
+                                        DIMENSIONS.getOrDefault(each.getKey(), each.getKey())))
+                        .collect(joining(", "));
         return "Not tested: " + counts + ".";
     }
 
@@ -243,8 +290,9 @@ final class HuntConsole {
         Shard shard = hunt.campaign().shard();
         return "Hunting on " + hunt.subject().title() + " from seed " + hunt.firstSeed()
                 + (shard.equals(Shard.WHOLE) ? "" : ", shard " + shard) + ", in " + directory
-                + (hunt.runs().stream().allMatch(run -> run.seed() == Hunt.PREPARATION_SEED) ? ""
-                        : "; resuming after " + Units.count(hunt.runsEnded(), "run")
-                                + " and " + HuntText.time(hunt.spent()));
+                + (hunt.runs().stream().allMatch(run -> run.seed() == Hunt.PREPARATION_SEED)
+                        ? ""
+                        : "; resuming after " + Units.count(hunt.runsEnded(), "run") + " and "
+                                + HuntText.time(hunt.spent()));
     }
 }

@@ -61,12 +61,19 @@ final class HuntDirectory implements AutoCloseable {
      * @param freshSeed chooses the first seed if neither the caller nor the directory has one
      * @throws ScenarioException one line, if the directory holds something else or is in use
      */
-    static HuntDirectory open(Path directory, HuntSubject subject, CampaignState planned, OptionalLong seed,
-            LongSupplier freshSeed, Baseline baseline) throws IOException {
+    static HuntDirectory open(
+            Path directory,
+            HuntSubject subject,
+            CampaignState planned,
+            OptionalLong seed,
+            LongSupplier freshSeed,
+            Baseline baseline)
+            throws IOException {
         requireSameSubject(directory, subject);
         var campaign = CampaignDirectory.open(directory, planned, baseline);
         try {
-            long first = Files.exists(directory.resolve(HuntJson.FILE)) ? HuntJson.origin(directory).firstSeed()
+            long first = Files.exists(directory.resolve(HuntJson.FILE))
+                    ? HuntJson.origin(directory).firstSeed()
                     : seed.orElseGet(freshSeed);
             if (seed.orElse(first) != first) {
                 throw new ScenarioException(directory + " has a hunt that began with seed " + first
@@ -83,7 +90,8 @@ final class HuntDirectory implements AutoCloseable {
 
     private static void requireSameSubject(Path directory, HuntSubject subject) {
         List<String> differences = Files.exists(directory.resolve(HuntJson.FILE))
-                ? subject.differences(HuntJson.origin(directory).subject()) : List.of();
+                ? subject.differences(HuntJson.origin(directory).subject())
+                : List.of();
         if (!differences.isEmpty()) {
             throw new ScenarioException(directory + " has a hunt that differs in " + String.join(" and ", differences)
                     + "; undo the change to resume it, or give another directory");
@@ -98,8 +106,8 @@ final class HuntDirectory implements AutoCloseable {
         HuntJson.Origin earlier = HuntJson.origin(directory);
         if (!earlier.subject().isSameAs(subject)) {
             List<String> differences = subject.differences(earlier.subject());
-            return Optional.of("differs in "
-                    + (differences.isEmpty() ? "its store" : String.join(" and ", differences)));
+            return Optional.of(
+                    "differs in " + (differences.isEmpty() ? "its store" : String.join(" and ", differences)));
         }
         return earlier.runs() < Suite.RUNS_MAX ? Optional.empty() : Optional.of("has as many runs as a hunt can have");
     }
@@ -111,7 +119,8 @@ final class HuntDirectory implements AutoCloseable {
         campaign.campaign().runs().forEach(run -> runs.put(run.name(), read(run)));
         for (Path finding : FileTrees.entries(directory.resolve(FINDINGS))) {
             if (Files.exists(finding.resolve(ShrunkFinding.FILE))) {
-                shrunk.put(finding.getFileName().toString(),
+                shrunk.put(
+                        finding.getFileName().toString(),
                         HuntJson.read(finding.resolve(ShrunkFinding.FILE), ShrunkFinding.class));
             }
         }
@@ -122,13 +131,16 @@ final class HuntDirectory implements AutoCloseable {
         Path file = campaign.place(run.name()).resolve(RunFeatures.FILE);
         RunFeatures features = Files.exists(file) ? HuntJson.read(file, RunFeatures.class) : RunFeatures.NONE;
         Triage triage = campaign.triage(run);
-        return judgement(run.seed()).filter(any -> run.ending() != Ending.MISSING).map(judgement -> HuntedRun.judged(run, triage, judgement, features))
+        return judgement(run.seed())
+                .filter(any -> run.ending() != Ending.MISSING)
+                .map(judgement -> HuntedRun.judged(run, triage, judgement, features))
                 .orElseGet(() -> HuntedRun.unjudged(run, triage, failure(run), features));
     }
 
     private String failure(CampaignRun run) {
         try (var lines = Files.newBufferedReader(place(run.seed()).resolve(CampaignDirectory.FAILURE))) {
-            return Optional.ofNullable(lines.readLine()).orElse(run.sentence())
+            return Optional.ofNullable(lines.readLine())
+                    .orElse(run.sentence())
                     .replaceFirst("^([\\w.$]+(Exception|Failure): )+", "");
         } catch (IOException noFailure) {
             return run.sentence();
@@ -136,7 +148,9 @@ final class HuntDirectory implements AutoCloseable {
     }
 
     Optional<Judgement> judgement(long seed) {
-        return Optional.of(place(seed).resolve(Reports.RESULT)).filter(Files::exists).map(JudgementFile::read);
+        return Optional.of(place(seed).resolve(Reports.RESULT))
+                .filter(Files::exists)
+                .map(JudgementFile::read);
     }
 
     Path path() {
@@ -152,8 +166,16 @@ final class HuntDirectory implements AutoCloseable {
     }
 
     HuntState state() {
-        return new HuntState(subject, firstSeed, campaign.campaign(), List.copyOf(runs.values()), campaign.triage(),
-                Map.copyOf(shrunk), campaign.coverage(), campaign.untested(), effort);
+        return new HuntState(
+                subject,
+                firstSeed,
+                campaign.campaign(),
+                List.copyOf(runs.values()),
+                campaign.triage(),
+                Map.copyOf(shrunk),
+                campaign.coverage(),
+                campaign.untested(),
+                effort);
     }
 
     HuntLead lead() {
@@ -173,9 +195,11 @@ final class HuntDirectory implements AutoCloseable {
 
     /** Returns the seeds of runs that were judged just before the process was killed, and so lack their features. */
     List<Long> unrecorded() {
-        return runs.values().stream().filter(run -> run.ending() != Ending.MISSING).map(HuntedRun::seed)
-                .filter(seed -> isJudged(seed)
-                && !Files.exists(place(seed).resolve(RunFeatures.FILE))).toList();
+        return runs.values().stream()
+                .filter(run -> run.ending() != Ending.MISSING)
+                .map(HuntedRun::seed)
+                .filter(seed -> isJudged(seed) && !Files.exists(place(seed).resolve(RunFeatures.FILE)))
+                .toList();
     }
 
     /** Returns whether the run of this seed is to be done again. */
@@ -191,7 +215,8 @@ final class HuntDirectory implements AutoCloseable {
     Path begin(long seed) throws IOException {
         runs.remove(CampaignRun.drawnName(seed));
         Path place = campaign.beginDrawn(subject.target(), seed);
-        campaign.campaign().runs().stream().filter(run -> run.seed() == seed)
+        campaign.campaign().runs().stream()
+                .filter(run -> run.seed() == seed)
                 .forEach(run -> runs.put(run.name(), read(run)));
         write();
         return place;
@@ -199,7 +224,9 @@ final class HuntDirectory implements AutoCloseable {
 
     /** A sweep goes on with the crash points that the hunt has not tried yet. */
     void writeScenario(long seed, DrawnScenario drawn) throws IOException {
-        List<String> swept = drawn.scenario().sweep().isZero() ? List.of() : SweptPoints.in(directory).ids();
+        List<String> swept = drawn.scenario().sweep().isZero()
+                ? List.of()
+                : SweptPoints.in(directory).ids();
         String text = drawn.text() + (swept.isEmpty() ? "" : "swept: " + swept + "\n");
         Artifacts.replace(place(seed).resolve(SCENARIO), text);
     }
@@ -208,16 +235,23 @@ final class HuntDirectory implements AutoCloseable {
     HuntedRun end(long seed, Optional<DrawnScenario> scenario, Duration took, boolean keepHistory) throws IOException {
         String name = CampaignRun.drawnName(seed);
         Optional<Judgement> judged = scenario.flatMap(any -> judgement(seed));
-        HuntJson.write(place(seed).resolve(RunFeatures.FILE), scenario
-                .map(drawn -> RunFeatures.of(took.toMillis(), drawn, judged, subject.machineLacks(),
-                        RunPairs.of(place(seed), drawn.scenario(), judged, subject.conditions())))
-                .orElse(new RunFeatures(took.toMillis(), List.of(), List.of(), subject.machineLacks())));
+        HuntJson.write(
+                place(seed).resolve(RunFeatures.FILE),
+                scenario.map(drawn -> RunFeatures.of(
+                                took.toMillis(),
+                                drawn,
+                                judged,
+                                subject.machineLacks(),
+                                RunPairs.of(place(seed), drawn.scenario(), judged, subject.conditions())))
+                        .orElse(new RunFeatures(took.toMillis(), List.of(), List.of(), subject.machineLacks())));
         SweptPoints swept = SweptPoints.in(place(seed));
         if (!swept.ids().isEmpty()) {
             SweptPoints.in(directory).then(swept).writeTo(directory);
         }
         campaign.end(name);
-        HuntedRun run = read(campaign.campaign().runs().stream().filter(each -> each.name().equals(name)).findFirst()
+        HuntedRun run = read(campaign.campaign().runs().stream()
+                .filter(each -> each.name().equals(name))
+                .findFirst()
                 .orElseThrow());
         runs.remove(name);
         List<HuntedRun> others = List.copyOf(runs.values());
@@ -229,7 +263,9 @@ final class HuntDirectory implements AutoCloseable {
 
     /** Judges the history of a run that has ended without a result. */
     void concludeAbandoned(long seed) throws IOException {
-        if (!isJudged(seed)) AbandonedRun.conclude(place(seed), campaign.triage().baseline());
+        if (!isJudged(seed)) {
+            AbandonedRun.conclude(place(seed), campaign.triage().baseline());
+        }
     }
 
     /** Returns whether any run has a violation that the baseline does not accept, also if the disk is full. */

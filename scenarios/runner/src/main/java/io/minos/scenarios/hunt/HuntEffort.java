@@ -24,8 +24,12 @@ import java.util.stream.Stream;
  * @param millisUnderLoad the time in which some run was sending its load or sweeping
  * @param millisWithoutLoad the rest of the time, in which runs only started, waited or were judged
  */
-record HuntEffort(long otherMillis, Map<String, Double> secondsByPhase, Map<String, Double> processorSeconds,
-        long millisUnderLoad, long millisWithoutLoad) {
+record HuntEffort(
+        long otherMillis,
+        Map<String, Double> secondsByPhase,
+        Map<String, Double> processorSeconds,
+        long millisUnderLoad,
+        long millisWithoutLoad) {
     static final HuntEffort NONE = new HuntEffort(0, Map.of(), Map.of(), 0, 0);
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -61,10 +65,12 @@ record HuntEffort(long otherMillis, Map<String, Double> secondsByPhase, Map<Stri
         long sinceNanos = 0;
         String phase = Phase.SETUP.text();
         try (Stream<String> lines = Files.lines(history, StandardCharsets.ISO_8859_1)) {
-            for (String line : lines.filter(one -> one.contains("\"f\":\"" + F.PHASE + '"')).toList()) {
+            for (String line : lines.filter(one -> one.contains("\"f\":\"" + F.PHASE + '"'))
+                    .toList()) {
                 JsonNode event = JSON.readTree(line);
                 if (event.path("process").asText().equals(Event.RUNNER)) {
-                    phases = phases.plus(ofPhase(phase, Duration.ofNanos(event.path("time").asLong() - sinceNanos)));
+                    phases = phases.plus(
+                            ofPhase(phase, Duration.ofNanos(event.path("time").asLong() - sinceNanos)));
                     sinceNanos = event.path("time").asLong();
                     phase = event.at("/value/name").asText();
                 }
@@ -76,8 +82,11 @@ record HuntEffort(long otherMillis, Map<String, Double> secondsByPhase, Map<Stri
     }
 
     HuntEffort plus(HuntEffort more) {
-        return new HuntEffort(otherMillis + more.otherMillis, sum(secondsByPhase, more.secondsByPhase),
-                sum(processorSeconds, more.processorSeconds), millisUnderLoad + more.millisUnderLoad,
+        return new HuntEffort(
+                otherMillis + more.otherMillis,
+                sum(secondsByPhase, more.secondsByPhase),
+                sum(processorSeconds, more.processorSeconds),
+                millisUnderLoad + more.millisUnderLoad,
                 millisWithoutLoad + more.millisWithoutLoad);
     }
 

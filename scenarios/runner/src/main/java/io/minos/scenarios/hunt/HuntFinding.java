@@ -28,14 +28,22 @@ record HuntFinding(Triage.Item item, List<HuntedRun> runs, List<String> without)
     /** Returns the same finding, and then another for the runs that cannot have come from what this one needs. */
     List<HuntFinding> dividedBy(Map<String, ShrunkFinding> shrunk) {
         List<String> needs = shrunk.containsKey(name()) ? shrunk.get(name()).needs() : List.of();
-        List<HuntedRun> others = runs.stream().skip(1).filter(run -> run.item(id())
-                .filter(own -> !needs.stream().allMatch(own.finding()::mayFollow)).isPresent()).toList();
+        List<HuntedRun> others = runs.stream()
+                .skip(1)
+                .filter(run -> run.item(id())
+                        .filter(own -> !needs.stream().allMatch(own.finding()::mayFollow))
+                        .isPresent())
+                .toList();
         if (others.isEmpty()) return List.of(this);
-        var other = new HuntFinding(others.get(0).item(id()).orElseThrow(), others,
-                Stream.concat(without.stream(), Stream.of(String.join(" and ", needs))).toList());
+        var other = new HuntFinding(
+                others.get(0).item(id()).orElseThrow(),
+                others,
+                Stream.concat(without.stream(), Stream.of(String.join(" and ", needs)))
+                        .toList());
         // Its own experiment may show that it needs the same faults after all.
         if (shrunk.containsKey(other.name()) && shrunk.get(other.name()).needs().equals(needs)) return List.of(this);
-        var own = new HuntFinding(item, runs.stream().filter(run -> !others.contains(run)).toList(), without);
+        var own = new HuntFinding(
+                item, runs.stream().filter(run -> !others.contains(run)).toList(), without);
         return Stream.concat(Stream.of(own), other.dividedBy(shrunk).stream()).toList();
     }
 
@@ -45,7 +53,9 @@ record HuntFinding(Triage.Item item, List<HuntedRun> runs, List<String> without)
 
     /** Returns what shrinking its first run must preserve. */
     Symptom symptom() {
-        return Symptom.of(Fingerprint.of(item.finding().fingerprints().get(0)), item.finding().summary());
+        return Symptom.of(
+                Fingerprint.of(item.finding().fingerprints().get(0)),
+                item.finding().summary());
     }
 
     /** Returns its symptoms in all runs. */
@@ -70,8 +80,10 @@ record HuntFinding(Triage.Item item, List<HuntedRun> runs, List<String> without)
     /** Returns the summaries of the crashes among its consequences, which the fingerprints do not tell apart. */
     List<String> otherCrashes() {
         return item.finding().symptoms().stream()
-                .filter(sign -> sign.cause().startsWith("crash") && !sign.cause().equals(id()))
-                .map(RunFinding.Sign::summary).toList();
+                .filter(sign ->
+                        sign.cause().startsWith("crash") && !sign.cause().equals(id()))
+                .map(RunFinding.Sign::summary)
+                .toList();
     }
 
     HuntedRun firstRun() {
@@ -85,9 +97,13 @@ record HuntFinding(Triage.Item item, List<HuntedRun> runs, List<String> without)
 
     /** Returns whether a directory is named after a fingerprint or an older name, as older hunts named them. */
     boolean hadName(String directory, long seed) {
-        return runs.stream().filter(run -> run.seed() == seed).flatMap(run -> run.symptoms(id()).stream())
-                .flatMap(sign -> Stream.concat(Stream.of(sign.fingerprint()), sign.olderNames().stream()
-                        .filter(older -> !older.equals(sign.cause())))).map(HuntFinding::prefix)
+        return runs.stream()
+                .filter(run -> run.seed() == seed)
+                .flatMap(run -> run.symptoms(id()).stream())
+                .flatMap(sign -> Stream.concat(
+                        Stream.of(sign.fingerprint()),
+                        sign.olderNames().stream().filter(older -> !older.equals(sign.cause()))))
+                .map(HuntFinding::prefix)
                 .anyMatch(start -> directory.startsWith(start) && directory.length() == start.length() + DIGEST_LENGTH);
     }
 

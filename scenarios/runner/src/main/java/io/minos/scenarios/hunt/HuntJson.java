@@ -25,10 +25,15 @@ final class HuntJson {
 
     private static final int FORMAT_VERSION = 1;
     private static final ObjectMapper JSON = new ObjectMapper(BoundedJson.factory())
-            .enable(SerializationFeature.INDENT_OUTPUT).disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+            .enable(SerializationFeature.INDENT_OUTPUT)
+            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
     /** The fields that are read back. */
-    record Origin(int formatVersion, long firstSeed, HuntSubject subject, @Nullable JsonNode counts,
+    record Origin(
+            int formatVersion,
+            long firstSeed,
+            HuntSubject subject,
+            @Nullable JsonNode counts,
             @Nullable HuntEffort effort) {
         /** An older hunt has not measured any. */
         HuntEffort effortSoFar() {
@@ -36,7 +41,11 @@ final class HuntJson {
         }
 
         long runs() {
-            return counts == null ? 0 : counts.properties().stream().mapToLong(each -> each.getValue().asLong()).sum();
+            return counts == null
+                    ? 0
+                    : counts.properties().stream()
+                            .mapToLong(each -> each.getValue().asLong())
+                            .sum();
         }
     }
 
@@ -56,7 +65,8 @@ final class HuntJson {
         try {
             return BoundedJson.read(JSON, file, type);
         } catch (IOException e) {
-            throw new HarnessFailure(FileProblem.in(e).orElse(file + " is damaged; delete it to continue without it"), e);
+            throw new HarnessFailure(
+                    FileProblem.in(e).orElse(file + " is damaged; delete it to continue without it"), e);
         }
     }
 
@@ -65,19 +75,27 @@ final class HuntJson {
     }
 
     static ObjectNode of(HuntState hunt) {
-        ObjectNode json = JSON.createObjectNode().put("formatVersion", FORMAT_VERSION)
-                .put("ending", hunt.campaign().ending().text()).put("exitCode", hunt.campaign().outcome().exitCode())
-                .putPOJO("triage", TriageJson.of(hunt.triage())).put("sentence", HuntText.verdict(hunt))
-                .put("shard", hunt.campaign().shard().toString()).put("firstSeed", hunt.firstSeed())
-                .put("spentMillis", hunt.spent().toMillis()).put("shrinkingMillis", hunt.spentShrinking().toMillis())
-                .put("runsPerHour", hunt.runsPerHour()).putPOJO("counts", hunt.campaign().counts())
+        ObjectNode json = JSON.createObjectNode()
+                .put("formatVersion", FORMAT_VERSION)
+                .put("ending", hunt.campaign().ending().text())
+                .put("exitCode", hunt.campaign().outcome().exitCode())
+                .putPOJO("triage", TriageJson.of(hunt.triage()))
+                .put("sentence", HuntText.verdict(hunt))
+                .put("shard", hunt.campaign().shard().toString())
+                .put("firstSeed", hunt.firstSeed())
+                .put("spentMillis", hunt.spent().toMillis())
+                .put("shrinkingMillis", hunt.spentShrinking().toMillis())
+                .put("runsPerHour", hunt.runsPerHour())
+                .putPOJO("counts", hunt.campaign().counts())
                 .putPOJO("effort", hunt.effort());
         ArrayNode findings = json.putArray("findings");
         hunt.fresh().forEach(finding -> findings.add(finding(hunt, finding)));
-        hunt.known().stream().filter(finding -> finding.item().finding().knownBug() == null)
+        hunt.known().stream()
+                .filter(finding -> finding.item().finding().knownBug() == null)
                 .forEach(finding -> findings.add(finding(hunt, finding)));
         ArrayNode known = json.putArray("knownBugs");
-        hunt.knownBugs().forEach((bug, runs) -> known.addObject().putPOJO("bug", bug).putPOJO("runs", paths(runs)));
+        hunt.knownBugs()
+                .forEach((bug, runs) -> known.addObject().putPOJO("bug", bug).putPOJO("runs", paths(runs)));
         ObjectNode unknown = json.putObject("unknown");
         hunt.unknownByCause().forEach((cause, runs) -> unknown.putPOJO(cause, paths(runs)));
         ObjectNode toConfirm = json.putObject("toConfirm");
@@ -90,10 +108,14 @@ final class HuntJson {
 
     private static ObjectNode finding(HuntState hunt, HuntFinding finding) {
         Optional<String> directory = hunt.directories(finding).stream().findFirst();
-        ObjectNode entry = JSON.createObjectNode().put("id", finding.id()).put("name", directory.orElse(finding.name()))
-                .put("summary", finding.summary()).putPOJO("fingerprints", finding.fingerprints())
+        ObjectNode entry = JSON.createObjectNode()
+                .put("id", finding.id())
+                .put("name", directory.orElse(finding.name()))
+                .put("summary", finding.summary())
+                .putPOJO("fingerprints", finding.fingerprints())
                 .putPOJO("otherCrashes", finding.otherCrashes())
-                .put("foundAfterMillis", hunt.timeUntil(finding).toMillis()).putPOJO("runs", paths(finding.runs()));
+                .put("foundAfterMillis", hunt.timeUntil(finding).toMillis())
+                .putPOJO("runs", paths(finding.runs()));
         directory.ifPresent(name -> entry.putPOJO("shrunk", hunt.shrunk().get(name)));
         return entry;
     }
@@ -101,11 +123,17 @@ final class HuntJson {
     private static void coverage(ObjectNode json, FeatureCoverage coverage) {
         json.putPOJO("neverReached", coverage.neverReached()).putPOJO("states", coverage.states());
         ArrayNode features = json.putArray("features");
-        coverage.possible().forEach(feature -> features.addObject().put("dimension", feature.dimension())
-                .put("value", feature.value()).put("drawn", coverage.runsThatDrew(feature))
-                .put("met", coverage.runsThatMet(feature)));
-        coverage.assertions().forEach((message, runs) ->
-                json.withArrayProperty("assertions").addObject().put("message", message).put("met", runs));
+        coverage.possible()
+                .forEach(feature -> features.addObject()
+                        .put("dimension", feature.dimension())
+                        .put("value", feature.value())
+                        .put("drawn", coverage.runsThatDrew(feature))
+                        .put("met", coverage.runsThatMet(feature)));
+        coverage.assertions()
+                .forEach((message, runs) -> json.withArrayProperty("assertions")
+                        .addObject()
+                        .put("message", message)
+                        .put("met", runs));
         ObjectNode matrix = json.putObject("faultsByWorkload");
         for (String fault : coverage.possible(Feature.FAULT)) {
             ObjectNode row = matrix.putObject(fault);
@@ -117,7 +145,8 @@ final class HuntJson {
     private static void pairs(ObjectNode json, PairCoverage coverage) {
         json.put("possible", coverage.possible().size()).put("met", coverage.reached());
         ObjectNode unmet = json.putObject("runsInVain");
-        coverage.possible().stream().filter(pair -> coverage.runsThatMet(pair) == 0)
+        coverage.possible().stream()
+                .filter(pair -> coverage.runsThatMet(pair) == 0)
                 .forEach(pair -> unmet.put(pair, coverage.runsInVain(pair)));
     }
 

@@ -33,9 +33,12 @@ public record HuntLimits(Optional<Duration> time, int runs, Duration shrink, boo
 
     /** Returns how long the next finding may be shrunk; empty if too little is left. */
     Optional<Duration> shrinkBudget(HuntState hunt) {
-        Duration left = time.map(limit -> shorter(limit.minus(hunt.spent()),
-                limit.dividedBy(PARTS_PER_SHRINKING).minus(hunt.spentShrinking()))).orElse(shrink);
-        return shrink.isZero() || left.compareTo(shorter(shrink, SHRINK_MIN)) < 0 ? Optional.empty()
+        Duration left = time.map(limit -> shorter(
+                        limit.minus(hunt.spent()),
+                        limit.dividedBy(PARTS_PER_SHRINKING).minus(hunt.spentShrinking())))
+                .orElse(shrink);
+        return shrink.isZero() || left.compareTo(shorter(shrink, SHRINK_MIN)) < 0
+                ? Optional.empty()
                 : Optional.of(shorter(shrink, left));
     }
 

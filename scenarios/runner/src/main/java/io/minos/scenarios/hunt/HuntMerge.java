@@ -46,13 +46,16 @@ public final class HuntMerge {
     }
 
     private static void readFeatures(Path runs) throws IOException {
-        FileTrees.entries(runs).stream().map(run -> run.resolve(RunFeatures.FILE)).filter(Files::exists)
+        FileTrees.entries(runs).stream()
+                .map(run -> run.resolve(RunFeatures.FILE))
+                .filter(Files::exists)
                 .forEach(file -> HuntJson.read(file, RunFeatures.class));
     }
 
     /** @param baseline applies to all runs, whichever baseline their own hunts had */
-    public static HuntResult complete(Path out, CampaignState joined, List<Path> directories, Baseline baseline,
-            Consumer<String> console) throws IOException {
+    public static HuntResult complete(
+            Path out, CampaignState joined, List<Path> directories, Baseline baseline, Consumer<String> console)
+            throws IOException {
         Map<Path, Origin> hunts = new LinkedHashMap<>();
         for (Path hunt : huntsBelow(directories)) {
             Origin origin = HuntJson.origin(hunt);
@@ -60,15 +63,17 @@ public final class HuntMerge {
                 hunts.put(hunt, origin);
             }
         }
-        Origin first = hunts.values().stream().min(Comparator.comparingLong(Origin::firstSeed)).orElseThrow(() ->
-                new HarnessFailure("the runs are joined in " + out + ", but no hunt has its " + HuntJson.FILE));
+        Origin first = hunts.values().stream()
+                .min(Comparator.comparingLong(Origin::firstSeed))
+                .orElseThrow(() ->
+                        new HarnessFailure("the runs are joined in " + out + ", but no hunt has its " + HuntJson.FILE));
         for (Path hunt : hunts.keySet()) {
             copyFindings(hunt, out);
         }
-        try (var directory = HuntDirectory.open(out, first.subject(), joined, OptionalLong.empty(), first::firstSeed,
-                baseline)) {
-            directory.replaceEffort(hunts.values().stream().map(Origin::effortSoFar)
-                    .reduce(HuntEffort.NONE, HuntEffort::plus));
+        try (var directory =
+                HuntDirectory.open(out, first.subject(), joined, OptionalLong.empty(), first::firstSeed, baseline)) {
+            directory.replaceEffort(
+                    hunts.values().stream().map(Origin::effortSoFar).reduce(HuntEffort.NONE, HuntEffort::plus));
             new HuntConsole(directory, console).close("The hunts are joined.");
             return HuntResult.of(directory.state());
         }
@@ -79,13 +84,16 @@ public final class HuntMerge {
         for (Path directory : directories) {
             found.addAll(CampaignDirectory.below(directory));
         }
-        return found.stream().filter(campaign -> Files.exists(campaign.resolve(HuntJson.FILE))).toList();
+        return found.stream()
+                .filter(campaign -> Files.exists(campaign.resolve(HuntJson.FILE)))
+                .toList();
     }
 
     /** Of a finding that several hunts have shrunk, the first result is kept. */
     private static void copyFindings(Path hunt, Path out) throws IOException {
         for (Path finding : FileTrees.entries(hunt.resolve(HuntDirectory.FINDINGS))) {
-            Path copy = out.resolve(HuntDirectory.FINDINGS).resolve(finding.getFileName().toString());
+            Path copy = out.resolve(HuntDirectory.FINDINGS)
+                    .resolve(finding.getFileName().toString());
             if (Files.exists(finding.resolve(ShrunkFinding.FILE)) && !Files.exists(copy.resolve(ShrunkFinding.FILE))) {
                 FileTrees.copy(finding, copy);
             }

@@ -34,8 +34,10 @@ final class HuntPage {
     }
 
     static String of(HuntLead lead) {
-        return Page.html("Hunt on " + lead.hunt().subject().title() + ": " + lead.word(),
-                Resources.text(HuntPage.class, "hunt.css"), new HuntPage(lead).write());
+        return Page.html(
+                "Hunt on " + lead.hunt().subject().title() + ": " + lead.word(),
+                Resources.text(HuntPage.class, "hunt.css"),
+                new HuntPage(lead).write());
     }
 
     /** Returns the verdict and the findings, with which {@code summary.md} begins. */
@@ -52,23 +54,40 @@ final class HuntPage {
         }
         hunt.untested().sentences().forEach(each -> page.styled("meaning", each));
         hunt.campaign().unusable().forEach(each -> page.styled("meaning", each));
-        page.close().open("main").group("div", "tiles", this::tiles)
+        page.close()
+                .open("main")
+                .group("div", "tiles", this::tiles)
                 .section("findings", "The findings in detail", this::findings);
         new PairSection(page, hunt.pairs()).write();
         new FeatureSections(page, hunt.subject(), coverage).write();
         return page.section("unknown", "Runs without a verdict", this::unjudged)
                 .section("api", "API coverage of all runs", new CoverageSection(page, hunt.apiCoverage())::write)
-                .close().open("footer").text("Written by ", Markup.code("minos hunt"), " after each run. ",
-                        Markup.link(HuntJson.FILE, HuntJson.FILE), " has the same as data.").close();
+                .close()
+                .open("footer")
+                .text(
+                        "Written by ",
+                        Markup.code("minos hunt"),
+                        " after each run. ",
+                        Markup.link(HuntJson.FILE, HuntJson.FILE),
+                        " has the same as data.")
+                .close();
     }
 
     private Markup openHeader() {
         Ending ending = hunt.campaign().ending();
-        Verdict verdict = ending == Ending.VALID && !lead.running() ? Verdict.VALID
+        Verdict verdict = ending == Ending.VALID && !lead.running()
+                ? Verdict.VALID
                 : ending == Ending.INVALID ? Verdict.INVALID : Verdict.UNKNOWN;
         Shard shard = hunt.campaign().shard();
-        Page.openHeader(page, verdict, "", lead.word(), "Minos hunt", hunt.subject().title(),
-                "from seed " + hunt.firstSeed(), shard.equals(Shard.WHOLE) ? "" : "shard " + shard);
+        Page.openHeader(
+                page,
+                verdict,
+                "",
+                lead.word(),
+                "Minos hunt",
+                hunt.subject().title(),
+                "from seed " + hunt.firstSeed(),
+                shard.equals(Shard.WHOLE) ? "" : "shard " + shard);
         page.styled("lead", lead.verdict());
         lead.points().forEach(this::point);
         return page.styled("meaning", String.join(" ", HuntText.caveats(hunt)));
@@ -84,24 +103,38 @@ final class HuntPage {
     }
 
     private void tiles() {
-        page.tile("Runs", Units.count(hunt.runs().size()), hunt.campaign().counts().entrySet().stream()
-                .map(each -> each.getValue() + " "
-                        + (lead.running() && each.getKey() == Ending.MISSING ? "under way" : each.getKey().text()))
-                .collect(Collectors.joining(", ")));
-        page.tile("Time", HuntText.time(hunt.spent()), hunt.runsPerHour() + " runs an hour"
-                + (hunt.shrunk().isEmpty() ? "" : "; " + HuntText.time(hunt.spentShrinking()) + " shrinking"));
-        page.tile("Features reached", coverage.reached().size() + " of " + coverage.possible().size(),
+        page.tile(
+                "Runs",
+                Units.count(hunt.runs().size()),
+                hunt.campaign().counts().entrySet().stream()
+                        .map(each -> each.getValue() + " "
+                                + (lead.running() && each.getKey() == Ending.MISSING
+                                        ? "under way"
+                                        : each.getKey().text()))
+                        .collect(Collectors.joining(", ")));
+        page.tile(
+                "Time",
+                HuntText.time(hunt.spent()),
+                hunt.runsPerHour() + " runs an hour"
+                        + (hunt.shrunk().isEmpty() ? "" : "; " + HuntText.time(hunt.spentShrinking()) + " shrinking"));
+        page.tile(
+                "Features reached",
+                coverage.reached().size() + " of " + coverage.possible().size(),
                 "in runs with a verdict");
         PairCoverage pairs = hunt.pairs();
         if (!pairs.possible().isEmpty()) {
-            page.tile("Pairs of conditions", pairs.reached() + " of " + pairs.possible().size(), "met at the same time");
+            page.tile(
+                    "Pairs of conditions",
+                    pairs.reached() + " of " + pairs.possible().size(),
+                    "met at the same time");
         }
     }
 
     private void findings() {
         Triage triage = hunt.triage();
         hunt.fresh().forEach(this::finding);
-        page.fold(triage.known().stream().map(triage::name).collect(Collectors.joining(", ", "Known: ", "")),
+        page.fold(
+                triage.known().stream().map(triage::name).collect(Collectors.joining(", ", "Known: ", "")),
                 () -> hunt.known().forEach(this::finding));
         triage.notes().forEach(page::note);
     }
@@ -110,22 +143,37 @@ final class HuntPage {
         page.open("div", "class", "entry invalid").leaf("h3", finding.title()).paragraph(finding.summary());
         TriageText.write(page, finding.item().finding().knownBug());
         page.open("dl");
-        if (!finding.item().note().isEmpty()) page.term("Baseline", finding.item().note());
-        List<String> consequences = finding.symptoms().map(RunFinding.Sign::cause).distinct()
-                .filter(cause -> !cause.equals(finding.id())).toList();
+        if (!finding.item().note().isEmpty()) {
+            page.term("Baseline", finding.item().note());
+        }
+        List<String> consequences = finding.symptoms()
+                .map(RunFinding.Sign::cause)
+                .distinct()
+                .filter(cause -> !cause.equals(finding.id()))
+                .toList();
         if (!consequences.isEmpty()) page.term("Seen with", String.join(", ", consequences));
         HuntedRun first = finding.firstRun();
-        page.term("First seen", "After " + HuntText.time(hunt.timeUntil(finding)) + ", with seed " + first.seed() + ". ",
+        page.term(
+                "First seen",
+                "After " + HuntText.time(hunt.timeUntil(finding)) + ", with seed " + first.seed() + ". ",
                 link("report", first.path() + "/" + Reports.HTML),
                 link("scenario", first.path() + "/" + HuntDirectory.SCENARIO));
         for (String name : hunt.directories(finding)) {
             ShrunkFinding shrunk = hunt.shrunk().get(name);
-            page.term("Shrunk", shrunk.outcome() + " ", Markup.of(links -> shrunk.files().forEach((title, file) ->
-                    links.text(link(title, HuntDirectory.FINDINGS + "/" + name + "/" + file)))));
+            page.term(
+                    "Shrunk",
+                    shrunk.outcome() + " ",
+                    Markup.of(links -> shrunk.files()
+                            .forEach((title, file) ->
+                                    links.text(link(title, HuntDirectory.FINDINGS + "/" + name + "/" + file)))));
         }
         List<HuntedRun> runs = finding.runs();
-        page.term("In " + Units.count(runs.size(), "run"), Markup.of(links -> runs.stream().limit(RUNS_LISTED_MAX)
-                .forEach(run -> links.text(link(run.name(), run.path() + "/" + Reports.HTML)))), more(runs));
+        page.term(
+                "In " + Units.count(runs.size(), "run"),
+                Markup.of(links -> runs.stream()
+                        .limit(RUNS_LISTED_MAX)
+                        .forEach(run -> links.text(link(run.name(), run.path() + "/" + Reports.HTML)))),
+                more(runs));
         page.close().close();
     }
 
@@ -136,9 +184,11 @@ final class HuntPage {
     }
 
     private void reasons(String title, List<HuntedRun> runs, String file) {
-        page.open("div", "class", "entry unknown").leaf("h3", title + ": " + Units.count(runs.size(), "run"))
+        page.open("div", "class", "entry unknown")
+                .leaf("h3", title + ": " + Units.count(runs.size(), "run"))
                 .open("dl");
-        runs.stream().limit(RUNS_LISTED_MAX)
+        runs.stream()
+                .limit(RUNS_LISTED_MAX)
                 .forEach(run -> page.term(link(run.name(), run.path() + "/" + file), run.reason()));
         page.close().text(more(runs)).close();
     }

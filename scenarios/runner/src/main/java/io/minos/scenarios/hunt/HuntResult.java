@@ -10,7 +10,9 @@ import io.minos.scenarios.pool.Ending;
  */
 public record HuntResult(int exitCode, boolean violated, String headline) {
     static HuntResult of(HuntState hunt) {
-        return new HuntResult(hunt.campaign().outcome().exitCode(), hunt.campaign().ending() == Ending.INVALID,
+        return new HuntResult(
+                hunt.campaign().outcome().exitCode(),
+                hunt.campaign().ending() == Ending.INVALID,
                 HuntText.headline(hunt));
     }
 }

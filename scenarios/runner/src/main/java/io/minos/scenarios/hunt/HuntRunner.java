@@ -84,6 +84,5 @@ public interface HuntRunner {
      *
      * @param out an empty directory
      */
-    ShrinkOutput shrink(Path run, Symptom symptom, Path out, Duration budget)
-            throws IOException, InterruptedException;
+    ShrinkOutput shrink(Path run, Symptom symptom, Path out, Duration budget) throws IOException, InterruptedException;
 }

@@ -19,8 +19,15 @@ import java.util.TreeMap;
  * @param machineLacks by fault, the programs or privileges without which it is not drawn here
  * @param conditions those whose pairs the hunt tries; none in a hunt that an older version wrote
  */
-public record HuntSubject(String title, String target, String sha256, Map<String, String> digests, List<Feature> possible,
-        List<UnsupportedFeature> impossible, String set, Map<String, String> machineLacks,
+public record HuntSubject(
+        String title,
+        String target,
+        String sha256,
+        Map<String, String> digests,
+        List<Feature> possible,
+        List<UnsupportedFeature> impossible,
+        String set,
+        Map<String, String> machineLacks,
         List<Condition> conditions) {
     public HuntSubject {
         digests = digests == null ? Map.of() : new TreeMap<>(digests);
@@ -37,7 +44,10 @@ public record HuntSubject(String title, String target, String sha256, Map<String
 
     /** Names the things in which another subject is known to differ. */
     List<String> differences(HuntSubject other) {
-        return digests.keySet().stream().filter(name -> other.digests.containsKey(name) && !other.digests.get(name).equals(digests.get(name))).toList();
+        return digests.keySet().stream()
+                .filter(name -> other.digests.containsKey(name)
+                        && !other.digests.get(name).equals(digests.get(name)))
+                .toList();
     }
 
     /** A feature that no seed draws, with the reason. */

@@ -20,18 +20,24 @@ final class HuntText {
         if (time.toHours() > 0) {
             return String.format(Locale.ROOT, "%dh%02dm", time.toHours(), time.toMinutesPart());
         }
-        return time.toMinutes() == 0 ? time.toSeconds() + "s" : time.toMinutes() + "m"
-                + (time.toSecondsPart() == 0 ? "" : String.format(Locale.ROOT, "%02ds", time.toSecondsPart()));
+        return time.toMinutes() == 0
+                ? time.toSeconds() + "s"
+                : time.toMinutes() + "m"
+                        + (time.toSecondsPart() == 0 ? "" : String.format(Locale.ROOT, "%02ds", time.toSecondsPart()));
     }
 
     static List<HuntFinding> newFindings(HuntedRun run, HuntState hunt) {
-        return hunt.fresh().stream().filter(finding -> finding.firstRun().seed() == run.seed()).toList();
+        return hunt.fresh().stream()
+                .filter(finding -> finding.firstRun().seed() == run.seed())
+                .toList();
     }
 
     /** @param cause the check that could not decide, or {@link HuntedRun#NO_CHECK} */
     static String undecided(String cause, List<HuntedRun> runs) {
-        return "No verdict in " + Units.count(runs.size(), "run") + (cause.isEmpty() || cause.equals(HuntedRun.NO_CHECK)
-                ? "" : ", because the check " + cause + " could not decide");
+        return "No verdict in " + Units.count(runs.size(), "run")
+                + (cause.isEmpty() || cause.equals(HuntedRun.NO_CHECK)
+                        ? ""
+                        : ", because the check " + cause + " could not decide");
     }
 
     static String headline(HuntState hunt) {
@@ -51,13 +57,20 @@ final class HuntText {
 
     /** Returns the sentences that limit what the verdict means. */
     static List<String> caveats(HuntState hunt) {
-        String weaker = hunt.runs().stream().map(HuntedRun::weakerGuarantees).filter(text -> !text.isEmpty()).distinct()
+        String weaker = hunt.runs().stream()
+                .map(HuntedRun::weakerGuarantees)
+                .filter(text -> !text.isEmpty())
+                .distinct()
                 .collect(joining("; or "));
         int excused = hunt.excused().size();
-        return Stream.of(weaker.isEmpty() ? "" : "The store was checked against weaker guarantees: " + weaker + ".",
-                        excused == 0 ? "" : Units.count(excused, "run") + " had violations that these guarantees allow."
-                                + " To demand more, give the scenario its own promises.")
-                .filter(sentence -> !sentence.isEmpty()).toList();
+        return Stream.of(
+                        weaker.isEmpty() ? "" : "The store was checked against weaker guarantees: " + weaker + ".",
+                        excused == 0
+                                ? ""
+                                : Units.count(excused, "run") + " had violations that these guarantees allow."
+                                        + " To demand more, give the scenario its own promises.")
+                .filter(sentence -> !sentence.isEmpty())
+                .toList();
     }
 
     /** Returns "3 of 4 runs had a violation, with 1 new finding and 1 known finding." */
@@ -73,19 +86,28 @@ final class HuntText {
         String runs = Units.count(hunt.runs().size(), "run");
         int valid = hunt.runs(Ending.VALID).size();
         return switch (hunt.campaign().ending()) {
-            case INVALID -> found(hunt) + hunt.campaign().acceptance().map(" "::concat).orElse("");
-            case FAILED -> "Minos itself failed in " + hunt.runs(Ending.FAILED).size() + " of " + runs
-                    + ". No run showed a violation.";
-            case MISSING -> "No run showed a violation, but the hunt lacks " + (hunt.runs(Ending.MISSING).isEmpty()
-                    ? Units.count(hunt.campaign().missingShards().size(), "shard") + "."
-                    : "the result of " + hunt.runs(Ending.MISSING).size() + " of its " + runs + ".");
-            case UNKNOWN, ELSEWHERE -> !hunt.toConfirm().isEmpty() ? "No run proved a violation, but "
-                    + hunt.toConfirm().size() + " of " + runs + " had an exit or a hang that may be a bug."
-                    : valid == 0 ? "No run came to a verdict, so nothing was shown."
-                    : "No run showed a violation, but " + hunt.runs(Ending.UNKNOWN).size() + " of " + runs
-                            + " had no verdict, which is more than a fifth.";
-            case VALID -> "No violation was found in " + Units.count(valid, "checked run")
-                    + ". A rarer bug, or one in what was not tested, may still be there." + untested(hunt);
+            case INVALID ->
+                found(hunt) + hunt.campaign().acceptance().map(" "::concat).orElse("");
+            case FAILED ->
+                "Minos itself failed in " + hunt.runs(Ending.FAILED).size() + " of " + runs
+                        + ". No run showed a violation.";
+            case MISSING ->
+                "No run showed a violation, but the hunt lacks "
+                        + (hunt.runs(Ending.MISSING).isEmpty()
+                                ? Units.count(hunt.campaign().missingShards().size(), "shard") + "."
+                                : "the result of " + hunt.runs(Ending.MISSING).size() + " of its " + runs + ".");
+            case UNKNOWN, ELSEWHERE ->
+                !hunt.toConfirm().isEmpty()
+                        ? "No run proved a violation, but " + hunt.toConfirm().size() + " of " + runs
+                                + " had an exit or a hang that may be a bug."
+                        : valid == 0
+                                ? "No run came to a verdict, so nothing was shown."
+                                : "No run showed a violation, but "
+                                        + hunt.runs(Ending.UNKNOWN).size() + " of " + runs
+                                        + " had no verdict, which is more than a fifth.";
+            case VALID ->
+                "No violation was found in " + Units.count(valid, "checked run")
+                        + ". A rarer bug, or one in what was not tested, may still be there." + untested(hunt);
         };
     }
 

@@ -22,20 +22,38 @@ import java.util.Optional;
  * @param excused whether it has violations or lost writes that these guarantees allow
  * @param needsConfirmation whether it has an exit or a hang that may be a bug
  */
-record HuntedRun(long seed, Ending ending, Ending outcome, String cause, String reason, Triage triage,
-        RunFeatures features, String weakerGuarantees, boolean excused, boolean needsConfirmation) {
+record HuntedRun(
+        long seed,
+        Ending ending,
+        Ending outcome,
+        String cause,
+        String reason,
+        Triage triage,
+        RunFeatures features,
+        String weakerGuarantees,
+        boolean excused,
+        boolean needsConfirmation) {
     /** The cause of an UNKNOWN run in which every check has decided. */
     static final String NO_CHECK = "no check";
 
     static HuntedRun judged(CampaignRun run, Triage triage, Judgement judgement, RunFeatures features) {
         Optional<CheckResult> undecided = judgement.checks().stream()
-                .filter(check -> check.verdict() == Verdict.UNKNOWN).findFirst();
-        return new HuntedRun(run.seed(), run.ending(), run.outcome(),
+                .filter(check -> check.verdict() == Verdict.UNKNOWN)
+                .findFirst();
+        return new HuntedRun(
+                run.seed(),
+                run.ending(),
+                run.outcome(),
                 undecided.map(CheckResult::check).orElse(NO_CHECK),
-                undecided.filter(check -> !judgement.failed()).map(CheckResult::reason)
-                        .orElse(run.doubt().isEmpty() ? judgement.reason() : run.doubt()), triage, features,
+                undecided
+                        .filter(check -> !judgement.failed())
+                        .map(CheckResult::reason)
+                        .orElse(run.doubt().isEmpty() ? judgement.reason() : run.doubt()),
+                triage,
+                features,
                 String.valueOf(judgement.run().getOrDefault(Judge.WEAKER_PROMISES, "")),
-                judgement.run().containsKey(Judge.EXCUSED_VIOLATIONS) || !judgement.checksWithLostWrites().isEmpty(),
+                judgement.run().containsKey(Judge.EXCUSED_VIOLATIONS)
+                        || !judgement.checksWithLostWrites().isEmpty(),
                 !judgement.toConfirm().isEmpty());
     }
 
@@ -59,7 +77,9 @@ record HuntedRun(long seed, Ending ending, Ending outcome, String cause, String 
 
     /** Returns the symptoms that a finding has in this run; none if the run does not have the finding. */
     List<RunFinding.Sign> symptoms(String id) {
-        return triage.all().stream().filter(item -> item.id().equals(id))
-                .flatMap(item -> item.finding().symptoms().stream()).toList();
+        return triage.all().stream()
+                .filter(item -> item.id().equals(id))
+                .flatMap(item -> item.finding().symptoms().stream())
+                .toList();
     }
 }

@@ -20,7 +20,8 @@ final class PairCoverage {
     PairCoverage(HuntSubject subject, List<HuntedRun> runs) {
         conditions = subject.conditions();
         for (Condition one : conditions) {
-            conditions.stream().filter(other -> !other.equals(one) && whyNever(one, other).isEmpty())
+            conditions.stream()
+                    .filter(other -> !other.equals(one) && whyNever(one, other).isEmpty())
                     .forEach(other -> possible.add(one.with(other)));
         }
         for (HuntedRun run : runs) {
@@ -61,13 +62,23 @@ final class PairCoverage {
      * @param open the planned pairs of each run that is under way, which may meet them first
      */
     double promise(Collection<String> planned, Collection<? extends Collection<String>> open) {
-        return planned.stream().filter(pair -> possible.contains(pair) && !met.containsKey(pair)).mapToDouble(pair ->
-                Math.pow(1 + runsInVain(pair) + open.stream().filter(run -> run.contains(pair)).count(), -2)).sum();
+        return planned.stream()
+                .filter(pair -> possible.contains(pair) && !met.containsKey(pair))
+                .mapToDouble(pair -> Math.pow(
+                        1
+                                + runsInVain(pair)
+                                + open.stream()
+                                        .filter(run -> run.contains(pair))
+                                        .count(),
+                        -2))
+                .sum();
     }
 
     Optional<String> inWords() {
         if (possible.isEmpty()) return Optional.empty();
-        long vain = possible.stream().filter(pair -> !met.containsKey(pair) && inVain.containsKey(pair)).count();
+        long vain = possible.stream()
+                .filter(pair -> !met.containsKey(pair) && inVain.containsKey(pair))
+                .count();
         return Optional.of(Units.count(reached()) + " of " + Units.count(possible.size(), "possible pair")
                 + " of conditions met, " + vain + " were tried in vain, and " + (possible.size() - reached() - vain)
                 + " were not tried.");

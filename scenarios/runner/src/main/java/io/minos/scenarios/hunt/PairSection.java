@@ -16,17 +16,32 @@ record PairSection(Markup page, PairCoverage coverage) {
         page.open("section", "id", "conditions").leaf("h2", "Pairs of conditions");
         page.paragraph(coverage.inWords().orElseThrow() + " Two conditions meet if the history and the logs of a run"
                 + " with a verdict show both at the same time.");
-        page.open("p", "class", "legend").leaf("span", "3", "class", "met").text(" met in three runs ")
-                .leaf("span", "×", "class", "never").text(" tried in vain ").leaf("span", "·").text(" not tried yet ")
-                .leaf("span", "–", "class", "excluded").text(" impossible here").close();
-        page.open("div", "class", "scroll").open("table", "class", "pairs small").open("thead").open("tr").leaf("td", "");
+        page.open("p", "class", "legend")
+                .leaf("span", "3", "class", "met")
+                .text(" met in three runs ")
+                .leaf("span", "×", "class", "never")
+                .text(" tried in vain ")
+                .leaf("span", "·")
+                .text(" not tried yet ")
+                .leaf("span", "–", "class", "excluded")
+                .text(" impossible here")
+                .close();
+        page.open("div", "class", "scroll")
+                .open("table", "class", "pairs small")
+                .open("thead")
+                .open("tr")
+                .leaf("td", "");
         all.subList(0, all.size() - 1)
-                .forEach(column -> page.open("th", "scope", "col").leaf("span", column.name()).close());
+                .forEach(column -> page.open("th", "scope", "col")
+                        .leaf("span", column.name())
+                        .close());
         page.close().close().open("tbody");
         Set<String> reasons = new TreeSet<>();
         for (int row = 1; row < all.size(); row++) {
             page.open("tr").leaf("th", all.get(row).name(), "scope", "row");
-            for (Condition column : all.subList(0, row)) cell(all.get(row), column).ifPresent(reasons::add);
+            for (Condition column : all.subList(0, row)) {
+                cell(all.get(row), column).ifPresent(reasons::add);
+            }
             page.close();
         }
         page.close().close().close();
@@ -43,7 +58,12 @@ record PairSection(Markup page, PairCoverage coverage) {
         } else if (coverage.runsThatMet(pair) > 0) {
             page.leaf("td", Units.count(coverage.runsThatMet(pair)), "class", "met", "title", pair);
         } else if (coverage.runsInVain(pair) > 0) {
-            page.leaf("td", "×", "class", "never", "title",
+            page.leaf(
+                    "td",
+                    "×",
+                    "class",
+                    "never",
+                    "title",
                     pair + ": tried in vain in " + Units.count(coverage.runsInVain(pair), "run"));
         } else {
             page.leaf("td", "·", "title", pair + ": not tried yet");

@@ -25,8 +25,13 @@ import java.util.stream.Stream;
  *     setting that a state names only if a node reached such a state
  * @param machineLacks see {@link HuntSubject}; the campaign's directory reads it too
  */
-record RunFeatures(long millis, List<Feature> drawn, List<Feature> met, Map<String, String> machineLacks,
-        Map<String, StateReach> states, RunPairs pairs) {
+record RunFeatures(
+        long millis,
+        List<Feature> drawn,
+        List<Feature> met,
+        Map<String, String> machineLacks,
+        Map<String, StateReach> states,
+        RunPairs pairs) {
     static final String FILE = CampaignDirectory.HUNT_RUN;
     /** The dimension of the assertions that some run should meet. They are known from the runs, and not drawn. */
     static final String ASSERTION = "assertion";
@@ -45,30 +50,54 @@ record RunFeatures(long millis, List<Feature> drawn, List<Feature> met, Map<Stri
         this(millis, drawn, met, machineLacks, Map.of(), RunPairs.NONE);
     }
 
-    static RunFeatures of(long millis, DrawnScenario run, Optional<Judgement> judgement,
-            Map<String, String> machineLacks, RunPairs pairs) {
+    static RunFeatures of(
+            long millis,
+            DrawnScenario run,
+            Optional<Judgement> judgement,
+            Map<String, String> machineLacks,
+            RunPairs pairs) {
         Scenario scenario = run.scenario();
         List<Feature> drawn = features(run, scenario.allFaults());
-        Map<String, StateReach> states = judgement.filter(judged -> judged.verdict() != Verdict.UNKNOWN)
-                .map(judged -> StateReach.in(judged.run())).orElse(Map.of());
-        List<Feature> met = judgement.filter(judged -> judged.verdict() != Verdict.UNKNOWN)
-                .map(judged -> scenario.allFaults().stream().filter(fault -> tookEffect(fault, judged)).toList())
-                .map(effective -> features(run, effective)).orElse(List.of()).stream()
-                .filter(feature -> !isIdleSetting(feature, states.values())).toList();
+        Map<String, StateReach> states = judgement
+                .filter(judged -> judged.verdict() != Verdict.UNKNOWN)
+                .map(judged -> StateReach.in(judged.run()))
+                .orElse(Map.of());
+        List<Feature> met = judgement
+                .filter(judged -> judged.verdict() != Verdict.UNKNOWN)
+                .map(judged -> scenario.allFaults().stream()
+                        .filter(fault -> tookEffect(fault, judged))
+                        .toList())
+                .map(effective -> features(run, effective))
+                .orElse(List.of())
+                .stream()
+                .filter(feature -> !isIdleSetting(feature, states.values()))
+                .toList();
         AssertionCoverage assertions = AssertionCoverage.of(judgement.stream().toList());
-        return new RunFeatures(millis, withAssertions(drawn, assertions.runs().keySet()),
-                met.isEmpty() ? met : withAssertions(met, assertions.met()), machineLacks, states, pairs);
+        return new RunFeatures(
+                millis,
+                withAssertions(drawn, assertions.runs().keySet()),
+                met.isEmpty() ? met : withAssertions(met, assertions.met()),
+                machineLacks,
+                states,
+                pairs);
     }
 
     static boolean isIdleSetting(Feature feature, Collection<StateReach> states) {
         String flag = feature.value().split("=", 2)[0];
-        return feature.dimension().equals(Feature.SETTING) && states.stream()
-                .filter(state -> state.settings().contains(flag)).mapToInt(StateReach::visits).max().orElse(1) == 0;
+        return feature.dimension().equals(Feature.SETTING)
+                && states.stream()
+                                .filter(state -> state.settings().contains(flag))
+                                .mapToInt(StateReach::visits)
+                                .max()
+                                .orElse(1)
+                        == 0;
     }
 
     private static List<Feature> features(DrawnScenario run, List<FaultSpec> faults) {
-        return Stream.concat(run.profile().map(name -> new Feature(Feature.PROFILE, name)).stream(),
-                Feature.of(run.scenario().withEpisodes(List.of()).withFaults(faults)).stream()).toList();
+        return Stream.concat(
+                        run.profile().map(name -> new Feature(Feature.PROFILE, name)).stream(),
+                        Feature.of(run.scenario().withEpisodes(List.of()).withFaults(faults)).stream())
+                .toList();
     }
 
     private static List<Feature> withAssertions(Collection<Feature> features, Collection<String> messages) {
@@ -78,11 +107,15 @@ record RunFeatures(long millis, List<Feature> drawn, List<Feature> met, Map<Stri
 
     private static boolean tookEffect(FaultSpec fault, Judgement judgement) {
         Optional<String> trigger = fault.trigger().moment().map(Moment::name);
-        return judgement.effectiveFaults().stream().anyMatch(injected -> injected.kind().equals(fault.kind().text())
-                && (trigger.isEmpty() || trigger.get().equals(injected.when())));
+        return judgement.effectiveFaults().stream()
+                .anyMatch(injected -> injected.kind().equals(fault.kind().text())
+                        && (trigger.isEmpty() || trigger.get().equals(injected.when())));
     }
 
     static List<String> values(List<Feature> features, String dimension) {
-        return features.stream().filter(feature -> feature.dimension().equals(dimension)).map(Feature::value).toList();
+        return features.stream()
+                .filter(feature -> feature.dimension().equals(dimension))
+                .map(Feature::value)
+                .toList();
     }
 }

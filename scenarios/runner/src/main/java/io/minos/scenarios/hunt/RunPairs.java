@@ -32,7 +32,8 @@ record RunPairs(List<String> met, List<String> inVain) {
     }
 
     static RunPairs of(Path run, Scenario scenario, Optional<Judgement> judgement, List<Condition> possible) {
-        boolean isDecided = judgement.filter(judged -> judged.verdict() != Verdict.UNKNOWN).isPresent();
+        boolean isDecided =
+                judgement.filter(judged -> judged.verdict() != Verdict.UNKNOWN).isPresent();
         Set<String> met = isDecided && !possible.isEmpty() ? met(run, possible) : Set.of();
         Set<String> inVain = new TreeSet<>(PlannedPairs.of(scenario, possible));
         inVain.removeAll(met);
@@ -42,7 +43,9 @@ record RunPairs(List<String> met, List<String> inVain) {
     private static Set<String> met(Path run, List<Condition> possible) {
         Path history = run.resolve(Reports.HISTORY);
         try {
-            return Files.exists(history) ? MetPairs.of(HistoryReader.read(history), RunLogs.in(run), possible) : Set.of();
+            return Files.exists(history)
+                    ? MetPairs.of(HistoryReader.read(history), RunLogs.in(run), possible)
+                    : Set.of();
         } catch (IOException | RuntimeException unreadable) {
             return Set.of(); // The run's verdict stands, and its pairs are only tried again.
         }

@@ -45,7 +45,8 @@ final class RunPruning {
         } else if (!hasNewFinding(run, others) && Files.isDirectory(directory.resolve(NODES))) {
             FileTrees.delete(directory.resolve(CommandLauncher.WORK));
             try (Stream<Path> entries = Files.list(directory.resolve(NODES))) {
-                for (Path data : entries.filter(each -> Files.isDirectory(each, LinkOption.NOFOLLOW_LINKS)).toList()) {
+                for (Path data : entries.filter(each -> Files.isDirectory(each, LinkOption.NOFOLLOW_LINKS))
+                        .toList()) {
                     FileTrees.delete(data);
                 }
             }
@@ -55,29 +56,40 @@ final class RunPruning {
     /** The run's report links to its timeline, so a page in its place says where it went. */
     private static String noTimeline() {
         var main = new Markup();
-        main.section("No timeline", () -> main.paragraph(
-                "The hunt deleted the history of this run to save space; --keep-histories keeps it. The ",
-                Markup.link("report", Reports.HTML), " has the command that repeats the run."));
+        main.section(
+                "No timeline",
+                () -> main.paragraph(
+                        "The hunt deleted the history of this run to save space; --keep-histories keeps it. The ",
+                        Markup.link("report", Reports.HTML),
+                        " has the command that repeats the run."));
         return Page.html("No timeline", "", Markup.of("main", main));
     }
 
     private static boolean isExample(HuntedRun run, List<HuntedRun> others) {
         Triage triage = run.triage();
         List<Triage.Item> unaccepted = triage.baseline().given() ? triage.fresh() : triage.all();
-        if (hasNewSymptom(run, others) || unaccepted.stream()
-                .anyMatch(item -> isRare(others, other -> !other.symptoms(item.id()).isEmpty()))) {
+        if (hasNewSymptom(run, others)
+                || unaccepted.stream()
+                        .anyMatch(item -> isRare(
+                                others, other -> !other.symptoms(item.id()).isEmpty()))) {
             return true;
         }
-        return run.outcome() != Ending.VALID && run.outcome() != Ending.INVALID
-                && isRare(others, other -> other.outcome() == run.outcome() && other.cause().equals(run.cause()));
+        return run.outcome() != Ending.VALID
+                && run.outcome() != Ending.INVALID
+                && isRare(
+                        others,
+                        other -> other.outcome() == run.outcome()
+                                && other.cause().equals(run.cause()));
     }
 
     /** Such a run can still be shrunk if a later baseline no longer accepts the symptom. */
     private static boolean hasNewSymptom(HuntedRun run, List<HuntedRun> others) {
-        return run.triage().all().stream().anyMatch(item -> item.finding().symptoms().stream().anyMatch(sign ->
-                others.stream().flatMap(other -> other.symptoms(item.id()).stream())
-                        .noneMatch(seen -> seen.cause().equals(sign.cause())
-                                && seen.withoutFault() == sign.withoutFault())));
+        return run.triage().all().stream()
+                .anyMatch(item -> item.finding().symptoms().stream()
+                        .anyMatch(sign -> others.stream()
+                                .flatMap(other -> other.symptoms(item.id()).stream())
+                                .noneMatch(seen -> seen.cause().equals(sign.cause())
+                                        && seen.withoutFault() == sign.withoutFault())));
     }
 
     private static boolean isRare(List<HuntedRun> others, Predicate<HuntedRun> alike) {
@@ -86,6 +98,7 @@ final class RunPruning {
 
     private static boolean hasNewFinding(HuntedRun run, List<HuntedRun> others) {
         return run.triage().fresh().stream()
-                .anyMatch(item -> others.stream().allMatch(other -> other.symptoms(item.id()).isEmpty()));
+                .anyMatch(item -> others.stream()
+                        .allMatch(other -> other.symptoms(item.id()).isEmpty()));
     }
 }

@@ -23,11 +23,13 @@ import java.util.stream.Stream;
 final class SeedOrder {
     /** Storms find most of their bugs early, so this much of their time counts only in part. */
     private static final double EARLY_SECONDS = 900;
+
     private static final double EARLY_DISCOUNT = 0.6;
     /** A run that has just begun counts as this long, so that the next cluster may get another theme. */
     private static final double OPEN_SECONDS_MIN = 15;
     /** Storms soon have tried all that they can on a single node. */
     private static final double UNREPLICATED_HASTE = 0.4;
+
     private static final double SHARE_IF_FOUND = 0.25;
     /** Any so many seeds in a row have every theme. */
     private static final int LOOK_AHEAD = 140;
@@ -39,8 +41,17 @@ final class SeedOrder {
      * the theme is first due.
      */
     private enum Share {
-        STORM(56, 22, 0), SWEEP(16, 34, 0), CONTENTION(2, 4, 60), TOUR(3, 2, 100), IO_POINTS(5, 12, 400), FILE(3, 5, 450),
-        OPERATIONS(4, 4, 500), RECOVERY(6, 9, 600), SWARM(2, 4, 700), LATE(2, 3, 800), LEAKS(1, 1, 1_000);
+        STORM(56, 22, 0),
+        SWEEP(16, 34, 0),
+        CONTENTION(2, 4, 60),
+        TOUR(3, 2, 100),
+        IO_POINTS(5, 12, 400),
+        FILE(3, 5, 450),
+        OPERATIONS(4, 4, 500),
+        RECOVERY(6, 9, 600),
+        SWARM(2, 4, 700),
+        LATE(2, 3, 800),
+        LEAKS(1, 1, 1_000);
 
         private final int replicated;
         private final int otherwise;
@@ -53,8 +64,10 @@ final class SeedOrder {
         }
 
         static Share of(String theme) {
-            return Stream.of(values()).filter(share -> share.name().equalsIgnoreCase(theme.replace('-', '_')))
-                    .findFirst().orElse(CONTENTION);
+            return Stream.of(values())
+                    .filter(share -> share.name().equalsIgnoreCase(theme.replace('-', '_')))
+                    .findFirst()
+                    .orElse(CONTENTION);
         }
     }
 
@@ -70,22 +83,33 @@ final class SeedOrder {
         this.runner = runner;
         this.nanos = nanos;
         isReplicated = resumed.subject().possible().contains(Feature.of(FaultKind.PARTITION));
-        resumed.runs().forEach(run -> spentSeconds.merge(
-                Share.of(String.join("", RunFeatures.values(run.features().drawn(), Feature.PROFILE))),
-                run.features().millis() / 1e3, Double::sum));
+        resumed.runs()
+                .forEach(run -> spentSeconds.merge(
+                        Share.of(String.join(
+                                "", RunFeatures.values(run.features().drawn(), Feature.PROFILE))),
+                        run.features().millis() / 1e3,
+                        Double::sum));
     }
 
     /** Returns the most promising unused seed of the theme that is furthest behind. */
     long next(HuntState hunt, Set<Long> used) {
-        long last = Math.max(hunt.firstSeed(), used.stream().mapToLong(Long::longValue).max().orElse(0))
+        long last = Math.max(
+                        hunt.firstSeed(),
+                        used.stream().mapToLong(Long::longValue).max().orElse(0))
                 + (long) LOOK_AHEAD * hunt.campaign().shard().count();
         Map<Share, List<Long>> unused = new EnumMap<>(Share.class);
-        Hunt.seeds(hunt.firstSeed(), hunt.campaign().shard()).takeWhile(seed -> seed <= last)
+        Hunt.seeds(hunt.firstSeed(), hunt.campaign().shard())
+                .takeWhile(seed -> seed <= last)
                 .filter(seed -> !used.contains(seed))
-                .forEach(seed -> unused.computeIfAbsent(share(seed), none -> new ArrayList<>()).add(seed));
-        long first = Hunt.seeds(hunt.firstSeed(), hunt.campaign().shard()).findFirst().orElseThrow();
+                .forEach(seed -> unused.computeIfAbsent(share(seed), none -> new ArrayList<>())
+                        .add(seed));
+        long first = Hunt.seeds(hunt.firstSeed(), hunt.campaign().shard())
+                .findFirst()
+                .orElseThrow();
         if (!used.contains(first)) return first;
-        return best(Collections.min(unused.entrySet(), Comparator.comparingDouble(one -> due(one.getKey()))).getValue(),
+        return best(
+                Collections.min(unused.entrySet(), Comparator.comparingDouble(one -> due(one.getKey())))
+                        .getValue(),
                 hunt.pairs());
     }
 
@@ -94,7 +118,8 @@ final class SeedOrder {
         List<Set<String>> open = startNanos.keySet().stream().map(this::plan).toList();
         Map<Long, Long> promises = new TreeMap<>();
         seeds.stream().limit(CANDIDATES).forEach(seed -> promises.put(seed, (long) pairs.promise(plan(seed), open)));
-        return Collections.max(promises.entrySet(), Map.Entry.comparingByValue()).getKey();
+        return Collections.max(promises.entrySet(), Map.Entry.comparingByValue())
+                .getKey();
     }
 
     private Set<String> plan(long seed) {
@@ -118,9 +143,11 @@ final class SeedOrder {
 
     /** Returns after how many seconds of all runs the theme has no more than its share. */
     private double due(Share share) {
-        double spent = spentSeconds.getOrDefault(share, 0.0) + startNanos.entrySet().stream()
-                .filter(run -> share(run.getKey()) == share)
-                .mapToDouble(run -> Math.max(OPEN_SECONDS_MIN, since(run.getValue()))).sum();
+        double spent = spentSeconds.getOrDefault(share, 0.0)
+                + startNanos.entrySet().stream()
+                        .filter(run -> share(run.getKey()) == share)
+                        .mapToDouble(run -> Math.max(OPEN_SECONDS_MIN, since(run.getValue())))
+                        .sum();
         double discount = share == Share.STORM ? EARLY_DISCOUNT * Math.min(spent, EARLY_SECONDS) : 0;
         return share.firstSeconds * (isReplicated ? 1 : UNREPLICATED_HASTE)
                 + 100 * (spent - discount) / (isReplicated ? share.replicated : share.otherwise);

@@ -31,10 +31,16 @@ record ShrunkFinding(long seed, long millis, String outcome, Map<String, String>
     /** @param out the finding's directory */
     static ShrunkFinding of(HuntFinding finding, Duration took, ShrinkOutput output, Path out) {
         Map<String, String> files = new LinkedHashMap<>();
-        output.files().forEach((title, file) -> files.put(title, out.relativize(file).toString()));
+        output.files()
+                .forEach((title, file) -> files.put(title, out.relativize(file).toString()));
         Path measured = out.resolve(ShrinkResult.FILE);
-        List<String> needs = !Files.exists(measured) ? List.of() : HuntJson.read(measured, JsonNode.class)
-                .path("neededFamilies").valueStream().map(JsonNode::asText).toList();
+        List<String> needs = !Files.exists(measured)
+                ? List.of()
+                : HuntJson.read(measured, JsonNode.class)
+                        .path("neededFamilies")
+                        .valueStream()
+                        .map(JsonNode::asText)
+                        .toList();
         return new ShrunkFinding(finding.firstRun().seed(), took.toMillis(), output.outcome(), files, needs);
     }
 }

@@ -48,15 +48,23 @@ public record AttachedRun(RunEnvironment environment, Plan plan, String store, O
         List<AttachedCluster> attached = new CopyOnWriteArrayList<>();
         var narration = new RunNarration(environment, own, terminal);
         narration.begin(store, plan.differences());
-        try (var interruption = new Interruption(cleanup, () -> "what was recorded is in " + directory,
+        try (var interruption = new Interruption(
+                cleanup,
+                () -> "what was recorded is in " + directory,
                 () -> attached.stream().map(AttachedCluster::leaveAndReport).toList())) {
             Judgement judgement = narration.tell(() -> {
                 var progress = ProgressLine.withNotices(terminal);
-                try (var cluster = opener.open(directory); var printer = narration.follow(progress, terminal)) {
+                try (var cluster = opener.open(directory);
+                        var printer = narration.follow(progress, terminal)) {
                     attached.add(cluster);
                     try {
-                        return new Run(plan, own, cluster,
-                                (recorder, random) -> Faults.of(cluster.nemesis(recorder, random)), progress).perform();
+                        return new Run(
+                                        plan,
+                                        own,
+                                        cluster,
+                                        (recorder, random) -> Faults.of(cluster.nemesis(recorder, random)),
+                                        progress)
+                                .perform();
                     } finally {
                         lastLines.add(cluster.leaveAndReport());
                     }

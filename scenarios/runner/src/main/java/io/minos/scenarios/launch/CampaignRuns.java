@@ -40,19 +40,35 @@ public final class CampaignRuns {
         Map<List<Object>, RunPlanner.Planned> plans = new HashMap<>();
         return run -> {
             Scenario scenario = run.scenario();
-            RunOptions options = RunOptions.NONE.setting(run.set()).with(RunOption.TARGET, run.target())
-                    .with(RunOption.TIME_LIMIT, scenario.duration()).with(RunOption.RATE, scenario.rate())
+            RunOptions options = RunOptions.NONE
+                    .setting(run.set())
+                    .with(RunOption.TARGET, run.target())
+                    .with(RunOption.TIME_LIMIT, scenario.duration())
+                    .with(RunOption.RATE, scenario.rate())
                     .with(RunOption.AVOID_KNOWN_BUGS, scenario.avoidKnownBugs());
-            return plans.computeIfAbsent(List.of(run.source(), scenario, options),
-                    _ -> new RunPlanner(environment, options).plan(run.source(), scenario)).run(run.seed());
+            return plans.computeIfAbsent(
+                            List.of(run.source(), scenario, options),
+                            _ -> new RunPlanner(environment, options).plan(run.source(), scenario))
+                    .run(run.seed());
         };
     }
 
     /** @throws ScenarioException if the directory has a run that is no evidence for the present build */
     public static void requireSameBuilds(Suite suite, Path directory, RunEnvironment environment) {
-        TargetBuilds.objection(directory, target -> suite.runs().stream().filter(run -> run.target().equals(target))
-                .filter(run -> run.scenario().cluster().target().endpoints().isEmpty()).limit(1)
-                .map(run -> TargetBuilds.of(environment, run.scenario().cluster())).toList()).ifPresent(objection -> {
+        TargetBuilds.objection(
+                        directory,
+                        target -> suite.runs().stream()
+                                .filter(run -> run.target().equals(target))
+                                .filter(run -> run.scenario()
+                                        .cluster()
+                                        .target()
+                                        .endpoints()
+                                        .isEmpty())
+                                .limit(1)
+                                .map(run -> TargetBuilds.of(
+                                        environment, run.scenario().cluster()))
+                                .toList())
+                .ifPresent(objection -> {
                     throw new ScenarioException(directory + " " + objection + "; give another directory");
                 });
     }
@@ -69,8 +85,11 @@ public final class CampaignRuns {
 
     /** Another cluster would count against a limit, and an existing cluster or a command's fault is there only once. */
     private static boolean hasToRunAlone(Scenario scenario) {
-        return scenario.hasLimits() || !scenario.experiment().abort().equals(Abort.NEVER) || scenario.openLoop()
-                || Place.of(scenario.cluster()).isAttached() || scenario.hasFaultThat(FaultTrait.RUNS_COMMAND);
+        return scenario.hasLimits()
+                || !scenario.experiment().abort().equals(Abort.NEVER)
+                || scenario.openLoop()
+                || Place.of(scenario.cluster()).isAttached()
+                || scenario.hasFaultThat(FaultTrait.RUNS_COMMAND);
     }
 
     /**
@@ -79,19 +98,31 @@ public final class CampaignRuns {
      * @param planned how a run is done; what is wrong with one is found out here, before anything starts
      * @return the exit code, for all runs of the shard
      */
-    public static int perform(Suite given, Shard shard, Path directory, Optional<Duration> timeLimit, Baseline baseline,
-            Function<SuiteRun, PlannedRun> planned, int jobs, PrintWriter terminal) {
+    public static int perform(
+            Suite given,
+            Shard shard,
+            Path directory,
+            Optional<Duration> timeLimit,
+            Baseline baseline,
+            Function<SuiteRun, PlannedRun> planned,
+            int jobs,
+            PrintWriter terminal) {
         Suite suite = given.namedFor(directory);
         try (var campaign = CampaignDirectory.open(directory, suite.campaign(shard), baseline)) {
             Set<String> names = campaign.left();
-            List<PlannedRun> left = suite.runs().stream().filter(run -> names.contains(run.name()))
-                    .map(run -> recordedIn(campaign, run, planned.apply(run))).toList();
-            Set<String> alone = suite.runs().stream().filter(run -> jobs > 1 && hasToRunAlone(run.scenario()))
-                    .map(SuiteRun::name).collect(Collectors.toSet());
+            List<PlannedRun> left = suite.runs().stream()
+                    .filter(run -> names.contains(run.name()))
+                    .map(run -> recordedIn(campaign, run, planned.apply(run)))
+                    .toList();
+            Set<String> alone = suite.runs().stream()
+                    .filter(run -> jobs > 1 && hasToRunAlone(run.scenario()))
+                    .map(SuiteRun::name)
+                    .collect(Collectors.toSet());
             Screen.detail(terminal, campaign.campaign().sentence());
             try (var interruption = new Interruption(terminal, () -> "the same command resumes where it stopped")) {
                 new RunSeries(left, name -> begin(campaign, name), timeLimit, terminal)
-                        .sideBySide(jobs, run -> alone.contains(run.name())).perform();
+                        .sideBySide(jobs, run -> alone.contains(run.name()))
+                        .perform();
             } catch (UncheckedIOException unwritable) {
                 campaign.recordWithoutWriting();
                 if (campaign.campaign().outcome() != Ending.INVALID) throw unwritable;
@@ -126,12 +157,14 @@ public final class CampaignRuns {
         results.untested().sentences().forEach(line -> Screen.remark(terminal, PlainText.line(line)));
         campaign.assurances().forEach(line -> Screen.remark(terminal, PlainText.line(line)));
         TriageText.console(results.triage()).forEach(line -> Screen.remark(terminal, PlainText.line(line)));
-        String sentence = campaign.sentence() + campaign.acceptance().map(". "::concat).orElse("");
+        String sentence =
+                campaign.sentence() + campaign.acceptance().map(". "::concat).orElse("");
         Path summary = directory.resolve("summary.md");
         Screen.detail(terminal, campaign.ending().name() + ": " + sentence);
         Screen.detail(terminal, "summary " + summary);
-        Screen.brief(terminal).ifPresent(screen -> screen.show(
-                brief -> brief.verdict(campaign.ending().name(), sentence).file("report", summary)));
+        Screen.brief(terminal)
+                .ifPresent(screen -> screen.show(brief ->
+                        brief.verdict(campaign.ending().name(), sentence).file("report", summary)));
         return campaign.outcome().exitCode();
     }
 }

@@ -78,8 +78,10 @@ public record CrashRecovery(RunEnvironment environment, Path run, PrintWriter te
             for (String node : names) {
                 copyFiles(node, cluster.capabilities().get(NodeDisks.class).dataDirFromHere(node));
             }
-            cluster.continueIn((process, node, type, f, value, error, facts) ->
-                    new Event(0, 0, process, node, type, f, value, error, facts), new ProcessIds());
+            cluster.continueIn(
+                    (process, node, type, f, value, error, facts) ->
+                            new Event(0, 0, process, node, type, f, value, error, facts),
+                    new ProcessIds());
             cluster.launchAll();
             boolean recovered = awaitRecovery(cluster, names, nodes);
             if (!time.isZero() && !cluster.runningNodes().isEmpty()) {
@@ -93,18 +95,35 @@ public record CrashRecovery(RunEnvironment environment, Path run, PrintWriter te
 
     private List<Integer> ports() throws IOException {
         Path file = run.resolve(RunLogs.NODES).resolve(CrashFiles.PORTS);
-        return !Files.exists(file) ? List.of() : Files.readAllLines(file, StandardCharsets.ISO_8859_1).stream()
-                .filter(line -> line.matches("\\d{1,5}")).map(Integer::valueOf).toList();
+        return !Files.exists(file)
+                ? List.of()
+                : Files.readAllLines(file, StandardCharsets.ISO_8859_1).stream()
+                        .filter(line -> line.matches("\\d{1,5}"))
+                        .map(Integer::valueOf)
+                        .toList();
     }
 
     /** The nodes run without the recorder, so that a debugger can attach to them. */
     private ClusterSpec spec(Scenario scenario, Path nodes) {
-        var asRun = new ClusterSpec(environment.program(scenario.cluster().target()), scenario, nodes, Optional.empty(),
+        var asRun = new ClusterSpec(
+                environment.program(scenario.cluster().target()),
+                scenario,
+                nodes,
+                Optional.empty(),
                 new SplittableRandom(0));
-        var spec = new ClusterSpec(asRun.program(), asRun.cluster(), nodes, asRun.toxiproxy(), asRun.random(),
-                asRun.faults().stream().filter(kind -> !kind.definition().uses(Mechanism.RECORDER))
+        var spec = new ClusterSpec(
+                asRun.program(),
+                asRun.cluster(),
+                nodes,
+                asRun.toxiproxy(),
+                asRun.random(),
+                asRun.faults().stream()
+                        .filter(kind -> !kind.definition().uses(Mechanism.RECORDER))
                         .collect(Collectors.toSet()),
-                asRun.fillsQuota(), asRun.bypass(), asRun.imposedFlags(), asRun.workloads());
+                asRun.fillsQuota(),
+                asRun.bypass(),
+                asRun.imposedFlags(),
+                asRun.workloads());
         return judgement().run().get(Caveats.BYPASS) instanceof String traffic ? spec.afterBypass(traffic) : spec;
     }
 
@@ -121,13 +140,19 @@ public record CrashRecovery(RunEnvironment environment, Path run, PrintWriter te
 
     private boolean awaitRecovery(ManagedCluster cluster, List<String> names, Path nodes) {
         Capabilities all = cluster.capabilities();
-        Predicate<String> answers = node -> all.pid(node).isPresent() && all.nodes().answers(node, ANSWER_WITHIN);
-        Deadline.await(RECOVERED_WITHIN, () -> names.stream().allMatch(answers.or(node -> all.pid(node).isEmpty())));
+        Predicate<String> answers =
+                node -> all.pid(node).isPresent() && all.nodes().answers(node, ANSWER_WITHIN);
+        Deadline.await(
+                RECOVERED_WITHIN,
+                () -> names.stream().allMatch(answers.or(node -> all.pid(node).isEmpty())));
         Deadline.pause(SETTLE_MILLIS);
         List<String> well = names.stream().filter(answers).toList();
         for (String node : names) {
-            String state = all.pid(node).stream().mapToObj(pid -> (well.contains(node) ? "answers" : "does not answer")
-                    + " at " + InetSocket.text(cluster.address(node)) + ", pid " + pid).findFirst().orElse("has exited");
+            String state = all.pid(node).stream()
+                    .mapToObj(pid -> (well.contains(node) ? "answers" : "does not answer") + " at "
+                            + InetSocket.text(cluster.address(node)) + ", pid " + pid)
+                    .findFirst()
+                    .orElse("has exited");
             terminal.println(PlainText.line(node + " " + state + "; log " + nodes.resolve(node + RunLogs.SUFFIX)));
         }
         return well.equals(names);

@@ -19,6 +19,7 @@ public final class Destination {
 
     /** The variable with the directory that the parent of a {@link LaunchedRun} has claimed for it. */
     static final String CLAIMED = "MINOS_CLAIMED";
+
     private static final String ELSEWHERE = "; --out puts it elsewhere";
 
     private Destination() {}
@@ -77,7 +78,8 @@ public final class Destination {
     public static void check(Path file) {
         boolean there = Files.exists(file);
         try {
-            Files.newOutputStream(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE).close();
+            Files.newOutputStream(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)
+                    .close();
             if (!there) {
                 Files.delete(file);
             }
@@ -103,6 +105,7 @@ public final class Destination {
     }
 
     private static ScenarioException unusable(IOException e, String remedy) {
-        return new ScenarioException("nothing can be written to " + FileProblem.in(e).orElseGet(() -> FailureLog.line(e)) + remedy);
+        return new ScenarioException(
+                "nothing can be written to " + FileProblem.in(e).orElseGet(() -> FailureLog.line(e)) + remedy);
     }
 }

@@ -88,14 +88,16 @@ import org.jspecify.annotations.Nullable;
 
 /** Draws the runs of a hunt and performs them on real processes, exactly as their replay commands would. */
 public final class DrawnRuns implements HuntRunner {
-    public static final String NO_EXISTING_CLUSTER = "a hunt cannot attach to an existing cluster, since it chooses the nodes "
-            + "and their settings; give --target, or test the cluster with run --attach";
+    public static final String NO_EXISTING_CLUSTER =
+            "a hunt cannot attach to an existing cluster, since it chooses the nodes "
+                    + "and their settings; give --target, or test the cluster with run --attach";
 
     /** The file in a run's directory that takes what the run would print. */
     public static final String TRANSCRIPT = "console.log";
 
     /** Without a file, the cluster is that of this built-in scenario. */
     private static final String PLAIN = "smoke";
+
     private static final Duration DEFAULT_TIME = Duration.ofMinutes(30);
     /** Leaves room for all seeds that follow the first. */
     private static final long SEED_MAX = 1_000_000_000_000_000_000L;
@@ -115,7 +117,7 @@ public final class DrawnRuns implements HuntRunner {
     private volatile @Nullable FirstRun first;
     private Optional<IoPointCache> pointCache = Optional.empty();
     private Path huntDirectory = Path.of("");
-    private Consumer<String> notices = line -> { };
+    private Consumer<String> notices = line -> {};
     private @Nullable Boolean sharesMachine;
     private Optional<Path> previous = Optional.empty();
     private String command = "";
@@ -124,16 +126,20 @@ public final class DrawnRuns implements HuntRunner {
     private BooleanSupplier isTimeUp = () -> false;
     private Predicate<String> isKnown = id -> false;
 
-    private DrawnRuns(RunEnvironment environment, Scenario subject, List<Integer> nodeCounts,
-            List<String> otherVersions, Map<String, String> set, boolean failFast) {
+    private DrawnRuns(
+            RunEnvironment environment,
+            Scenario subject,
+            List<Integer> nodeCounts,
+            List<String> otherVersions,
+            Map<String, String> set,
+            boolean failFast) {
         this.nodeCounts = nodeCounts;
         this.environment = environment;
         this.subject = subject;
         this.otherVersions = otherVersions;
         // A run that ended at an accepted violation would never reach a new one.
         this.failFast = failFast && !environment.baseline().given();
-        this.set = new TreeMap<>(set).entrySet().stream().map(Object::toString)
-                .collect(Collectors.joining(", "));
+        this.set = new TreeMap<>(set).entrySet().stream().map(Object::toString).collect(Collectors.joining(", "));
         this.draw = ScenarioDraw.of(subject, nodeCounts, otherVersions);
     }
 
@@ -143,20 +149,26 @@ public final class DrawnRuns implements HuntRunner {
      * @param options give the hosts, the values of {@code --set}, and whether to avoid known bugs and to fail fast
      * @throws ScenarioException if the store cannot be started here
      */
-    public static DrawnRuns of(RunEnvironment environment, Optional<String> file, List<String> versions,
-            RunOptions options) {
+    public static DrawnRuns of(
+            RunEnvironment environment, Optional<String> file, List<String> versions, RunOptions options) {
         // An image is never the first version, which the Compose file names.
-        List<String> targets = versions.stream().filter(version -> !Upgrades.isImage(version)).toList();
-        List<String> others = Stream.concat(targets.stream().skip(1), versions.stream().filter(Upgrades::isImage))
+        List<String> targets =
+                versions.stream().filter(version -> !Upgrades.isImage(version)).toList();
+        List<String> others = Stream.concat(
+                        targets.stream().skip(1), versions.stream().filter(Upgrades::isImage))
                 .toList();
         Map<String, String> set = new HashMap<>(options.set());
         if (file.isEmpty()) {
-            targets.stream().findFirst().map(StoreTarget::parse).flatMap(StoreTarget::file)
+            targets.stream()
+                    .findFirst()
+                    .map(StoreTarget::parse)
+                    .flatMap(StoreTarget::file)
                     .ifPresent(named -> named.values().forEach(set::putIfAbsent));
         }
         Scenario subject = subject(environment, file, targets, options.setting(set));
         List<Integer> nodeCounts = source(file, targets)
-                .map(source -> ScenarioFile.nodeCounts(ScenarioFile.open(source, Catalogue.text(source), set),
+                .map(source -> ScenarioFile.nodeCounts(
+                        ScenarioFile.open(source, Catalogue.text(source), set),
                         subject.cluster().target()))
                 .orElse(List.of());
         return new DrawnRuns(environment, subject, nodeCounts, others, set, options.has(RunOption.FAIL_FAST));
@@ -164,16 +176,21 @@ public final class DrawnRuns implements HuntRunner {
 
     /** A target that names a file stands for that file. */
     private static Optional<String> source(Optional<String> file, List<String> targets) {
-        return file.or(() -> targets.stream().findFirst().map(StoreTarget::parse).flatMap(StoreTarget::file).map(ConfiguredFile::file)
+        return file.or(() -> targets.stream()
+                .findFirst()
+                .map(StoreTarget::parse)
+                .flatMap(StoreTarget::file)
+                .map(ConfiguredFile::file)
                 .filter(Catalogue::isFile));
     }
-    private static Scenario subject(RunEnvironment environment, Optional<String> file, List<String> targets,
-            RunOptions options) {
+
+    private static Scenario subject(
+            RunEnvironment environment, Optional<String> file, List<String> targets, RunOptions options) {
         targets.forEach(environment::requireTarget);
         environment.require(options);
         String source = source(file, targets).orElse(PLAIN);
-        Scenario subject = Catalogue.find(source,
-                options.with(RunOption.TARGET, targets.stream().findFirst()));
+        Scenario subject = Catalogue.find(
+                source, options.with(RunOption.TARGET, targets.stream().findFirst()));
         if (subject.cluster().target().endpoints().isPresent()) {
             throw new ScenarioException(NO_EXISTING_CLUSTER);
         }
@@ -184,7 +201,10 @@ public final class DrawnRuns implements HuntRunner {
             }
             new RunPlanner(environment, options).plan(source, subject);
         } else {
-            Stream.concat(Stream.of(subject.cluster().target()), targets.stream().map(StoreTarget::parse)).forEach(environment::program);
+            Stream.concat(
+                            Stream.of(subject.cluster().target()),
+                            targets.stream().map(StoreTarget::parse))
+                    .forEach(environment::program);
         }
         return options.has(RunOption.AVOID_KNOWN_BUGS) ? subject.avoidingKnownBugs(true) : subject;
     }
@@ -202,11 +222,13 @@ public final class DrawnRuns implements HuntRunner {
             List<StoreProgram> programs = Stream.concat(Stream.of(environment.program(target)), otherPrograms())
                     .toList();
             programs.forEach(program -> files.addAll(program.files()));
-            title = programs.stream().map(program -> (program.name() + " " + program.version()).strip())
+            title = programs.stream()
+                    .map(program -> (program.name() + " " + program.version()).strip())
                     .collect(Collectors.joining(" with "));
         }
         Map<String, String> parts = new LinkedHashMap<>();
-        parts.put("the target, scenario file or options",
+        parts.put(
+                "the target, scenario file or options",
                 ScenarioText.full(subject) + (nodeCounts.size() > 1 ? nodeCounts.toString() : ""));
         parts.put("the other versions", otherVersions.toString());
         parts.put("the planted bug", environment.mutant().orElse(""));
@@ -215,12 +237,22 @@ public final class DrawnRuns implements HuntRunner {
             parts.put("the store's commands", ScenarioFile.clusterText(description.path()));
             if (target.isProgram()) {
                 if (environment.program(target) instanceof ComposeProgram compose) {
-                    parts.put("the store's build", compose.images() + otherPrograms()
-                            .map(other -> Sha256.factsOfBuild(other).toString()).collect(Collectors.joining()));
-                    parts.put("the Compose file", Sha256.ofFiles(compose.section().files()).orElse(""));
+                    parts.put(
+                            "the store's build",
+                            compose.images()
+                                    + otherPrograms()
+                                            .map(other ->
+                                                    Sha256.factsOfBuild(other).toString())
+                                            .collect(Collectors.joining()));
+                    parts.put(
+                            "the Compose file",
+                            Sha256.ofFiles(compose.section().files()).orElse(""));
                 }
-                parts.put("the adapter", Sha256.ofFiles(adapterFiles(description)).orElse(""));
-                ScenarioFile.programs(description).profile().filter(profile -> !draw.settings().isEmpty())
+                parts.put(
+                        "the adapter", Sha256.ofFiles(adapterFiles(description)).orElse(""));
+                ScenarioFile.programs(description)
+                        .profile()
+                        .filter(profile -> !draw.settings().isEmpty())
                         .ifPresent(profile -> parts.put("the store's profile", ScenarioFile.text(profile)));
             }
         });
@@ -230,10 +262,18 @@ public final class DrawnRuns implements HuntRunner {
             parts.put("the Compose file's variables", compose.settings());
         }
         parts.replaceAll((name, text) -> Sha256.ofText(text));
-        return new HuntSubject(title, target.toString(), identity, parts, List.copyOf(draw.possible()),
+        return new HuntSubject(
+                title,
+                target.toString(),
+                identity,
+                parts,
+                List.copyOf(draw.possible()),
                 draw.impossible().entrySet().stream()
-                        .map(each -> new UnsupportedFeature(each.getKey(), each.getValue())).toList(), set,
-                draw.machineLacks(), draw.conditions());
+                        .map(each -> new UnsupportedFeature(each.getKey(), each.getValue()))
+                        .toList(),
+                set,
+                draw.machineLacks(),
+                draw.conditions());
     }
 
     /** Returns a sentence for each thing that this machine lacks for some fault. */
@@ -245,8 +285,11 @@ public final class DrawnRuns implements HuntRunner {
     private static List<Path> adapterFiles(ConfiguredFile description) {
         Programs programs = ScenarioFile.programs(description);
         List<String> words = programs.adapter().words();
-        List<Path> executable = words.get(0).contains("/") ? Executables.filesOf(words.subList(0, 1), programs.directory()) : List.of();
-        return Executables.filesOf(words, programs.directory()).stream().filter(file -> !executable.contains(file)).toList();
+        List<Path> executable =
+                words.get(0).contains("/") ? Executables.filesOf(words.subList(0, 1), programs.directory()) : List.of();
+        return Executables.filesOf(words, programs.directory()).stream()
+                .filter(file -> !executable.contains(file))
+                .toList();
     }
 
     /** Plans a first run, unless the hunt has its results. The I/O points are learned once for each build. */
@@ -256,9 +299,12 @@ public final class DrawnRuns implements HuntRunner {
         states = Optional.of(new StateCollection(directory));
         Path file = directory.resolve(IoPointLearning.FILE);
         // Without the files of a build, a changed store could not be told from the one that was traced.
-        Optional<IoPointCache> cache = environment.program(subject.cluster().target()).files().isEmpty()
-                ? Optional.empty() : IoPointCache.of(System.getenv(),
-                        Version.MINOS + store.sha256() + builds().get(0).sha256() + store.possible());
+        Optional<IoPointCache> cache =
+                environment.program(subject.cluster().target()).files().isEmpty()
+                        ? Optional.empty()
+                        : IoPointCache.of(
+                                System.getenv(),
+                                Version.MINOS + store.sha256() + builds().get(0).sha256() + store.possible());
         boolean lacksPoints = !Files.exists(file) && draw.possible().contains(Feature.of(FaultKind.IO_POINT));
         Optional<IoPoints> kept = lacksPoints ? cache.flatMap(IoPointCache::read) : Optional.empty();
         if (kept.isPresent()) {
@@ -268,8 +314,15 @@ public final class DrawnRuns implements HuntRunner {
         boolean learns = lacksPoints && kept.isEmpty();
         boolean isTimed = limits.runs() == Suite.RUNS_MAX;
         if ((learns || (isTimed && FirstRun.read(directory).isEmpty())) && hunt.mayMeasure()) {
-            first = FirstRun.of(environment, subject, draw, learns, isTimed,
-                    !isBuiltIn() && SideBySide.canObserve(environment, subject), directory, terminal);
+            first = FirstRun.of(
+                    environment,
+                    subject,
+                    draw,
+                    learns,
+                    isTimed,
+                    !isBuiltIn() && SideBySide.canObserve(environment, subject),
+                    directory,
+                    terminal);
             pointCache = learns ? cache : Optional.empty();
         } else if (learns) {
             terminal.println("There is too little time to learn the store's I/O points, so io-point aims at any call.");
@@ -309,12 +362,16 @@ public final class DrawnRuns implements HuntRunner {
 
     @Override
     public boolean isUnderLoad(long seed) {
-        return Optional.ofNullable(running.get(seed)).filter(RunActivity::isUnderLoad).isPresent();
+        return Optional.ofNullable(running.get(seed))
+                .filter(RunActivity::isUnderLoad)
+                .isPresent();
     }
 
     @Override
     public Duration waitingTime(long seed) {
-        return Optional.ofNullable(running.get(seed)).map(RunActivity::waitingTime).orElse(Duration.ZERO);
+        return Optional.ofNullable(running.get(seed))
+                .map(RunActivity::waitingTime)
+                .orElse(Duration.ZERO);
     }
 
     @Override
@@ -350,7 +407,7 @@ public final class DrawnRuns implements HuntRunner {
 
     @Override
     public void run(Path scenarioFile, long seed) throws IOException {
-        run(scenarioFile, seed, () -> { });
+        run(scenarioFile, seed, () -> {});
     }
 
     @Override
@@ -368,9 +425,17 @@ public final class DrawnRuns implements HuntRunner {
             if (!SideBySide.usesOtherHosts(subject)) nodesStopped.run();
         };
         try (var transcript = PlainText.on(Console.on(Files.newOutputStream(directory.resolve(TRANSCRIPT)), UTF_8))) {
-            Consumer<Optional<ClusterFootprint>> play = footprint -> run.perform(directory, transcript,
-                    new RunControl(stopped, () -> isTimeUp.getAsBoolean() || hasHeld(), isKnown, footprint,
-                            Optional.empty(), activity, states));
+            Consumer<Optional<ClusterFootprint>> play = footprint -> run.perform(
+                    directory,
+                    transcript,
+                    new RunControl(
+                            stopped,
+                            () -> isTimeUp.getAsBoolean() || hasHeld(),
+                            isKnown,
+                            footprint,
+                            Optional.empty(),
+                            activity,
+                            states));
             FirstRun due = first;
             if (due != null && seed == Hunt.PREPARATION_SEED) {
                 due.perform(directory, activity, isTimeUp, play);
@@ -437,11 +502,14 @@ public final class DrawnRuns implements HuntRunner {
     public ShrinkOutput shrink(Path run, Symptom symptom, Path out, Duration budget) {
         // A new consequence of an accepted finding must itself stay. Of any other finding, each symptom will do.
         ShrinkResult result = RunFindings.of(Shrinking.judgement(run)).stream()
-                .filter(each -> symptom.equals(Symptom.of(Fingerprint.of(each.fingerprints().get(0)), each.summary()))
+                .filter(each -> symptom.equals(
+                                Symptom.of(Fingerprint.of(each.fingerprints().get(0)), each.summary()))
                         && environment.baseline().unaccepted(each).equals(each.symptoms()))
                 .min(Comparator.comparing(each -> each.knownBug() != null))
-                .map(finding -> Shrinking.ofFinding(run, finding.id())).orElseGet(() -> Shrinking.of(run, symptom))
-                .within(budget).into(out, new ShrinkRuns(environment));
+                .map(finding -> Shrinking.ofFinding(run, finding.id()))
+                .orElseGet(() -> Shrinking.of(run, symptom))
+                .within(budget)
+                .into(out, new ShrinkRuns(environment));
         Map<String, Path> files = new LinkedHashMap<>();
         files.put("scenario", result.scenario());
         files.put("report", result.report());
@@ -468,8 +536,9 @@ public final class DrawnRuns implements HuntRunner {
      *
      * @param resumption tells a person who interrupts the hunt how to resume it
      */
-    public int hunt(Path directory, Shard shard, OptionalLong seed, HuntLimits limits, String resumption,
-            PrintWriter terminal) throws IOException, InterruptedException {
+    public int hunt(
+            Path directory, Shard shard, OptionalLong seed, HuntLimits limits, String resumption, PrintWriter terminal)
+            throws IOException, InterruptedException {
         return perform(directory, shard, seed, limits, resumption, terminal).exitCode();
     }
 
@@ -487,24 +556,37 @@ public final class DrawnRuns implements HuntRunner {
     }
 
     private List<CandidateBuild> builds() {
-        return Stream.concat(Stream.of(TargetBuilds.of(environment, subject.cluster())),
-                otherPrograms().map(CandidateBuild::of)).toList();
+        return Stream.concat(
+                        Stream.of(TargetBuilds.of(environment, subject.cluster())),
+                        otherPrograms().map(CandidateBuild::of))
+                .toList();
     }
 
     private Stream<StoreProgram> otherPrograms() {
         return otherVersions.stream().map(to -> Upgrades.program(subject, to));
     }
 
-    private HuntResult perform(Path directory, Shard shard, OptionalLong seed, HuntLimits limits, String resumption,
-            PrintWriter terminal) throws IOException, InterruptedException {
+    private HuntResult perform(
+            Path directory, Shard shard, OptionalLong seed, HuntLimits limits, String resumption, PrintWriter terminal)
+            throws IOException, InterruptedException {
         HuntSubject store = described();
         previous.flatMap(aside -> Hunt.makeRoom(directory, store, aside)).ifPresent(terminal::println);
         requireSameBuild(directory, store, terminal);
-        try (var hunt = Hunt.open(directory, store, shard, seed, this::freshSeed, this, limits,
-                        environment.baseline(), terminal::println);
+        try (var hunt = Hunt.open(
+                        directory,
+                        store,
+                        shard,
+                        seed,
+                        this::freshSeed,
+                        this,
+                        limits,
+                        environment.baseline(),
+                        terminal::println);
                 var interruption = new Interruption(terminal, () -> resumption);
-                var status = ProgressLine.ofLong(() -> hasHeld() ? "" : hunt.briefStatus(),
-                        () -> hasHeld() ? "" : hunt.status() + "; " + hunt.activity(), terminal)) {
+                var status = ProgressLine.ofLong(
+                        () -> hasHeld() ? "" : hunt.briefStatus(),
+                        () -> hasHeld() ? "" : hunt.status() + "; " + hunt.activity(),
+                        terminal)) {
             Screen.brief(terminal).ifPresent(screen -> hunt.beBrief(screen::show));
             if (previous.isPresent()) {
                 hunt.extend();
@@ -527,8 +609,11 @@ public final class DrawnRuns implements HuntRunner {
     public HuntVerdict verdict(Path directory, OptionalLong seed, HuntLimits limits, PrintWriter terminal)
             throws IOException, InterruptedException {
         HuntResult result = perform(directory, Shard.WHOLE, seed, limits, "the hunt resumes in " + directory, terminal);
-        Verdict rest = Stream.of(Verdict.values()).filter(each -> each.exitCode() == result.exitCode()).findFirst()
-                .orElseThrow(() -> new HarnessFailure("The hunt's runs failed; their reasons are in " + directory + "."));
+        Verdict rest = Stream.of(Verdict.values())
+                .filter(each -> each.exitCode() == result.exitCode())
+                .findFirst()
+                .orElseThrow(
+                        () -> new HarnessFailure("The hunt's runs failed; their reasons are in " + directory + "."));
         return new HuntVerdict(result.violated() ? Verdict.INVALID : rest, rest, result.headline());
     }
 
@@ -537,8 +622,13 @@ public final class DrawnRuns implements HuntRunner {
      *
      * @throws ScenarioException if the first seed or the number of runs is out of range
      */
-    public static HuntLimits limits(RunEnvironment environment, @Nullable Long seed, Optional<Duration> time,
-            @Nullable Integer runs, Duration shrink, boolean failFast) {
+    public static HuntLimits limits(
+            RunEnvironment environment,
+            @Nullable Long seed,
+            Optional<Duration> time,
+            @Nullable Integer runs,
+            Duration shrink,
+            boolean failFast) {
         if (seed != null && (seed < 0 || seed > SEED_MAX)) {
             throw new ScenarioException(
                     environment.parameter("--seed") + " must be from 0 to " + SEED_MAX + ", not " + seed);
@@ -547,7 +637,8 @@ public final class DrawnRuns implements HuntRunner {
                     environment.parameter("--runs") + " must be from 1 to " + Suite.RUNS_MAX + ", not " + runs);
         }
         Duration each = environment.hold().isPresent() ? Duration.ZERO : shrink; // No trial of a shrink may be held.
-        return runs == null ? new HuntLimits(time.or(() -> Optional.of(DEFAULT_TIME)), Suite.RUNS_MAX, each, failFast)
+        return runs == null
+                ? new HuntLimits(time.or(() -> Optional.of(DEFAULT_TIME)), Suite.RUNS_MAX, each, failFast)
                 : new HuntLimits(time, runs, each, failFast);
     }
 }

@@ -34,6 +34,7 @@ final class FirstRun {
     static final String FILE = "first-run.json";
     /** No pause of the measurement leads to a longer wait. After that, the hunt goes on until the figures come. */
     private static final Duration STUCK_AFTER = Duration.ofSeconds(5);
+
     private static final String UNOBSERVED = "Minos could not record which files the store writes";
 
     /** @param whyAlone why two clusters of the store might disturb each other; empty if they cannot */
@@ -43,8 +44,8 @@ final class FirstRun {
         }
     }
 
-    private record Begun(Path run, RunActivity activity, BooleanSupplier isTimeUp,
-            Optional<ClusterFootprint> footprint) {}
+    private record Begun(
+            Path run, RunActivity activity, BooleanSupplier isTimeUp, Optional<ClusterFootprint> footprint) {}
 
     private final Scenario scenario;
     private final boolean learns;
@@ -69,23 +70,35 @@ final class FirstRun {
     }
 
     /** @param storms whether the run goes on after its measurements */
-    static FirstRun of(RunEnvironment environment, Scenario subject, ScenarioDraw draw, boolean learns, boolean storms,
-            boolean observes, Path directory, PrintWriter terminal) {
+    static FirstRun of(
+            RunEnvironment environment,
+            Scenario subject,
+            ScenarioDraw draw,
+            boolean learns,
+            boolean storms,
+            boolean observes,
+            Path directory,
+            PrintWriter terminal) {
         StoreProgram program = environment.program(subject.cluster().target());
         Scenario placed = program.isSingleNode() ? subject.onFirstNode() : subject;
         Offer offer = Plan.offer(subject.name(), placed.cluster(), program, false);
         // A second JVM does not say when its episodes are over, so a storm would hold up the hunt.
-        Scenario scenario = draw.first(!learns ? List.of()
-                : IoPointLearning.scenario(placed, IoPointLearning.nodeWithData(program), offer).faults(),
+        Scenario scenario = draw.first(
+                !learns
+                        ? List.of()
+                        : IoPointLearning.scenario(placed, IoPointLearning.nodeWithData(program), offer)
+                                .faults(),
                 storms && !RootlessRun.isNeededFor(placed.cluster()));
-        return new FirstRun(scenario, learns, observes && Plan.missingForSweep(offer).isEmpty(), directory, terminal);
+        return new FirstRun(
+                scenario, learns, observes && Plan.missingForSweep(offer).isEmpty(), directory, terminal);
     }
 
     /** Returns what the first run of the hunt in this directory has found. A damaged file only costs another run. */
     static Optional<Result> read(Path directory) {
         try {
-            return Optional.ofNullable(new ObjectMapper().enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
-                    .readValue(directory.resolve(FILE).toFile(), Result.class))
+            return Optional.ofNullable(new ObjectMapper()
+                            .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
+                            .readValue(directory.resolve(FILE).toFile(), Result.class))
                     .filter(result -> result.pace().plausible());
         } catch (IOException missingOrDamaged) {
             return Optional.empty();
@@ -93,8 +106,8 @@ final class FirstRun {
     }
 
     DrawnScenario drawn() {
-        return new DrawnScenario(ScenarioText.full(scenario), scenario,
-                Optional.of(scenario.hasStorm() ? "storm" : "contention"));
+        return new DrawnScenario(
+                ScenarioText.full(scenario), scenario, Optional.of(scenario.hasStorm() ? "storm" : "contention"));
     }
 
     /**
@@ -103,8 +116,8 @@ final class FirstRun {
      * @param isTimeUp ends the run's load, which leaves the measurements incomplete
      */
     void perform(Path run, RunActivity activity, BooleanSupplier isTimeUp, Consumer<Optional<ClusterFootprint>> play) {
-        Screen.detail(terminal, "The first run also measures the store"
-                + (learns ? ", and learns its I/O points." : "."));
+        Screen.detail(
+                terminal, "The first run also measures the store" + (learns ? ", and learns its I/O points." : "."));
         try (var footprint = observes ? new ClusterFootprint(run) : null) {
             activity.beginMeasuring();
             synchronized (this) {
@@ -122,7 +135,8 @@ final class FirstRun {
         if (run == null || isRead || run.isTimeUp().getAsBoolean()) return;
         boolean isComplete = !run.activity().isMeasuring();
         if (whyAlone.isEmpty() && (isComplete || run.activity().waitingTime().compareTo(STUCK_AFTER) >= 0)) {
-            whyAlone = Optional.of(run.footprint().map(seen -> seen.objection().orElse("")).orElse(UNOBSERVED));
+            whyAlone = Optional.of(
+                    run.footprint().map(seen -> seen.objection().orElse("")).orElse(UNOBSERVED));
         }
         if (!isComplete) return;
         isRead = true;
@@ -132,8 +146,10 @@ final class FirstRun {
             Screen.detail(terminal, PaceMeasurement.sentence(pace));
             if (learns) IoPointLearning.points(run.run()).write(directory.resolve(IoPointLearning.FILE));
         } catch (IOException | RuntimeException e) { // The run may still have a violation.
-            terminal.println((learns ? "No I/O points were learned, so io-point aims at any call: "
-                    : "The store was not measured: ") + FailureLog.line(e));
+            terminal.println((learns
+                            ? "No I/O points were learned, so io-point aims at any call: "
+                            : "The store was not measured: ")
+                    + FailureLog.line(e));
         }
     }
 

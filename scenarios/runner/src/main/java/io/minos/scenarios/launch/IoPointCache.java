@@ -24,15 +24,18 @@ record IoPointCache(Path file) {
     static Optional<IoPointCache> of(Map<String, String> environment, String identity) {
         // The points also depend on how they are learned.
         String name = Sha256.ofText(identity + IoPointSpec.RANDOM_WORD + IoPointSpec.ALL_CALLS);
-        return Stream.of(Path.of(environment.getOrDefault("XDG_CACHE_HOME", "")),
+        return Stream.of(
+                        Path.of(environment.getOrDefault("XDG_CACHE_HOME", "")),
                         Path.of(environment.getOrDefault("HOME", ""), ".cache"))
-                .filter(Path::isAbsolute).findFirst()
+                .filter(Path::isAbsolute)
+                .findFirst()
                 .map(cache -> new IoPointCache(cache.resolve("minos/io-points/" + name + ".json")));
     }
 
     Optional<IoPoints> read() {
         try {
-            return Optional.of(IoPoints.read(file)).filter(points -> !points.points().isEmpty());
+            return Optional.of(IoPoints.read(file))
+                    .filter(points -> !points.points().isEmpty());
         } catch (IOException missingOrDamaged) {
             return Optional.empty();
         }

@@ -68,7 +68,8 @@ public final class IoPointLearning {
 
     private static IoPoints learn(RunEnvironment environment, Scenario subject, Path run) throws IOException {
         if (subject.cluster().isMaelstrom()) {
-            throw new ScenarioException("io-point needs a file system of Minos's own, and a Maelstrom node has a plain directory");
+            throw new ScenarioException(
+                    "io-point needs a file system of Minos's own, and a Maelstrom node has a plain directory");
         }
         StoreProgram program = environment.program(subject.cluster().target());
         Scenario placed = program.isSingleNode() ? subject.onFirstNode() : subject;
@@ -85,11 +86,17 @@ public final class IoPointLearning {
         FileTrees.delete(run); // of an attempt that was interrupted
         Path file = Destination.empty(run).resolve("scenario.yaml");
         Artifacts.create(file, ScenarioText.full(scenario));
-        String again = environment.line("run", file.toString()).with("--classpath", ClassPath.option(() -> scenario))
+        String again = environment
+                .line("run", file.toString())
+                .with("--classpath", ClassPath.option(() -> scenario))
                 .toString();
         Plan plan = Plan.of(scenario, program, false);
-        new ManagedRun(environment, plan, 1, program,
-                new RunSpec(plan.scenario(), scenario, SEED, again, RunOptions.NONE, run))
+        new ManagedRun(
+                        environment,
+                        plan,
+                        1,
+                        program,
+                        new RunSpec(plan.scenario(), scenario, SEED, again, RunOptions.NONE, run))
                 .perform(run, new PrintWriter(Writer.nullWriter()), RunControl.observedBy(footprint));
     }
 
@@ -97,7 +104,8 @@ public final class IoPointLearning {
     static IoPoints points(Path run) throws IOException {
         IoPoints points = IoPoints.ofTraces(run.resolve("commands"));
         if (points.points().stream().noneMatch(point -> IoRule.CALLS.contains(point.call()))) {
-            throw new ScenarioException("the store changed no file in the data directory that Minos gave it; see " + run);
+            throw new ScenarioException(
+                    "the store changed no file in the data directory that Minos gave it; see " + run);
         }
         return points;
     }
@@ -122,8 +130,9 @@ public final class IoPointLearning {
     public static String table(IoPoints points) {
         String row = "%-16s %-10s %6s  %s\n";
         var table = new StringBuilder(row.formatted("during", "call", "count", "file"));
-        points.points().forEach(point -> table.append(
-                row.formatted(point.activity().text(), point.call(), point.count(), PlainText.line(point.file()))));
+        points.points()
+                .forEach(point -> table.append(row.formatted(
+                        point.activity().text(), point.call(), point.count(), PlainText.line(point.file()))));
         return table.toString();
     }
 
@@ -133,19 +142,40 @@ public final class IoPointLearning {
         Duration at = WARM_UP;
         for (IoActivity activity : IoActivity.values()) {
             Duration length = activity == IoActivity.LOAD ? LOAD : STEP;
-            var fault = new FaultSpec(FaultKind.IO_POINT, new Target.Named(List.of(node)),
-                    Map.of("action", IoAction.RECORD.text(), "during", activity.text(),
-                            "call", String.join(",", IoPointSpec.ALL_CALLS)), new Trigger.After(at), length);
+            var fault = new FaultSpec(
+                    FaultKind.IO_POINT,
+                    new Target.Named(List.of(node)),
+                    Map.of(
+                            "action",
+                            IoAction.RECORD.text(),
+                            "during",
+                            activity.text(),
+                            "call",
+                            String.join(",", IoPointSpec.ALL_CALLS)),
+                    new Trigger.After(at),
+                    length);
             boolean disturbs = TestCommandsWorkload.in(subject.workloads()).isPresent()
                     && fault.includedKinds().stream().anyMatch(Plan::changesKeys);
-            if (!disturbs && fault.includedKinds().stream().allMatch(kind -> offer.lacks(kind).isEmpty())) {
+            if (!disturbs
+                    && fault.includedKinds().stream()
+                            .allMatch(kind -> offer.lacks(kind).isEmpty())) {
                 faults.add(activity == IoActivity.START ? fault.with("down", "2s") : fault);
                 at = at.plus(length).plus(STEP);
             }
         }
         Scenario light = Catalogue.scenario("smoke");
-        return Scenario.plain("io-points", "records the calls of a node on its files and sockets", subject.cluster(),
-                subject.workloads(), faults, at, light.rate(), light.concurrency(), subject.timeout(), Duration.ZERO)
-                .withPromises(subject.promises()).avoidingKnownBugs(subject.avoidKnownBugs());
+        return Scenario.plain(
+                        "io-points",
+                        "records the calls of a node on its files and sockets",
+                        subject.cluster(),
+                        subject.workloads(),
+                        faults,
+                        at,
+                        light.rate(),
+                        light.concurrency(),
+                        subject.timeout(),
+                        Duration.ZERO)
+                .withPromises(subject.promises())
+                .avoidingKnownBugs(subject.avoidKnownBugs());
     }
 }

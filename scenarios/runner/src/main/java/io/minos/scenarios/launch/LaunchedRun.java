@@ -31,7 +31,8 @@ public final class LaunchedRun {
         Files.deleteIfExists(directory.resolve(Destination.LOG)); // the child claims the directory anew
         Path output = Files.createTempFile("minos-run-", ".log");
         String line = "exec " + command + " --out=" + NextCommands.quoted(directory.toString());
-        var builder = new ProcessBuilder("sh", "-c", line).redirectErrorStream(true).redirectOutput(output.toFile());
+        var builder =
+                new ProcessBuilder("sh", "-c", line).redirectErrorStream(true).redirectOutput(output.toFile());
         builder.environment().putAll(Secrets.variables());
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         builder.environment().put(Destination.CLAIMED, directory.toString());
@@ -58,9 +59,11 @@ public final class LaunchedRun {
         if (status <= 2 && Files.exists(result)) {
             return JudgementFile.read(result);
         }
-        List<String> complaints =
-                Files.readAllLines(output).stream().filter(line -> line.startsWith(COMPLAINT)).toList();
-        String why = complaints.isEmpty() ? "minos run ended with exit status " + status
+        List<String> complaints = Files.readAllLines(output).stream()
+                .filter(line -> line.startsWith(COMPLAINT))
+                .toList();
+        String why = complaints.isEmpty()
+                ? "minos run ended with exit status " + status
                 : complaints.get(complaints.size() - 1).substring(COMPLAINT.length());
         if (status == ExitCodes.USAGE) {
             throw new ScenarioException(why);

@@ -24,6 +24,7 @@ final class MachineSpeed {
     private static final double LATENCY_NANOS = 25e6;
     /** Their median counts, because the faults of one run can slow all its requests. */
     private static final int RUNS = 3;
+
     private static final double SLOWDOWN_MAX = 8;
 
     private final DoubleSupplier processors;
@@ -37,7 +38,10 @@ final class MachineSpeed {
     /** Notes a run. Its fastest frequent kind of request counts, since others may wait by design, as for a lock. */
     synchronized void observe(List<Performance> run) {
         long most = run.stream().mapToLong(Performance::ok).max().orElse(0);
-        run.stream().filter(kind -> kind.ok() > most / 2).mapToLong(Performance::p50Nanos).min()
+        run.stream()
+                .filter(kind -> kind.ok() > most / 2)
+                .mapToLong(Performance::p50Nanos)
+                .min()
                 .ifPresent(this::note);
     }
 
@@ -66,11 +70,16 @@ final class MachineSpeed {
             return PROCESSORS;
         }
         long startNanos = System.nanoTime();
-        Stream.generate(() -> CompletableFuture.runAsync(() -> {
-            while (System.nanoTime() - startNanos < PROBE_NANOS) {
-                Thread.onSpinWait();
-            }
-        }, probe -> Daemons.start("speed-probe", probe))).limit(PROCESSORS).toList().forEach(CompletableFuture::join);
+        Stream.generate(() -> CompletableFuture.runAsync(
+                        () -> {
+                            while (System.nanoTime() - startNanos < PROBE_NANOS) {
+                                Thread.onSpinWait();
+                            }
+                        },
+                        probe -> Daemons.start("speed-probe", probe)))
+                .limit(PROCESSORS)
+                .toList()
+                .forEach(CompletableFuture::join);
         double used = ProcessorMeter.totalNanos() - before;
         return used <= 0 ? PROCESSORS : Math.min(PROCESSORS, used / (System.nanoTime() - startNanos));
     }

@@ -23,17 +23,23 @@ import org.jspecify.annotations.Nullable;
  *
  * @param rate requests a second of all clients together
  */
-public record MaelstromFront(MaelstromProgram program, int concurrency, double rate, Duration load, Duration timeout,
-        Optional<RandomPartitions> partitions, MaelstromSession.Logging logging) {
+public record MaelstromFront(
+        MaelstromProgram program,
+        int concurrency,
+        double rate,
+        Duration load,
+        Duration timeout,
+        Optional<RandomPartitions> partitions,
+        MaelstromSession.Logging logging) {
     /** @throws ScenarioException if there is no such workload */
-    public static MaelstromProgram.Test test(String name, WorkloadOptions options, List<ConsistencyModel> consistency,
-            double availability) {
+    public static MaelstromProgram.Test test(
+            String name, WorkloadOptions options, List<ConsistencyModel> consistency, double availability) {
         if (!Workloads.names().contains(name)) {
             throw new ScenarioException("there is no workload " + name + "; there are "
                     + String.join(", ", Workloads.names()) + Typos.hint(name, Workloads.names()));
         }
-        return new MaelstromProgram.Test(name, () -> Workloads.named(name, options).orElseThrow(), consistency,
-                availability);
+        return new MaelstromProgram.Test(
+                name, () -> Workloads.named(name, options).orElseThrow(), consistency, availability);
     }
 
     /**
@@ -43,11 +49,21 @@ public record MaelstromFront(MaelstromProgram program, int concurrency, double r
      */
     public MaelstromSession session(RunEnvironment environment, long seed, String again, @Nullable Object topology) {
         try {
-            Scenario scenario = MaelstromScenario.scenario(program, concurrency, rate, load, timeout,
+            Scenario scenario = MaelstromScenario.scenario(
+                    program,
+                    concurrency,
+                    rate,
+                    load,
+                    timeout,
                     partitions.map(drawn -> drawn.schedule(seed)).orElse(List.of()));
             MaelstromScenario planned = MaelstromScenario.of(scenario, program, partitions);
             var spec = new RunSpec(planned.plan().scenario(), scenario, seed, again, RunOptions.NONE, Path.of(""));
-            return new MaelstromSession(environment, planned, spec, logging, Optional.of(MaelstromFile.text(scenario, program, topology, seed)));
+            return new MaelstromSession(
+                    environment,
+                    planned,
+                    spec,
+                    logging,
+                    Optional.of(MaelstromFile.text(scenario, program, topology, seed)));
         } catch (IllegalArgumentException e) {
             throw new ScenarioException(e.getMessage());
         }

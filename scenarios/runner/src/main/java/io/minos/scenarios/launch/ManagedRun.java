@@ -50,12 +50,15 @@ record ManagedRun(RunEnvironment environment, Plan plan, int segments, StoreProg
         PrintWriter out = RootlessRun.isChild() ? new PrintWriter(Writer.nullWriter()) : terminal;
         List<String> remarks = new ArrayList<>(plan.differences());
         if (segments > 1) {
-            remarks.add(0, "This load runs " + segments + " times on the same cluster, and each segment is checked as it ends.");
+            remarks.add(
+                    0,
+                    "This load runs " + segments
+                            + " times on the same cluster, and each segment is checked as it ends.");
         }
         var narration = new RunNarration(environment, specIn(directory), out);
         narration.begin(program.name(), remarks);
-        try (var interruption = new Interruption(out,
-                () -> "the nodes are stopped, and what was recorded is in " + directory)) {
+        try (var interruption =
+                new Interruption(out, () -> "the nodes are stopped, and what was recorded is in " + directory)) {
             Judgement judgement = narration.tell(() -> play(directory, terminal, control, narration));
             narration.end();
             return judgement;
@@ -64,42 +67,63 @@ record ManagedRun(RunEnvironment environment, Plan plan, int segments, StoreProg
 
     private Judgement play(Path directory, PrintWriter terminal, RunControl control, RunNarration narration)
             throws Exception {
-        try (Hold hold = environment.hold().map(option -> new Hold(option, directory, RootlessRun.isChild()))
+        try (Hold hold = environment
+                .hold()
+                .map(option -> new Hold(option, directory, RootlessRun.isChild()))
                 .orElse(null)) {
-            var nodes = new ClusterSpec(program, plan.scenario(), recording(directory).resolve(RunLogs.NODES),
+            var nodes = new ClusterSpec(
+                    program,
+                    plan.scenario(),
+                    recording(directory).resolve(RunLogs.NODES),
                     spec.options().get(RunOption.TOXIPROXY).map(URI::create),
                     new SplittableRandom(spec.seed()).split());
             var start = new AgedStart(plan.scenario(), directory, control.states(), terminal::println);
-            Judgement judgement = placeCluster(RootlessRun.inherited(nodes), start, directory, terminal,
-                    control.holdingBy(hold), narration);
+            Judgement judgement = placeCluster(
+                    RootlessRun.inherited(nodes), start, directory, terminal, control.holdingBy(hold), narration);
             if (hold != null && !narration.hasAnnounced()) hold.explain(judgement);
             return judgement;
         }
     }
 
     /** Runs in this JVM, or in a second one if namespaces need that. A bypass of the proxies leads here again. */
-    private Judgement placeCluster(ClusterSpec nodes, AgedStart start, Path directory, PrintWriter terminal,
-            RunControl control, RunNarration narration) throws Exception {
+    private Judgement placeCluster(
+            ClusterSpec nodes,
+            AgedStart start,
+            Path directory,
+            PrintWriter terminal,
+            RunControl control,
+            RunNarration narration)
+            throws Exception {
         boolean sweeps = !plan.scenario().sweep().isZero();
         boolean isRootless = RootlessRun.isNeededFor(nodes.cluster());
         if (sweeps || isRootless) control.activity().enter(Phase.LOAD.text()); // They do not report their phases.
         if (isRootless) {
-            String hold = environment.hold().filter(option -> !option.isUsed()).map(HoldOption::arguments).orElse("");
-            return environment.ownsProcess() ? RootlessRun.perform(nodes, specIn(directory), hold, terminal)
+            String hold = environment
+                    .hold()
+                    .filter(option -> !option.isUsed())
+                    .map(HoldOption::arguments)
+                    .orElse("");
+            return environment.ownsProcess()
+                    ? RootlessRun.perform(nodes, specIn(directory), hold, terminal)
                     : LaunchedRun.perform(spec.command() + hold, directory);
         }
         if (sweeps && segments > 1) {
             throw new ScenarioException("a long run cannot be swept; remove sweep, or shorten the run");
         }
-        return start.perform(sweeps || control.footprint().isPresent() ? nodes.withPowerCuts() : nodes, cluster -> {
-            ScenarioCopy.write(directory, start.played(), spec.seed());
-            return sweeps ? sweep(cluster, directory, terminal, control)
-                    : run(cluster, specIn(directory), terminal, control, narration);
-        }, inNamespaces -> placeCluster(inNamespaces, start, directory, terminal, control, narration));
+        return start.perform(
+                sweeps || control.footprint().isPresent() ? nodes.withPowerCuts() : nodes,
+                cluster -> {
+                    ScenarioCopy.write(directory, start.played(), spec.seed());
+                    return sweeps
+                            ? sweep(cluster, directory, terminal, control)
+                            : run(cluster, specIn(directory), terminal, control, narration);
+                },
+                inNamespaces -> placeCluster(inNamespaces, start, directory, terminal, control, narration));
     }
 
-    private Judgement run(ManagedCluster cluster, RunSpec own, PrintWriter terminal, RunControl control,
-            RunNarration narration) throws Exception {
+    private Judgement run(
+            ManagedCluster cluster, RunSpec own, PrintWriter terminal, RunControl control, RunNarration narration)
+            throws Exception {
         var progress = ProgressLine.withNotices(terminal);
         progress.whenNodesStop(control.nodesStopped());
         progress.endLoadWhen(control.isTimeUp());
@@ -109,19 +133,29 @@ record ManagedRun(RunEnvironment environment, Plan plan, int segments, StoreProg
         control.footprint().ifPresent(footprint -> footprint.observe(cluster.capabilities()));
         try (var printer = narration.follow(progress, terminal)) {
             if (segments > 1) {
-                return new LongRun(plan, own, segments, cluster, progress,
-                        line -> terminal.println(PlainText.line(line))).perform();
+                return new LongRun(
+                                plan, own, segments, cluster, progress, line -> terminal.println(PlainText.line(line)))
+                        .perform();
             }
-            return new Run(plan, own, cluster, (recorder, random) -> Faults.of(cluster.nemesis(recorder, random)), progress).perform();
+            return new Run(
+                            plan,
+                            own,
+                            cluster,
+                            (recorder, random) -> Faults.of(cluster.nemesis(recorder, random)),
+                            progress)
+                    .perform();
         }
     }
 
     private Judgement sweep(ManagedCluster cluster, Path directory, PrintWriter terminal, RunControl control)
             throws Exception {
         try (var console = new SweepConsole(terminal)) {
-            var sweep = new RecoverySweep(plan, specIn(recording(directory)),
+            var sweep = new RecoverySweep(
+                    plan,
+                    specIn(recording(directory)),
                     new RecoverySweep.Limits(plan.scenario().sweep(), RecoverySweep.STATES_MAX, true, false),
-                    environment.baseline(), console);
+                    environment.baseline(),
+                    console);
             sweep.endWhen(control.isTimeUp());
             sweep.goOnBeside(control.isKnown());
             if (sweep.perform(cluster) != Verdict.INVALID && GracePeriod.hasBegun()) {
@@ -141,7 +175,8 @@ record ManagedRun(RunEnvironment environment, Plan plan, int segments, StoreProg
 
     /** Returns where the cluster runs, which for a sweep is not where the result goes. */
     private Path recording(Path directory) {
-        return plan.scenario().sweep().isZero() ? directory
+        return plan.scenario().sweep().isZero()
+                ? directory
                 : directory.resolve(RecoverySweep.IN_RUN).resolve(RecoverySweep.RECORDING);
     }
 }

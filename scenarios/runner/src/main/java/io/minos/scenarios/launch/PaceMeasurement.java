@@ -24,40 +24,70 @@ final class PaceMeasurement {
     private PaceMeasurement() {}
 
     static StorePace of(History history, int clients) {
-        List<Operation> answered = history.operations().stream().filter(Operation::ok).toList();
-        long busiest = answered.stream().filter(Operation::ofLoad)
+        List<Operation> answered =
+                history.operations().stream().filter(Operation::ok).toList();
+        long busiest = answered.stream()
+                .filter(Operation::ofLoad)
                 .collect(Collectors.groupingBy(one -> one.completedNanos() / WINDOW_NANOS, Collectors.counting()))
-                .values().stream().max(Long::compare).orElse(0L);
+                .values()
+                .stream()
+                .max(Long::compare)
+                .orElse(0L);
         // The clients connect one after the other, and the first request waits for the last of them.
-        long loadNanos = history.events().get((int) history.phaseIndex(Phase.LOAD.text()).orElse(0)).timeNanos();
-        long connectNanos = history.operations().stream().filter(Operation::ofLoad)
-                .mapToLong(one -> one.invokedNanos() - loadNanos).filter(nanos -> nanos > 0).findFirst().orElse(0);
-        return new StorePace(busiest * TimeUnit.SECONDS.toNanos(1) / WINDOW_NANOS, electionMillis(history, answered),
-                faults(history, FaultKind.KILL).mapToLong(kill -> millisUntilFirst(answered,
-                        kill.inForceNanos() + kill.heldNanos(), one -> one.node() != null && kill.targets().contains(one.node())))
-                        .max().orElse(0), TimeUnit.NANOSECONDS.toMillis(connectNanos) / clients);
+        long loadNanos = history.events()
+                .get((int) history.phaseIndex(Phase.LOAD.text()).orElse(0))
+                .timeNanos();
+        long connectNanos = history.operations().stream()
+                .filter(Operation::ofLoad)
+                .mapToLong(one -> one.invokedNanos() - loadNanos)
+                .filter(nanos -> nanos > 0)
+                .findFirst()
+                .orElse(0);
+        return new StorePace(
+                busiest * TimeUnit.SECONDS.toNanos(1) / WINDOW_NANOS,
+                electionMillis(history, answered),
+                faults(history, FaultKind.KILL)
+                        .mapToLong(kill -> millisUntilFirst(
+                                answered,
+                                kill.inForceNanos() + kill.heldNanos(),
+                                one -> one.node() != null && kill.targets().contains(one.node())))
+                        .max()
+                        .orElse(0),
+                TimeUnit.NANOSECONDS.toMillis(connectNanos) / clients);
     }
 
     /** A pause that the store has not outlived leaves its election unknown. */
     private static long electionMillis(History history, List<Operation> answered) {
-        LongSummaryStatistics outages = faults(history, FaultKind.PAUSE).mapToLong(pause -> millisUntilFirst(answered,
-                pause.inForceNanos(), one -> !one.action().readOnly()
-                        && one.completedNanos() - pause.inForceNanos() < pause.heldNanos())).summaryStatistics();
+        LongSummaryStatistics outages = faults(history, FaultKind.PAUSE)
+                .mapToLong(pause -> millisUntilFirst(
+                        answered,
+                        pause.inForceNanos(),
+                        one -> !one.action().readOnly()
+                                && one.completedNanos() - pause.inForceNanos() < pause.heldNanos()))
+                .summaryStatistics();
         return outages.getCount() == 0 || outages.getMin() == 0 ? 0 : outages.getMax();
     }
 
     /** The faults of a storm, which follows the episode, overlap and so measure nothing. */
     private static Stream<RecordedFault> faults(History history, FaultKind kind) {
-        long endNanos = PlayedEpisode.of(history).stream().mapToLong(PlayedEpisode::endedNanos).min()
+        long endNanos = PlayedEpisode.of(history).stream()
+                .mapToLong(PlayedEpisode::endedNanos)
+                .min()
                 .orElse(Long.MAX_VALUE);
-        return EventIndex.of(history).faults().stream().filter(fault -> fault.inForceNanos() < endNanos)
-                .filter(fault -> fault.record().kind().equals(kind.text()) && fault.record().effective());
+        return EventIndex.of(history).faults().stream()
+                .filter(fault -> fault.inForceNanos() < endNanos)
+                .filter(fault -> fault.record().kind().equals(kind.text())
+                        && fault.record().effective());
     }
 
     /** Returns 0 if no such operation began after this time. */
     private static long millisUntilFirst(List<Operation> answered, long nanos, Predicate<Operation> wanted) {
-        return answered.stream().filter(one -> one.invokedNanos() > nanos).filter(wanted)
-                .mapToLong(one -> Math.max(1, TimeUnit.NANOSECONDS.toMillis(one.completedNanos() - nanos))).min().orElse(0);
+        return answered.stream()
+                .filter(one -> one.invokedNanos() > nanos)
+                .filter(wanted)
+                .mapToLong(one -> Math.max(1, TimeUnit.NANOSECONDS.toMillis(one.completedNanos() - nanos)))
+                .min()
+                .orElse(0);
     }
 
     static String sentence(StorePace pace) {

@@ -29,7 +29,8 @@ public interface PlannedRun {
 
     /** Returns a run that has another name, or is performed in another way. */
     default PlannedRun performedAs(String name, BiFunction<Path, PrintWriter, Judgement> way) {
-        record Changed(String name, Duration length, BiFunction<Path, PrintWriter, Judgement> way) implements PlannedRun {
+        record Changed(String name, Duration length, BiFunction<Path, PrintWriter, Judgement> way)
+                implements PlannedRun {
             @Override
             public Judgement perform(Path directory, PrintWriter terminal) {
                 return way.apply(directory, terminal);

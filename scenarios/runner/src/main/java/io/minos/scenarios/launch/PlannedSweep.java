@@ -48,9 +48,11 @@ public record PlannedSweep(RunEnvironment environment, Plan plan, StoreProgram p
         if (!configured.promises().covers(FaultKind.KILL.text())) {
             throw new ScenarioException("a sweep crashes all nodes, and the store's promises do not cover kill");
         }
-        Duration election = ProgramProfile.of(program.profile()).electionTimeout(configured.cluster().flags())
+        Duration election = ProgramProfile.of(program.profile())
+                .electionTimeout(configured.cluster().flags())
                 .orElse(Duration.ofMillis(500));
-        return new PlannedSweep(environment,
+        return new PlannedSweep(
+                environment,
                 Plan.of(ScenarioDraw.forSweep(configured, offer, election).withAge(subject.age()), program, false),
                 program);
     }
@@ -61,7 +63,12 @@ public record PlannedSweep(RunEnvironment environment, Plan plan, StoreProgram p
      * @param again the command line that repeats the sweep
      * @param jobs says whether one more cluster may start beside a number of them
      */
-    public int perform(Path directory, long seed, String again, RecoverySweep.Limits limits, IntPredicate jobs,
+    public int perform(
+            Path directory,
+            long seed,
+            String again,
+            RecoverySweep.Limits limits,
+            IntPredicate jobs,
             PrintWriter terminal) {
         environment.logInto(directory);
         Path recording = directory.resolve(RecoverySweep.RECORDING);
@@ -74,9 +81,12 @@ public record PlannedSweep(RunEnvironment environment, Plan plan, StoreProgram p
         try (var interruption = new Interruption(terminal, () -> "the states so far are in " + directory);
                 var console = new SweepConsole(terminal)) {
             ScenarioCopy.write(Files.createDirectories(recording), plan.scenario(), seed);
-            return placeCluster(RootlessRun.inherited(spec(recording, seed)),
+            return placeCluster(
+                    RootlessRun.inherited(spec(recording, seed)),
                     new RecoverySweep(plan, options, limits, environment.baseline(), console),
-                    jobs, options, terminal);
+                    jobs,
+                    options,
+                    terminal);
         } catch (ScenarioException e) {
             throw e;
         } catch (Exception e) {
@@ -103,25 +113,37 @@ public record PlannedSweep(RunEnvironment environment, Plan plan, StoreProgram p
     }
 
     private ClusterSpec spec(Path recording, long seed) {
-        return new ClusterSpec(program, plan.scenario(), recording.resolve(RunLogs.NODES), Optional.empty(),
-                new SplittableRandom(seed).split()).withPowerCuts();
+        return new ClusterSpec(
+                        program,
+                        plan.scenario(),
+                        recording.resolve(RunLogs.NODES),
+                        Optional.empty(),
+                        new SplittableRandom(seed).split())
+                .withPowerCuts();
     }
 
-    private int placeCluster(ClusterSpec spec, RecoverySweep sweep, IntPredicate jobs, RunSpec options,
-            PrintWriter terminal) throws Exception {
+    private int placeCluster(
+            ClusterSpec spec, RecoverySweep sweep, IntPredicate jobs, RunSpec options, PrintWriter terminal)
+            throws Exception {
         if (RootlessRun.isNeededFor(spec.cluster())) {
-            return RootlessRun.repeat(options.command(), spec.bypass().orElse(""),
-                    options.directory().resolveSibling(""), terminal);
+            return RootlessRun.repeat(
+                    options.command(),
+                    spec.bypass().orElse(""),
+                    options.directory().resolveSibling(""),
+                    terminal);
         }
         sweep.addClusters(jobs, (recording, seed, job) -> {
             ClusterSpec own = spec(recording, seed);
-            BypassRestart.perform(spec.bypass().map(own::afterBypass).orElse(own), notice -> { }, job);
+            BypassRestart.perform(spec.bypass().map(own::afterBypass).orElse(own), notice -> {}, job);
         });
         var start = new AgedStart(plan.scenario(), options.directory(), Optional.empty(), terminal::println);
-        return start.perform(spec, cluster -> {
-            int exitCode = sweep.perform(cluster).exitCode();
-            sweep.conclude();
-            return exitCode;
-        }, again -> placeCluster(again, sweep, jobs, options, terminal));
+        return start.perform(
+                spec,
+                cluster -> {
+                    int exitCode = sweep.perform(cluster).exitCode();
+                    sweep.conclude();
+                    return exitCode;
+                },
+                again -> placeCluster(again, sweep, jobs, options, terminal));
     }
 }

@@ -20,8 +20,8 @@ public final class PlantedBugOfRun implements AutoCloseable {
         if (bug.equals(Launcher.mutant())) {
             return new PlantedBugOfRun(false);
         } else if (Launcher.mutant().isPresent()) {
-            throw new ScenarioException("the run had " + bug.map("the planted bug "::concat).orElse("no planted bug")
-                    + "; remove --mutant");
+            throw new ScenarioException("the run had "
+                    + bug.map("the planted bug "::concat).orElse("no planted bug") + "; remove --mutant");
         } else if (!bug.orElseThrow().matches("[a-z-]+")) {
             throw new ScenarioException("the run names a planted bug that cannot exist: " + bug.get());
         }

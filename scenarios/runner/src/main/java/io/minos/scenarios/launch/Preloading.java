@@ -21,6 +21,7 @@ import org.slf4j.LoggerFactory;
 public final class Preloading {
     /** The caller's thread initialises logging here. SLF4J complains if another thread logs meanwhile. */
     private static final Logger log = LoggerFactory.getLogger(Preloading.class);
+
     private static final AtomicBoolean BEGUN = new AtomicBoolean();
 
     private Preloading() {}

@@ -40,7 +40,9 @@ record RetriedRun(PlannedRun run, int retries) {
     /** An unexplained exit or outage may be a rare bug, which a retry would hide. */
     private static boolean deservesRetry(Judgement judgement) {
         int exitCode = Baseline.recordedIn(judgement).exitCode(judgement);
-        return exitCode == Verdict.UNKNOWN.exitCode() && judgement.toConfirm().isEmpty() && judgement.checks().stream()
-                .noneMatch(check -> check.check().equals(NodeLogs.NAME) && check.verdict() == Verdict.UNKNOWN);
+        return exitCode == Verdict.UNKNOWN.exitCode()
+                && judgement.toConfirm().isEmpty()
+                && judgement.checks().stream()
+                        .noneMatch(check -> check.check().equals(NodeLogs.NAME) && check.verdict() == Verdict.UNKNOWN);
     }
 }

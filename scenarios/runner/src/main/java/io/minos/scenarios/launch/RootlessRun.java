@@ -40,6 +40,7 @@ public final class RootlessRun {
     private static final String PROPERTY = "minos.rootless";
     /** The command line, which is on the class path of a JVM that Minos owns. */
     private static final String MAIN = "io.minos.scenarios.cli.Main";
+
     private static final String SAYS = "minos: ";
     private static final long STOP_SECONDS_MAX = 60;
 
@@ -57,8 +58,7 @@ public final class RootlessRun {
     }
 
     public static boolean isNeededFor(Scenario.Cluster cluster) {
-        return cluster.hosts().filter(Hosts::areNamespaces).isPresent() && !isChild()
-                && !NamespacePrivileges.areHeld();
+        return cluster.hosts().filter(Hosts::areNamespaces).isPresent() && !isChild() && !NamespacePrivileges.areHeld();
     }
 
     /** Runs it, copies its progress to the terminal, and fails as it does. */
@@ -68,8 +68,11 @@ public final class RootlessRun {
             throw new ScenarioException("--toxiproxy needs root together with namespaces, since an ordinary user's"
                     + " namespaces cannot reach this machine's network: leave it out");
         }
-        repeat(options.command() + (options.keepData() ? " --keep" : "") + hold, spec.bypass().orElse(""),
-                options.directory(), terminal);
+        repeat(
+                options.command() + (options.keepData() ? " --keep" : "") + hold,
+                spec.bypass().orElse(""),
+                options.directory(),
+                terminal);
         return JudgementFile.read(options.directory().resolve(Reports.RESULT));
     }
 
@@ -92,11 +95,16 @@ public final class RootlessRun {
     private static int follow(Process child, Path directory, ProgressLine progress)
             throws IOException, InterruptedException {
         try (var grace = GracePeriod.open(() -> stop(child))) {
-            var errors = new FutureTask<>(() -> child.errorReader(StandardCharsets.UTF_8).lines().toList());
+            var errors = new FutureTask<>(
+                    () -> child.errorReader(StandardCharsets.UTF_8).lines().toList());
             new Thread(errors, "rootless-errors").start();
             // Reading a pipe cannot be interrupted.
-            Daemons.start("rootless-output",
-                    () -> child.inputReader(StandardCharsets.UTF_8).lines().forEach(progress::relay)).join();
+            Daemons.start(
+                            "rootless-output",
+                            () -> child.inputReader(StandardCharsets.UTF_8)
+                                    .lines()
+                                    .forEach(progress::relay))
+                    .join();
             return exitCode(child.waitFor(), errors.get(), directory);
         } catch (ExecutionException e) {
             throw new IOException(e.getCause());
@@ -107,16 +115,19 @@ public final class RootlessRun {
 
     /** The run's command line is quoted for a shell, so a shell appends its words to those that start Java. */
     private static List<String> command(String line, String bypass, Path directory, ProgressLine progress) {
-        String arguments = line.substring(Launcher.command("").length())
-                + " --out=" + NextCommands.quoted(directory.toString());
-        List<String> words = new ArrayList<>(List.of("sh", "-c", "exec \"$@\" " + arguments, "minos",
-                JavaCommand.PROGRAM));
+        String arguments =
+                line.substring(Launcher.command("").length()) + " --out=" + NextCommands.quoted(directory.toString());
+        List<String> words =
+                new ArrayList<>(List.of("sh", "-c", "exec \"$@\" " + arguments, "minos", JavaCommand.PROGRAM));
         words.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
         words.addAll(progress.relayOptions());
         Launcher.mutant().ifPresent(bug -> words.add("-D" + Launcher.MUTANT_PROPERTY + "=" + bug));
-        words.addAll(List.of("-D" + LauncherProcess.PROPERTY + "=" + ProcessHandle.current().pid(),
+        words.addAll(List.of(
+                "-D" + LauncherProcess.PROPERTY + "=" + ProcessHandle.current().pid(),
                 "-D" + PROPERTY + "=" + bypass,
-                "-cp", System.getProperty("java.class.path"), MAIN));
+                "-cp",
+                System.getProperty("java.class.path"),
+                MAIN));
         return words;
     }
 
@@ -124,7 +135,9 @@ public final class RootlessRun {
         if (LauncherProcess.isVerdict(status)) {
             return status - LauncherProcess.VERDICTS;
         }
-        String said = errors.stream().filter(line -> line.startsWith(SAYS)).reduce((first, last) -> last)
+        String said = errors.stream()
+                .filter(line -> line.startsWith(SAYS))
+                .reduce((first, last) -> last)
                 .map(line -> line.substring(SAYS.length()).replaceAll("^the harness failed: |; details in .*", ""))
                 .orElse("Java ended with exit status " + status + " in a user namespace: " + String.join("; ", errors));
         if (status == ExitCodes.USAGE) {

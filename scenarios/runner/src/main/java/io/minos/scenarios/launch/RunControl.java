@@ -20,23 +20,37 @@ import org.jspecify.annotations.Nullable;
  * @param activity is told whether the run is under load
  * @param states from which an aged run may start, and to which it may add
  */
-public record RunControl(Runnable nodesStopped, BooleanSupplier isTimeUp, Predicate<String> isKnown,
-        Optional<ClusterFootprint> footprint, Optional<Hold> hold, RunActivity activity,
+public record RunControl(
+        Runnable nodesStopped,
+        BooleanSupplier isTimeUp,
+        Predicate<String> isKnown,
+        Optional<ClusterFootprint> footprint,
+        Optional<Hold> hold,
+        RunActivity activity,
         Optional<StateCollection> states) {
-    static final RunControl NONE = new RunControl(() -> { }, () -> false, id -> false, Optional.empty());
+    static final RunControl NONE = new RunControl(() -> {}, () -> false, id -> false, Optional.empty());
 
-    public RunControl(Runnable nodesStopped, BooleanSupplier isTimeUp, Predicate<String> isKnown,
+    public RunControl(
+            Runnable nodesStopped,
+            BooleanSupplier isTimeUp,
+            Predicate<String> isKnown,
             Optional<ClusterFootprint> footprint) {
-        this(nodesStopped, isTimeUp, isKnown, footprint, Optional.empty(),
-                new RunActivity(System::nanoTime), Optional.empty());
+        this(
+                nodesStopped,
+                isTimeUp,
+                isKnown,
+                footprint,
+                Optional.empty(),
+                new RunActivity(System::nanoTime),
+                Optional.empty());
     }
 
     RunControl holdingBy(@Nullable Hold atViolation) {
-        return new RunControl(nodesStopped, isTimeUp, isKnown, footprint, Optional.ofNullable(atViolation),
-                activity, states);
+        return new RunControl(
+                nodesStopped, isTimeUp, isKnown, footprint, Optional.ofNullable(atViolation), activity, states);
     }
 
     static RunControl observedBy(Optional<ClusterFootprint> footprint) {
-        return new RunControl(() -> { }, () -> false, id -> false, footprint);
+        return new RunControl(() -> {}, () -> false, id -> false, footprint);
     }
 }

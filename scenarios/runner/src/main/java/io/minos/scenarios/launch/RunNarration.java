@@ -39,10 +39,18 @@ final class RunNarration {
     void begin(String store, List<String> remarks) {
         environment.logInto(spec.directory());
         Scenario scenario = spec.scenario();
-        Screen.heading(terminal, String.format(Locale.ROOT, "seed %d, scenario %s, %s, %sload %s s", spec.seed(), scenario.name(),
-                Quantity.of(scenario.cluster().nodes(), store + " node"),
-                scenario.episodes().isEmpty() ? "" : Quantity.of(scenario.episodes().size(), "episode") + ", then ",
-                Quantities.number(scenario.duration().toMillis() / 1e3)));
+        Screen.heading(
+                terminal,
+                String.format(
+                        Locale.ROOT,
+                        "seed %d, scenario %s, %s, %sload %s s",
+                        spec.seed(),
+                        scenario.name(),
+                        Quantity.of(scenario.cluster().nodes(), store + " node"),
+                        scenario.episodes().isEmpty()
+                                ? ""
+                                : Quantity.of(scenario.episodes().size(), "episode") + ", then ",
+                        Quantities.number(scenario.duration().toMillis() / 1e3)));
         remarks.forEach(remark -> Screen.remark(terminal, remark));
     }
 
@@ -52,7 +60,8 @@ final class RunNarration {
         progress.whenJudged(found -> {
             line.close();
             progress.hold().ifPresent(hold -> hold.explain(found));
-            return announce(environment.baseline().given() ? environment.baseline().recordIn(found) : found);
+            return announce(
+                    environment.baseline().given() ? environment.baseline().recordIn(found) : found);
         });
         return line;
     }
@@ -74,10 +83,13 @@ final class RunNarration {
         try {
             judgement = run.call();
         } catch (Exception | Error failure) {
-            judgement = violationDespite(failure).orElseThrow(() -> failure instanceof ScenarioException refusal
-                    ? refusal : FailureLog.written(failure, spec.directory()));
+            judgement = violationDespite(failure)
+                    .orElseThrow(() -> failure instanceof ScenarioException refusal
+                            ? refusal
+                            : FailureLog.written(failure, spec.directory()));
         }
-        return announced.isPresent() ? announced.get()
+        return announced.isPresent()
+                ? announced.get()
                 : announce(BaselineReports.apply(environment.baseline(), judgement, spec.directory(), terminal));
     }
 

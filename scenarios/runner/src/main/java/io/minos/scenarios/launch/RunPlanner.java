@@ -54,6 +54,7 @@ import org.jspecify.annotations.Nullable;
 public final class RunPlanner {
     /** Seeds are short enough to be typed. */
     private static final int SEED_BOUND = 1_000_000_000;
+
     private static final String NO_SEGMENTS = "none";
 
     /** @param segments how often the plan is played on one cluster */
@@ -91,7 +92,8 @@ public final class RunPlanner {
     public List<Long> defaultSeeds(String source) {
         OptionalLong own = scenario(source).seed();
         return Stream.generate(() -> own.orElseGet(RunPlanner::freshSeed))
-                .limit(ScenarioFile.repeat(source, Catalogue.text(source))).toList();
+                .limit(ScenarioFile.repeat(source, Catalogue.text(source)))
+                .toList();
     }
 
     /** Returns the scenario as its file has it, with the values of its parameters. */
@@ -105,22 +107,26 @@ public final class RunPlanner {
     }
 
     private Scenario scenario(String source, RunOptions given) {
-        Scenario scenario = Upgrades.over(withConnections(withWorkloads(Catalogue.find(source, located(given)))),
+        Scenario scenario = Upgrades.over(
+                withConnections(withWorkloads(Catalogue.find(source, located(given)))),
                 given.list(RunOption.UPGRADE_TO));
         return given.has(RunOption.AVOID_KNOWN_BUGS) ? scenario.avoidingKnownBugs(true) : scenario;
     }
 
     /** Puts an existing cluster in place of the target. */
     private RunOptions located(RunOptions given) {
-        Optional<StoreTarget> target = given.target().filter(_ -> endpoints().isPresent()).map(StoreTarget::parse);
-        Optional<Endpoints> existing = endpoints().map(all -> target.map(all::through).orElse(all));
+        Optional<StoreTarget> target =
+                given.target().filter(_ -> endpoints().isPresent()).map(StoreTarget::parse);
+        Optional<Endpoints> existing =
+                endpoints().map(all -> target.map(all::through).orElse(all));
         if (existing.isPresent()
                 && ((target.isPresent() && existing.get().client().isEmpty()) || given.has(RunOption.NODES))) {
             throw new ScenarioException(
                     "--attach excludes --nodes and a built-in --target, since the cluster already exists");
         }
         environment.require(given);
-        return existing.map(all -> given.with(RunOption.TARGET, all.target()).with(RunOption.NODES, all.urls().size()))
+        return existing.map(all -> given.with(RunOption.TARGET, all.target())
+                        .with(RunOption.NODES, all.urls().size()))
                 .orElse(given);
     }
 
@@ -132,9 +138,16 @@ public final class RunPlanner {
         String option = environment.parameter("--workload");
         List<String> workloads = options.list(RunOption.WORKLOAD);
         try {
-            return workloads.isEmpty() ? from : from.with(workloads.stream().map(kind -> from.workloads().stream()
-                    .filter(own -> own instanceof CustomWorkload && own.kind().equals(kind)).findFirst()
-                    .orElseGet(() -> ScenarioFile.workloads(option, List.of(kind)).get(0))).toList());
+            return workloads.isEmpty()
+                    ? from
+                    : from.with(workloads.stream()
+                            .map(kind -> from.workloads().stream()
+                                    .filter(own -> own instanceof CustomWorkload
+                                            && own.kind().equals(kind))
+                                    .findFirst()
+                                    .orElseGet(() -> ScenarioFile.workloads(option, List.of(kind))
+                                            .get(0)))
+                            .toList());
         } catch (IllegalArgumentException e) {
             throw new ScenarioException(option + ": " + e.getMessage());
         }
@@ -145,7 +158,8 @@ public final class RunPlanner {
             throw new ScenarioException("--gateway and --tls do not apply to a Maelstrom program");
         }
         Connections written = from.cluster().connections();
-        Connections shared = options.get(RunOption.GATEWAY).map(written::withGateway).orElse(written);
+        Connections shared =
+                options.get(RunOption.GATEWAY).map(written::withGateway).orElse(written);
         return from.with(options.has(RunOption.TLS) ? shared.withTls() : shared);
     }
 
@@ -208,7 +222,8 @@ public final class RunPlanner {
         Optional<Endpoints> existing = chosen.cluster().target().endpoints();
         refuseHold(environment, chosen);
         if (existing.isPresent() && attachment != null) {
-            segments(source, chosen, () -> Optional.of("an existing cluster cannot be reset between segments"), console);
+            segments(
+                    source, chosen, () -> Optional.of("an existing cluster cannot be reset between segments"), console);
             return attached(source, chosen, existing.get(), attachment);
         } else if (isMaelstrom && options.has(RunOption.CHECK_TIME)) {
             throw new ScenarioException("--check-time does not apply to a run of a Maelstrom program; give it to "
@@ -217,9 +232,13 @@ public final class RunPlanner {
         Planned whole = plan(source, chosen);
         Supplier<Optional<String>> whyImpossible = () -> isMaelstrom
                 ? Optional.of("a Maelstrom program cannot be reset between segments")
-                : Segmentation.whyImpossible(whole.plan().scenario(), environment.program(chosen.cluster().target()));
-        return segments(source, chosen, whyImpossible, console).map(parts -> managed(source,
-                scenario(source, options.with(RunOption.TIME_LIMIT, parts.length())), parts.count())).orElse(whole);
+                : Segmentation.whyImpossible(
+                        whole.plan().scenario(),
+                        environment.program(chosen.cluster().target()));
+        return segments(source, chosen, whyImpossible, console)
+                .map(parts -> managed(
+                        source, scenario(source, options.with(RunOption.TIME_LIMIT, parts.length())), parts.count()))
+                .orElse(whole);
     }
 
     /** Plans one history of a scenario that the options have changed already, on nodes that Minos starts. */
@@ -244,10 +263,15 @@ public final class RunPlanner {
     private Planned planned(String source, Plan whole, int segments, BiFunction<Plan, RunSpec, PlannedRun> run) {
         options.timePerCheck(); // This refuses a wrong time before anything starts.
         // With the repeat rate that the scenario's file states, a gate can weigh a pass.
-        Plan plan = ScenarioFile.repeatRate(source, Catalogue.text(source), whole::withRepeatRate).orElse(whole);
+        Plan plan = ScenarioFile.repeatRate(source, Catalogue.text(source), whole::withRepeatRate)
+                .orElse(whole);
         Scenario written = written(source);
-        return new Planned(plan, segments, seed ->
-                run.apply(plan, new RunSpec(plan.scenario(), written, seed, command(source, seed), options, Path.of(""))));
+        return new Planned(
+                plan,
+                segments,
+                seed -> run.apply(
+                        plan,
+                        new RunSpec(plan.scenario(), written, seed, command(source, seed), options, Path.of(""))));
     }
 
     /** Makes a plan that leaves out nothing that a file requires. A refusal names the line of the file. */
@@ -268,15 +292,21 @@ public final class RunPlanner {
 
     private Planned managed(String source, Scenario chosen, int segments) {
         StoreProgram program = environment.program(chosen.cluster().target());
-        Plan whole = remarked(whole(source, () -> Plan.of(chosen, program, asksHosts())),
-                Rehearsal.remark(written(source), chosen));
+        Plan whole = remarked(
+                whole(source, () -> Plan.of(chosen, program, asksHosts())), Rehearsal.remark(written(source), chosen));
         if (asksHosts()) Preloading.digest(program);
-        return planned(source, whole, segments, (plan, spec) -> new ManagedRun(environment, plan, segments, program, spec));
+        return planned(
+                source, whole, segments, (plan, spec) -> new ManagedRun(environment, plan, segments, program, spec));
     }
 
     private static Plan remarked(Plan plan, Optional<String> remark) {
-        return new Plan(plan.asked(), plan.scenario(), plan.skippedWorkloads(), plan.skippedFaults(),
-                plan.skippedChecks(), plan.retargeted(),
+        return new Plan(
+                plan.asked(),
+                plan.scenario(),
+                plan.skippedWorkloads(),
+                plan.skippedFaults(),
+                plan.skippedChecks(),
+                plan.retargeted(),
                 Stream.concat(remark.stream(), plan.storeLimits().stream()).toList());
     }
 
@@ -285,13 +315,23 @@ public final class RunPlanner {
             throw new ScenarioException("--toxiproxy and --mutant do not apply to a Maelstrom program");
         }
         MaelstromProgram program = MaelstromFile.of(chosen.cluster());
-        Plan whole = whole(source, () -> MaelstromScenario.of(chosen, program, Optional.empty()).plan());
-        Executables.missing("cluster.maelstrom.command", program.command(), program.directory()).ifPresent(missing -> {
-            throw new ScenarioException(chosen.name() + ": " + missing);
-        });
-        return planned(source, whole, 1, (plan, spec) -> new MaelstromSession(environment,
-                new MaelstromScenario(plan, program, Optional.empty()), spec, MaelstromSession.Logging.NONE,
-                Optional.empty()));
+        Plan whole = whole(
+                source,
+                () -> MaelstromScenario.of(chosen, program, Optional.empty()).plan());
+        Executables.missing("cluster.maelstrom.command", program.command(), program.directory())
+                .ifPresent(missing -> {
+                    throw new ScenarioException(chosen.name() + ": " + missing);
+                });
+        return planned(
+                source,
+                whole,
+                1,
+                (plan, spec) -> new MaelstromSession(
+                        environment,
+                        new MaelstromScenario(plan, program, Optional.empty()),
+                        spec,
+                        MaelstromSession.Logging.NONE,
+                        Optional.empty()));
     }
 
     private Planned attached(String source, Scenario chosen, Endpoints endpoints, ClusterAttachment way) {
@@ -300,20 +340,29 @@ public final class RunPlanner {
             throw new ScenarioException("--toxiproxy, --keep, --nodes and --upgrade-to are for nodes that Minos starts,"
                     + " and those of " + chosen.name() + " run already");
         }
-        plugIn.filter(_ -> asksHosts()).flatMap(store -> store.refusal(chosen.cluster().flags())).ifPresent(why -> {
-            throw new ScenarioException(why);
-        });
+        plugIn.filter(_ -> asksHosts())
+                .flatMap(store -> store.refusal(chosen.cluster().flags()))
+                .ifPresent(why -> {
+                    throw new ScenarioException(why);
+                });
         // The store has now seen the cluster, on whose settings its guarantees may depend.
-        Plan whole = whole(source, () -> plugIn.map(store -> Plan.of(chosen, endpoints, store, asksHosts()))
-                .orElseGet(() -> Plan.of(chosen, endpoints, asksHosts())));
+        Plan whole = whole(
+                source,
+                () -> plugIn.map(store -> Plan.of(chosen, endpoints, store, asksHosts()))
+                        .orElseGet(() -> Plan.of(chosen, endpoints, asksHosts())));
         String store = plugIn.map(StoreProgram::name).orElse(AttachedEtcd.STORE);
-        return planned(source, whole, 1, (plan, spec) ->
-                new AttachedRun(environment, plan, store, opener(plan.scenario(), endpoints, way), spec));
+        return planned(
+                source,
+                whole,
+                1,
+                (plan, spec) ->
+                        new AttachedRun(environment, plan, store, opener(plan.scenario(), endpoints, way), spec));
     }
 
     private AttachedRun.Opener opener(Scenario planned, Endpoints endpoints, ClusterAttachment way) {
-        return plugIn(endpoints, planned.cluster().flags()).<AttachedRun.Opener>map(
-                store -> directory -> new AttachedStore(planned, endpoints, store, directory)).orElseGet(() -> {
+        return plugIn(endpoints, planned.cluster().flags())
+                .<AttachedRun.Opener>map(store -> directory -> new AttachedStore(planned, endpoints, store, directory))
+                .orElseGet(() -> {
                     Access access = way.access();
                     return directory -> new AttachedEtcd(planned, endpoints, access, directory);
                 });
@@ -328,7 +377,8 @@ public final class RunPlanner {
             return endpoints.client().map(environment::program);
         }
         try {
-            return attachment == null || endpoints.store().isEmpty() ? Optional.empty()
+            return attachment == null || endpoints.store().isEmpty()
+                    ? Optional.empty()
                     : Optional.of(endpoints.store().get().attach(attachment.request(endpoints, flags)));
         } catch (IOException e) {
             throw new ScenarioException(String.valueOf(e.getMessage()));
@@ -337,7 +387,10 @@ public final class RunPlanner {
 
     /** Returns the store that the options name; empty if they name none, or no {@link StoreProgram} describes it. */
     public Optional<StoreProgram> store() {
-        return options.target().filter(Stores::isTarget).map(StoreTarget::parse).map(environment::program)
+        return options.target()
+                .filter(Stores::isTarget)
+                .map(StoreTarget::parse)
+                .map(environment::program)
                 .or(() -> endpoints().flatMap(all -> plugIn(all, options.set())));
     }
 
@@ -348,14 +401,18 @@ public final class RunPlanner {
     }
 
     /** Decides whether a run is divided, and refuses segments that were requested and are impossible. */
-    private Optional<Segmentation> segments(String source, Scenario whole, Supplier<Optional<String>> whyImpossible,
-            Consumer<String> console) {
+    private Optional<Segmentation> segments(
+            String source, Scenario whole, Supplier<Optional<String>> whyImpossible, Consumer<String> console) {
         String segment = options.get(RunOption.SEGMENT).orElse(null);
         if (NO_SEGMENTS.equals(segment) || (segment == null && !Segmentation.isLong(whole))) {
             return Optional.empty();
         }
-        Duration length = segment != null ? RunOptions.duration(segment) : Segmentation.usualLength(
-                whole.cluster().target().endpoints().isPresent() ? whole : scenario(source, options.with(RunOption.TIME_LIMIT, null)));
+        Duration length = segment != null
+                ? RunOptions.duration(segment)
+                : Segmentation.usualLength(
+                        whole.cluster().target().endpoints().isPresent()
+                                ? whole
+                                : scenario(source, options.with(RunOption.TIME_LIMIT, null)));
         Optional<String> why = whyImpossible.get();
         if (segment != null && why.isPresent()) {
             throw new ScenarioException("--segment does not apply to this run: " + why.get());

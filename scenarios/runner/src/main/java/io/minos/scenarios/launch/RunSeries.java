@@ -98,6 +98,7 @@ public final class RunSeries {
 
     /** A cancelled run may still have to heal an existing cluster. */
     private static final Duration GRACE = Duration.ofMinutes(2);
+
     private static final DateTimeFormatter STAMP = DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss");
     private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("EEE HH:mm", Locale.ROOT);
 
@@ -109,12 +110,14 @@ public final class RunSeries {
     private Predicate<PlannedRun> runsAlone = run -> true;
     /** The position of the next run. */
     private int upcoming;
+
     private boolean isLastAlone;
     private String endedBy = "";
     /** How many runs were not begun because of how an earlier one ended. */
     private int skipped;
     /** How many runs the budget had no room for. */
     private int late;
+
     private final PrintWriter terminal;
     private final List<Ended> ended = new ArrayList<>();
     private final Map<String, List<RunFinding>> findings = new LinkedHashMap<>();
@@ -124,7 +127,11 @@ public final class RunSeries {
     private @Nullable Path summaryDirectory;
 
     /** @param place makes the directory of the run with this name */
-    public RunSeries(List<? extends PlannedRun> runs, Function<String, Path> place, Optional<Duration> budget, PrintWriter terminal) {
+    public RunSeries(
+            List<? extends PlannedRun> runs,
+            Function<String, Path> place,
+            Optional<Duration> budget,
+            PrintWriter terminal) {
         this.runs = runs;
         this.place = place;
         this.budget = budget;
@@ -163,14 +170,23 @@ public final class RunSeries {
      *
      * @param out null: a new directory in {@code runs}
      */
-    public static int run(List<? extends PlannedRun> runs, @Nullable Path out, Optional<Duration> budget, boolean failFast, PrintWriter terminal) {
+    public static int run(
+            List<? extends PlannedRun> runs,
+            @Nullable Path out,
+            Optional<Duration> budget,
+            boolean failFast,
+            PrintWriter terminal) {
         if (runs.size() == 1) {
             Judgement judgement = runs.get(0).perform(directory(runs.get(0).name(), out), terminal);
             return Baseline.recordedIn(judgement).exitCode(judgement);
         }
         Path parent = out != null ? out : Path.of("runs", stamp());
-        return new RunSeries(runs, name -> Destination.fresh(parent, name), budget, terminal).failFast(failFast)
-                .summarizedIn(parent).perform().conclude().exitCode();
+        return new RunSeries(runs, name -> Destination.fresh(parent, name), budget, terminal)
+                .failFast(failFast)
+                .summarizedIn(parent)
+                .perform()
+                .conclude()
+                .exitCode();
     }
 
     /** @throws ScenarioException if they are too many for a series */
@@ -228,7 +244,7 @@ public final class RunSeries {
             return Optional.empty();
         }
         // A job that is killed must leave neither an earlier command's pass nor no verdict at all.
-        summarize(warning -> { });
+        summarize(warning -> {});
         isLastAlone = isAlone;
         return Optional.of(new Open(position, directory, isAlone));
     }
@@ -246,9 +262,12 @@ public final class RunSeries {
 
     /** The end is estimated only once a run has been timed. */
     private void announce(int next, ProgressLine progress) {
-        String which = "run " + (next + 1) + " of " + runs.size() + ": " + runs.get(next).name();
-        String line = foreseen.isZero() ? which
-                : which + "; the last ends at about " + CLOCK.format(LocalDateTime.now().plus(left(next)));
+        String which = "run " + (next + 1) + " of " + runs.size() + ": "
+                + runs.get(next).name();
+        String line = foreseen.isZero()
+                ? which
+                : which + "; the last ends at about "
+                        + CLOCK.format(LocalDateTime.now().plus(left(next)));
         Screen.detail(terminal, "");
         progress.step(which, line);
     }
@@ -263,10 +282,13 @@ public final class RunSeries {
 
     /** What the runs from {@code next} on take, if they keep to their plan as well as those before; no more than the budget leaves. */
     private Duration left(int next) {
-        Duration planned = runs.subList(next, runs.size()).stream().map(PlannedRun::length).reduce(Duration.ZERO, Duration::plus);
+        Duration planned =
+                runs.subList(next, runs.size()).stream().map(PlannedRun::length).reduce(Duration.ZERO, Duration::plus);
         double factor = (double) spent().toMillis() / foreseen.toMillis();
         Duration left = Duration.ofMillis(Math.round(planned.toMillis() * factor));
-        return budget.map(all -> all.minus(spent())).filter(rest -> rest.compareTo(left) < 0).orElse(left);
+        return budget.map(all -> all.minus(spent()))
+                .filter(rest -> rest.compareTo(left) < 0)
+                .orElse(left);
     }
 
     /** Returns nothing for a run that a signal or the end of the series has cut off without a violation. */
@@ -281,16 +303,25 @@ public final class RunSeries {
             }
             baseline = Baseline.recordedIn(judgement);
             findings.put(String.valueOf(directory.getFileName()), RunFindings.of(judgement));
-            return Optional.of(new Ended(Ending.of(judgement), Ending.of(judgement, baseline), directory, judgement.checks().stream()
-                    .filter(check -> check.verdict() == judgement.verdict() && check.verdict() != Verdict.VALID).map(CheckResult::check).collect(Collectors.joining(", ")),
-                    position, TriageText.outcome(judgement).orElseGet(() -> Headline.of(judgement).sentence())));
+            return Optional.of(new Ended(
+                    Ending.of(judgement),
+                    Ending.of(judgement, baseline),
+                    directory,
+                    judgement.checks().stream()
+                            .filter(check -> check.verdict() == judgement.verdict() && check.verdict() != Verdict.VALID)
+                            .map(CheckResult::check)
+                            .collect(Collectors.joining(", ")),
+                    position,
+                    TriageText.outcome(judgement)
+                            .orElseGet(() -> Headline.of(judgement).sentence())));
         } catch (ScenarioException e) {
             throw e;
         } catch (RuntimeException e) {
             if (GracePeriod.hasBegun() || outcome.cancellation().endsPool()) return Optional.empty();
             Screen.brief(terminal).ifPresent(screen -> screen.show(brief -> brief.outcome("FAILED", run.name())));
             terminal.println("minos: " + FailureLog.complaint(e));
-            if (run instanceof AttachedRun attached && !attached.plan().scenario().faults().isEmpty()) {
+            if (run instanceof AttachedRun attached
+                    && !attached.plan().scenario().faults().isEmpty()) {
                 endAfterFault(true);
             }
             return Optional.of(
@@ -308,12 +339,15 @@ public final class RunSeries {
                 && judgement.faults().stream().anyMatch(fault -> fault.kind().equals(FaultKind.COMMAND.text()))
                 && Files.exists(Reports.history(directory))
                 && EventIndex.of(HistoryReader.read(Reports.history(directory))).faults().stream()
-                        .anyMatch(fault -> fault.has(FaultTrait.RUNS_COMMAND) && fault.warning().isPresent());
+                        .anyMatch(fault -> fault.has(FaultTrait.RUNS_COMMAND)
+                                && fault.warning().isPresent());
     }
 
     /** An INVALID counts before a failure of Minos, since it stands whatever became of the other runs. */
     public int exitCode() {
-        return Ending.worst(ended.stream().map(Ended::outcome)).orElse(Ending.UNKNOWN).exitCode();
+        return Ending.worst(ended.stream().map(Ended::outcome))
+                .orElse(Ending.UNKNOWN)
+                .exitCode();
     }
 
     /** Returns whether Minos failed in one of the runs. */
@@ -327,7 +361,9 @@ public final class RunSeries {
 
     private String word() {
         Stream<Ending> unfinished = Stream.of(Ending.UNKNOWN).filter(_ -> reached() < runs.size());
-        return Ending.worst(Stream.concat(ended.stream().map(Ended::ending), unfinished)).orElse(Ending.UNKNOWN).name();
+        return Ending.worst(Stream.concat(ended.stream().map(Ended::ending), unfinished))
+                .orElse(Ending.UNKNOWN)
+                .name();
     }
 
     /** Returns how many of the planned runs have ended, or have been skipped. */
@@ -337,8 +373,13 @@ public final class RunSeries {
 
     private String tally() {
         int reached = reached();
-        return String.format(Locale.ROOT, "%s: %d valid, %d invalid, %d unknown", Quantity.of(ended.size(), "run"),
-                count(Ending.VALID), count(Ending.INVALID), count(Ending.UNKNOWN))
+        return String.format(
+                        Locale.ROOT,
+                        "%s: %d valid, %d invalid, %d unknown",
+                        Quantity.of(ended.size(), "run"),
+                        count(Ending.VALID),
+                        count(Ending.INVALID),
+                        count(Ending.UNKNOWN))
                 + (hasFailed() ? ", " + count(Ending.FAILED) + " failed" : "")
                 + (late == 0 ? "" : "; " + late + " did not fit into the budget")
                 + (skipped == 0 ? "" : "; " + skipped + " skipped " + endedBy)
@@ -357,7 +398,11 @@ public final class RunSeries {
             String name = subject + " run " + numbers.merge(subject, 1, Integer::sum);
             Ended run = byPosition.get(i);
             if (run != null) {
-                summary.add(name, run.ending().name(), run.outcome().exitCode(), run.reason(),
+                summary.add(
+                        name,
+                        run.ending().name(),
+                        run.outcome().exitCode(),
+                        run.reason(),
                         run.directory().resolve(Reports.HTML));
             } else if (reached() == runs.size()) {
                 summary.skip(name, "The series ended without this run.");
@@ -372,17 +417,29 @@ public final class RunSeries {
         summarize(warning -> terminal.println("minos: " + PlainText.line(warning)));
         Screen.detail(terminal, "");
         for (Ended run : ended) {
-            Screen.detail(terminal, String.format(Locale.ROOT, "%-8s %s%s", run.ending(),
-                    run.directory(), run.checks().isEmpty() ? "" : "  " + run.checks()));
+            Screen.detail(
+                    terminal,
+                    String.format(
+                            Locale.ROOT,
+                            "%-8s %s%s",
+                            run.ending(),
+                            run.directory(),
+                            run.checks().isEmpty() ? "" : "  " + run.checks()));
         }
         terminal.println();
-        TriageText.console(Triage.of(findings, baseline)).forEach(line -> Screen.remark(terminal, PlainText.line(line)));
+        TriageText.console(Triage.of(findings, baseline))
+                .forEach(line -> Screen.remark(terminal, PlainText.line(line)));
         String sentence = tally();
         String word = word();
-        Screen.brief(terminal).ifPresentOrElse(screen -> screen.show(brief -> brief.verdict(word, sentence)),
-                () -> terminal.println(sentence));
-        ended.stream().findFirst().map(run -> run.directory().getParent()).ifPresent(parent -> Screen.brief(terminal)
-                .ifPresent(screen -> screen.show(brief -> brief.file("reports", parent))));
+        Screen.brief(terminal)
+                .ifPresentOrElse(
+                        screen -> screen.show(brief -> brief.verdict(word, sentence)),
+                        () -> terminal.println(sentence));
+        ended.stream()
+                .findFirst()
+                .map(run -> run.directory().getParent())
+                .ifPresent(parent -> Screen.brief(terminal)
+                        .ifPresent(screen -> screen.show(brief -> brief.file("reports", parent))));
         return this;
     }
 }

@@ -15,23 +15,34 @@ import org.jspecify.annotations.Nullable;
  *
  * @param targets A's and B's
  */
-public record RunsInTurn(List<String> targets, List<String> scenarios, SeedRange seeds, @Nullable String timeLimit) {
+public record RunsInTurn(
+        List<String> targets,
+        List<String> scenarios,
+        SeedRange seeds,
+        @Nullable String timeLimit) {
     /** Where the runs of A and of B go. */
     public static final List<String> SIDES = List.of("a", "b");
 
     public RunsInTurn {
-        targets.stream().filter(target -> !StoreTarget.isKnown(target)).findFirst().ifPresent(wrong -> {
-            throw new ScenarioException("--targets cannot have \"" + wrong + "\"; allowed are " + String.join(", ", Stores.targets()));
-        });
+        targets.stream()
+                .filter(target -> !StoreTarget.isKnown(target))
+                .findFirst()
+                .ifPresent(wrong -> {
+                    throw new ScenarioException("--targets cannot have \"" + wrong + "\"; allowed are "
+                            + String.join(", ", Stores.targets()));
+                });
     }
 
     /** Finds out whatever is wrong before anything starts. A name has its side, as in {@code a/smoke-7}. */
     public List<PlannedRun> planned(RunEnvironment environment) {
         List<PlannedRun> runs = new ArrayList<>();
         for (String scenario : scenarios) {
-            List<RunPlanner.Planned> plans = targets.stream().map(target -> new RunPlanner(environment,
+            List<RunPlanner.Planned> plans = targets.stream()
+                    .map(target -> new RunPlanner(
+                            environment,
                             RunOptions.NONE.with(RunOption.TARGET, target).with(RunOption.TIME_LIMIT, timeLimit)))
-                    .map(planner -> planner.plan(scenario, planner.scenario(scenario))).toList();
+                    .map(planner -> planner.plan(scenario, planner.scenario(scenario)))
+                    .toList();
             for (long seed : RunSeries.seeds(seeds)) {
                 int first = runs.size() / SIDES.size() % SIDES.size();
                 for (int side : List.of(first, 1 - first)) {

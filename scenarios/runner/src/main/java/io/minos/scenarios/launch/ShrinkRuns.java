@@ -26,7 +26,9 @@ public record ShrinkRuns(RunEnvironment environment) implements ScenarioRunner {
 
     Judgement run(Path file, Path directory, boolean failFast, Optional<ClusterFootprint> footprint) {
         RunPlanner planner = new RunPlanner(environment, RunOptions.NONE.with(RunOption.FAIL_FAST, failFast));
-        return planner.unsegmented(file.toString(), planner.scenario(file.toString()).seed().orElseThrow())
+        return planner.unsegmented(
+                        file.toString(),
+                        planner.scenario(file.toString()).seed().orElseThrow())
                 .perform(directory, new PrintWriter(Writer.nullWriter()), RunControl.observedBy(footprint));
     }
 

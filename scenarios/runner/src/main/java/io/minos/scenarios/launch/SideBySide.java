@@ -32,6 +32,7 @@ public final class SideBySide implements ScenarioRunner, IntPredicate {
     private final Consumer<String> notices;
     /** Scripts wait for signs most of the time, and have no calms that could pass for that. */
     private final IntPredicate processors;
+
     private final AtomicBoolean observes;
     private volatile boolean keepsApart;
 
@@ -46,9 +47,15 @@ public final class SideBySide implements ScenarioRunner, IntPredicate {
         processors = FreeProcessors.ofThisMachine(1, notices);
         jobs.ifPresent(count -> requireJobs(count, environment, scenario));
         keepsApart = isBuiltIn(scenario) && canObserve(environment, scenario);
-        observes = new AtomicBoolean(jobs.isEmpty() && !keepsApart && canObserve(environment, scenario)
-                && Plan.missingForSweep(Plan.offer(scenario.name(), scenario.cluster(),
-                        environment.program(scenario.cluster().target()), false)).isEmpty());
+        observes = new AtomicBoolean(jobs.isEmpty()
+                && !keepsApart
+                && canObserve(environment, scenario)
+                && Plan.missingForSweep(Plan.offer(
+                                scenario.name(),
+                                scenario.cluster(),
+                                environment.program(scenario.cluster().target()),
+                                false))
+                        .isEmpty());
     }
 
     @Override
@@ -60,8 +67,9 @@ public final class SideBySide implements ScenarioRunner, IntPredicate {
         }
         try (var footprint = new ClusterFootprint(directory)) {
             Judgement judgement = runs.run(file, directory, failFast, Optional.of(footprint));
-            footprint.objection().ifPresentOrElse(why -> notices.accept(whyAlone(why, environment)),
-                    () -> keepsApart = true);
+            footprint
+                    .objection()
+                    .ifPresentOrElse(why -> notices.accept(whyAlone(why, environment)), () -> keepsApart = true);
             return judgement;
         }
     }
@@ -83,18 +91,21 @@ public final class SideBySide implements ScenarioRunner, IntPredicate {
     /** Minos does not see what containers, Java code and the commands of faults and tests touch. */
     static boolean canObserve(RunEnvironment environment, Scenario scenario) {
         StoreTarget target = scenario.cluster().target();
-        if (scenario.cluster().isMaelstrom() || usesOtherHosts(scenario)
+        if (scenario.cluster().isMaelstrom()
+                || usesOtherHosts(scenario)
                 || scenario.hasFaultThat(FaultTrait.RUNS_COMMAND)
                 || TestCommandsWorkload.in(scenario.workloads()).isPresent()) {
             return false;
         }
-        return !target.isProgram() ? isBuiltIn(scenario)
-                : !(environment.program(target) instanceof ComposeProgram);
+        return !target.isProgram() ? isBuiltIn(scenario) : !(environment.program(target) instanceof ComposeProgram);
     }
 
     /** The ports, files and packet filters of other hosts belong to one run until its very end. */
     static boolean usesOtherHosts(Scenario scenario) {
-        return scenario.cluster().hosts().filter(hosts -> !hosts.areNamespaces()).isPresent();
+        return scenario.cluster()
+                .hosts()
+                .filter(hosts -> !hosts.areNamespaces())
+                .isPresent();
     }
 
     /** @throws ScenarioException if the number is out of range, or the clusters would share other hosts */

@@ -25,7 +25,8 @@ public final class TargetBuilds {
     private TargetBuilds() {}
 
     public static CandidateBuild of(RunEnvironment environment, Scenario.Cluster cluster) {
-        return cluster.isMaelstrom() ? CandidateBuild.of(source(environment, cluster))
+        return cluster.isMaelstrom()
+                ? CandidateBuild.of(source(environment, cluster))
                 : CandidateBuild.of(environment.program(cluster.target()));
     }
 
@@ -51,10 +52,14 @@ public final class TargetBuilds {
         Map<String, List<CandidateBuild>> byTarget = new HashMap<>();
         try {
             for (CampaignRun run : CampaignDirectory.runsIn(campaign)) {
-                Path result = campaign.resolve(CampaignDirectory.RUNS).resolve(run.name()).resolve(Reports.RESULT);
-                Optional<String> objection = !Files.exists(result) ? Optional.empty() : CandidateBuild.objection(
-                        byTarget.computeIfAbsent(run.target(), builds),
-                        new Provenance(JudgementFile.read(result).run()));
+                Path result = campaign.resolve(CampaignDirectory.RUNS)
+                        .resolve(run.name())
+                        .resolve(Reports.RESULT);
+                Optional<String> objection = !Files.exists(result)
+                        ? Optional.empty()
+                        : CandidateBuild.objection(
+                                byTarget.computeIfAbsent(run.target(), builds),
+                                new Provenance(JudgementFile.read(result).run()));
                 if (objection.isPresent()) {
                     return Optional.of("has the run " + run.name() + ", which is no evidence for the store's present "
                             + "build (" + objection.get() + ")");

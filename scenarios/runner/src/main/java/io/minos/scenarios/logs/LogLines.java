@@ -37,6 +37,7 @@ final class LogLines implements Iterator<String> {
     private int end;
     /** How many bytes came before the buffer, and before the last line that was read. */
     private long bufferOffset;
+
     private long lineOffset;
     private @Nullable String next;
 
@@ -63,7 +64,9 @@ final class LogLines implements Iterator<String> {
     static Stream<String> stamped(Path file, LongConsumer arrival) {
         LogLines lines = from(file, 0);
         var stamps = new LogStamps(file);
-        return lines.stream().peek(line -> arrival.accept(stamps.micros(lines.lineOffset))).onClose(stamps::close);
+        return lines.stream()
+                .peek(line -> arrival.accept(stamps.micros(lines.lineOffset)))
+                .onClose(stamps::close);
     }
 
     private static LogLines from(Path file, long fromByte) {
@@ -75,7 +78,9 @@ final class LogLines implements Iterator<String> {
     }
 
     private Stream<String> stream() {
-        return StreamSupport.stream(Spliterators.spliteratorUnknownSize(this, Spliterator.ORDERED | Spliterator.NONNULL), false).onClose(this::close);
+        return StreamSupport.stream(
+                        Spliterators.spliteratorUnknownSize(this, Spliterator.ORDERED | Spliterator.NONNULL), false)
+                .onClose(this::close);
     }
 
     private static InputStream open(Path file, long fromByte) throws IOException {
@@ -150,7 +155,10 @@ final class LogLines implements Iterator<String> {
         }
         CharBuffer text = CharBuffer.allocate(shown);
         // more input to come: half a character at the end is then no mistake, and left out
-        boolean isUtf8 = !StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(line, 0, shown), text, !cut).isError();
+        boolean isUtf8 = !StandardCharsets.UTF_8
+                .newDecoder()
+                .decode(ByteBuffer.wrap(line, 0, shown), text, !cut)
+                .isError();
         return isUtf8 ? text.flip().toString() : new String(line, 0, shown, StandardCharsets.ISO_8859_1);
     }
 

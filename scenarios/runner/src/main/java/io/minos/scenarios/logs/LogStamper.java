@@ -38,9 +38,11 @@ public final class LogStamper implements AutoCloseable {
         long bytes = log.toFile().length();
         if (closed || bytes <= stampedBytes) return;
         try {
-            Files.writeString(RunLogs.stampsOf(log),
-                    bytes + " " + ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now())
-                    + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+            Files.writeString(
+                    RunLogs.stampsOf(log),
+                    bytes + " " + ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now()) + "\n",
+                    StandardOpenOption.CREATE,
+                    StandardOpenOption.APPEND);
             stampedBytes = bytes;
         } catch (IOException e) {
             // A later stamp would be wrong for these lines. Without one, they have only the store's timestamps.

@@ -25,8 +25,11 @@ final class LogStamps implements AutoCloseable {
 
     /** A log of an older run has no stamps. */
     LogStamps(Path log) {
-        file = Stream.of(of(log), Path.of(of(log) + LogLines.PACKED)).filter(Files::isRegularFile).findFirst()
-                .map(LogLines::of).orElseGet(Stream::empty);
+        file = Stream.of(of(log), Path.of(of(log) + LogLines.PACKED))
+                .filter(Files::isRegularFile)
+                .findFirst()
+                .map(LogLines::of)
+                .orElseGet(Stream::empty);
         lines = file.iterator();
     }
 

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 public final class RunLogs {
     /** In a run's directory, what is the nodes' own. */
     public static final String NODES = "nodes";
+
     public static final String SUFFIX = ".log";
 
     private RunLogs() {}
@@ -27,7 +28,8 @@ public final class RunLogs {
         Map<String, Path> logs = new LinkedHashMap<>();
         List<Path> files = FileTrees.entries(run.resolve(NODES));
         for (String suffix : List.of(SUFFIX, SUFFIX + LogLines.PACKED)) {
-            files.stream().filter(file -> file.toString().endsWith(suffix))
+            files.stream()
+                    .filter(file -> file.toString().endsWith(suffix))
                     .forEach(file -> logs.putIfAbsent(node(file, suffix), file));
         }
         return of(logs);

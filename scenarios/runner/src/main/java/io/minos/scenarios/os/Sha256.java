@@ -33,8 +33,7 @@ public final class Sha256 {
 
     /** Returns what {@code sha256sum} prints, or the digest of a whole directory; empty if it cannot be read. */
     public static Optional<String> of(Path file) {
-        return Files.isDirectory(file) ? ofDirectory(file, "")
-                : OF_FILES.get(file, () -> read(file));
+        return Files.isDirectory(file) ? ofDirectory(file, "") : OF_FILES.get(file, () -> read(file));
     }
 
     /** Returns the digest of the names and contents of {@link #filesIn}; empty if one cannot be read. */
@@ -71,7 +70,9 @@ public final class Sha256 {
         } catch (IOException | UncheckedIOException unreadable) {
             return Optional.empty();
         }
-        return visited.isEmpty() ? Optional.empty() : Optional.of(files.stream().sorted().toList());
+        return visited.isEmpty()
+                ? Optional.empty()
+                : Optional.of(files.stream().sorted().toList());
     }
 
     private static boolean isEntered(Path entry, Path top, String pattern) {
@@ -111,8 +112,9 @@ public final class Sha256 {
             return facts(program.files());
         }
         Map<String, String> facts = new TreeMap<>(Map.of(
-                Provenance.SHA256, combined(Stream.concat(build.images().values().stream(),
-                        build.mountedConfiguration().stream()).toList()),
+                Provenance.SHA256,
+                        combined(Stream.concat(build.images().values().stream(), build.mountedConfiguration().stream())
+                                .toList()),
                 Provenance.FILES, String.join(", ", build.images().keySet())));
         build.buildDoubt().ifPresent(doubt -> facts.put(Provenance.IMAGE_DOUBT, doubt));
         return facts;
@@ -123,8 +125,11 @@ public final class Sha256 {
         Map<String, String> facts = new LinkedHashMap<>();
         ofFiles(files).ifPresent(digest -> {
             facts.put(Provenance.SHA256, digest);
-            facts.put(Provenance.FILES,
-                    files.stream().map(file -> String.valueOf(file.getFileName())).collect(Collectors.joining(", ")));
+            facts.put(
+                    Provenance.FILES,
+                    files.stream()
+                            .map(file -> String.valueOf(file.getFileName()))
+                            .collect(Collectors.joining(", ")));
         });
         return facts;
     }

@@ -8,8 +8,8 @@ import java.util.Optional;
  *
  * @param isStuck whether its thread did not end after the cancellation, so that the run may still have its nodes
  */
-public record RunOutcome<T>(Optional<T> value, Optional<Throwable> failure, Cancellation cancellation,
-        boolean isStuck) {
+public record RunOutcome<T>(
+        Optional<T> value, Optional<Throwable> failure, Cancellation cancellation, boolean isStuck) {
     /** Why the pool has cancelled a run. The run may have finished all the same. */
     public enum Cancellation {
         NONE,

@@ -154,8 +154,11 @@ public final class RunPool {
             slots.remove(this);
             boolean isStuck = !hasEnded;
             Throwable cause = hang != null ? hang : isStuck ? hang(grace) : failure;
-            run.record(new RunOutcome<>(Optional.ofNullable(cause == null ? value : null), Optional.ofNullable(cause),
-                    cancellation, isStuck));
+            run.record(new RunOutcome<>(
+                    Optional.ofNullable(cause == null ? value : null),
+                    Optional.ofNullable(cause),
+                    cancellation,
+                    isStuck));
         }
     }
 }

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class Brake {
     /** How long a majority must have been dead, with no fault whose heal would restart it. */
     private static final long DEAD_NANOS = Duration.ofSeconds(2).toNanos();
+
     private static final long LOOK_NANOS = Duration.ofMillis(100).toNanos();
 
     private final RunContext run;
@@ -38,9 +39,13 @@ final class Brake {
 
     /** Whether the load has to end; to be asked many times a second. */
     boolean isPulled() {
-        Optional<String> reason = pulled ? Optional.empty() : run.tooFar(watch).or(this::died).or(this::healFailed)
-                .or(run.gate()::abortReason)
-                .or(() -> run.isAborted() ? Optional.of("Minos was interrupted") : Optional.empty());
+        Optional<String> reason = pulled
+                ? Optional.empty()
+                : run.tooFar(watch)
+                        .or(this::died)
+                        .or(this::healFailed)
+                        .or(run.gate()::abortReason)
+                        .or(() -> run.isAborted() ? Optional.of("Minos was interrupted") : Optional.empty());
         reason.ifPresent(this::pull);
         return pulled;
     }
@@ -59,7 +64,8 @@ final class Brake {
     }
 
     private Optional<String> healFailed() {
-        return run.notices.hasFailedCommand() ? Optional.of("a heal command failed, or its fault still shows")
+        return run.notices.hasFailedCommand()
+                ? Optional.of("a heal command failed, or its fault still shows")
                 : Optional.empty();
     }
 
@@ -69,21 +75,30 @@ final class Brake {
             return Optional.empty();
         }
         lookedNanos = now;
-        List<String> crashed = run.cluster.nodes().stream().filter(run.cluster::isCrashed).toList();
+        List<String> crashed =
+                run.cluster.nodes().stream().filter(run.cluster::isCrashed).toList();
         if (crashed.size() <= run.cluster.nodes().size() / 2 || schedule.hasFault()) {
             aliveNanos = now;
         }
         if (crashed.isEmpty() || schedule.hasFault() || !schedule.awaitsRecovery()) {
             unblockedNanos = now;
         }
-        return now - aliveNanos < DEAD_NANOS ? Optional.empty()
+        return now - aliveNanos < DEAD_NANOS
+                ? Optional.empty()
                 : Optional.of("a majority of the nodes has crashed (" + String.join(", ", crashed) + ")");
     }
 
     private void pull(String reason) {
         pulled = true;
         schedule.abort();
-        run.recorder.record(Event.RUNNER, null, Event.Type.INFO, F.ABORT, JsonNodeFactory.instance.objectNode().put("reason", reason), null, null);
+        run.recorder.record(
+                Event.RUNNER,
+                null,
+                Event.Type.INFO,
+                F.ABORT,
+                JsonNodeFactory.instance.objectNode().put("reason", reason),
+                null,
+                null);
         run.progress.remark("aborted: " + reason);
     }
 }

@@ -42,10 +42,16 @@ final class CommandLoad implements TimedLoad {
     private final CommandAccess access;
     /** Null if the commands are alone. They may then model the whole store, so Minos writes nothing meanwhile. */
     private final @Nullable TimedLoad others;
+
     private final NodeRecovery recovery;
 
-    private record Of(TestCommandsWorkload workload, Scenario scenario, SystemUnderTest cluster, CommandAccess access,
-            Path directory) implements Source {
+    private record Of(
+            TestCommandsWorkload workload,
+            Scenario scenario,
+            SystemUnderTest cluster,
+            CommandAccess access,
+            Path directory)
+            implements Source {
         @Override
         public void describe(ObjectNode facts) {
             new GeneratedLoad.Of(scenario, cluster).describe(facts);
@@ -68,10 +74,15 @@ final class CommandLoad implements TimedLoad {
                 }
             });
             var commands = new TestComposer(workload, launcher, scenario.rate(), random.split());
-            List<WorkloadDefinition> rest = scenario.workloads().stream().filter(one -> !one.equals(workload))
+            List<WorkloadDefinition> rest = scenario.workloads().stream()
+                    .filter(one -> !one.equals(workload))
                     .toList();
-            return new CommandLoad(commands, this, rest.isEmpty() ? null
-                    : new GeneratedLoad.Of(scenario.with(rest), cluster).open(recorder, ids, random, progress),
+            return new CommandLoad(
+                    commands,
+                    this,
+                    rest.isEmpty()
+                            ? null
+                            : new GeneratedLoad.Of(scenario.with(rest), cluster).open(recorder, ids, random, progress),
                     new NodeRecovery(scenario.timeout(), cluster, recorder, ids));
         }
     }
@@ -90,8 +101,14 @@ final class CommandLoad implements TimedLoad {
         if (workload.isEmpty()) {
             return new GeneratedLoad.Of(scenario, system);
         }
-        return new Of(workload.get(), scenario, system, system.capability(CommandAccess.class).orElseThrow(() ->
-                new ScenarioException(scenario.name() + ": test commands need nodes that Minos starts")), directory);
+        return new Of(
+                workload.get(),
+                scenario,
+                system,
+                system.capability(CommandAccess.class)
+                        .orElseThrow(() -> new ScenarioException(
+                                scenario.name() + ": test commands need nodes that Minos starts")),
+                directory);
     }
 
     @Override
@@ -104,7 +121,8 @@ final class CommandLoad implements TimedLoad {
 
     @Override
     public ClusterState state() {
-        return others != null ? others.state()
+        return others != null
+                ? others.state()
                 : new LoadedState(system, Optional::empty, recovery::pollReads, System::nanoTime);
     }
 

@@ -89,7 +89,8 @@ public final class DrivenRun implements Closeable {
      * @param timeout of one operation
      * @param prefixes of all keys that were written
      */
-    public Judgement end(Runnable heal, Duration timeout, Collection<String> prefixes, Duration timePerCheck) throws IOException, InterruptedException {
+    public Judgement end(Runnable heal, Duration timeout, Collection<String> prefixes, Duration timePerCheck)
+            throws IOException, InterruptedException {
         if (isEnding.getAndSet(true)) throw new InterruptedException("the run was interrupted");
         var phases = new PhaseSequence(run, List.of(), timeout, false, timePerCheck);
         RunEnding.Phases last = () -> {

@@ -32,9 +32,11 @@ final class DriverGauge {
     /** So far, as {@link io.minos.checker.verdict.Experiment.Driver} explains it; to be asked once. */
     void tell(ObjectNode rate) {
         double nanos = System.nanoTime() - startNanos;
-        rate.put("waiting", part(waitedNanos / nanos / clients)).put("resting", part(restedNanos / nanos / clients))
+        rate.put("waiting", part(waitedNanos / nanos / clients))
+                .put("resting", part(restedNanos / nanos / clients))
                 .put("processors", Math.round((system.getProcessCpuTime() - startProcessorNanos) / nanos * 100) / 100.0)
-                .put("ofProcessors", system.getAvailableProcessors()).put("machine", part(system.getCpuLoad()));
+                .put("ofProcessors", system.getAvailableProcessors())
+                .put("machine", part(system.getCpuLoad()));
     }
 
     private static double part(double exact) {

@@ -40,12 +40,14 @@ final class FailFast implements AutoCloseable {
 
     /** Before a hold, every further fault may cure the violation, so the passes follow each other closely. */
     private static final Duration REST_MIN_BEFORE_HOLD = Duration.ofMillis(100);
+
     private static final int REST_PER_WORK_BEFORE_HOLD = 2;
 
     /** Each pass adds this much, because most violations come early, while the history is cheap to judge. */
     private static final int REST_PER_WORK_STEP = 8;
     /** For each 100,000 operations. A check that needs longer waits for the end of the run. */
     private static final Duration TIME_PER_CHECK = Duration.ofSeconds(2);
+
     private static final long WORDS_MAX = 4L << 20;
     private static final Duration SERVES_WITHIN = Duration.ofSeconds(10);
 
@@ -57,6 +59,7 @@ final class FailFast implements AutoCloseable {
     private final Duration restMin;
     /** A storm is judged from its first fault on, so that the history has a round which tells why it has ended. */
     private final CountDownLatch stormBegan;
+
     private volatile @Nullable CheckResult violation;
     private volatile @Nullable String failure;
     /** When the last complete pass began, on the history's clock. */
@@ -67,10 +70,13 @@ final class FailFast implements AutoCloseable {
     /** Begins to judge the history, which another thread appends to. */
     FailFast(RunContext run, Scenario scenario) {
         List<WorkloadDefinition> workloads = scenario.workloads();
-        judge = new Judge(FailFast::runUnlessClosed, TIME_PER_CHECK, WORDS_MAX).growing().withWorkloads(workloads);
+        judge = new Judge(FailFast::runUnlessClosed, TIME_PER_CHECK, WORDS_MAX)
+                .growing()
+                .withWorkloads(workloads);
         this.run = run;
         // A user's model runs on another thread or in another process, where this thread's clock does not see it.
-        workClock = workloads.stream().anyMatch(CustomWorkload.class::isInstance) ? System::nanoTime
+        workClock = workloads.stream().anyMatch(CustomWorkload.class::isInstance)
+                ? System::nanoTime
                 : ManagementFactory.getThreadMXBean()::getCurrentThreadCpuTime;
         boolean holds = run.hold().isPresent();
         restPerWork = holds ? REST_PER_WORK_BEFORE_HOLD : scenario.hasStorm() ? REST_PER_WORK_IN_STORM : REST_PER_WORK;
@@ -103,7 +109,8 @@ final class FailFast implements AutoCloseable {
                 History soFar = run.historySoFar();
                 Optional<CheckResult> crash = newCrash(soFar);
                 // The logs are newer than the history, so a crash counts once a later history has not excused it.
-                violation = suspected.isPresent() && crash.isPresent() ? crash.get()
+                violation = suspected.isPresent() && crash.isPresent()
+                        ? crash.get()
                         : judge.firstViolation(soFar).orElse(null);
                 suspected = crash;
                 if (crash.isEmpty() && violation == null) judgedNanos = passNanos;
@@ -118,7 +125,9 @@ final class FailFast implements AutoCloseable {
 
     /** A storm's disk faults end nodes rightly, and reading all logs again for those exits would take most of a pass. */
     private Optional<CheckResult> newCrash(History soFar) {
-        long exits = EventIndex.of(soFar).exits().stream().filter(NodeExit::isUnexpected).count();
+        long exits = EventIndex.of(soFar).exits().stream()
+                .filter(NodeExit::isUnexpected)
+                .count();
         if (exits == excusedExits) return Optional.empty();
         Optional<CheckResult> crash = UnfinishedHistory.crash(soFar, run.cluster.logs(), judge);
         if (crash.isEmpty() && !UnfinishedHistory.mayBeExcused(soFar)) excusedExits = exits;
@@ -127,24 +136,27 @@ final class FailFast implements AutoCloseable {
 
     /** Returns a crash that no fault excuses. No fault may be injected meanwhile. */
     static Optional<CheckResult> crashIn(RunContext run) {
-        if (run.cluster.nodes().stream().allMatch(node -> run.cluster.crashesNanos(node).isEmpty())) {
+        if (run.cluster.nodes().stream()
+                .allMatch(node -> run.cluster.crashesNanos(node).isEmpty())) {
             return Optional.empty();
         }
         run.recorder.flush();
-        return UnfinishedHistory.crash(run.historySoFar(), run.cluster.logs(),
-                new Judge(Runnable::run, TIME_PER_CHECK));
+        return UnfinishedHistory.crash(
+                run.historySoFar(), run.cluster.logs(), new Judge(Runnable::run, TIME_PER_CHECK));
     }
 
     /** Returns whether a healed run ends without recovery and final reads, because its verdict is certain. */
     static boolean hasDecided(RunContext run, LoadPhase phase, LoadPhase.Result loaded, TimedLoad load) {
-        return phase.failsFast() && (endsAtCrash(run, loaded)
-                || (phase.scenario().hasStorm() && endsWithoutService(run, loaded, load.state())));
+        return phase.failsFast()
+                && (endsAtCrash(run, loaded)
+                        || (phase.scenario().hasStorm() && endsWithoutService(run, loaded, load.state())));
     }
 
     private static boolean endsAtCrash(RunContext run, LoadPhase.Result loaded) {
         Optional<CheckResult> crash = crashIn(run).filter(any -> !UnfinishedHistory.mayBeCrashLoop(run.historySoFar()));
-        crash.filter(any -> loaded.whole() || !loaded.foundViolation()).ifPresent(found ->
-                run.recorder.record(Event.RUNNER, null, Event.Type.INFO, F.FAIL_FAST, note(found), null, null));
+        crash.filter(any -> loaded.whole() || !loaded.foundViolation())
+                .ifPresent(found ->
+                        run.recorder.record(Event.RUNNER, null, Event.Type.INFO, F.FAIL_FAST, note(found), null, null));
         return crash.isPresent();
     }
 
@@ -153,7 +165,9 @@ final class FailFast implements AutoCloseable {
      * a dead node can start.
      */
     private static boolean endsWithoutService(RunContext run, LoadPhase.Result loaded, ClusterState state) {
-        return loaded.foundViolation() && !loaded.whole() && !state.equals(ClusterState.UNKNOWN)
+        return loaded.foundViolation()
+                && !loaded.whole()
+                && !state.equals(ClusterState.UNKNOWN)
                 && run.cluster.nodes().stream().noneMatch(run.cluster::isCrashed)
                 && !Deadline.await(SERVES_WITHIN, state::hasRecovered);
     }

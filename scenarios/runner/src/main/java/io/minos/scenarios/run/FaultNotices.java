@@ -57,23 +57,30 @@ final class FaultNotices {
 
     /** Returns whether a command fault is left that only a person can heal. */
     synchronized boolean needsPerson() {
-        return Stream.of(Stage.UNHEALED, Stage.UNCONFIRMED).flatMap(stage -> events.faults(stage).stream())
+        return Stream.of(Stage.UNHEALED, Stage.UNCONFIRMED)
+                .flatMap(stage -> events.faults(stage).stream())
                 .anyMatch(fault -> fault.has(FaultTrait.RUNS_COMMAND));
     }
 
     /** Prints the state of each fault. */
     synchronized void printStates() {
         List<RecordedFault> all = events.faults().stream()
-                .filter(fault -> !fault.targets().isEmpty() || fault.warning().isPresent()).toList();
-        List<RecordedFault> healed = all.stream().filter(fault -> fault.stage() == Stage.HEALED).toList();
+                .filter(fault -> !fault.targets().isEmpty() || fault.warning().isPresent())
+                .toList();
+        List<RecordedFault> healed =
+                all.stream().filter(fault -> fault.stage() == Stage.HEALED).toList();
         if (all.isEmpty()) {
             console.accept("No fault was injected.");
         } else if (!healed.isEmpty()) {
-            String more = healed.size() > HEALED_NAMED_MAX ? ", and " + (healed.size() - HEALED_NAMED_MAX) + " more" : "";
-            console.accept(healed.stream().limit(HEALED_NAMED_MAX).map(fault -> fault.record().describe())
+            String more =
+                    healed.size() > HEALED_NAMED_MAX ? ", and " + (healed.size() - HEALED_NAMED_MAX) + " more" : "";
+            console.accept(healed.stream()
+                    .limit(HEALED_NAMED_MAX)
+                    .map(fault -> fault.record().describe())
                     .collect(Collectors.joining(", ", "Healed: ", more + ".")));
         }
-        all.stream().filter(fault -> fault.stage() == Stage.IN_FORCE)
+        all.stream()
+                .filter(fault -> fault.stage() == Stage.IN_FORCE)
                 .forEach(fault -> console.accept("Fault " + fault.record().describe()
                         + " ends with Minos, which removes its network rules and stops the nodes that it started."));
         all.forEach(fault -> fault.warning().ifPresent(console));

@@ -61,7 +61,8 @@ final class GeneratedLoad implements TimedLoad, LivenessClients {
 
         @Override
         public void describe(ObjectNode facts) {
-            system.notJudged().forEach(check -> facts.withArray(CheckSelection.NOT_JUDGED).add(check));
+            system.notJudged()
+                    .forEach(check -> facts.withArray(CheckSelection.NOT_JUDGED).add(check));
             WorkloadAnswers.await(scenario.workloads(), facts);
             if (scenario.openLoop()) {
                 facts.put("arrivals", "open-loop");
@@ -91,6 +92,7 @@ final class GeneratedLoad implements TimedLoad, LivenessClients {
 
     /** About one drawn request in 400 makes an affected etcd diverge, so this many miss it in under one run of 1,000. */
     private static final int HELD_BACK_REQUESTS = 3_000;
+
     private static final Duration HELD_BACK_WITHIN = Duration.ofSeconds(15);
 
     private final Scenario scenario;
@@ -120,8 +122,11 @@ final class GeneratedLoad implements TimedLoad, LivenessClients {
         this.ids = ids;
         this.progress = progress;
         Map<String, ?> facts = system.facts();
-        withoutCorruption = KnownBugTriggers.of(system.profile(), String.valueOf(facts.get("target")),
-                String.valueOf(facts.get("targetVersion"))).withoutCorruption(scenario);
+        withoutCorruption = KnownBugTriggers.of(
+                        system.profile(),
+                        String.valueOf(facts.get("target")),
+                        String.valueOf(facts.get("targetVersion")))
+                .withoutCorruption(scenario);
         recovery = new NodeRecovery(scenario.timeout(), system, recorder, ids);
         finals = new FinalState(system, recovery, scenario.writtenPrefixes(), scenario)
                 .settlingFor(scenario.promises().waitBeforeFinalReads());
@@ -129,8 +134,14 @@ final class GeneratedLoad implements TimedLoad, LivenessClients {
         idle = new IdleConnections(recovery.client());
         apiRequests = new EtcdFinalRequests(system, recovery);
         informers = new RunningInformers(scenario.informers(), system, recorder, ids, random.split());
-        watchers = new Watchers(scenario.workloads(WatchWorkload.class).findFirst(), scenario.writtenPrefixes(),
-                scenario.keySpaces(), system, recorder, ids, random);
+        watchers = new Watchers(
+                scenario.workloads(WatchWorkload.class).findFirst(),
+                scenario.writtenPrefixes(),
+                scenario.keySpaces(),
+                system,
+                recorder,
+                ids,
+                random);
     }
 
     @Override
@@ -139,7 +150,8 @@ final class GeneratedLoad implements TimedLoad, LivenessClients {
         clients = new Load(withoutCorruption, system, recorder, ids, random, progress);
         if (!scenario.episodes().isEmpty() || scenario.hasStorm()) clients.follow(steering);
         scenario.workloads(LongLivedWorkload.class).forEach(this::connectLongLived);
-        system.capability(Shapes.class).flatMap(accepted -> ScriptedGenerator.watched(scenario, accepted))
+        system.capability(Shapes.class)
+                .flatMap(accepted -> ScriptedGenerator.watched(scenario, accepted))
                 .ifPresent(prefix -> watchers.addOneOf(prefix.text()));
     }
 
@@ -175,7 +187,8 @@ final class GeneratedLoad implements TimedLoad, LivenessClients {
     public void drain() throws InterruptedException {
         finish();
         if (!rateRecorded) {
-            recorder.record(Event.RUNNER, null, Event.Type.INFO, F.RATE, clients().rate(), null, null);
+            recorder.record(
+                    Event.RUNNER, null, Event.Type.INFO, F.RATE, clients().rate(), null, null);
         }
         rateRecorded = true;
     }
@@ -261,7 +274,8 @@ final class GeneratedLoad implements TimedLoad, LivenessClients {
         if (recovered && isLast && !withoutCorruption.equals(scenario)) {
             sendHeldBackRequests();
         }
-        Optional<VanishingWorkload> vanishing = scenario.workloads(VanishingWorkload.class).findFirst();
+        Optional<VanishingWorkload> vanishing =
+                scenario.workloads(VanishingWorkload.class).findFirst();
         if (recovered && vanishing.isPresent()) {
             watchers.close();
             informers.close();
@@ -295,7 +309,9 @@ final class GeneratedLoad implements TimedLoad, LivenessClients {
 
     @Override
     public void close() {
-        try (watchers; informers; steering) {
+        try (watchers;
+                informers;
+                steering) {
             recovery.client().hangUp();
             disconnect();
         }

@@ -30,21 +30,26 @@ final class HealPhase {
         this.run = run;
         this.scenario = scenario;
         this.faults = faults;
-        run.healInOrder(isExperiment() || (!scenario.allFaults().isEmpty()
-                && !scenario.cluster().hosts().map(Hosts::areNamespaces).orElse(true)));
-        atShutdown = !isExperiment() ? null : new ShutdownHook("fault-states", () -> {
-            try {
-                faults.healAtExit();
-            } finally {
-                run.notices.printStates();
-            }
-        });
+        run.healInOrder(isExperiment()
+                || (!scenario.allFaults().isEmpty()
+                        && !scenario.cluster().hosts().map(Hosts::areNamespaces).orElse(true)));
+        atShutdown = !isExperiment()
+                ? null
+                : new ShutdownHook("fault-states", () -> {
+                    try {
+                        faults.healAtExit();
+                    } finally {
+                        run.notices.printStates();
+                    }
+                });
     }
 
     /** Returns whether a fault of this run can do harm that outlasts the run, or a person has stated a hypothesis. */
     private boolean isExperiment() {
-        return !scenario.allFaults().isEmpty() && (Place.of(scenario.cluster()).isAttached()
-                || scenario.hasFaultThat(FaultTrait.RUNS_COMMAND) || !scenario.experiment().hypothesis().isEmpty());
+        return !scenario.allFaults().isEmpty()
+                && (Place.of(scenario.cluster()).isAttached()
+                        || scenario.hasFaultThat(FaultTrait.RUNS_COMMAND)
+                        || !scenario.experiment().hypothesis().isEmpty());
     }
 
     Faults faults() {
@@ -93,18 +98,28 @@ final class HealPhase {
             if (open != null) {
                 open.end();
                 var journal = new FaultJournal(run.recorder);
-                faults.missed(neverInjected.get()).forEach(run.gate().abortReason().isEmpty() ? journal::missed
-                        : spec -> journal.missed(spec, "the cluster was not in its steady state"));
+                faults.missed(neverInjected.get())
+                        .forEach(
+                                run.gate().abortReason().isEmpty()
+                                        ? journal::missed
+                                        : spec -> journal.missed(spec, "the cluster was not in its steady state"));
             }
         }
     }
 
     /** Heals a bare majority, and resumes the load if that serves. */
     void healMajority(TimedLoad load) throws InterruptedException {
-        if (schedule == null || schedule.isStopped() || run.phases.hangs().isEmpty() || load.liveness().isEmpty()) return;
+        if (schedule == null
+                || schedule.isStopped()
+                || run.phases.hangs().isEmpty()
+                || load.liveness().isEmpty()) return;
         run.phases.enter(Phase.MAJORITY);
-        var majority = new MajorityHeal(run.phases.hangs().get(), scenario.promises(), load.liveness().get(),
-                fault -> faults.hasTarget(fault) && !faults.inject(fault).targets().isEmpty());
+        var majority = new MajorityHeal(
+                run.phases.hangs().get(),
+                scenario.promises(),
+                load.liveness().get(),
+                fault -> faults.hasTarget(fault)
+                        && !faults.inject(fault).targets().isEmpty());
         if (majority.perform(schedule.freeze())) {
             run.phases.enter(Phase.OVERTIME);
             load.resume();

@@ -43,12 +43,17 @@ final class JudgePhase {
     record Result(Judgement judgement, History history) {}
 
     /** The workloads' own models and checkers take part. */
-    static Result perform(Path directory, Map<String, Supplier<Stream<String>>> logs, Duration timePerCheck,
+    static Result perform(
+            Path directory,
+            Map<String, Supplier<Stream<String>>> logs,
+            Duration timePerCheck,
             List<WorkloadDefinition> workloads) {
-        ExecutorService threads = Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors());
+        ExecutorService threads =
+                Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors());
         try {
             History history = history(directory, Reports.history(directory));
-            Judge judge = InstalledKnossos.addTo(new Judge(threads, timePerCheck).growing().withWorkloads(workloads));
+            Judge judge = InstalledKnossos.addTo(
+                    new Judge(threads, timePerCheck).growing().withWorkloads(workloads));
             return new Result(judge(directory, history, logs, judge), history);
         } finally {
             threads.shutdownNow();
@@ -57,12 +62,16 @@ final class JudgePhase {
 
     /** Judges what a run has recorded so far, while its nodes still run. */
     static Judgement soFar(RunContext run, History history, Duration timePerCheck, List<WorkloadDefinition> workloads) {
-        ExecutorService threads = Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors());
+        ExecutorService threads =
+                Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors());
         // The logs of a long run also have the crashes that earlier segments have excused.
         boolean readsLogs = run.facts.path(SegmentEnd.SEGMENT).asInt() <= 1
                 || EventIndex.of(history).exits().stream().anyMatch(NodeExit::isUnexpected);
         try {
-            return judge(run.directory, history, readsLogs ? run.cluster.logs() : Map.of(),
+            return judge(
+                    run.directory,
+                    history,
+                    readsLogs ? run.cluster.logs() : Map.of(),
                     new Judge(threads, timePerCheck).growing().withWorkloads(workloads));
         } finally {
             threads.shutdownNow();
@@ -73,21 +82,32 @@ final class JudgePhase {
     static boolean showsCrashAtStart(RunContext run, Throwable failure, Duration timePerCheck) throws IOException {
         if (!(failure instanceof IOException)) return false;
         run.close();
-        return judge(run.directory, history(run.directory, Reports.history(run.directory)), run.cluster.logs(),
-                new Judge(Runnable::run, timePerCheck)).verdict() == Verdict.INVALID;
+        return judge(
+                                run.directory,
+                                history(run.directory, Reports.history(run.directory)),
+                                run.cluster.logs(),
+                                new Judge(Runnable::run, timePerCheck))
+                        .verdict()
+                == Verdict.INVALID;
     }
 
     static History history(Path directory, Path file) {
-        HistoryReader.run(file).filter(run -> run.has(Recording.RECORDED_AS) && !MaelstromHistory.isDescribedBy(run)).ifPresent(run -> {
-            throw new HarnessFailure(directory + " has a history that another tool recorded: check it again with " + run.path("command").asText());
-        });
+        HistoryReader.run(file)
+                .filter(run -> run.has(Recording.RECORDED_AS) && !MaelstromHistory.isDescribedBy(run))
+                .ifPresent(run -> {
+                    throw new HarnessFailure(
+                            directory + " has a history that another tool recorded: check it again with "
+                                    + run.path("command").asText());
+                });
         History history = HistoryReader.read(file);
         // A client of the user's may have faults of its own kinds.
         Guarantees.Coverage coverage = Guarantees.of(history.run()).faults();
         List<String> unknown = new ArrayList<>(coverage.kinds());
         if (!unknown.isEmpty()) {
             unknown.removeAll(Stream.of(FaultKind.values()).map(FaultKind::text).toList());
-            history.notes(F.FAULT_INJECT).stream().map(Event::value).filter(Objects::nonNull)
+            history.notes(F.FAULT_INJECT).stream()
+                    .map(Event::value)
+                    .filter(Objects::nonNull)
                     .forEach(fault -> unknown.removeIf(fault.path("kind").asText()::equals));
         }
         if (!unknown.isEmpty()) {
@@ -106,6 +126,7 @@ final class JudgePhase {
             return judge.judgeRun(history, CheckContext.NONE);
         }
         boolean expectsLogs = !logs.isEmpty() || Files.isDirectory(directory.resolve(RunLogs.NODES));
-        return judge.judgeRun(history, expectsLogs ? CheckContext.expectingLogs(history, logs) : CheckContext.withLogs(logs));
+        return judge.judgeRun(
+                history, expectsLogs ? CheckContext.expectingLogs(history, logs) : CheckContext.withLogs(logs));
     }
 }

@@ -34,13 +34,16 @@ final class LoadEvidence {
     private static final Duration SHORT_LOAD = Duration.ofSeconds(5);
     /** The rest of the time is for the final reads, which may show a loss. */
     private static final Duration WHEN_TIME_IS_UP = Duration.ofSeconds(5);
+
     private static final int REQUESTS_FEW = 50;
     private static final int REQUESTS_MANY = 500;
     /** The checks are asked only if a workload has fewer reads or writes than this, or the whole load is small. */
     private static final int ANSWERS_AMPLE = 20;
+
     private static final int SUCCESSES_AMPLE = 1_000;
     /** A longer history takes too long to judge more than once. */
     private static final int REQUESTS_JUDGED_MAX = 5_000;
+
     private static final Duration TIME_PER_CHECK = Duration.ofSeconds(1);
 
     private final Scenario scenario;
@@ -49,6 +52,7 @@ final class LoadEvidence {
     private final LoadTally tally;
     /** The checks that had too little load when they were last asked. A workload's own check is named as it is. */
     private Set<String> lackingChecks = Set.of();
+
     private Set<String> unread = Set.of();
     private Set<String> favoured = Set.of();
 
@@ -68,8 +72,12 @@ final class LoadEvidence {
             extension.playRound("each workload needs answers after the faults");
         }
         while (!extension.isOver()) {
-            Optional<String> lack = tally.lacking().stream().findFirst().map(kind -> kind + " has no answers")
-                    .or(extension::lackOfService).or(extension::lackOfRequests).or(this::lackOfChecks);
+            Optional<String> lack = tally.lacking().stream()
+                    .findFirst()
+                    .map(kind -> kind + " has no answers")
+                    .or(extension::lackOfService)
+                    .or(extension::lackOfRequests)
+                    .or(this::lackOfChecks);
             if (lack.isEmpty()) return;
             extension.playRound(lack.get());
         }
@@ -99,10 +107,13 @@ final class LoadEvidence {
         run.recorder.flush();
         History soFar = run.historySoFar();
         List<CheckResult> results = new Judge(Runnable::run, TIME_PER_CHECK)
-                .judge(soFar, CheckSelection.forRun(soFar, CheckContext.NONE).checks()).checks();
+                .judge(soFar, CheckSelection.forRun(soFar, CheckContext.NONE).checks())
+                .checks();
         if (results.stream().anyMatch(result -> result.verdict() == Verdict.INVALID)) return Optional.empty();
-        lackingChecks = results.stream().filter(result -> result.facts().containsKey(Ruling.TOO_LITTLE_LOAD))
-                .map(CheckResult::check).collect(Collectors.toSet());
+        lackingChecks = results.stream()
+                .filter(result -> result.facts().containsKey(Ruling.TOO_LITTLE_LOAD))
+                .map(CheckResult::check)
+                .collect(Collectors.toSet());
         unread = tally.withoutReads();
         return EnoughEvidence.lackInLoad(soFar)
                 .or(() -> lackingChecks.stream().findAny().map(check -> check + " has too little to judge"));
@@ -115,8 +126,12 @@ final class LoadEvidence {
         private final long successesBefore = tally.successes();
         private final long writesBefore = tally.writes();
         private final AbortWatch abort = new AbortWatch(scenario.experiment().abort(), startNanos);
-        private final Duration patience = scenario.workloads().stream().map(WorkloadDefinition::leases)
-                .max(Comparator.naturalOrder()).orElse(Duration.ZERO).multipliedBy(2).plus(PATIENCE);
+        private final Duration patience = scenario.workloads().stream()
+                .map(WorkloadDefinition::leases)
+                .max(Comparator.naturalOrder())
+                .orElse(Duration.ZERO)
+                .multipliedBy(2)
+                .plus(PATIENCE);
         private int rounds;
         private boolean succeeds = successesBefore > 0;
         private boolean aborted;
@@ -128,8 +143,10 @@ final class LoadEvidence {
             long successes = tally.successes();
             rounds++;
             if (hasWorkloads()) {
-                long earliestNanos = System.nanoTime() + Duration.ofSeconds(rounds).toNanos();
-                load.workUntil(startNanos + WITHIN.toNanos(),
+                long earliestNanos =
+                        System.nanoTime() + Duration.ofSeconds(rounds).toNanos();
+                load.workUntil(
+                        startNanos + WITHIN.toNanos(),
                         () -> (hasAnswers() && System.nanoTime() - earliestNanos >= 0) || isOver());
                 load.drain();
             }
@@ -141,22 +158,24 @@ final class LoadEvidence {
         /** A history must not end in failures just because the clients were slow to reconnect. */
         Optional<String> lackOfService() {
             boolean served = hasWorkloads() ? tally.writes() > writesBefore : tally.successes() > successesBefore;
-            return served || tally.requests() == requestsBefore ? Optional.empty()
+            return served || tally.requests() == requestsBefore
+                    ? Optional.empty()
                     : Optional.of("no write has succeeded since the recovery");
         }
 
         /** This covers checks that do not say what they lack: those of users, and those of Maelstrom's workloads. */
         Optional<String> lackOfRequests() {
             double half = scenario.rate() * scenario.duration().toMillis() / 2_000;
-            int wanted = hasWorkloads() && !hasLasted(SHORT_LOAD.minus(scenario.duration())) ? REQUESTS_MANY
-                    : REQUESTS_FEW;
-            boolean lacks = succeeds && !hasLasted(PATIENCE) && tally.requests() < Math.min(half, wanted)
-                    && !hasTestCommands();
+            int wanted =
+                    hasWorkloads() && !hasLasted(SHORT_LOAD.minus(scenario.duration())) ? REQUESTS_MANY : REQUESTS_FEW;
+            boolean lacks =
+                    succeeds && !hasLasted(PATIENCE) && tally.requests() < Math.min(half, wanted) && !hasTestCommands();
             return lacks ? Optional.of("it has sent less than half of its requests") : Optional.empty();
         }
 
         boolean isOver() {
-            aborted |= run.isAborted() || run.tooFar(abort).isPresent()
+            aborted |= run.isAborted()
+                    || run.tooFar(abort).isPresent()
                     || (run.progress.isTimeUp() && hasLasted(WHEN_TIME_IS_UP));
             long sent = tally.requests() - requestsBefore;
             boolean hadItsChance = sent == 0 || (sent >= REQUESTS_MANY && tally.writes() > writesBefore);

@@ -58,7 +58,8 @@ public final class LongRun {
     private final Handover handover;
     private final LogSlices logs;
     private final SplittableRandom seeds;
-    private final ExecutorService checking = Executors.newSingleThreadExecutor(task -> new Thread(task, "segment-judge"));
+    private final ExecutorService checking =
+            Executors.newSingleThreadExecutor(task -> new Thread(task, "segment-judge"));
     private Future<?> check = CompletableFuture.completedFuture(null);
     private volatile @Nullable SegmentJudge judge;
     /** Whether a segment was INVALID. The thread that checks sets it. */
@@ -73,7 +74,13 @@ public final class LongRun {
      * @param cluster not started yet; the caller closes it
      * @param console takes a line for each segment, from another thread
      */
-    public LongRun(Plan plan, RunSpec spec, int segments, ManagedCluster cluster, Progress progress, Consumer<String> console) {
+    public LongRun(
+            Plan plan,
+            RunSpec spec,
+            int segments,
+            ManagedCluster cluster,
+            Progress progress,
+            Consumer<String> console) {
         this.plan = plan;
         this.spec = spec;
         this.segments = segments;
@@ -177,7 +184,8 @@ public final class LongRun {
         var own = spec.part(plan.scenario(), seed, directory);
         var loads = new GeneratedLoad.Of(plan.scenario(), cluster, number == segments);
         ObjectNode facts = RunEvent.of(plan, own, cluster, loads)
-                .put(SegmentEnd.SEGMENT, number).put(SegmentEnd.SEGMENTS, segments);
+                .put(SegmentEnd.SEGMENT, number)
+                .put(SegmentEnd.SEGMENTS, segments);
         if (number == 1) scenarioSha256 = facts.path(Provenance.SCENARIO_SHA256).asText();
         facts.put(Provenance.SCENARIO_SHA256, scenarioSha256);
         var goesOn = new AtomicBoolean();
@@ -187,11 +195,15 @@ public final class LongRun {
                 RunEnding.record(run, () -> {
                     if (number == 1) start(run, facts, loads);
                     else SetupPhase.takeOver(run, cluster, handover, loads);
-                    var loadPhase = new LoadPhase(plan.scenario(), spec.failFast(), RunClock.SYSTEM,
-                            () -> spec.failFast() && violated);
-                    goesOn.set(new PhaseSequence(run, plan.scenario(), spec.timePerCheck()).fromLoad(loadPhase,
-                            loads, (recorder, random) -> Faults.of(cluster.nemesis(recorder, random)),
-                            new SplittableRandom(seed), played -> handOver(run, number, played)));
+                    var loadPhase = new LoadPhase(
+                            plan.scenario(), spec.failFast(), RunClock.SYSTEM, () -> spec.failFast() && violated);
+                    goesOn.set(new PhaseSequence(run, plan.scenario(), spec.timePerCheck())
+                            .fromLoad(
+                                    loadPhase,
+                                    loads,
+                                    (recorder, random) -> Faults.of(cluster.nemesis(recorder, random)),
+                                    new SplittableRandom(seed),
+                                    played -> handOver(run, number, played)));
                 });
             } catch (IOException | InterruptedException | RuntimeException | Error failure) {
                 if (run.hasBegunLoad()) failedSegment = number;
@@ -218,8 +230,11 @@ public final class LongRun {
 
     /** The checks share one thread, so that they take no more than one processor from the nodes. */
     private SegmentJudge newJudge(ObjectNode facts) {
-        return new SegmentJudge(spec.directory(), facts,
-                InstalledKnossos.addTo(new Judge(Runnable::run, spec.timePerCheck()).growing()), console);
+        return new SegmentJudge(
+                spec.directory(),
+                facts,
+                InstalledKnossos.addTo(new Judge(Runnable::run, spec.timePerCheck()).growing()),
+                console);
     }
 
     /** Records the end of a segment, and returns whether the next one takes the cluster over. */
@@ -235,8 +250,10 @@ public final class LongRun {
         if (number < segments) {
             problem = spec.failFast() && (violated || played.foundViolation())
                     ? Optional.of("--fail-fast ended the run")
-                    : played.whole() ? handover.clear(number)
-                    : Optional.of("the load of segment " + number + " was aborted, or a node did not recover from it");
+                    : played.whole()
+                            ? handover.clear(number)
+                            : Optional.of("the load of segment " + number
+                                    + " was aborted, or a node did not recover from it");
         }
         new SegmentEnd(kept, seen, usage, liveHeapBytes(), problem.orElse("")).recordIn(run.recorder);
         if (number == segments || problem.isPresent()) return false;

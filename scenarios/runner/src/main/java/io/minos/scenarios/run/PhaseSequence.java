@@ -26,7 +26,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param timeout of one request
  */
-record PhaseSequence(RunContext run, List<WorkloadDefinition> workloads, Duration timeout, boolean isMajorityFirst,
+record PhaseSequence(
+        RunContext run,
+        List<WorkloadDefinition> workloads,
+        Duration timeout,
+        boolean isMajorityFirst,
         Duration timePerCheck) {
     /** Follows the last request of a history, unless the cluster was held. */
     interface Successor {
@@ -41,8 +45,13 @@ record PhaseSequence(RunContext run, List<WorkloadDefinition> workloads, Duratio
     }
 
     /** Returns whether the successor has taken the cluster over. Otherwise the nodes have stopped. */
-    boolean fromLoad(LoadPhase loadPhase, TimedLoad.Source loads, BiFunction<Recorder, RandomGenerator, Faults> faults,
-            SplittableRandom random, Successor successor) throws IOException, InterruptedException {
+    boolean fromLoad(
+            LoadPhase loadPhase,
+            TimedLoad.Source loads,
+            BiFunction<Recorder, RandomGenerator, Faults> faults,
+            SplittableRandom random,
+            Successor successor)
+            throws IOException, InterruptedException {
         LoadPhase.Result loaded;
         boolean recovered;
         try (TimedLoad load = loads.open(run.recorder, run.ids, random.split(), run.progress)) {
@@ -54,7 +63,8 @@ record PhaseSequence(RunContext run, List<WorkloadDefinition> workloads, Duratio
             } finally {
                 heal.perform();
             }
-            recovered = run.canRecover() && !FailFast.hasDecided(run, loadPhase, loaded, load)
+            recovered = run.canRecover()
+                    && !FailFast.hasDecided(run, loadPhase, loaded, load)
                     && recoverAndRead(run.phases, load, loaded.whole() ? evidence : null);
         }
         return end(new LoadPhase.Result(loaded.whole() && recovered, loaded.foundViolation()), successor);

@@ -31,15 +31,16 @@ import java.util.stream.Stream;
 final class ReportPhase {
     private ReportPhase() {}
 
-    static void perform(Path directory, Judgement judgement, Map<String, Supplier<Stream<String>>> logs,
-            History history) throws IOException {
+    static void perform(
+            Path directory, Judgement judgement, Map<String, Supplier<Stream<String>>> logs, History history)
+            throws IOException {
         StoredCertificate.write(history, directory);
         report(directory, judgement, logs, history.events());
     }
 
     /** @param always whether the data is kept after a VALID too */
-    static void keepData(ClusterLifecycle cluster, Path directory, Judgement judgement, boolean always,
-            Consumer<String> notices) {
+    static void keepData(
+            ClusterLifecycle cluster, Path directory, Judgement judgement, boolean always, Consumer<String> notices) {
         try {
             if (always || judgement.verdict() != Verdict.VALID) cluster.keepData();
             else FileTrees.delete(directory.resolve(CommandLauncher.WORK));
@@ -56,7 +57,9 @@ final class ReportPhase {
 
     /** A full disk must not keep the violation from being reported. */
     static void keepCrashFiles(RunContext run) {
-        for (RecordedDisk disk : run.cluster.capability(RecordedDisks.class).map(RecordedDisks::withoutSecrets)
+        for (RecordedDisk disk : run.cluster
+                .capability(RecordedDisks.class)
+                .map(RecordedDisks::withoutSecrets)
                 .orElse(List.of())) {
             Path files = CrashFiles.of(run.directory.resolve(RunLogs.NODES), disk.node());
             try {
@@ -72,11 +75,15 @@ final class ReportPhase {
         }
     }
 
-    static void report(Path directory, Judgement judgement, Map<String, Supplier<Stream<String>>> logs,
-            List<Event> events) throws IOException {
+    static void report(
+            Path directory, Judgement judgement, Map<String, Supplier<Stream<String>>> logs, List<Event> events)
+            throws IOException {
         Path file = Reports.history(directory);
         if (HistoryReader.run(file).filter(MaelstromHistory::isDescribedBy).isPresent()) {
-            Recording recording = MaelstromHistory.of(file.toString(), events.isEmpty() ? HistoryReader.read(file).events() : events).recording();
+            Recording recording = MaelstromHistory.of(
+                            file.toString(),
+                            events.isEmpty() ? HistoryReader.read(file).events() : events)
+                    .recording();
             Reports.write(directory, judgement, new ForeignHistory(recording));
         } else {
             Reports.write(directory, judgement, logs, events);

@@ -43,14 +43,23 @@ public final class Run {
      * @param system not started yet; closed by the caller
      * @param faults makes what injects the scenario's faults, once there is a history to record them in
      */
-    public Run(Plan plan, RunSpec spec, SystemUnderTest system, BiFunction<Recorder, RandomGenerator, Faults> faults,
+    public Run(
+            Plan plan,
+            RunSpec spec,
+            SystemUnderTest system,
+            BiFunction<Recorder, RandomGenerator, Faults> faults,
             Progress progress) {
         this(plan, spec, system, CommandLoad.of(plan.scenario(), system, spec.directory()), faults, progress);
     }
 
     /** Runs another load in place of the scenario's workloads. */
-    public Run(Plan plan, RunSpec spec, ClusterLifecycle system, TimedLoad.Source loads,
-            BiFunction<Recorder, RandomGenerator, Faults> faults, Progress progress) {
+    public Run(
+            Plan plan,
+            RunSpec spec,
+            ClusterLifecycle system,
+            TimedLoad.Source loads,
+            BiFunction<Recorder, RandomGenerator, Faults> faults,
+            Progress progress) {
         this.spec = spec;
         this.plan = plan;
         this.scenario = plan.scenario();
@@ -73,11 +82,17 @@ public final class Run {
     public Judgement perform() throws IOException, InterruptedException {
         try (var run = new RunContext(spec.directory(), system, RunEvent.of(plan, spec, system, loads), progress)) {
             var phases = new PhaseSequence(run, scenario, spec.timePerCheck());
-            return phases.judge(() -> {
-                SetupPhase.perform(run, scenario, spec.seed(), loads);
-                phases.fromLoad(new LoadPhase(scenario, spec.failFast(), clock, () -> false), loads, faults, random,
-                        PhaseSequence.Successor.NONE);
-            }, spec.keepData());
+            return phases.judge(
+                    () -> {
+                        SetupPhase.perform(run, scenario, spec.seed(), loads);
+                        phases.fromLoad(
+                                new LoadPhase(scenario, spec.failFast(), clock, () -> false),
+                                loads,
+                                faults,
+                                random,
+                                PhaseSequence.Successor.NONE);
+                    },
+                    spec.keepData());
         }
     }
 
@@ -101,26 +116,33 @@ public final class Run {
     }
 
     /** Judges what a run directory holds, and writes the reports into it. */
-    public static Judgement judge(Path directory, Map<String, Supplier<Stream<String>>> logs, Duration timePerCheck) throws IOException {
+    public static Judgement judge(Path directory, Map<String, Supplier<Stream<String>>> logs, Duration timePerCheck)
+            throws IOException {
         return judge(directory, logs, timePerCheck, List.of());
     }
 
     /** Does the same with the models and checkers of a scenario's workloads. */
-    public static Judgement judge(Path directory, Map<String, Supplier<Stream<String>>> logs, Duration timePerCheck,
-            List<WorkloadDefinition> workloads) throws IOException {
+    public static Judgement judge(
+            Path directory,
+            Map<String, Supplier<Stream<String>>> logs,
+            Duration timePerCheck,
+            List<WorkloadDefinition> workloads)
+            throws IOException {
         JudgePhase.Result judged = JudgePhase.perform(directory, logs, timePerCheck, workloads);
         ReportPhase.perform(directory, judged.judgement(), logs, judged.history());
         return judged.judgement();
     }
 
     /** Writes the reports of the history in a run directory. A Maelstrom run's history is decoded for its timeline. */
-    public static void report(Path directory, Judgement judgement, Map<String, Supplier<Stream<String>>> logs) throws IOException {
+    public static void report(Path directory, Judgement judgement, Map<String, Supplier<Stream<String>>> logs)
+            throws IOException {
         report(directory, judgement, logs, List.of());
     }
 
     /** @param events the events of that history if the caller has read it, and else none */
-    public static void report(Path directory, Judgement judgement, Map<String, Supplier<Stream<String>>> logs,
-            List<Event> events) throws IOException {
+    public static void report(
+            Path directory, Judgement judgement, Map<String, Supplier<Stream<String>>> logs, List<Event> events)
+            throws IOException {
         ReportPhase.report(directory, judgement, logs, events);
     }
 
@@ -139,7 +161,8 @@ public final class Run {
     }
 
     /** Judges a history that has been read, and writes nothing. */
-    public static Judgement judge(Path directory, History history, Map<String, Supplier<Stream<String>>> logs, Judge judge) {
+    public static Judgement judge(
+            Path directory, History history, Map<String, Supplier<Stream<String>>> logs, Judge judge) {
         return JudgePhase.judge(directory, history, logs, judge);
     }
 }

@@ -17,6 +17,7 @@ public final class RunActivity {
     private static final Duration OUTAGE_MAX = Duration.ofSeconds(3);
     /** A member has mostly started or caught up by then. */
     private static final Duration MEMBER_MAX = Duration.ofSeconds(5);
+
     private static final Set<String> LOAD_PHASES =
             Set.of(Phase.LOAD.text(), Phase.OVERTIME.text(), Phase.RESUMED.text(), Phase.HELD_BACK.text());
 
@@ -70,9 +71,13 @@ public final class RunActivity {
     public Duration waitingTime() {
         long now = nanos.getAsLong();
         OptionalLong outage = isFailing ? OptionalLong.of(successNanos + OUTAGE_MAX.toNanos()) : OptionalLong.empty();
-        OptionalLong overdue = memberAwaitedNanos.get().stream().map(since -> since + MEMBER_MAX.toNanos()).findFirst();
+        OptionalLong overdue = memberAwaitedNanos.get().stream()
+                .map(since -> since + MEMBER_MAX.toNanos())
+                .findFirst();
         return Duration.ofNanos(Stream.of(loadEndedNanos, easedNanos, outage, overdue)
-                .flatMapToLong(OptionalLong::stream).map(since -> now - since).reduce(0, Math::max));
+                .flatMapToLong(OptionalLong::stream)
+                .map(since -> now - since)
+                .reduce(0, Math::max));
     }
 
     /** Says that the run's episodes measure the store, so that no violation ends them early. */

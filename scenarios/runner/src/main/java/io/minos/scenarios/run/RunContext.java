@@ -41,6 +41,7 @@ final class RunContext implements Closeable {
     final ProcessIds ids = new ProcessIds();
     /** Is present from the setup on, if that has aged the store. */
     Optional<Ageing> ageing = Optional.empty();
+
     private final LiveService service = new LiveService();
     private final AssertionCollector assertions;
     private final boolean ownsAssertions;
@@ -62,8 +63,13 @@ final class RunContext implements Closeable {
     }
 
     /** @param shared the collector of a long run, whose processes outlive this segment; null for any other run */
-    RunContext(Path directory, ClusterLifecycle cluster, ObjectNode facts, Progress progress,
-            @Nullable AssertionCollector shared) throws IOException {
+    RunContext(
+            Path directory,
+            ClusterLifecycle cluster,
+            ObjectNode facts,
+            Progress progress,
+            @Nullable AssertionCollector shared)
+            throws IOException {
         this.directory = directory;
         this.cluster = cluster;
         this.facts = facts;
@@ -148,14 +154,16 @@ final class RunContext implements Closeable {
 
     /** Returns the hold that a violation in this run would lead to. */
     Optional<Hold> hold() {
-        return progress.hold().filter(Hold::isOpen).filter(any -> cluster.capability(HeldNodes.class).isPresent());
+        return progress.hold()
+                .filter(Hold::isOpen)
+                .filter(any -> cluster.capability(HeldNodes.class).isPresent());
     }
 
     /** Ends the history for a hold, so that nothing counts that a person does to the nodes. */
     void seal() {
         held = true;
         stopped = true;
-        sealWith(lines -> { });
+        sealWith(lines -> {});
     }
 
     /** Writes the closing record, after the last step that can change the verdict. */
@@ -196,7 +204,8 @@ final class RunContext implements Closeable {
         if (!aborted) stopWatching(); // These may have notes left. After an interrupt, the history cannot wait.
         sealed = true;
         recorder.sealWith(lines -> {
-            cluster.capability(BuildObserver.class).flatMap(build -> build.recordIn(lines, facts))
+            cluster.capability(BuildObserver.class)
+                    .flatMap(build -> build.recordIn(lines, facts))
                     .ifPresent(doubt -> progress.notice("A gate will not count this run. " + doubt));
             lastLines.accept(lines);
         });
@@ -224,7 +233,7 @@ final class RunContext implements Closeable {
                 stopAssertions();
             } finally {
                 stopWatching();
-                sealWith(lines -> { });
+                sealWith(lines -> {});
             }
         }
     }

@@ -30,6 +30,7 @@ import org.slf4j.LoggerFactory;
 final class RunEnding {
     /** Together with the judging, this fits into a {@link GracePeriod}. */
     private static final Duration HEALED_WITHIN = Duration.ofSeconds(75);
+
     private static final Duration UNWOUND_WITHIN = Duration.ofSeconds(30);
 
     /** Takes a run to the stop of its nodes. */
@@ -118,10 +119,17 @@ final class RunEnding {
     private static void recordFailure(RunContext run, Throwable failure) {
         if (!run.hasBegunLoad()) return;
         LoggerFactory.getLogger(Run.class).info("The run failed", failure);
-        String reason = Objects.toString(failure.getMessage(), "").lines().findFirst().orElse(failure.toString());
+        String reason =
+                Objects.toString(failure.getMessage(), "").lines().findFirst().orElse(failure.toString());
         try (run) {
-            run.recorder.record(Event.RUNNER, null, Event.Type.INFO, F.HARNESS_FAILURE,
-                    JsonNodeFactory.instance.objectNode().put("reason", reason), null, null);
+            run.recorder.record(
+                    Event.RUNNER,
+                    null,
+                    Event.Type.INFO,
+                    F.HARNESS_FAILURE,
+                    JsonNodeFactory.instance.objectNode().put("reason", reason),
+                    null,
+                    null);
         } catch (IOException | RuntimeException further) {
             failure.addSuppressed(further);
         }
@@ -148,8 +156,9 @@ final class RunEnding {
     /** An interrupt would close the files that are being read, so this waits for a thread that gets none. */
     private Judgement conclude(boolean keepData) throws IOException {
         try {
-            return CompletableFuture.supplyAsync(() -> judgeAndReport(keepData),
-                    task -> Daemons.start("minos-verdict", task)).join();
+            return CompletableFuture.supplyAsync(
+                            () -> judgeAndReport(keepData), task -> Daemons.start("minos-verdict", task))
+                    .join();
         } catch (CompletionException e) {
             throw rethrown(e.getCause() instanceof UncheckedIOException io ? io.getCause() : e.getCause());
         }
@@ -168,7 +177,8 @@ final class RunEnding {
         } catch (IOException e) {
             if (!isViolated) throw new UncheckedIOException(e);
             run.progress.notice("The verdict stands, but its reports could not be written (" + e.getMessage()
-                    + "). To write them later, run " + NextCommands.of(judgement.run()).line("recheck", run.directory));
+                    + "). To write them later, run "
+                    + NextCommands.of(judgement.run()).line("recheck", run.directory));
         }
         ReportPhase.keepData(run.cluster, run.directory, judgement, keepData, run.progress::notice);
         return judgement;

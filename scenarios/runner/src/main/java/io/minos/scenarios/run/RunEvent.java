@@ -37,13 +37,17 @@ public final class RunEvent {
 
     public static ObjectNode of(Plan plan, RunSpec spec, ClusterLifecycle system, TimedLoad.Source loads) {
         Scenario scenario = plan.scenario();
-        ObjectNode facts = JsonNodeFactory.instance.objectNode()
+        ObjectNode facts = JsonNodeFactory.instance
+                .objectNode()
                 .put("seed", spec.seed())
                 .put("scenario", scenario.name())
-                .put(Provenance.SCENARIO_SHA256,
-                        Sha256.ofText(ScenarioContent.of(spec.written(), scenario.with(plan.asked().workloads()))))
+                .put(
+                        Provenance.SCENARIO_SHA256,
+                        Sha256.ofText(ScenarioContent.of(
+                                spec.written(), scenario.with(plan.asked().workloads()))))
                 .put("command", spec.command());
-        ClassPath.absolute(scenario).forEach(place -> facts.withArray(Provenance.CLASS_PATH).add(place));
+        ClassPath.absolute(scenario)
+                .forEach(place -> facts.withArray(Provenance.CLASS_PATH).add(place));
         system.facts().forEach(facts::put);
         system.nodes().forEach(facts.putArray("nodes")::add);
         facts.put("version", Version.MINOS);
@@ -63,25 +67,37 @@ public final class RunEvent {
         if (scenario.cluster().compactsItself()) {
             facts.put(Compactions.COMPACTS_ITSELF, true);
         }
-        Upgrades.versions(scenario).forEach(version -> facts.withArray("upgradedTo").add(version));
-        Upgrades.images(scenario).forEach(image -> facts.withArray("upgradeImages").add(image));
+        Upgrades.versions(scenario)
+                .forEach(version -> facts.withArray("upgradedTo").add(version));
+        Upgrades.images(scenario)
+                .forEach(image -> facts.withArray("upgradeImages").add(image));
         if (scenario.hasFaultThat(FaultTrait.CHANGES_VERSION)) {
             recordFinalProgram(scenario, facts);
         }
         system.capability(BuildSource.class).ifPresent(source -> recordSettings(scenario, spec, source, facts));
         scenario.checks().forEach(facts.putArray(CheckSelection.NAMED)::add);
-        scenario.allFaults().forEach(fault -> facts.withArray(CheckSelection.PLANNED_FAULTS).add(fault.kind().text()));
+        scenario.allFaults()
+                .forEach(fault -> facts.withArray(CheckSelection.PLANNED_FAULTS)
+                        .add(fault.kind().text()));
         system.profile().ifPresent(copy -> facts.set(StoreProfile.FIELD, copy));
-        return facts.put("started", Instant.now().toString()); // last: the logs' timestamps are matched with the history's clock by it
+        return facts.put(
+                "started",
+                Instant.now().toString()); // last: the logs' timestamps are matched with the history's clock by it
     }
 
     /** Records the settings of the build that the run counts for. */
     private static void recordSettings(Scenario scenario, RunSpec spec, BuildSource initial, ObjectNode facts) {
         String first = scenario.cluster().target().toString();
-        String last = facts.has(Provenance.FINAL_TARGET) ? Upgrades.finalTargets(scenario).iterator().next() : first;
+        String last = facts.has(Provenance.FINAL_TARGET)
+                ? Upgrades.finalTargets(scenario).iterator().next()
+                : first;
         boolean isSame = last.equals(first) || Upgrades.isImage(last);
-        BuildSettings.ofRun(StoreTarget.parse(isSame ? first : last), scenario.cluster().flags(), spec.written().cluster().flags(),
-                isSame ? initial : BuildSource.of(Upgrades.program(scenario, last))).addTo(facts);
+        BuildSettings.ofRun(
+                        StoreTarget.parse(isSame ? first : last),
+                        scenario.cluster().flags(),
+                        spec.written().cluster().flags(),
+                        isSame ? initial : BuildSource.of(Upgrades.program(scenario, last)))
+                .addTo(facts);
     }
 
     /** Records which build the upgrades leave the cluster with when the load ends: a gate counts the run for it. */
@@ -92,8 +108,9 @@ public final class RunEvent {
             return;
         }
         String last = targets.iterator().next();
-        StoreProgram program =
-                last.equals(scenario.cluster().target().toString()) ? Upgrades.program(last) : Upgrades.program(scenario, last);
+        StoreProgram program = last.equals(scenario.cluster().target().toString())
+                ? Upgrades.program(last)
+                : Upgrades.program(scenario, last);
         facts.put(Provenance.FINAL_TARGET, program.name()).put(Provenance.FINAL_VERSION, program.version());
         Optional.ofNullable(Sha256.factsOfBuild(program).get(Provenance.SHA256))
                 .ifPresent(digest -> facts.put(Provenance.FINAL_SHA256, digest));

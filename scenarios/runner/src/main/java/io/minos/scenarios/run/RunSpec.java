@@ -14,8 +14,8 @@ import java.time.Duration;
  * @param command repeats this very run
  * @param directory the run's own, which it creates; the empty path while the run is only planned
  */
-public record RunSpec(Scenario scenario, Scenario written, long seed, String command, RunOptions options,
-        Path directory) {
+public record RunSpec(
+        Scenario scenario, Scenario written, long seed, String command, RunOptions options, Path directory) {
     /** Specifies a run of a scenario as it is written. */
     public RunSpec(Scenario scenario, long seed, String command) {
         this(scenario, scenario, seed, command, RunOptions.NONE, Path.of(""));

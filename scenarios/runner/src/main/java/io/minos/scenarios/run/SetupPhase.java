@@ -52,7 +52,8 @@ final class SetupPhase {
             requests.reset();
             run.recorder.tell(requests::observe);
         });
-        run.cluster.capability(NodeInspection.class)
+        run.cluster
+                .capability(NodeInspection.class)
                 .ifPresent(nodes -> run.phases.watchForHangs(new HangMonitor(nodes, run.recorder, run.directory)));
         run.startProbe();
         run.phases.enter(Phase.LOAD);

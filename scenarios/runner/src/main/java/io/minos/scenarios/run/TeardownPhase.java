@@ -55,7 +55,7 @@ final class TeardownPhase {
         }
 
         void afterRequests() throws IOException, InterruptedException {
-            atViolation(Optional.empty(), () -> { });
+            atViolation(Optional.empty(), () -> {});
         }
 
         /**
@@ -87,9 +87,17 @@ final class TeardownPhase {
         }
 
         private void recordEnd(Judgement soFar) {
-            soFar.checks().stream().filter(check -> check.verdict() == Verdict.INVALID).findFirst().ifPresent(found ->
-                    run.recorder.record(Event.RUNNER, null, Event.Type.INFO, F.FAIL_FAST,
-                            FailFast.note(found).put("held", true), null, null));
+            soFar.checks().stream()
+                    .filter(check -> check.verdict() == Verdict.INVALID)
+                    .findFirst()
+                    .ifPresent(found -> run.recorder.record(
+                            Event.RUNNER,
+                            null,
+                            Event.Type.INFO,
+                            F.FAIL_FAST,
+                            FailFast.note(found).put("held", true),
+                            null,
+                            null));
         }
 
         /** The person reads it during the hold, and it outlives a Minos that is killed. */

@@ -24,7 +24,8 @@ public interface TimedLoad extends LoadDriver, AutoCloseable {
         /** Writes what the store is to hold before the load begins. */
         default void fill(Recorder recorder, ProcessIds ids, Progress progress) {}
 
-        TimedLoad open(Recorder recorder, ProcessIds ids, SplittableRandom random, Progress progress) throws IOException;
+        TimedLoad open(Recorder recorder, ProcessIds ids, SplittableRandom random, Progress progress)
+                throws IOException;
     }
 
     /** Connects the clients. The load's time and that of the faults count from when this returns. */

@@ -22,7 +22,10 @@ import java.util.stream.Stream;
 public record AddressList(Of of, String each, Optional<String> separator, List<String> ofRole) {
     /** Which nodes a list has. */
     public enum Of {
-        OTHERS, ALL, SELF, FIRST;
+        OTHERS,
+        ALL,
+        SELF,
+        FIRST;
 
         /** Returns those of all nodes that the list has when it is given to the node {@code self}. */
         public List<String> select(List<String> nodes, String self) {
@@ -42,8 +45,13 @@ public record AddressList(Of of, String each, Optional<String> separator, List<S
 
     /** Returns the nodes that it has for this node. Only a role's list crosses between backends and other nodes. */
     public List<String> select(List<String> nodes, String self) {
-        return of.select(nodes.stream().filter(node -> ofRole.isEmpty()
-                ? Backends.includes(node) == Backends.includes(self) : ofRole.contains(node)).toList(), self);
+        return of.select(
+                nodes.stream()
+                        .filter(node -> ofRole.isEmpty()
+                                ? Backends.includes(node) == Backends.includes(self)
+                                : ofRole.contains(node))
+                        .toList(),
+                self);
     }
 
     static AddressList joined(Of of, String each, String separator) {
@@ -57,7 +65,10 @@ public record AddressList(Of of, String each, Optional<String> separator, List<S
         String of = list.get(ProgramKeys.OF);
         if (!choices.containsKey(of) && !roles.containsKey(of)) {
             throw list.at(ProgramKeys.OF)
-                    .unknown(of, Stream.concat(choices.keySet().stream(), roles.keySet().stream()).toList());
+                    .unknown(
+                            of,
+                            Stream.concat(choices.keySet().stream(), roles.keySet().stream())
+                                    .toList());
         }
         String each = list.get(ProgramKeys.EACH);
         Placeholders.unknown(each, names).ifPresent(name -> {
@@ -66,7 +77,8 @@ public record AddressList(Of of, String each, Optional<String> separator, List<S
         });
         Optional<String> separator = list.find(ProgramKeys.SEPARATOR);
         if (separator.isEmpty()) list.at(ProgramKeys.EACH).checked(() -> Template.words(each));
-        return choices.containsKey(of) ? new AddressList(choices.get(of), each, separator)
+        return choices.containsKey(of)
+                ? new AddressList(choices.get(of), each, separator)
                 : new AddressList(Of.ALL, each, separator, roles.get(of));
     }
 
@@ -74,9 +86,12 @@ public record AddressList(Of of, String each, Optional<String> separator, List<S
     public List<String> words(List<Map<String, String>> nodes) {
         if (separator.isEmpty()) {
             Template arguments = new Template(Template.words(each));
-            return nodes.stream().flatMap(node -> arguments.filled(node).stream()).toList();
+            return nodes.stream()
+                    .flatMap(node -> arguments.filled(node).stream())
+                    .toList();
         }
-        return List.of(nodes.stream().map(node -> Placeholders.filled(each, node))
+        return List.of(nodes.stream()
+                .map(node -> Placeholders.filled(each, node))
                 .collect(Collectors.joining(separator.get())));
     }
 }

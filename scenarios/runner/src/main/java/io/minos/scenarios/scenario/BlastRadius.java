@@ -19,11 +19,22 @@ public record BlastRadius(int nodes, int ofNodes, int clients, int ofClients, bo
     public static BlastRadius of(Scenario s) {
         int all = s.cluster().nodes();
         int planned = s.episodes().stream()
-                .mapToInt(episode -> episode.faults().mapToInt(fault -> nodes(fault, all)).sum())
-                .reduce(Math.max(ofStorm(s), planned(s.faults().stream().filter(fault -> !fault.isOfStorm()).toList(), all)), Math::max);
+                .mapToInt(episode ->
+                        episode.faults().mapToInt(fault -> nodes(fault, all)).sum())
+                .reduce(
+                        Math.max(
+                                ofStorm(s),
+                                planned(
+                                        s.faults().stream()
+                                                .filter(fault -> !fault.isOfStorm())
+                                                .toList(),
+                                        all)),
+                        Math::max);
         int nodes = Math.min(s.experiment().nodesMax(), Math.min(all, planned));
-        int clients = nodes * (s.concurrency() / all) + Math.min(nodes, s.concurrency() % all); // they take the nodes in turn
-        return new BlastRadius(nodes, all, clients, s.concurrency(), s.experiment().isBounded());
+        int clients =
+                nodes * (s.concurrency() / all) + Math.min(nodes, s.concurrency() % all); // they take the nodes in turn
+        return new BlastRadius(
+                nodes, all, clients, s.concurrency(), s.experiment().isBounded());
     }
 
     /** On an existing cluster a storm leaves a majority alone, unless one of its faults names several nodes. */
@@ -45,15 +56,32 @@ public record BlastRadius(int nodes, int ofNodes, int clients, int ofClients, bo
 
     /** Of faults that repeat there is one at a time, besides those that may overlap; one that waits for operations or for a moment may come at any time. */
     private static int planned(List<FaultSpec> faults, int all) {
-        int repeated = repeated(faults, false).mapToInt(fault -> nodes(fault, all)).max().orElse(0) + repeated(faults, true).mapToInt(fault -> nodes(fault, all)).sum();
-        int atAnyTime = faults.stream().filter(fault -> fault.trigger().repetition().isEmpty() && !(fault.trigger() instanceof Trigger.After)).mapToInt(fault -> nodes(fault, all)).sum();
-        int atTheirTimes = timed(faults).map(BlastRadius::begin)
-                .mapToInt(at -> timed(faults).filter(other -> isInForce(other, at)).mapToInt(other -> nodes(other, all)).sum()).max().orElse(0);
+        int repeated = repeated(faults, false)
+                        .mapToInt(fault -> nodes(fault, all))
+                        .max()
+                        .orElse(0)
+                + repeated(faults, true).mapToInt(fault -> nodes(fault, all)).sum();
+        int atAnyTime = faults.stream()
+                .filter(fault -> fault.trigger().repetition().isEmpty() && !(fault.trigger() instanceof Trigger.After))
+                .mapToInt(fault -> nodes(fault, all))
+                .sum();
+        int atTheirTimes = timed(faults)
+                .map(BlastRadius::begin)
+                .mapToInt(at -> timed(faults)
+                        .filter(other -> isInForce(other, at))
+                        .mapToInt(other -> nodes(other, all))
+                        .sum())
+                .max()
+                .orElse(0);
         return repeated + atAnyTime + atTheirTimes;
     }
 
     private static Stream<FaultSpec> repeated(List<FaultSpec> faults, boolean overlapping) {
-        return faults.stream().filter(fault -> fault.trigger().repetition().filter(every -> every.overlaps() == overlapping).isPresent());
+        return faults.stream()
+                .filter(fault -> fault.trigger()
+                        .repetition()
+                        .filter(every -> every.overlaps() == overlapping)
+                        .isPresent());
     }
 
     private static Stream<FaultSpec> timed(List<FaultSpec> faults) {
@@ -65,12 +93,17 @@ public record BlastRadius(int nodes, int ofNodes, int clients, int ofClients, bo
     }
 
     private static boolean isInForce(FaultSpec fault, Duration at) {
-        return begin(fault).compareTo(at) <= 0 && (fault.duration().isZero() || begin(fault).plus(fault.duration()).compareTo(at) >= 0);
+        return begin(fault).compareTo(at) <= 0
+                && (fault.duration().isZero()
+                        || begin(fault).plus(fault.duration()).compareTo(at) >= 0);
     }
 
     @Override
     public String toString() {
-        return "at most " + nodes + " of " + ofNodes + " nodes under faults at a time, and " + clients + " of " + ofClients + " clients send to " + (nodes == 1 ? "it" : "them")
-                + (bounded || nodes == ofNodes ? "" : "; if a fault comes late, more: blastRadius: {nodes: " + nodes + "} rules that out");
+        return "at most " + nodes + " of " + ofNodes + " nodes under faults at a time, and " + clients + " of "
+                + ofClients + " clients send to " + (nodes == 1 ? "it" : "them")
+                + (bounded || nodes == ofNodes
+                        ? ""
+                        : "; if a fault comes late, more: blastRadius: {nodes: " + nodes + "} rules that out");
     }
 }

@@ -40,12 +40,19 @@ public final class Components {
      */
     @SuppressWarnings("unchecked") // what a record's own constructor makes is of its type
     public static <R extends Record> R changed(R record, BiFunction<String, Object, Object> change) {
-        Class<?>[] types = BY_TYPE.get(record.getClass()).stream().map(RecordComponent::getType).toArray(Class<?>[]::new);
-        Object[] values = of(record).entrySet().stream().map(component -> change.apply(component.getKey(), component.getValue())).toArray();
+        Class<?>[] types = BY_TYPE.get(record.getClass()).stream()
+                .map(RecordComponent::getType)
+                .toArray(Class<?>[]::new);
+        Object[] values = of(record).entrySet().stream()
+                .map(component -> change.apply(component.getKey(), component.getValue()))
+                .toArray();
         try {
             return (R) record.getClass().getDeclaredConstructor(types).newInstance(values);
         } catch (InvocationTargetException e) {
-            throw e.getCause() instanceof IllegalArgumentException complaint ? complaint : new IllegalStateException("no copy of a " + record.getClass().getSimpleName(), e.getCause());
+            throw e.getCause() instanceof IllegalArgumentException complaint
+                    ? complaint
+                    : new IllegalStateException(
+                            "no copy of a " + record.getClass().getSimpleName(), e.getCause());
         } catch (ReflectiveOperationException | IllegalArgumentException e) {
             throw new IllegalStateException("no copy of a " + record.getClass().getSimpleName(), e);
         }

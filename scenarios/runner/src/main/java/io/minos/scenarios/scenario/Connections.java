@@ -25,8 +25,12 @@ public record Connections(OptionalInt gatewayPercent, boolean tls) {
      * @throws ScenarioException if the text is no share
      */
     public Connections withGateway(String share) {
-        return new Connections(OptionalInt.of(SHARE.read(FileValue.top("--gateway", TextNode.valueOf(share),
-                (option, path, what) -> new ScenarioException(option + " " + what)))), tls);
+        return new Connections(
+                OptionalInt.of(SHARE.read(FileValue.top(
+                        "--gateway",
+                        TextNode.valueOf(share),
+                        (option, path, what) -> new ScenarioException(option + " " + what)))),
+                tls);
     }
 
     public Connections withTls() {

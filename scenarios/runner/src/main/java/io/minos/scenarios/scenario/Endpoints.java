@@ -36,7 +36,9 @@ public record Endpoints(List<URI> urls, Optional<StoreTarget> client) {
 
     /** Returns the same members with the clients of this target, if it is a user's adapter or class. */
     public Endpoints through(StoreTarget target) {
-        return target.client().isUsers() && store().isEmpty() ? new Endpoints(urls, Optional.of(target.client())) : this;
+        return target.client().isUsers() && store().isEmpty()
+                ? new Endpoints(urls, Optional.of(target.client()))
+                : this;
     }
 
     /** Returns whether a plug-in or a user's store has the clients. */
@@ -50,7 +52,10 @@ public record Endpoints(List<URI> urls, Optional<StoreTarget> client) {
      */
     public static Endpoints parse(String text) {
         List<String> own = StoreUrls.split(text);
-        return new Endpoints(own.isEmpty() ? MemberUrls.parse(text) : own.stream().map(StoreUrls::encoded).toList());
+        return new Endpoints(
+                own.isEmpty()
+                        ? MemberUrls.parse(text)
+                        : own.stream().map(StoreUrls::encoded).toList());
     }
 
     /**
@@ -60,22 +65,29 @@ public record Endpoints(List<URI> urls, Optional<StoreTarget> client) {
      * @throws ScenarioException if there is not one host for each member
      */
     public Scenario adapt(Scenario scenario) {
-        Optional<Hosts> hosts = scenario.cluster().hosts()
+        Optional<Hosts> hosts = scenario.cluster()
+                .hosts()
                 .filter(any -> (client.isEmpty() && filtersPackets(scenario))
                         || scenario.faults().stream().anyMatch(FaultSpec::runsOnHost));
         if (hosts.filter(all -> all.places().size() != urls.size()).isPresent()) {
             throw new ScenarioException(scenario.name() + ": hosts must lead to each of the " + urls.size()
                     + " members of the existing cluster, such as {n1: ssh a, n2: ssh b, n3: ssh c}");
         }
-        var cluster = new Scenario.Cluster(target(), urls.size(), hasOwnClients() ? scenario.cluster().flags() : Map.of(),
-                scenario.cluster().diskBytes(), hosts, scenario.cluster().connections());
+        var cluster = new Scenario.Cluster(
+                target(),
+                urls.size(),
+                hasOwnClients() ? scenario.cluster().flags() : Map.of(),
+                scenario.cluster().diskBytes(),
+                hosts,
+                scenario.cluster().connections());
         return scenario.with(Map.of("cluster", cluster, "compactEvery", Duration.ZERO));
     }
 
     /** Returns whether a fault of the scenario needs the members' packet filters. */
     public static boolean filtersPackets(Scenario scenario) {
-        return scenario.faultKinds().stream().anyMatch(kind ->
-                kind.needs().contains(Capability.LINKS) || kind.needs().contains(Capability.PACKETS));
+        return scenario.faultKinds().stream()
+                .anyMatch(kind ->
+                        kind.needs().contains(Capability.LINKS) || kind.needs().contains(Capability.PACKETS));
     }
 
     /** Returns the plug-in that takes these URLs; empty for those of HTTP. */
@@ -98,7 +110,8 @@ public record Endpoints(List<URI> urls, Optional<StoreTarget> client) {
     /** As it is typed. */
     @Override
     public String toString() {
-        return urls.stream().map(url -> client.isEmpty() ? StoreUrls.decoded(url) : url.getRawAuthority())
+        return urls.stream()
+                .map(url -> client.isEmpty() ? StoreUrls.decoded(url) : url.getRawAuthority())
                 .collect(Collectors.joining(","));
     }
 }

@@ -26,46 +26,79 @@ final class ExperimentForm {
 
     static final Section<Limits> LIMITS =
             new Section<>("limits", ExperimentForm::limits).include(OutageKeys.SECTION, Limits::outages);
-    private static final List<Key<ServiceLimit>> DURING = figures(LIMITS, limits -> limits.service().during());
+    private static final List<Key<ServiceLimit>> DURING =
+            figures(LIMITS, limits -> limits.service().during());
     private static final Section<ServiceLimits> RECOVERY = new Section<>("after", ExperimentForm::recovery);
-    private static final Key<Duration> WITHIN = RECOVERY.key("within", Types.DURATION,
-            "The store has this long after the last heal to recover, before the limits beside this key apply.")
-            .orElse(Duration.ZERO).from(ServiceLimits::within);
+    private static final Key<Duration> WITHIN = RECOVERY.key(
+                    "within",
+                    Types.DURATION,
+                    "The store has this long after the last heal to recover, before the limits beside this key apply.")
+            .orElse(Duration.ZERO)
+            .from(ServiceLimits::within);
     private static final List<Key<ServiceLimit>> AFTERWARDS = figures(RECOVERY, ServiceLimits::after);
-    private static final Key<ServiceLimits> AFTER = LIMITS.key("after", RECOVERY, "These limits apply from the last"
-            + " heal to the end of the load. The others on errors, latency and throughput apply from the first fault to"
-            + " the last heal.").orElse(ServiceLimits.NONE, "none")
-            .from(limits -> new ServiceLimits(List.of(), limits.service().after(), limits.service().within()));
+    private static final Key<ServiceLimits> AFTER = LIMITS.key(
+                    "after",
+                    RECOVERY,
+                    "These limits apply from the last"
+                            + " heal to the end of the load. The others on errors, latency and throughput apply from the first fault to"
+                            + " the last heal.")
+            .orElse(ServiceLimits.NONE, "none")
+            .from(limits -> new ServiceLimits(
+                    List.of(), limits.service().after(), limits.service().within()));
 
     private static final Section<Abort> CONDITIONS = new Section<>("abort", ExperimentForm::abort);
-    private static final Key<Duration> WITHOUT_SUCCESS = CONDITIONS.key("withoutSuccess", Types.DURATION,
-            "Minos aborts the run if no operation has succeeded for this long.")
-            .orElse(Duration.ZERO, "none").from(Abort::withoutSuccess);
-    private static final Key<Integer> ERRORS = CONDITIONS.key("errors", Types.percent(1, 100).checkedLater()
-            .check(percent -> percent > 0, "must be a percentage such as 50%, not \"0%\""),
-            "Minos aborts the run if this share of the operations that ended within `for` were errors.")
-            .orElse(0, "none").from(Abort::errorsPercent);
-    private static final Key<Duration> ERRORS_FOR = CONDITIONS.key("for", Types.DURATION,
-            "The share of errors is measured over a sliding window of this length.").orElse(Duration.ofSeconds(10))
-            .fromOptional(abort -> Optional.of(abort.errorsFor()).filter(any -> abort.errorsPercent() > 0)).always();
+    private static final Key<Duration> WITHOUT_SUCCESS = CONDITIONS
+            .key("withoutSuccess", Types.DURATION, "Minos aborts the run if no operation has succeeded for this long.")
+            .orElse(Duration.ZERO, "none")
+            .from(Abort::withoutSuccess);
+    private static final Key<Integer> ERRORS = CONDITIONS
+            .key(
+                    "errors",
+                    Types.percent(1, 100)
+                            .checkedLater()
+                            .check(percent -> percent > 0, "must be a percentage such as 50%, not \"0%\""),
+                    "Minos aborts the run if this share of the operations that ended within `for` were errors.")
+            .orElse(0, "none")
+            .from(Abort::errorsPercent);
+    private static final Key<Duration> ERRORS_FOR = CONDITIONS
+            .key("for", Types.DURATION, "The share of errors is measured over a sliding window of this length.")
+            .orElse(Duration.ofSeconds(10))
+            .fromOptional(abort -> Optional.of(abort.errorsFor()).filter(any -> abort.errorsPercent() > 0))
+            .always();
 
     private static final Section<Integer> RADIUS = new Section<>("blastRadius", all -> all.get(ExperimentForm.NODES));
-    private static final Key<Integer> NODES = RADIUS.key("nodes",
-            Types.INTEGER.within("positive", nodes -> nodes > 0).keywords(Map.of("minimum", 1)),
-            "At most this many nodes may be under faults at a time.").required().from(nodes -> nodes);
+    private static final Key<Integer> NODES = RADIUS.key(
+                    "nodes",
+                    Types.INTEGER.within("positive", nodes -> nodes > 0).keywords(Map.of("minimum", 1)),
+                    "At most this many nodes may be under faults at a time.")
+            .required()
+            .from(nodes -> nodes);
 
     /** These keys stand at the top level of a scenario. */
     static final Section<Experiment> SECTION = new Section<>("experiment", top -> read(top, ServiceLimits.NONE));
-    private static final Key<String> HYPOTHESIS = SECTION.key("hypothesis", Types.TEXT, "This sentence says what a"
-            + " [chaos experiment](../experiments.md) expects. Reports show it, but Minos does not test it:"
-            + " `limits` and `checks` decide the verdict.").orElse("").from(Experiment::hypothesis);
-    private static final Key<Abort> ABORT = SECTION.key("abort", CONDITIONS,
-            "As soon as one of these conditions holds, Minos heals all faults and stops the load.")
-            .orElse(Abort.NEVER, "none").from(Experiment::abort);
-    private static final Key<Integer> BLAST_RADIUS = SECTION.key("blastRadius", RADIUS, "This bounds the harm of the"
-            + " faults. Minos then also injects no fault while"
-            + " [another member is down](attach.md#members-that-are-down).")
-            .orElse(Integer.MAX_VALUE, "none").from(Experiment::nodesMax);
+
+    private static final Key<String> HYPOTHESIS = SECTION.key(
+                    "hypothesis",
+                    Types.TEXT,
+                    "This sentence says what a"
+                            + " [chaos experiment](../experiments.md) expects. Reports show it, but Minos does not test it:"
+                            + " `limits` and `checks` decide the verdict.")
+            .orElse("")
+            .from(Experiment::hypothesis);
+    private static final Key<Abort> ABORT = SECTION.key(
+                    "abort",
+                    CONDITIONS,
+                    "As soon as one of these conditions holds, Minos heals all faults and stops the load.")
+            .orElse(Abort.NEVER, "none")
+            .from(Experiment::abort);
+    private static final Key<Integer> BLAST_RADIUS = SECTION.key(
+                    "blastRadius",
+                    RADIUS,
+                    "This bounds the harm of the"
+                            + " faults. Minos then also injects no fault while"
+                            + " [another member is down](attach.md#members-that-are-down).")
+            .orElse(Integer.MAX_VALUE, "none")
+            .from(Experiment::nodesMax);
 
     private ExperimentForm() {}
 
@@ -75,22 +108,35 @@ final class ExperimentForm {
 
     private static String meaning(Figure figure) {
         return switch (figure) {
-            case ERRORS -> "At most this share of the requests may fail or time out, as in `5%`. `2x` means twice the"
-                    + " share before the first fault.";
-            case THROUGHPUT -> "At least this many requests must succeed each second, as in `100/s`. `80%` means that"
-                    + " share of the throughput before the first fault.";
-            default -> figure.key().substring(1).replace("999", "99.9") + "% of the requests must take at most this"
-                    + " long, as in `200ms`. `2x` means twice as long as before the first fault.";
+            case ERRORS ->
+                "At most this share of the requests may fail or time out, as in `5%`. `2x` means twice the"
+                        + " share before the first fault.";
+            case THROUGHPUT ->
+                "At least this many requests must succeed each second, as in `100/s`. `80%` means that"
+                        + " share of the throughput before the first fault.";
+            default ->
+                figure.key().substring(1).replace("999", "99.9") + "% of the requests must take at most this"
+                        + " long, as in `200ms`. `2x` means twice as long as before the first fault.";
         };
     }
 
     private static <T> List<Key<ServiceLimit>> figures(Section<T> section, Function<T, List<ServiceLimit>> limits) {
-        return Stream.of(Figure.values()).<Key<ServiceLimit>>map(figure -> section.key(figure.key(),
-                Types.parsed("bound", figure.forms(), text -> ServiceLimit.parse(figure, text), ServiceLimit::text)
-                        .keywords(Map.of("type", "string"))
-                        .pattern(Quantities.NUMBER + " ?(%|x|ms|s|/s)|" + Quantities.DURATION),
-                meaning(figure)).needsValue().fromOptional(whole ->
-                        limits.apply(whole).stream().filter(limit -> limit.figure() == figure).findAny())).toList();
+        return Stream.of(Figure.values())
+                .<Key<ServiceLimit>>map(figure -> section.key(
+                                figure.key(),
+                                Types.parsed(
+                                                "bound",
+                                                figure.forms(),
+                                                text -> ServiceLimit.parse(figure, text),
+                                                ServiceLimit::text)
+                                        .keywords(Map.of("type", "string"))
+                                        .pattern(Quantities.NUMBER + " ?(%|x|ms|s|/s)|" + Quantities.DURATION),
+                                meaning(figure))
+                        .needsValue()
+                        .fromOptional(whole -> limits.apply(whole).stream()
+                                .filter(limit -> limit.figure() == figure)
+                                .findAny()))
+                .toList();
     }
 
     private static List<ServiceLimit> bounds(Mapping limits, List<Key<ServiceLimit>> keys) {
@@ -112,8 +158,8 @@ final class ExperimentForm {
     private static Abort abort(Mapping abort) {
         int percent = abort.get(ERRORS);
         if (percent == 0 && (abort.has(ERRORS_FOR) || !abort.has(WITHOUT_SUCCESS))) {
-            throw abort.wrong(ERRORS,
-                    "is missing; an abort condition is {withoutSuccess: 20s} or {errors: 50%, for: 10s}");
+            throw abort.wrong(
+                    ERRORS, "is missing; an abort condition is {withoutSuccess: 20s} or {errors: 50%, for: 10s}");
         }
         return new Abort(abort.get(WITHOUT_SUCCESS), percent, percent == 0 ? Duration.ZERO : abort.get(ERRORS_FOR));
     }

@@ -34,23 +34,45 @@ public record Hosts(List<Place> places) {
     private static final Pattern INPUT_FLAG = Pattern.compile("--stdin|--interactive|-[dqt]*i[dqt]*");
     /** The word may also be the value of an option, or follow {@code exec} as a name. */
     private static final Pattern KUBECTL_DEBUG = Pattern.compile("(?!.* exec ).*kubectl( .*)? debug .*");
-    private static final List<String> NODES = IntStream.rangeClosed(1, Scenario.NODES_MAX).mapToObj(i -> "n" + i).toList();
+
+    private static final List<String> NODES =
+            IntStream.rangeClosed(1, Scenario.NODES_MAX).mapToObj(i -> "n" + i).toList();
 
     private static final Section<Place> HOST = new Section<>("host", Hosts::place);
-    private static final Key<String> RUN = HOST.key("run", Types.TEXT, "This prefix, such as `ssh a`, makes a command"
-            + " run on the host. It must not ask for a password.").required().from(Place::run);
-    private static final Key<String> ADDRESS = HOST.key("address", Types.TEXT, "The other hosts reach the node at this"
-            + " IPv4 address.").byDefault("the address that the host reports").fromOptional(Place::address);
-    private static final Key<String> DIRECTORY = HOST.key("directory", Types.TEXT, "The node keeps its data under this"
-            + " absolute path on the host, until the run ends.").orElse(TEMPORARY).from(Place::directory).always();
+    private static final Key<String> RUN = HOST.key(
+                    "run",
+                    Types.TEXT,
+                    "This prefix, such as `ssh a`, makes a command"
+                            + " run on the host. It must not ask for a password.")
+            .required()
+            .from(Place::run);
+    private static final Key<String> ADDRESS = HOST.key(
+                    "address", Types.TEXT, "The other hosts reach the node at this" + " IPv4 address.")
+            .byDefault("the address that the host reports")
+            .fromOptional(Place::address);
+    private static final Key<String> DIRECTORY = HOST.key(
+                    "directory",
+                    Types.TEXT,
+                    "The node keeps its data under this" + " absolute path on the host, until the run ends.")
+            .orElse(TEMPORARY)
+            .from(Place::directory)
+            .always();
     private static final ValueType<Place> PLACE = Types.either(
             Types.TEXT.map(run -> new Place(run, Optional.empty(), TEMPORARY), Place::run),
-            place -> place.address().isEmpty() && place.directory().equals(TEMPORARY), HOST);
+            place -> place.address().isEmpty() && place.directory().equals(TEMPORARY),
+            HOST);
     static final ValueType<Hosts> TYPE = Types.either(
-            Types.parsed("`namespaces`", "namespaces, or a command prefix for each node such as {n1: ssh a, n2: ssh b}",
-                    Hosts::namespaces, hosts -> NAMESPACES).keywords(Map.of("enum", List.of(NAMESPACES))),
-            Hosts::areNamespaces, Types.map(PLACE).mapAt(Hosts::numbered, Hosts::byNode).described(
-                    "mapping of nodes to texts or mappings", Map.of("propertyNames", Map.of("enum", NODES))));
+            Types.parsed(
+                            "`namespaces`",
+                            "namespaces, or a command prefix for each node such as {n1: ssh a, n2: ssh b}",
+                            Hosts::namespaces,
+                            hosts -> NAMESPACES)
+                    .keywords(Map.of("enum", List.of(NAMESPACES))),
+            Hosts::areNamespaces,
+            Types.map(PLACE)
+                    .mapAt(Hosts::numbered, Hosts::byNode)
+                    .described(
+                            "mapping of nodes to texts or mappings", Map.of("propertyNames", Map.of("enum", NODES))));
 
     /**
      * One host.
@@ -66,7 +88,8 @@ public record Hosts(List<Place> places) {
                         + " command: run it once with --container minos, and write kubectl exec POD -c minos --");
             }
             Placeholders.unknown(run, List.of()).ifPresent(name -> {
-                throw new IllegalArgumentException("cannot have {" + name + "}: Minos fills no names into the prefix of a host");
+                throw new IllegalArgumentException(
+                        "cannot have {" + name + "}: Minos fills no names into the prefix of a host");
             });
             address.filter(text -> !IPV4.matcher(text).matches()).ifPresent(text -> {
                 throw new IllegalArgumentException("address must look like 10.0.0.1, not \"" + text + "\"");
@@ -96,8 +119,10 @@ public record Hosts(List<Place> places) {
         }
 
         private static int indexOf(Pattern wanted, List<String> words, int from) {
-            return IntStream.range(from, words.size()).filter(i -> wanted.matcher(words.get(i)).matches())
-                    .findFirst().orElse(-1);
+            return IntStream.range(from, words.size())
+                    .filter(i -> wanted.matcher(words.get(i)).matches())
+                    .findFirst()
+                    .orElse(-1);
         }
     }
 

@@ -27,7 +27,9 @@ public final class KnownBugTriggers {
     }
 
     private KnownBugTriggers(StoreProfile profile, String store, String version) {
-        bugs = profile.knownBugs(store).stream().filter(bug -> bug.isIn(version)).toList();
+        bugs = profile.knownBugs(store).stream()
+                .filter(bug -> bug.isIn(version))
+                .toList();
     }
 
     public static KnownBugTriggers of(StoreProgram program) {
@@ -57,13 +59,19 @@ public final class KnownBugTriggers {
 
     /** Returns the scenario with these parameters turned off. */
     public static Scenario without(Scenario scenario, Collection<String> triggers) {
-        List<WorkloadDefinition> workloads = scenario.workloads().stream().map(workload -> Components.changed((Record) workload,
-                (name, value) -> value instanceof Boolean && triggers.contains(workload.kind() + "." + name)
-                        ? false : value))
-                .map(changed -> (WorkloadDefinition) changed).toList();
+        List<WorkloadDefinition> workloads = scenario.workloads().stream()
+                .map(workload -> Components.changed(
+                        (Record) workload,
+                        (name, value) -> value instanceof Boolean && triggers.contains(workload.kind() + "." + name)
+                                ? false
+                                : value))
+                .map(changed -> (WorkloadDefinition) changed)
+                .toList();
         // Only watches are hit by the bugs that compactions trigger.
-        boolean compacts = !triggers.contains(COMPACTION) || scenario.workloads(WatchWorkload.class).findAny().isEmpty();
-        return scenario.with(Map.of("workloads", workloads, COMPACTION, compacts ? scenario.compactEvery() : Duration.ZERO));
+        boolean compacts = !triggers.contains(COMPACTION)
+                || scenario.workloads(WatchWorkload.class).findAny().isEmpty();
+        return scenario.with(
+                Map.of("workloads", workloads, COMPACTION, compacts ? scenario.compactEvery() : Duration.ZERO));
     }
 
     /**
@@ -71,17 +79,30 @@ public final class KnownBugTriggers {
      * diverges from its own past if a fault restarts it: it replays its log as a member that responds to no client.
      */
     public Scenario withoutCorruption(Scenario scenario) {
-        List<String> heldBack = bugs.stream().filter(BugDescription::heldBack)
-                .flatMap(bug -> bug.triggers().stream()).toList();
-        return !heldBack.isEmpty() && (scenario.cluster().nodes() > 1 || !scenario.allFaults().isEmpty())
-                ? without(scenario, heldBack) : scenario;
+        List<String> heldBack = bugs.stream()
+                .filter(BugDescription::heldBack)
+                .flatMap(bug -> bug.triggers().stream())
+                .toList();
+        return !heldBack.isEmpty()
+                        && (scenario.cluster().nodes() > 1
+                                || !scenario.allFaults().isEmpty())
+                ? without(scenario, heldBack)
+                : scenario;
     }
 
     /** Returns the load that sends what {@link #withoutCorruption} has left out: the workloads api and auth alone, at every node. */
     public static Scenario heldBackLoad(Scenario scenario) {
         List<WorkloadDefinition> workloads = scenario.workloads().stream()
-                .filter(workload -> List.of("api", "auth").contains(workload.kind())).toList();
-        return scenario.with(Map.of("workloads", workloads, "rate", HELD_BACK_RATE,
-                "concurrency", 2 * scenario.cluster().nodes(), COMPACTION, Duration.ZERO));
+                .filter(workload -> List.of("api", "auth").contains(workload.kind()))
+                .toList();
+        return scenario.with(Map.of(
+                "workloads",
+                workloads,
+                "rate",
+                HELD_BACK_RATE,
+                "concurrency",
+                2 * scenario.cluster().nodes(),
+                COMPACTION,
+                Duration.ZERO));
     }
 }

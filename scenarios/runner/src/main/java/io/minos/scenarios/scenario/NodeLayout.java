@@ -30,6 +30,7 @@ public record NodeLayout(List<String> peerPorts, Map<String, AddressList> lists,
     public static final String DNS_NAME = "dns-name";
     /** The placeholders that name a node and its address for clients. */
     static final List<String> NODE_NAMES = List.of("name", "id", "host", "port");
+
     static final NodeLayout DEFAULT = new NodeLayout(List.of("peer"), standardLists("peer"), Map.of());
 
     private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9-]*");
@@ -56,8 +57,13 @@ public record NodeLayout(List<String> peerPorts, Map<String, AddressList> lists,
 
     /** Returns the placeholders of the commands that Minos runs on its own machine. */
     List<String> names() {
-        return Stream.of(NODE_NAMES.stream(), peerPorts.stream().map(NodeLayout::placeholder), lists.keySet().stream(),
-                Stream.of("nodes", DNS_NAME)).flatMap(names -> names).toList();
+        return Stream.of(
+                        NODE_NAMES.stream(),
+                        peerPorts.stream().map(NodeLayout::placeholder),
+                        lists.keySet().stream(),
+                        Stream.of("nodes", DNS_NAME))
+                .flatMap(names -> names)
+                .toList();
     }
 
     /** Returns the placeholders of the start command and of the files. */
@@ -66,7 +72,8 @@ public record NodeLayout(List<String> peerPorts, Map<String, AddressList> lists,
     }
 
     static NodeLayout read(Mapping cluster, List<String> settings) {
-        List<String> ports = cluster.find(ProgramKeys.PORTS).map(given -> ports(cluster, given))
+        List<String> ports = cluster.find(ProgramKeys.PORTS)
+                .map(given -> ports(cluster, given))
                 .orElse(DEFAULT.peerPorts);
         Map<String, AddressList> lists = lists(cluster, ports);
         List<String> names = new ArrayList<>(new NodeLayout(ports, lists, Map.of()).namesWithData());
@@ -85,8 +92,10 @@ public record NodeLayout(List<String> peerPorts, Map<String, AddressList> lists,
             ports.add(port.text().equals(CLIENT) ? 0 : ports.size(), port.text());
         }
         if (ports.isEmpty() || ports.size() > PORTS_MAX) {
-            throw cluster.wrong(ProgramKeys.PORTS, "must name 1 to " + PORTS_MAX
-                    + " ports; write [client] if nodes reach each other on the port for clients");
+            throw cluster.wrong(
+                    ProgramKeys.PORTS,
+                    "must name 1 to " + PORTS_MAX
+                            + " ports; write [client] if nodes reach each other on the port for clients");
         }
         return ports;
     }
@@ -105,7 +114,8 @@ public record NodeLayout(List<String> peerPorts, Map<String, AddressList> lists,
         // Another node's port for clients has no proxy between the nodes, unless it is among the ports.
         List<String> inEach = taken.stream()
                 .filter(name -> NODE_NAMES.contains(name) || name.equals(DNS_NAME) || name.endsWith("-port"))
-                .filter(name -> !name.equals("port") || ports.contains(CLIENT)).toList();
+                .filter(name -> !name.equals("port") || ports.contains(CLIENT))
+                .toList();
         Map<String, List<String>> roles = new TreeMap<>();
         cluster.get(ProgramKeys.ROLES).forEach((name, role) -> roles.put(name, role.get(ProgramKeys.ROLE_NODES)));
         cluster.get(ProgramKeys.LISTS).forEach((name, list) -> {
@@ -131,8 +141,10 @@ public record NodeLayout(List<String> peerPorts, Map<String, AddressList> lists,
             });
         });
         if (String.join("", files.values()).getBytes(StandardCharsets.UTF_8).length > FILE_BYTES_MAX) {
-            throw cluster.wrong(ProgramKeys.FILES, "are larger than " + (FILE_BYTES_MAX >> 10)
-                    + " KiB together; keep what is the same for all nodes in a file beside the scenario");
+            throw cluster.wrong(
+                    ProgramKeys.FILES,
+                    "are larger than " + (FILE_BYTES_MAX >> 10)
+                            + " KiB together; keep what is the same for all nodes in a file beside the scenario");
         }
         return files;
     }

@@ -41,29 +41,53 @@ public record Overrides(RunOptions options) {
      * @param builtIn whether the scenario comes with Minos
      */
     public Scenario apply(Scenario s, Set<String> filled, Mapping file, boolean builtIn) {
-        return apply(s, filled, store -> TargetFile.of(store)
-                .map(described -> described.complete(s.cluster(), ClusterSection.in(file), builtIn, options))
-                .orElse(s.cluster()));
+        return apply(
+                s,
+                filled,
+                store -> TargetFile.of(store)
+                        .map(described -> described.complete(s.cluster(), ClusterSection.in(file), builtIn, options))
+                        .orElse(s.cluster()));
     }
 
     private Scenario apply(Scenario s, Set<String> filled, Function<StoreTarget, Scenario.Cluster> clusterForTarget) {
         Set<String> parameters = new TreeSet<>(filled);
-        StoreTarget chosen = options.target().map(StoreTarget::parse).orElse(s.cluster().target());
-        Optional<Endpoints> existing = chosen.endpoints().map(all -> all.through(s.cluster().target()).through(chosen))
+        StoreTarget chosen =
+                options.target().map(StoreTarget::parse).orElse(s.cluster().target());
+        Optional<Endpoints> existing = chosen.endpoints()
+                .map(all -> all.through(s.cluster().target()).through(chosen))
                 .filter(all -> !all.client().isEmpty());
         StoreTarget store = configured(existing.flatMap(Endpoints::client).orElse(chosen), parameters);
         Duration newDuration = options.duration().orElse(s.duration());
         double factor = (double) newDuration.toNanos() / s.duration().toNanos();
         try {
             Scenario.Cluster base = existing.isPresent() ? s.cluster() : clusterForTarget.apply(store);
-            var cluster = new Scenario.Cluster(existing.map(all -> all.through(store).target()).orElse(store),
+            var cluster = new Scenario.Cluster(
+                    existing.map(all -> all.through(store).target()).orElse(store),
                     options.nodeCount().orElse(base.nodes()),
-                    flags(s.withFlags(base.flags()), store, parameters), base.diskBytes(), options.hosts().or(base::hosts),
+                    flags(s.withFlags(base.flags()), store, parameters),
+                    base.diskBytes(),
+                    options.hosts().or(base::hosts),
                     base.connections());
-            List<FaultSpec> faults = factor == 1 ? s.faults() : s.faults().stream().map(fault -> stretched(fault, factor)).toList();
-            return s.with(Map.of("cluster", cluster, "faults", faults, "duration", newDuration, "rate", options.rate().orElse(s.rate()), "concurrency", options.concurrency().orElse(s.concurrency()),
-                    "workloads", options.target().map(named -> WorkloadForm.inherited(s, store)).orElse(s.workloads()),
-                    "promises", PromisesSection.inherited(s, store)));
+            List<FaultSpec> faults = factor == 1
+                    ? s.faults()
+                    : s.faults().stream().map(fault -> stretched(fault, factor)).toList();
+            return s.with(Map.of(
+                    "cluster",
+                    cluster,
+                    "faults",
+                    faults,
+                    "duration",
+                    newDuration,
+                    "rate",
+                    options.rate().orElse(s.rate()),
+                    "concurrency",
+                    options.concurrency().orElse(s.concurrency()),
+                    "workloads",
+                    options.target()
+                            .map(named -> WorkloadForm.inherited(s, store))
+                            .orElse(s.workloads()),
+                    "promises",
+                    PromisesSection.inherited(s, store)));
         } catch (IllegalArgumentException e) {
             throw new ScenarioException(e.getMessage());
         }
@@ -71,15 +95,19 @@ public record Overrides(RunOptions options) {
 
     /** Puts the values that differ from their defaults into a target that names a file, and adds its parameters. */
     private StoreTarget configured(StoreTarget store, Set<String> parameters) {
-        return store.file().filter(source -> !options.set().isEmpty()).map(source -> {
-            Map<String, String> defaults = ScenarioFile.defaults(source.file(), ScenarioFile.text(source.path()));
-            parameters.addAll(defaults.keySet());
-            Map<String, String> values = new TreeMap<>(options.set());
-            values.keySet().retainAll(defaults.keySet());
-            source.values().forEach(values::putIfAbsent);
-            defaults.forEach(values::remove);
-            return store.describedBy(new ConfiguredFile(source.file(), values));
-        }).orElse(store);
+        return store.file()
+                .filter(source -> !options.set().isEmpty())
+                .map(source -> {
+                    Map<String, String> defaults =
+                            ScenarioFile.defaults(source.file(), ScenarioFile.text(source.path()));
+                    parameters.addAll(defaults.keySet());
+                    Map<String, String> values = new TreeMap<>(options.set());
+                    values.keySet().retainAll(defaults.keySet());
+                    source.values().forEach(values::putIfAbsent);
+                    defaults.forEach(values::remove);
+                    return store.describedBy(new ConfiguredFile(source.file(), values));
+                })
+                .orElse(store);
     }
 
     /** A name that is no parameter must be one of the scenario's flags, or a setting that the store declares. */
@@ -98,8 +126,10 @@ public record Overrides(RunOptions options) {
         options.set().forEach((name, value) -> {
             if (!known.contains(name)) {
                 throw new ScenarioException(name + " is neither a parameter of " + s.name()
-                        + " nor a setting of its store; " + (known.isEmpty() ? "declare it under parameters"
-                        : "there are " + String.join(", ", known) + Typos.hint(name, known)));
+                        + " nor a setting of its store; "
+                        + (known.isEmpty()
+                                ? "declare it under parameters"
+                                : "there are " + String.join(", ", known) + Typos.hint(name, known)));
             } else if (!parameters.contains(name)) {
                 flags.put(name, value);
             }
@@ -119,8 +149,15 @@ public record Overrides(RunOptions options) {
     }
 
     private static FaultSpec stretched(FaultSpec fault, double factor) {
-        Duration lasts = fault.trigger().repetition().isPresent() ? fault.duration() : stretched(fault.duration(), factor);
-        return new FaultSpec(fault.kind(), fault.target(), fault.parameters(), stretched(fault.trigger(), factor), lasts, fault.optional());
+        Duration lasts =
+                fault.trigger().repetition().isPresent() ? fault.duration() : stretched(fault.duration(), factor);
+        return new FaultSpec(
+                fault.kind(),
+                fault.target(),
+                fault.parameters(),
+                stretched(fault.trigger(), factor),
+                lasts,
+                fault.optional());
     }
 
     private static Trigger stretched(Trigger trigger, double factor) {

@@ -65,10 +65,24 @@ import java.util.stream.Stream;
  * @param accepts the shapes of keys and values that the adapter and the store can take
  * @param traits an internal type
  */
-public record Programs(String name, Path directory, Template start, Template adapter, Optional<Template> ready,
-        Optional<Template> leader, Set<String> speaks, NodeLayout layout, Optional<Template> setup,
-        Optional<Template> version, Map<String, Duration> timeouts, boolean leaderOnly, boolean noStackTraces,
-        Optional<Path> profile, Map<String, Template> commands, boolean startsBeforeAdding, List<String> accepts,
+public record Programs(
+        String name,
+        Path directory,
+        Template start,
+        Template adapter,
+        Optional<Template> ready,
+        Optional<Template> leader,
+        Set<String> speaks,
+        NodeLayout layout,
+        Optional<Template> setup,
+        Optional<Template> version,
+        Map<String, Duration> timeouts,
+        boolean leaderOnly,
+        boolean noStackTraces,
+        Optional<Path> profile,
+        Map<String, Template> commands,
+        boolean startsBeforeAdding,
+        List<String> accepts,
         Set<ClusterTrait> traits) {
     public static final String LIN_KV = "lin-kv";
     public static final String TXN_RW_REGISTER = "txn-rw-register";
@@ -102,7 +116,9 @@ public record Programs(String name, Path directory, Template start, Template ada
 
     /** Returns the nodes that serve no clients, which are those that a role names {@code b1}, {@code b2} and so on. */
     public List<String> backends() {
-        return Backends.names(Scenario.NODES_MAX).stream().filter(node -> ofRole(node, "start").isPresent()).toList();
+        return Backends.names(Scenario.NODES_MAX).stream()
+                .filter(node -> ofRole(node, "start").isPresent())
+                .toList();
     }
 
     /** Returns the command that prints the leader of each shard; empty if the store has no shards. */
@@ -112,27 +128,42 @@ public record Programs(String name, Path directory, Template start, Template ada
 
     /** Returns the files and directories that the scenario declares as the store's build. */
     public List<Path> build() {
-        return Stream.ofNullable(commands.get(ProgramKeys.BUILD.name())).flatMap(paths -> paths.words().stream())
-                .map(path -> directory.resolve(path).normalize()).toList();
+        return Stream.ofNullable(commands.get(ProgramKeys.BUILD.name()))
+                .flatMap(paths -> paths.words().stream())
+                .map(path -> directory.resolve(path).normalize())
+                .toList();
     }
 
     /** Returns whether a command or a file has this placeholder. */
     public boolean uses(String placeholder) {
-        Stream<String> words = Stream.of(Stream.of(start, adapter), ready.stream(), leader.stream(), setup.stream(),
-                commands.values().stream()).flatMap(each -> each).flatMap(command -> command.words().stream());
-        return Stream.concat(words, layout.files().values().stream()).anyMatch(text -> Placeholders.has(text, placeholder));
+        Stream<String> words = Stream.of(
+                        Stream.of(start, adapter),
+                        ready.stream(),
+                        leader.stream(),
+                        setup.stream(),
+                        commands.values().stream())
+                .flatMap(each -> each)
+                .flatMap(command -> command.words().stream());
+        return Stream.concat(words, layout.files().values().stream())
+                .anyMatch(text -> Placeholders.has(text, placeholder));
     }
 
     static boolean areIn(Mapping cluster) {
-        return cluster.has(ClusterSection.COMPOSE) || ProgramKeys.SECTION.keys().stream().anyMatch(cluster::has);
+        return cluster.has(ClusterSection.COMPOSE)
+                || ProgramKeys.SECTION.keys().stream().anyMatch(cluster::has);
     }
 
     /** @param name the scenario's */
     static Programs read(String name, Path file, Mapping cluster) {
         if (cluster.has(ClusterSection.TARGET)) {
-            throw cluster.wrong(ClusterSection.TARGET, "is not for a store that is described by "
-                    + Stream.concat(Stream.of(START), ProgramKeys.SECTION.keys().stream()).filter(cluster::has)
-                            .findFirst().orElse(START).name());
+            throw cluster.wrong(
+                    ClusterSection.TARGET,
+                    "is not for a store that is described by "
+                            + Stream.concat(Stream.of(START), ProgramKeys.SECTION.keys().stream())
+                                    .filter(cluster::has)
+                                    .findFirst()
+                                    .orElse(START)
+                                    .name());
         }
         Path directory = file.toAbsolutePath().normalize().getParent();
         Optional<Path> profile = cluster.find(PROFILE).map(path -> profile(cluster, directory, path));
@@ -147,22 +178,38 @@ public record Programs(String name, Path directory, Template start, Template ada
         put(commands, "", cluster, JOIN, ofStart);
         put(commands, "", cluster, LEADERS, names);
         put(commands, "", cluster, TEARDOWN, both(ofAdapter, List.of("prefix")));
-        if (cluster.find(TEARDOWN).filter(teardown -> !Placeholders.has(teardown.text(), "prefix")).isPresent()) {
+        if (cluster.find(TEARDOWN)
+                .filter(teardown -> !Placeholders.has(teardown.text(), "prefix"))
+                .isPresent()) {
             throw cluster.wrong(TEARDOWN, "must have {prefix}, and delete only keys under it");
         }
         cluster.find(ProgramKeys.BUILD).ifPresent(paths -> commands.put(ProgramKeys.BUILD.name(), new Template(paths)));
-        Set<ClusterTrait> traits = Stream.of(ClusterTrait.values()).filter(trait -> cluster.get(trait.key()))
+        Set<ClusterTrait> traits = Stream.of(ClusterTrait.values())
+                .filter(trait -> cluster.get(trait.key()))
                 .collect(Collectors.toSet());
         boolean embedded = traits.contains(ClusterTrait.EMBEDDED);
-        Template start = cluster.has(ClusterSection.ATTACH) ? new Template(List.of())
+        Template start = cluster.has(ClusterSection.ATTACH)
+                ? new Template(List.of())
                 : required(cluster, embedded ? ADAPTER : START, ofStart);
-        var programs = new Programs(cluster.find(ProgramKeys.NAME).orElse(name), directory, start,
-                embedded ? start : required(cluster, ADAPTER, ofAdapter), template(cluster, ProgramKeys.READY, names),
-                template(cluster, LEADER, names), speeches(cluster), layout,
+        var programs = new Programs(
+                cluster.find(ProgramKeys.NAME).orElse(name),
+                directory,
+                start,
+                embedded ? start : required(cluster, ADAPTER, ofAdapter),
+                template(cluster, ProgramKeys.READY, names),
+                template(cluster, LEADER, names),
+                speeches(cluster),
+                layout,
                 template(cluster, ProgramKeys.SETUP, names),
-                template(cluster, ProgramKeys.VERSION, List.of()), cluster.get(ProgramKeys.TIMEOUTS),
-                cluster.get(ProgramKeys.LEADER_ONLY), cluster.get(ProgramKeys.NO_STACK_TRACES), profile, commands,
-                operators.get(ProgramKeys.STARTS_BEFORE_ADDING), cluster.get(ProgramKeys.ACCEPTS), traits);
+                template(cluster, ProgramKeys.VERSION, List.of()),
+                cluster.get(ProgramKeys.TIMEOUTS),
+                cluster.get(ProgramKeys.LEADER_ONLY),
+                cluster.get(ProgramKeys.NO_STACK_TRACES),
+                profile,
+                commands,
+                operators.get(ProgramKeys.STARTS_BEFORE_ADDING),
+                cluster.get(ProgramKeys.ACCEPTS),
+                traits);
         programs.requireConsistentShape(cluster);
         settings.forEach(setting -> programs.requireUsed(cluster, setting));
         return programs;
@@ -176,7 +223,8 @@ public record Programs(String name, Path directory, Template start, Template ada
             throw cluster.wrong(LEADERS, "and leader are mutually exclusive; keep one of them");
         } else if (!backends().equals(Backends.names(backends().size()))) {
             throw cluster.wrong(ROLES, "must number the backends from b1, without gaps");
-        } else if (traits.contains(ClusterTrait.STATELESS) && backends().isEmpty()
+        } else if (traits.contains(ClusterTrait.STATELESS)
+                && backends().isEmpty()
                 && !cluster.has(ClusterSection.COMPOSE)) {
             throw cluster.wrong(ClusterTrait.STATELESS.key(), "needs a backend that keeps the data; give b1 a role");
         }
@@ -191,7 +239,9 @@ public record Programs(String name, Path directory, Template start, Template ada
         Set<String> names = new TreeSet<>();
         try {
             if (profile.isPresent()) {
-                StoreSettings declared = ProgramProfile.of(Optional.of(profile.get().toUri().toURL())).settings();
+                StoreSettings declared = ProgramProfile.of(
+                                Optional.of(profile.get().toUri().toURL()))
+                        .settings();
                 names.addAll(declared.imposed().keySet());
                 declared.draw().forEach(choices -> choices.forEach(choice -> names.addAll(choice.keySet())));
             }
@@ -200,10 +250,14 @@ public record Programs(String name, Path directory, Template start, Template ada
             refusal.initCause(e);
             throw refusal;
         }
-        cluster.get(ClusterSection.FLAGS).keySet().stream().filter(flag -> !names.contains(flag)).findFirst()
+        cluster.get(ClusterSection.FLAGS).keySet().stream()
+                .filter(flag -> !names.contains(flag))
+                .findFirst()
                 .ifPresent(flag -> {
-                    throw cluster.wrong(ClusterSection.FLAGS, "has " + flag
-                            + ", which is not among the settings of the store's profile" + Typos.hint(flag, names));
+                    throw cluster.wrong(
+                            ClusterSection.FLAGS,
+                            "has " + flag + ", which is not among the settings of the store's profile"
+                                    + Typos.hint(flag, names));
                 });
         return List.copyOf(names);
     }
@@ -211,16 +265,20 @@ public record Programs(String name, Path directory, Template start, Template ada
     /** A hunt would count a setting as covered although it never reached the store. */
     private void requireUsed(Mapping cluster, String setting) {
         if (setting.matches("flags|keep|via-.*") || layout.namesWithData().contains(setting)) {
-            throw cluster.wrong(PROFILE,
-                    "must give the setting " + setting + " another name, since {" + setting + "} has a meaning already");
+            throw cluster.wrong(
+                    PROFILE,
+                    "must give the setting " + setting + " another name, since {" + setting
+                            + "} has a meaning already");
         } else if (!uses(setting) && !uses("flags")) {
-            throw cluster.wrong(PROFILE, "has the setting " + setting + ", which reaches no node;"
-                    + " put {" + setting + "} into a command or a file, or {flags} into start");
+            throw cluster.wrong(
+                    PROFILE,
+                    "has the setting " + setting + ", which reaches no node;" + " put {" + setting
+                            + "} into a command or a file, or {flags} into start");
         }
     }
 
-    private static Map<String, Template> roles(Mapping cluster, List<String> ofStart, List<String> ofAdapter,
-            List<String> ofReady) {
+    private static Map<String, Template> roles(
+            Mapping cluster, List<String> ofStart, List<String> ofAdapter, List<String> ofReady) {
         Map<String, Template> commands = new TreeMap<>();
         Set<String> assigned = new HashSet<>();
         for (Mapping role : cluster.get(ROLES).values()) {
@@ -250,8 +308,10 @@ public record Programs(String name, Path directory, Template start, Template ada
                 Mapping owner = needed.equals(LEADER) ? cluster : operators;
                 if (owner.find(needed).isEmpty()) {
                     boolean shows = needed.equals(LEADER) || needed.equals(MEMBERS);
-                    throw operators.wrong(keyOf(action), "needs " + owner.at(needed).path()
-                            + (shows ? ", which shows its effect" : ", which undoes it"));
+                    throw operators.wrong(
+                            keyOf(action),
+                            "needs " + owner.at(needed).path()
+                                    + (shows ? ", which shows its effect" : ", which undoes it"));
                 }
             });
             ProgramKeys.ActionCommands given = operators.get(keyOf(action));
@@ -281,12 +341,13 @@ public record Programs(String name, Path directory, Template start, Template ada
 
     private static Template required(Mapping cluster, Key<PlacedText> key, List<String> names) {
         // With Compose, the engine starts the nodes, and there may be other clients.
-        return cluster.has(ClusterSection.COMPOSE) && !cluster.has(key) ? Template.parse("false", names)
+        return cluster.has(ClusterSection.COMPOSE) && !cluster.has(key)
+                ? Template.parse("false", names)
                 : parsed(cluster.get(key), names);
     }
 
-    private static void put(Map<String, Template> commands, String prefix, Mapping owner, Key<PlacedText> key,
-            List<String> names) {
+    private static void put(
+            Map<String, Template> commands, String prefix, Mapping owner, Key<PlacedText> key, List<String> names) {
         template(owner, key, names).ifPresent(command -> commands.put(prefix + key.name(), command));
     }
 
@@ -301,8 +362,10 @@ public record Programs(String name, Path directory, Template start, Template ada
     private static Set<String> speeches(Mapping cluster) {
         Set<String> speaks = Set.copyOf(cluster.get(ProgramKeys.SPEAKS));
         if (!speaks.contains(LIN_KV) && !speaks.contains(TXN_RW_REGISTER) && !WITHOUT_KEYS.containsAll(speaks)) {
-            throw cluster.wrong(ProgramKeys.SPEAKS, "must have " + LIN_KV + " or " + TXN_RW_REGISTER
-                    + ", since Minos reads and writes keys to see whether a node serves");
+            throw cluster.wrong(
+                    ProgramKeys.SPEAKS,
+                    "must have " + LIN_KV + " or " + TXN_RW_REGISTER
+                            + ", since Minos reads and writes keys to see whether a node serves");
         }
         return speaks;
     }
@@ -321,7 +384,8 @@ public record Programs(String name, Path directory, Template start, Template ada
 
     /** Returns a logged command that first writes these files, so that they are written where the command runs. */
     public List<String> loggedCommand(Template template, Map<String, List<String>> values, Map<Path, String> files) {
-        List<String> words = new ArrayList<>(List.of("sh", "-c", IoTracer.START_SCRIPT + WRITE_AND_RUN, directory.toString()));
+        List<String> words =
+                new ArrayList<>(List.of("sh", "-c", IoTracer.START_SCRIPT + WRITE_AND_RUN, directory.toString()));
         files.forEach((file, text) -> words.addAll(List.of(file.toAbsolutePath().toString(), text)));
         words.add("--");
         words.addAll(template.arguments(values));

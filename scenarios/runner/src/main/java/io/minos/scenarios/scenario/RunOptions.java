@@ -42,7 +42,8 @@ public record RunOptions(Map<RunOption, String> values, Map<String, String> set)
             case null -> null;
             case Optional<?> optional -> text(optional.orElse(null));
             case Boolean isGiven -> isGiven ? "" : null;
-            case List<?> list -> list.isEmpty() ? null : list.stream().map(String::valueOf).collect(Collectors.joining(","));
+            case List<?> list ->
+                list.isEmpty() ? null : list.stream().map(String::valueOf).collect(Collectors.joining(","));
             case Duration duration -> Quantities.duration(duration);
             case Double rate -> Rate.text(rate);
             default -> value.toString();
@@ -91,7 +92,8 @@ public record RunOptions(Map<RunOption, String> values, Map<String, String> set)
 
     /** Returns the number of nodes that the options demand, if they do. */
     Optional<Integer> nodeCount() {
-        return nodes().or(() -> hosts().filter(all -> !all.areNamespaces()).map(all -> all.places().size()));
+        return nodes().or(() -> hosts().filter(all -> !all.areNamespaces())
+                .map(all -> all.places().size()));
     }
 
     /** Returns the time after which a check gives up. */

@@ -27,27 +27,44 @@ public final class ScenarioContent {
         Scenario.Cluster cluster = written.cluster();
         int nodes = Math.min(cluster.nodes(), performed.cluster().nodes());
         // Only a Maelstrom program can do without workloads, or have very many nodes and clients.
-        String query = performed.cluster().target().client().file().map(ConfiguredFile::query).orElse("");
-        StoreTarget target = cluster.isMaelstrom() ? new StoreTarget.Maelstrom(query) : new StoreTarget.Installed("any" + query, Optional.empty());
+        String query = performed
+                .cluster()
+                .target()
+                .client()
+                .file()
+                .map(ConfiguredFile::query)
+                .orElse("");
+        StoreTarget target = cluster.isMaelstrom()
+                ? new StoreTarget.Maelstrom(query)
+                : new StoreTarget.Installed("any" + query, Optional.empty());
         Map<String, String> flags = new TreeMap<>(cluster.flags());
         flags.putAll(performed.cluster().flags());
         if (flags.size() > cluster.flags().size()) { // The flags in the file of a store are part of the target.
-            TargetFile.of(performed.cluster().target()).ifPresent(store -> store.cluster().flags().entrySet().stream()
-                    .filter(flag -> !cluster.flags().containsKey(flag.getKey()))
-                    .forEach(flag -> flags.remove(flag.getKey(), flag.getValue())));
+            TargetFile.of(performed.cluster().target())
+                    .ifPresent(store -> store.cluster().flags().entrySet().stream()
+                            .filter(flag -> !cluster.flags().containsKey(flag.getKey()))
+                            .forEach(flag -> flags.remove(flag.getKey(), flag.getValue())));
         }
         String text = ScenarioText.full(written.with(Map.of(
                 "name", "scenario",
                 "description", "",
                 "seed", OptionalLong.empty(),
-                "cluster", new Scenario.Cluster(target, nodes, flags, cluster.diskBytes(), Optional.empty(), cluster.connections()),
+                "cluster",
+                        new Scenario.Cluster(
+                                target, nodes, flags, cluster.diskBytes(), Optional.empty(), cluster.connections()),
                 "workloads", performed.workloads(),
-                "episodes", written.episodes().stream().filter(episode ->
-                        episode.faults().map(FaultSpec::kind).allMatch(performed.faultKinds()::contains)).toList(),
+                "episodes",
+                        written.episodes().stream()
+                                .filter(episode -> episode.faults()
+                                        .map(FaultSpec::kind)
+                                        .allMatch(performed.faultKinds()::contains))
+                                .toList(),
                 "age", performed.aged() ? StoreAge.AGED_IN_RUN : StoreAge.EMPTY,
                 "compactEvery", performed.compactEvery(),
-                "faults", written.faults().stream().filter(fault -> performed.faultKinds().contains(fault.kind()))
-                        .toList())));
+                "faults",
+                        written.faults().stream()
+                                .filter(fault -> performed.faultKinds().contains(fault.kind()))
+                                .toList())));
         return WorkloadForm.withoutPaths(text, performed.workloads());
     }
 }

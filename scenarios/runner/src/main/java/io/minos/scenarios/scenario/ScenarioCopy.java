@@ -65,8 +65,12 @@ public final class ScenarioCopy {
     private static void replaceAge(Path directory, String value) throws IOException {
         Path file = directory.resolve(FILE);
         if (Files.exists(file)) {
-            Reports.replace(file, Files.readString(file)
-                    .replaceFirst("(?m)^" + StoreAge.FIELD + ": .*$", StoreAge.FIELD + ": " + YamlOutput.quoted(value)));
+            Reports.replace(
+                    file,
+                    Files.readString(file)
+                            .replaceFirst(
+                                    "(?m)^" + StoreAge.FIELD + ": .*$",
+                                    StoreAge.FIELD + ": " + YamlOutput.quoted(value)));
         }
     }
 
@@ -83,9 +87,10 @@ public final class ScenarioCopy {
 
     /** Returns the scenario with this seed, and with a target that does not depend on the working directory. */
     public static Scenario portable(Scenario scenario, long seed) {
-        Scenario.Cluster cluster = Components.changed(scenario.cluster(),
+        Scenario.Cluster cluster = Components.changed(
+                scenario.cluster(),
                 Map.<String, Object>of("target", scenario.cluster().target().absolute())::getOrDefault);
-        return Components.changed(scenario,
-                Map.<String, Object>of("cluster", cluster, "seed", OptionalLong.of(seed))::getOrDefault);
+        return Components.changed(
+                scenario, Map.<String, Object>of("cluster", cluster, "seed", OptionalLong.of(seed))::getOrDefault);
     }
 }

@@ -31,7 +31,9 @@ public final class ScenarioValidator {
     private ScenarioValidator(Scenario scenario, String file) {
         this.scenario = scenario;
         this.file = file;
-        this.nodes = IntStream.rangeClosed(1, scenario.cluster().nodes()).mapToObj(i -> "n" + i).toList();
+        this.nodes = IntStream.rangeClosed(1, scenario.cluster().nodes())
+                .mapToObj(i -> "n" + i)
+                .toList();
     }
 
     /**
@@ -46,10 +48,16 @@ public final class ScenarioValidator {
     private void check() {
         for (FaultSpec fault : scenario.faults()) {
             check(fault, scenario.pathOf(fault));
-            if (scenario.hasStorm() && !fault.isOfStorm() && !fault.facts().has(FaultTrait.CHANGES_VERSION)
-                    && (fault.duration().isZero() || fault.trigger().repetition().isPresent())) {
-                throw new ScenarioException(file, scenario.pathOf(fault), "must end before the storm can begin; give it"
-                        + " a for and no every, or move it to storm.kinds");
+            if (scenario.hasStorm()
+                    && !fault.isOfStorm()
+                    && !fault.facts().has(FaultTrait.CHANGES_VERSION)
+                    && (fault.duration().isZero()
+                            || fault.trigger().repetition().isPresent())) {
+                throw new ScenarioException(
+                        file,
+                        scenario.pathOf(fault),
+                        "must end before the storm can begin; give it"
+                                + " a for and no every, or move it to storm.kinds");
             }
         }
         for (int i = 0; i < scenario.episodes().size(); i++) {
@@ -59,18 +67,25 @@ public final class ScenarioValidator {
         check(limits.during(), "limits.");
         check(limits.after(), "limits.after.");
         if (!limits.within().isZero() && limits.within().compareTo(scenario.duration()) >= 0) {
-            throw new ScenarioException(file, "limits.after.within", "leaves no load to judge; shorten it, or raise duration");
+            throw new ScenarioException(
+                    file, "limits.after.within", "leaves no load to judge; shorten it, or raise duration");
         }
         if (!limits.after().isEmpty() && scenario.allFaults().isEmpty()) {
-            throw new ScenarioException(file, "limits.after", "applies after the last heal, and the scenario has no fault");
+            throw new ScenarioException(
+                    file, "limits.after", "applies after the last heal, and the scenario has no fault");
         }
         List<String> checks = new ArrayList<>(CheckRegistry.names());
-        scenario.workloads().stream().filter(CustomWorkload.class::isInstance)
+        scenario.workloads().stream()
+                .filter(CustomWorkload.class::isInstance)
                 .forEach(workload -> checks.add(PlannedWorkloads.CHECK_PREFIX + workload.kind()));
         for (int i = 0; i < scenario.checks().size(); i++) {
             String name = scenario.checks().get(i);
             if (!checks.contains(name)) {
-                throw new ScenarioException(file, "checks[" + i + "]", "cannot be \"" + name + "\"; allowed are " + String.join(", ", checks) + Typos.hint(name, checks));
+                throw new ScenarioException(
+                        file,
+                        "checks[" + i + "]",
+                        "cannot be \"" + name + "\"; allowed are " + String.join(", ", checks)
+                                + Typos.hint(name, checks));
             }
         }
     }
@@ -81,14 +96,18 @@ public final class ScenarioValidator {
         for (ServiceLimit limit : limits) {
             boolean exceeds = limit.relative() ? limit.value() > 1 : limit.value() > scenario.rate();
             if (limit.figure() == ServiceLimit.Figure.THROUGHPUT && exceeds && scenario.rate() != Rate.MAX) {
-                throw new ScenarioException(file, path + limit.figure().key(), "is " + limit.text() + ", and the clients"
-                        + " send only " + Quantities.number(scenario.rate()) + " requests a second; lower it, or raise rate");
+                throw new ScenarioException(
+                        file,
+                        path + limit.figure().key(),
+                        "is " + limit.text() + ", and the clients" + " send only " + Quantities.number(scenario.rate())
+                                + " requests a second; lower it, or raise rate");
             }
         }
     }
 
     private void check(Episode episode, String path) {
-        if (episode.node() instanceof Target.All || episode.node().group().isPresent()
+        if (episode.node() instanceof Target.All
+                || episode.node().group().isPresent()
                 || episode.node().named().count() > 1) {
             throw new ScenarioException(file, path + ".node", "must be one node: leader, follower, random or a name");
         }
@@ -101,9 +120,11 @@ public final class ScenarioValidator {
                 FaultSpec fault = inject.fault();
                 check(Episode.ROLES.contains(fault.target()) ? fault.withTarget(new Target.Any()) : fault, place);
                 open.add(fault.kind());
-            } else if (step instanceof EpisodeStep.Await await && !episode.optional()
+            } else if (step instanceof EpisodeStep.Await await
+                    && !episode.optional()
                     && await.state().equals(GeneralState.EXPIRING_LEASE.text())
-                    && scenario.workloads().stream().allMatch(workload -> workload.leases().isZero())) {
+                    && scenario.workloads().stream()
+                            .allMatch(workload -> workload.leases().isZero())) {
                 throw new ScenarioException(file, place + ".await", "needs leases: workloads must name lease or lock");
             } else if (step instanceof EpisodeStep.Heal heal) {
                 if (heal.kind().isEmpty()) {
@@ -123,15 +144,27 @@ public final class ScenarioValidator {
         fault.namedNodes().forEach(node -> requireNode(node, path + ".parameters", List.of()));
         int hit = BlastRadius.nodes(fault, nodes.size());
         if (hit > scenario.experiment().nodesMax()) {
-            throw new ScenarioException(file, path + ".target", "may be " + hit + " nodes at a time, and blastRadius allows " + scenario.experiment().nodesMax());
+            throw new ScenarioException(
+                    file,
+                    path + ".target",
+                    "may be " + hit + " nodes at a time, and blastRadius allows "
+                            + scenario.experiment().nodesMax());
         }
         Duration first = fault.trigger().first();
         if (fault.trigger().repetition().isEmpty() && first.compareTo(scenario.duration()) >= 0) {
-            throw new ScenarioException(file, path + ".at", "is " + Quantities.duration(first) + ", and the load ends after " + Quantities.duration(scenario.duration()));
+            throw new ScenarioException(
+                    file,
+                    path + ".at",
+                    "is " + Quantities.duration(first) + ", and the load ends after "
+                            + Quantities.duration(scenario.duration()));
         }
-        boolean withLeases = scenario.workloads().stream().anyMatch(workload -> !workload.leases().isZero());
+        boolean withLeases = scenario.workloads().stream()
+                .anyMatch(workload -> !workload.leases().isZero());
         if (fault.trigger().moment().filter(Moment.LeaseEnds.class::isInstance).isPresent() && !withLeases) {
-            throw new ScenarioException(file, path + ".when", "waits for the end of a lease, and no client holds any: workloads must name lease or lock");
+            throw new ScenarioException(
+                    file,
+                    path + ".when",
+                    "waits for the end of a lease, and no client holds any: workloads must name lease or lock");
         }
     }
 
@@ -139,7 +172,11 @@ public final class ScenarioValidator {
         if (!nodes.contains(node) && !Backends.includes(node)) { // Which backends there are is for the plan to say.
             List<String> allowed = new ArrayList<>(others);
             allowed.addAll(nodes);
-            throw new ScenarioException(file, path, "cannot name \"" + node + "\"; allowed are " + String.join(", ", allowed) + Typos.hint(node, others));
+            throw new ScenarioException(
+                    file,
+                    path,
+                    "cannot name \"" + node + "\"; allowed are " + String.join(", ", allowed)
+                            + Typos.hint(node, others));
         }
     }
 }

@@ -10,14 +10,16 @@ public record SeedRange(long first, long last) {
 
     /** @throws ScenarioException it is none */
     public static SeedRange parse(String text) {
-        return of(text).orElseThrow(() -> new ScenarioException("--seeds must look like 1..1000, not \"" + text + "\""));
+        return of(text).orElseThrow(
+                        () -> new ScenarioException("--seeds must look like 1..1000, not \"" + text + "\""));
     }
 
     /** Empty: the text is none. */
     public static Optional<SeedRange> of(String text) {
         Matcher matcher = RANGE.matcher(text);
         return matcher.matches() && Long.parseLong(matcher.group(1)) <= Long.parseLong(matcher.group(2))
-                ? Optional.of(new SeedRange(Long.parseLong(matcher.group(1)), Long.parseLong(matcher.group(2)))) : Optional.empty();
+                ? Optional.of(new SeedRange(Long.parseLong(matcher.group(1)), Long.parseLong(matcher.group(2))))
+                : Optional.empty();
     }
 
     /** Whether there are more than {@code count}. */

@@ -69,7 +69,8 @@ public sealed interface StoreTarget {
 
         private static Attached parse(String text) {
             String[] parts = text.split(THROUGH, AttachableStore.of(text).isPresent() ? 1 : 2);
-            return new Attached(new Endpoints(Endpoints.parse(parts[0]).urls(),
+            return new Attached(new Endpoints(
+                    Endpoints.parse(parts[0]).urls(),
                     parts.length > 1 ? Optional.of(StoreTarget.parse(parts[1])) : Optional.empty()));
         }
 
@@ -80,14 +81,17 @@ public sealed interface StoreTarget {
 
         @Override
         public String toString() {
-            return KIND + ":" + members + members.client().map(client -> THROUGH + client).orElse("");
+            return KIND + ":" + members
+                    + members.client().map(client -> THROUGH + client).orElse("");
         }
     }
 
     /** Accepts every name, since a user's class may not be loaded yet; {@link #isKnown} tells whether it is a store's. */
     static StoreTarget parse(String text) {
         String[] parts = text.split(":", 2);
-        if (parts.length == 1 || parts[1].isEmpty()) return new Installed(parts[0], Stream.of(parts).skip(1).findFirst());
+        if (parts.length == 1 || parts[1].isEmpty()) {
+            return new Installed(parts[0], Stream.of(parts).skip(1).findFirst());
+        }
         return switch (parts[0]) {
             case Program.KIND -> new Program(parts[1]);
             case Maelstrom.KIND -> new Maelstrom(parts[1]);
@@ -143,9 +147,12 @@ public sealed interface StoreTarget {
 
     /** Returns a target that names the same files from every working directory. */
     default StoreTarget absolute() {
-        return file().or(() -> this instanceof Installed installed ? installed.detail().map(ConfiguredFile::parse) : Optional.empty())
+        return file().or(() -> this instanceof Installed installed
+                        ? installed.detail().map(ConfiguredFile::parse)
+                        : Optional.empty())
                 .filter(named -> new File(named.file()).exists())
-                .map(named -> describedBy(new ConfiguredFile(named.path().toAbsolutePath().normalize().toString(), named.values())))
+                .map(named -> describedBy(new ConfiguredFile(
+                        named.path().toAbsolutePath().normalize().toString(), named.values())))
                 .orElse(this);
     }
 }

@@ -15,13 +15,16 @@ import java.util.TreeMap;
 record TargetFile(Scenario.Cluster cluster, boolean statesDisk, List<Integer> nodeCounts, boolean isCompose) {
     /** Returns nothing if the target names no scenario file, which is for its kind of store to refuse. */
     static Optional<TargetFile> of(StoreTarget target) {
-        return target.file().filter(source -> isScenario(target, new File(source.file())))
+        return target.file()
+                .filter(source -> isScenario(target, new File(source.file())))
                 .map(source -> ScenarioFile.readTarget(source, top -> of(ClusterSection.in(top))));
     }
 
     private static TargetFile of(Mapping stated) {
         Scenario.Cluster cluster = ClusterSection.SECTION.read(stated.place());
-        return new TargetFile(cluster, stated.has(ClusterSection.DISK),
+        return new TargetFile(
+                cluster,
+                stated.has(ClusterSection.DISK),
                 statesNodes(stated) ? ClusterSection.nodeRange(stated, cluster.nodes()) : List.of(),
                 stated.has(ClusterSection.COMPOSE));
     }
@@ -32,7 +35,8 @@ record TargetFile(Scenario.Cluster cluster, boolean statesDisk, List<Integer> no
     }
 
     private static boolean statesNodes(Mapping cluster) {
-        return cluster.has(ClusterSection.NODES) || cluster.has(ClusterSection.COMPOSE)
+        return cluster.has(ClusterSection.NODES)
+                || cluster.has(ClusterSection.COMPOSE)
                 || cluster.at(ClusterSection.HOSTS).node().isContainerNode();
     }
 
@@ -57,10 +61,13 @@ record TargetFile(Scenario.Cluster cluster, boolean statesDisk, List<Integer> no
         int count = options.nodeCount().orElseGet(() -> nodes(own.nodes(), stated, builtIn));
         Map<String, String> flags = new TreeMap<>(second.flags());
         flags.putAll(first.flags());
-        long diskBytes = statesDisk && (yields || !stated.has(ClusterSection.DISK))
-                ? cluster.diskBytes() : own.diskBytes();
-        Optional<Hosts> hosts = options.hosts().or(() -> first.hosts().or(second::hosts)
-                .map(all -> new Hosts(all.places().stream().limit(Math.max(1, count)).toList())));
+        long diskBytes =
+                statesDisk && (yields || !stated.has(ClusterSection.DISK)) ? cluster.diskBytes() : own.diskBytes();
+        Optional<Hosts> hosts = options.hosts()
+                .or(() -> first.hosts()
+                        .or(second::hosts)
+                        .map(all -> new Hosts(
+                                all.places().stream().limit(Math.max(1, count)).toList())));
         return new Scenario.Cluster(cluster.target(), count, flags, diskBytes, hosts, own.connections());
     }
 

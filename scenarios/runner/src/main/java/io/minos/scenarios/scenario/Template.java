@@ -19,6 +19,7 @@ import java.util.stream.Collectors;
 public record Template(List<String> words) {
     /** Possessive, or else Java's matcher recurses once for each character. */
     private static final Pattern WORD = Pattern.compile("(?:[^\\s\"']++|\"[^\"]*+\"|'[^']*+')++");
+
     private static final Pattern QUOTED = Pattern.compile("\"([^\"]*)\"|'([^']*)'");
     /** Matches words, one a line, that end with a shell and its options, such as {@code bash -o pipefail -ec}. */
     private static final Pattern SHELL_WITH_OPTIONS =
@@ -43,7 +44,8 @@ public record Template(List<String> words) {
 
     /** Returns the complaint about a placeholder that is not among these. */
     static String unknown(String name, Collection<String> names) {
-        String known = names.isEmpty() ? "it takes no names in braces" : "there are {" + String.join("}, {", names) + "}";
+        String known =
+                names.isEmpty() ? "it takes no names in braces" : "there are {" + String.join("}, {", names) + "}";
         return "cannot have {" + name + "}; " + known + Typos.hint(name, names);
     }
 
@@ -55,7 +57,11 @@ public record Template(List<String> words) {
         if (!WORD.matcher(text).replaceAll("").isBlank()) {
             throw new IllegalArgumentException("has a quote that nothing closes");
         }
-        List<String> words = WORD.matcher(text).results().map(MatchResult::group).map(word -> QUOTED.matcher(word).replaceAll("$1$2")).toList();
+        List<String> words = WORD.matcher(text)
+                .results()
+                .map(MatchResult::group)
+                .map(word -> QUOTED.matcher(word).replaceAll("$1$2"))
+                .toList();
         if (words.isEmpty()) {
             throw new IllegalArgumentException("must be a command");
         }
@@ -69,9 +75,10 @@ public record Template(List<String> words) {
 
     /** Returns the text of a command with these values in it, quoted so that each stays within its word. */
     static String withValues(String text, Map<String, String> values) {
-        return new Template(words(text)).filled(values).stream()
-                .map(word -> word.matches("[^\\s\"']+") ? word : "'" + word.replace("'", "'\"'\"'") + "'")
-                .collect(Collectors.joining(" "));
+        return new Template(words(text))
+                .filled(values).stream()
+                        .map(word -> word.matches("[^\\s\"']+") ? word : "'" + word.replace("'", "'\"'\"'") + "'")
+                        .collect(Collectors.joining(" "));
     }
 
     static Map<String, List<String>> asWords(Map<String, String> values) {
@@ -101,7 +108,10 @@ public record Template(List<String> words) {
     }
 
     private boolean isScript(int index) {
-        return index > 0 && words.get(index - 1).matches("-[a-z]*c[a-z]*")
-                && SHELL_WITH_OPTIONS.matcher(String.join("\n", words.subList(0, index))).find();
+        return index > 0
+                && words.get(index - 1).matches("-[a-z]*c[a-z]*")
+                && SHELL_WITH_OPTIONS
+                        .matcher(String.join("\n", words.subList(0, index)))
+                        .find();
     }
 }

@@ -41,7 +41,12 @@ public final class Upgrades {
         for (int step = 0; step < steps; step++) {
             String node = "n" + (step % scenario.cluster().nodes() + 1);
             String to = targets.get(step / scenario.cluster().nodes());
-            faults.add(new FaultSpec(FaultKind.UPGRADE, new Target.Named(List.of(node)), Map.of(TO, to), new Trigger.After(apart.multipliedBy(step + 1)), Duration.ZERO));
+            faults.add(new FaultSpec(
+                    FaultKind.UPGRADE,
+                    new Target.Named(List.of(node)),
+                    Map.of(TO, to),
+                    new Trigger.After(apart.multipliedBy(step + 1)),
+                    Duration.ZERO));
         }
         return scenario.withFaults(faults);
     }
@@ -58,10 +63,12 @@ public final class Upgrades {
     public static Set<String> finalTargets(Scenario scenario) {
         Map<String, String> running = new TreeMap<>();
         IntStream.rangeClosed(1, scenario.cluster().nodes())
-                .forEach(node -> running.put("n" + node, scenario.cluster().target().toString()));
+                .forEach(node ->
+                        running.put("n" + node, scenario.cluster().target().toString()));
         List<FaultSpec> lasting = scenario.allFaults().stream()
                 .filter(fault -> fault.kind() == FaultKind.UPGRADE && outlastsLoad(fault, scenario))
-                .sorted(Comparator.comparing(fault -> fault.trigger().first())).toList();
+                .sorted(Comparator.comparing(fault -> fault.trigger().first()))
+                .toList();
         for (FaultSpec upgrade : lasting) {
             String to = upgrade.parameters().get(TO);
             int nodes = scenario.cluster().nodes();
@@ -78,9 +85,14 @@ public final class Upgrades {
     }
 
     private static boolean outlastsLoad(FaultSpec upgrade, Scenario scenario) {
-        return "false".equals(upgrade.parameters().get("back")) || (scenario.faults().contains(upgrade)
-                && (upgrade.duration().isZero()
-                        || upgrade.trigger().first().plus(upgrade.duration()).compareTo(scenario.duration()) >= 0));
+        return "false".equals(upgrade.parameters().get("back"))
+                || (scenario.faults().contains(upgrade)
+                        && (upgrade.duration().isZero()
+                                || upgrade.trigger()
+                                                .first()
+                                                .plus(upgrade.duration())
+                                                .compareTo(scenario.duration())
+                                        >= 0));
     }
 
     /** @throws ScenarioException one of them is not here; the message says what to do */
@@ -88,7 +100,10 @@ public final class Upgrades {
         StoreTarget from = scenario.cluster().target();
         programs(scenario).forEach(to -> {
             program(scenario, to);
-            if (kind(from).isPresent() && kind(StoreTarget.parse(to)).filter(other -> !other.equals(from.kind())).isPresent()) {
+            if (kind(from).isPresent()
+                    && kind(StoreTarget.parse(to))
+                            .filter(other -> !other.equals(from.kind()))
+                            .isPresent()) {
                 throw new ScenarioException(from + " cannot be upgraded to " + to + ", which is another store;"
                         + " name another program of " + kind(from).get());
             }
@@ -97,11 +112,17 @@ public final class Upgrades {
 
     /** Returns the name of a target's store; empty for one that is named by its class. */
     private static Optional<String> kind(StoreTarget target) {
-        return Stores.all().stream().map(StoreKind::name).filter(target.kind()::equals).findFirst();
+        return Stores.all().stream()
+                .map(StoreKind::name)
+                .filter(target.kind()::equals)
+                .findFirst();
     }
 
     private static Stream<String> programs(Scenario scenario) {
-        return scenario.allFaults().stream().filter(fault -> fault.kind() == FaultKind.UPGRADE).map(fault -> fault.parameters().get(TO)).distinct();
+        return scenario.allFaults().stream()
+                .filter(fault -> fault.kind() == FaultKind.UPGRADE)
+                .map(fault -> fault.parameters().get(TO))
+                .distinct();
     }
 
     /** @throws ScenarioException it is not here; the message says what to do */
@@ -149,10 +170,14 @@ public final class Upgrades {
 
     /** Returns the name and the digest of each image that an upgrade names. */
     public static List<String> images(Scenario scenario) {
-        return programs(scenario).filter(Upgrades::isImage).map(to -> {
-            String name = to.substring(ImageBuild.PREFIX.length());
-            return name + " (sha256:" + ((ImageBuild) program(scenario, to)).images().get(name) + ")";
-        }).toList();
+        return programs(scenario)
+                .filter(Upgrades::isImage)
+                .map(to -> {
+                    String name = to.substring(ImageBuild.PREFIX.length());
+                    return name + " (sha256:"
+                            + ((ImageBuild) program(scenario, to)).images().get(name) + ")";
+                })
+                .toList();
     }
 
     private static ScenarioException refusal(String to, Exception why) {

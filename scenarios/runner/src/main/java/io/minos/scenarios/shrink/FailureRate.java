@@ -12,20 +12,24 @@ import java.util.stream.IntStream;
 final class FailureRate {
     private static final int LEVELS = 13;
     private static final double[] HAZARDS = IntStream.range(0, LEVELS)
-            .mapToDouble(level -> level == 0 ? 0 : Math.pow(2, level - 8)).toArray();
+            .mapToDouble(level -> level == 0 ? 0 : Math.pow(2, level - 8))
+            .toArray();
     /** Nothing has been seen, so every hazard explains it equally well. */
     static final FailureRate UNSEEN = of(hazard -> 1);
     /** A scenario that fails in fewer runs than this is of no use, and counts as one that never fails. */
     private static final double RUN_HAZARD_MIN = 0.125;
     /** The chances that a hazard moves by -3 to +3 levels. */
     private static final double[] AFTER_CUT = {0.03, 0.04, 0.11, 0.72, 0.08, 0.02, 0};
+
     private static final double[] AFTER_CHANGE = {0.08, 0.12, 0.17, 0.25, 0.18, 0.12, 0.08};
 
     private final double[] weights;
 
     private FailureRate(double[] unscaled) {
         double sum = Arrays.stream(unscaled).sum();
-        weights = Arrays.stream(unscaled).map(weight -> Math.max(weight / sum, Double.MIN_NORMAL)).toArray();
+        weights = Arrays.stream(unscaled)
+                .map(weight -> Math.max(weight / sum, Double.MIN_NORMAL))
+                .toArray();
     }
 
     private static FailureRate of(DoubleUnaryOperator weightOfHazard) {
@@ -34,7 +38,8 @@ final class FailureRate {
 
     /** Returns the guess for a scenario that can fail with this chance, and of which a run has so many plays. */
     static FailureRate guess(double chance, double plays) {
-        return of(hazard -> hazard * plays < RUN_HAZARD_MIN ? 0 : hazard > 2 && plays > 1 ? 0.3 : 1).ifAtAll(chance);
+        return of(hazard -> hazard * plays < RUN_HAZARD_MIN ? 0 : hazard > 2 && plays > 1 ? 0.3 : 1)
+                .ifAtAll(chance);
     }
 
     /** Returns the guess for a variant of the scenario with this rate. */
@@ -43,7 +48,8 @@ final class FailureRate {
         double[] moved = new double[LEVELS];
         for (int level = 1; level < LEVELS; level++) {
             for (int move = 0; move < moves.length; move++) {
-                moved[Math.max(1, Math.min(LEVELS - 1, level + move - moves.length / 2))] += weights[level] * moves[move];
+                moved[Math.max(1, Math.min(LEVELS - 1, level + move - moves.length / 2))] +=
+                        weights[level] * moves[move];
             }
         }
         return new FailureRate(moved).ifAtAll(chance * (1 - weights[0]));
@@ -66,7 +72,8 @@ final class FailureRate {
 
     /** Combines independent evidence, by Bayes's rule. */
     FailureRate and(FailureRate other) {
-        return new FailureRate(IntStream.range(0, LEVELS).mapToDouble(level -> weights[level] * other.weights[level])
+        return new FailureRate(IntStream.range(0, LEVELS)
+                .mapToDouble(level -> weights[level] * other.weights[level])
                 .toArray());
     }
 

@@ -28,6 +28,7 @@ final class FaultSelection {
     private static final Duration ROUND = Duration.ofSeconds(4);
     /** Most latencies then last until their round ends. A least length would hold up that end, with no new fault. */
     private static final Duration LATENCY = ROUND.multipliedBy(3);
+
     private static final Duration CALM = Duration.ofMillis(300);
     private static final double STORM_RATE = 20;
     private static final Duration DOWNTIME = Duration.ofMillis(300);
@@ -43,20 +44,34 @@ final class FaultSelection {
 
     /** Returns the scenario without the other kinds. The load goes on for as long as their episodes took. */
     static Scenario only(Set<FaultKind> kept, Scenario scenario) {
-        List<Episode> episodes = scenario.episodes().stream().map(episode -> episode.with(episode.steps().stream()
-                .filter(step -> step instanceof EpisodeStep.Inject inject ? kept.contains(inject.fault().kind())
-                        : !(step instanceof EpisodeStep.Heal heal) || heal.kind().map(kept::contains).orElse(true))
-                .toList())).filter(episode -> episode.faults().findAny().isPresent()).toList();
-        Scenario fewer = ScenarioReductions.changed(scenario, Map.of("episodes", episodes,
-                "faults", scenario.faults().stream().filter(fault -> kept.contains(fault.kind())).toList(),
-                "duration", episodes.isEmpty() ? scenario.expectedLoadTime() : scenario.duration(),
-                "majorityFirst", scenario.majorityFirst() && !kept.isEmpty()));
+        List<Episode> episodes = scenario.episodes().stream()
+                .map(episode -> episode.with(episode.steps().stream()
+                        .filter(step -> step instanceof EpisodeStep.Inject inject
+                                ? kept.contains(inject.fault().kind())
+                                : !(step instanceof EpisodeStep.Heal heal)
+                                        || heal.kind().map(kept::contains).orElse(true))
+                        .toList()))
+                .filter(episode -> episode.faults().findAny().isPresent())
+                .toList();
+        Scenario fewer = ScenarioReductions.changed(
+                scenario,
+                Map.of(
+                        "episodes",
+                        episodes,
+                        "faults",
+                        scenario.faults().stream()
+                                .filter(fault -> kept.contains(fault.kind()))
+                                .toList(),
+                        "duration",
+                        episodes.isEmpty() ? scenario.expectedLoadTime() : scenario.duration(),
+                        "majorityFirst",
+                        scenario.majorityFirst() && !kept.isEmpty()));
         return kept.contains(FaultKind.POWER_CUT) ? fewer : unswept(fewer);
     }
 
     static Scenario unswept(Scenario scenario) {
-        return ScenarioReductions.changed(scenario,
-                Map.of("sweep", Duration.ZERO, "swept", List.of(), SweepAim.FIELD, Optional.empty()));
+        return ScenarioReductions.changed(
+                scenario, Map.of("sweep", Duration.ZERO, "swept", List.of(), SweepAim.FIELD, Optional.empty()));
     }
 
     /** Returns a short storm of those of the scenario's faults that may overlap. */
@@ -65,16 +80,23 @@ final class FaultSelection {
                 .filter(any -> !scenario.sweep().isZero());
         List<FaultSpec> entries = Stream.concat(scenario.allFaults().stream(), swept)
                 .filter(fault -> StormTable.allows(fault.kind()))
-                .filter(fault -> !fault.facts().has(FaultTrait.RUNS_COMMAND)).map(fault -> {
+                .filter(fault -> !fault.facts().has(FaultTrait.RUNS_COMMAND))
+                .map(fault -> {
                     Trigger.Storm own = fault.isOfStorm() ? StormTable.trigger(fault) : StormTable.DEFAULTS;
                     boolean lasts = fault.kind() == FaultKind.LATENCY;
                     boolean restarts = !fault.isOfStorm() && fault.facts().has(FaultTrait.ENDS_PROCESS);
-                    return new FaultSpec(fault.kind(), fault.isOfStorm() ? fault.target() : new Target.Any(),
+                    return new FaultSpec(
+                            fault.kind(),
+                            fault.isOfStorm() ? fault.target() : new Target.Any(),
                             fault.parameters(),
                             new Trigger.Storm(own.weight(), own.shortest(), STORM_RATE, ROUND, CALM),
-                            lasts ? LATENCY : restarts ? DOWNTIME : fault.duration(), true);
-                }).distinct().toList();
-        return ScenarioReductions.changed(unswept(scenario),
+                            lasts ? LATENCY : restarts ? DOWNTIME : fault.duration(),
+                            true);
+                })
+                .distinct()
+                .toList();
+        return ScenarioReductions.changed(
+                unswept(scenario),
                 Map.of("faults", entries, "episodes", List.of(), "duration", LOAD, "majorityFirst", false));
     }
 
@@ -89,9 +111,10 @@ final class FaultSelection {
         Map<List<?>, FaultKind> bySort = new LinkedHashMap<>();
         double chance = 0.8;
         for (FaultKind kind : ranked) {
-            List<?> sort = List.of(kind.definition().drawRule().map(DrawRule::role),
+            List<?> sort = List.of(
+                    kind.definition().drawRule().map(DrawRule::role),
                     kind.definition().has(FaultTrait.ENDS_PROCESS),
-                kind.definition().has(FaultTrait.LOSES_UNSYNCED_DATA));
+                    kind.definition().has(FaultTrait.LOSES_UNSYNCED_DATA));
             boolean isFirst = !bySort.containsKey(sort);
             subsets.put(Set.of(kind), isFirst && kind != FaultKind.LATENCY ? chance : chance / 2);
             if (!isFirst) continue;

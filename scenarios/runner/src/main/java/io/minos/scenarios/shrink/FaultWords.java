@@ -32,11 +32,16 @@ record FaultWords(EventIndex events) {
         String sentence = switch (byLinks ? "" : fault.kind()) {
             case "kill" -> who + is + "killed with SIGKILL";
             case "pause" -> who + is + "stopped with SIGSTOP";
-            case "partition" -> who + is + "cut off from the other nodes; clients still reach "
-                    + (fault.target().size() > 1 ? "them" : "it");
+            case "partition" ->
+                who + is + "cut off from the other nodes; clients still reach "
+                        + (fault.target().size() > 1 ? "them" : "it");
             case "client-partition" -> who + is + "cut off from clients";
-            case "partition-one-way" -> "All traffic " + ("in".equals(fault.parameters().get("direction"))
-                    ? "from the other nodes to " + who : "from " + who + " to the other nodes") + " is dropped";
+            case "partition-one-way" ->
+                "All traffic "
+                        + ("in".equals(fault.parameters().get("direction"))
+                                ? "from the other nodes to " + who
+                                : "from " + who + " to the other nodes")
+                        + " is dropped";
             case "power-cut" -> "The power of " + who + " is cut: the process ends, and unsynced changes may be lost";
             case "disk-full" -> fault.parameters().isEmpty() ? "The disk of " + who + " is filled up" : "";
             default -> "";
@@ -47,36 +52,46 @@ record FaultWords(EventIndex events) {
         Optional<String> hit = hit(fault);
         if (hit.isPresent()) {
             return "From now on the system calls of " + who + " are traced"
-                    + (crashedAtCall(fault) || onlyRecords(fault) || fault.tookEffectNanos() != null ? "." : ", until this happens: " + Markdown.code(hit.get()) + ".");
+                    + (crashedAtCall(fault) || onlyRecords(fault) || fault.tookEffectNanos() != null
+                            ? "."
+                            : ", until this happens: " + Markdown.code(hit.get()) + ".");
         }
         String parameters = fault.parameters().entrySet().stream()
                 .map(parameter -> Markdown.code(parameter.getKey() + "=" + parameter.getValue()))
                 .collect(Collectors.joining(", "));
         return "The fault " + Markdown.code(fault.kind()) + (parameters.isEmpty() ? "" : " (" + parameters + ")")
                 + " begins" + (byLinks || who.isEmpty() ? "" : ", with " + who + " as its target") + "."
-                + Stream.of(FaultKind.values()).filter(kind -> kind.text().equals(fault.kind()))
-                        .map(kind -> " " + DraftText.prose(kind.deed())).findFirst().orElse("");
+                + Stream.of(FaultKind.values())
+                        .filter(kind -> kind.text().equals(fault.kind()))
+                        .map(kind -> " " + DraftText.prose(kind.deed()))
+                        .findFirst()
+                        .orElse("");
     }
 
     private static Optional<String> namedLinks(FaultRecord fault) {
-        return Stream.of("links", "groups").flatMap(name -> Stream.ofNullable(fault.parameters().get(name)))
-                .map(String::valueOf).findFirst();
+        return Stream.of("links", "groups")
+                .flatMap(name -> Stream.ofNullable(fault.parameters().get(name)))
+                .map(String::valueOf)
+                .findFirst();
     }
 
     /** Returns further sentences, each after a space: what the fault waited for, and what a power cut took. */
     String details(FaultRecord fault) {
-        return events.fault(fault.id()).stream().flatMap(known -> known.evidence().stream()
+        return events.fault(fault.id()).stream()
+                .flatMap(known -> known.evidence().stream()
                         .filter(seen -> seen.what().equals("moment")
-                                || (seen.what().equals("disk") && known.mayHave(FaultTrait.LOSES_UNSYNCED_DATA)
+                                || (seen.what().equals("disk")
+                                        && known.mayHave(FaultTrait.LOSES_UNSYNCED_DATA)
                                         && !NO_LOSS.matcher(seen.detail()).lookingAt())))
                 .map(seen -> (seen.what().equals("moment") ? " Its timing: " : " The disk afterwards: ")
                         + Markdown.code(DraftText.cut(seen.detail(), EVIDENCE_MAX)) + ".")
-                                .collect(Collectors.joining());
+                .collect(Collectors.joining());
     }
 
     /** Returns whether this is an {@code io-point} that leaves every call as it is. */
     static boolean onlyRecords(FaultRecord fault) {
-        return fault.kind().equals(FaultKind.IO_POINT.text()) && "record".equals(fault.parameters().get("action"));
+        return fault.kind().equals(FaultKind.IO_POINT.text())
+                && "record".equals(fault.parameters().get("action"));
     }
 
     /** Returns what an {@code io-point} did to which call; empty for other faults, and if it hit none. */
@@ -86,29 +101,38 @@ record FaultWords(EventIndex events) {
 
     /** As {@link #hit(FaultRecord)}, on one of the fault's targets. */
     Optional<String> hit(FaultRecord fault, String node) {
-        return calls(fault).filter(call -> call.facts().node().equals(node)).map(Observation::detail).findFirst();
+        return calls(fault)
+                .filter(call -> call.facts().node().equals(node))
+                .map(Observation::detail)
+                .findFirst();
     }
 
     /** What speaks against the fault comes first, as in its record. */
     private Stream<Observation> calls(FaultRecord fault) {
-        return events.fault(fault.id()).stream().flatMap(known -> known.evidence(EvidenceKind.SYSTEM_CALL).stream())
+        return events.fault(fault.id()).stream()
+                .flatMap(known -> known.evidence(EvidenceKind.SYSTEM_CALL).stream())
                 .sorted(Comparator.comparing(call -> !call.against()));
     }
 
     /** Returns whether this is an {@code io-point} that ended the node's process. */
     boolean crashedAtCall(FaultRecord fault) {
-        return fault.effective() && hit(fault).isPresent()
+        return fault.effective()
+                && hit(fault).isPresent()
                 && CRASHES.contains(String.valueOf(fault.parameters().getOrDefault("action", "kill")));
     }
 
     /** Returns whether the sentences about the fault say already that its node ends and starts. */
     boolean tellsOfRestart(FaultRecord fault) {
-        return crashedAtCall(fault) || fault.kind().equals("kill") || fault.kind().equals("power-cut");
+        return crashedAtCall(fault)
+                || fault.kind().equals("kill")
+                || fault.kind().equals("power-cut");
     }
 
     /** Returns a sentence if the note says that Minos stopped a node. */
     Optional<String> stop(Event note) {
-        return events.exits().stream().filter(exit -> exit.index() == note.index() && exit.isRequested()).findFirst()
+        return events.exits().stream()
+                .filter(exit -> exit.index() == note.index() && exit.isRequested())
+                .findFirst()
                 .map(exit -> exit.signal().equals("SIGKILL") ? " is killed with SIGKILL." : " is stopped.")
                 .map(DraftText.prose(RunEvents.text(note, "node"))::concat);
     }
@@ -118,8 +142,8 @@ record FaultWords(EventIndex events) {
         return switch (crashedAtCall(fault) ? "kill" : fault.kind()) {
             case "kill", "power-cut" -> who + is + "started again on the same data directory.";
             case "pause" -> who + is + "continued with SIGCONT.";
-            case "partition", "partition-one-way", "client-partition" -> "The partition "
-                    + namedLinks(fault).map(Markdown::code).orElse("of " + who) + " ends.";
+            case "partition", "partition-one-way", "client-partition" ->
+                "The partition " + namedLinks(fault).map(Markdown::code).orElse("of " + who) + " ends.";
             case "disk-full" -> "The space on " + who + " is freed.";
             default -> "The fault " + Markdown.code(fault.kind()) + (who.isEmpty() ? "" : " of " + who) + " ends.";
         };

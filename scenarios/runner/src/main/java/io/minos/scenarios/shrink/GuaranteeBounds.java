@@ -31,8 +31,8 @@ final class GuaranteeBounds {
 
     /** Returns whether {@code smaller} asks no more of the store than {@code larger} does. */
     static boolean hold(Scenario larger, Scenario smaller) {
-        boolean needsMajority = smaller.hasLimits()
-                || smaller.allFaults().stream().anyMatch(GuaranteeBounds::needsMajority);
+        boolean needsMajority =
+                smaller.hasLimits() || smaller.allFaults().stream().anyMatch(GuaranteeBounds::needsMajority);
         if (!needsMajority) {
             return true;
         }
@@ -64,15 +64,19 @@ final class GuaranteeBounds {
         List<Set<String>> groups = new ArrayList<>();
         Optional<StoreProgram> program = program(scenario.cluster().target());
         for (SettingRange range : program.map(StoreProgram::settingRanges).orElse(List.of())) {
-            Set<String> group = range.choices().stream().flatMap(choice -> choice.keySet().stream())
-                    .filter(flags::contains).collect(Collectors.toSet());
+            Set<String> group = range.choices().stream()
+                    .flatMap(choice -> choice.keySet().stream())
+                    .filter(flags::contains)
+                    .collect(Collectors.toSet());
             if (range.choices().contains(Map.<String, String>of()) && flags.removeAll(group)) {
                 groups.add(group);
             }
         }
-        Optional<StoreProfile> profile = program.map(found -> ProgramProfile.of(found.profile()).whole())
+        Optional<StoreProfile> profile = program.map(
+                        found -> ProgramProfile.of(found.profile()).whole())
                 .or(() -> StoreProfile.bundled(scenario.cluster().target().kind()));
-        if (profile.filter(found -> ProgramProfile.of(found).settings().areOptional()).isPresent()) {
+        if (profile.filter(found -> ProgramProfile.of(found).settings().areOptional())
+                .isPresent()) {
             flags.forEach(flag -> groups.add(Set.of(flag)));
         }
         return groups;
@@ -80,8 +84,12 @@ final class GuaranteeBounds {
 
     /** Returns what the store documents for the scenario's settings. */
     static Guarantees documented(Scenario scenario) {
-        return scenario.cluster().isMaelstrom() ? Guarantees.UNSTATED : program(scenario.cluster().target())
-                .map(store -> store.documentedPromises(scenario.cluster().flags())).orElse(Guarantees.UNSTATED);
+        return scenario.cluster().isMaelstrom()
+                ? Guarantees.UNSTATED
+                : program(scenario.cluster().target())
+                        .map(store ->
+                                store.documentedPromises(scenario.cluster().flags()))
+                        .orElse(Guarantees.UNSTATED);
     }
 
     static Optional<StoreProgram> program(StoreTarget target) {

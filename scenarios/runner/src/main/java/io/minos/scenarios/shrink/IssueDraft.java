@@ -66,7 +66,11 @@ final class IssueDraft {
      * @param exhaustedLimit present if shrinking has run out of this time
      * @param needed the kinds of fault without which the finding did not recur
      */
-    record Context(LogExcerpt logs, PassingLogs passing, Guarantees documented, Optional<Duration> exhaustedLimit,
+    record Context(
+            LogExcerpt logs,
+            PassingLogs passing,
+            Guarantees documented,
+            Optional<Duration> exhaustedLimit,
             List<String> needed) {}
 
     private final Context context;
@@ -110,26 +114,41 @@ final class IssueDraft {
     private void summary() {
         var words = new FaultWords(run.events().index());
         // A reader takes what a title names for the cause, so it names only faults that an experiment has confirmed.
-        List<String> each = faultsBefore().filter(fault -> context.needed().contains(fault.kind()))
-                .map(fault -> words.brief(fault, role(fault))).distinct().toList();
-        List<String> faults = each.size() == 1 ? each : context.needed().stream().map(FaultWords::noun).toList();
-        String circumstances = faultsBefore().findAny().isEmpty() ? ", without any fault"
+        List<String> each = faultsBefore()
+                .filter(fault -> context.needed().contains(fault.kind()))
+                .map(fault -> words.brief(fault, role(fault)))
+                .distinct()
+                .toList();
+        List<String> faults = each.size() == 1
+                ? each
+                : context.needed().stream().map(FaultWords::noun).toList();
+        String circumstances = faultsBefore().findAny().isEmpty()
+                ? ", without any fault"
                 : faults.isEmpty() ? "" : " after " + DraftText.list(faults);
         add("# " + DraftText.prose(store() + ": " + crashTitle().orElseGet(() -> symptom() + circumstances)));
-        run.beyond(context.documented()).ifPresentOrElse(
-                why -> add("**Do not file this as it is.** With these settings,"
-                + " the store documents that " + DraftText.prose(why) + ". The run demanded more. State the store's"
-                + " `promises` in the scenario, and see whether it still fails."),
-                () -> add(run.scenario().promises().stated() ? "" : terms.caveat()));
-        add("Found by Minos, a Jepsen-style test that records the requests and responses of concurrent clients while it"
-                + " injects faults, and checks them afterwards. " + rate()
-                + " The cause in the code has not been looked for.", String.join(" ", result.cause()));
+        run.beyond(context.documented())
+                .ifPresentOrElse(
+                        why -> add("**Do not file this as it is.** With these settings,"
+                                + " the store documents that " + DraftText.prose(why)
+                                + ". The run demanded more. State the store's"
+                                + " `promises` in the scenario, and see whether it still fails."),
+                        () -> add(run.scenario().promises().stated() ? "" : terms.caveat()));
+        add(
+                "Found by Minos, a Jepsen-style test that records the requests and responses of concurrent clients while it"
+                        + " injects faults, and checks them afterwards. " + rate()
+                        + " The cause in the code has not been looked for.",
+                String.join(" ", result.cause()));
         KnownBug bug = run.finding().knownBug();
-        add(bug != null ? duplicate(bug)
-                : "It matches none of the known bugs that Minos has on record; the tracker has not been searched.");
-        context.exhaustedLimit().ifPresent(limit -> add("Shrinking ran out of its time limit of "
-                + Quantities.duration(limit)
-                + (result.finished() ? ", so the repeat rate rests on few runs." : ", so a smaller scenario may do.")));
+        add(
+                bug != null
+                        ? duplicate(bug)
+                        : "It matches none of the known bugs that Minos has on record; the tracker has not been searched.");
+        context.exhaustedLimit()
+                .ifPresent(limit -> add("Shrinking ran out of its time limit of "
+                        + Quantities.duration(limit)
+                        + (result.finished()
+                                ? ", so the repeat rate rests on few runs."
+                                : ", so a smaller scenario may do.")));
     }
 
     private Stream<FaultRecord> faultsBefore() {
@@ -141,8 +160,10 @@ final class IssueDraft {
         Anomaly crash = run.example();
         if (crash.wording() == null || crash.crash() == null || crash.excerpt() == null) return Optional.empty();
         String message = CrashText.message(crash);
-        return Optional.of(DraftText.cut(crash.wording().clause().replace(crash.excerpt().node() + " ", "a node ")
-                + (message.isEmpty() ? "" : ": " + message.replace('#', '…')), TITLE_MAX));
+        return Optional.of(DraftText.cut(
+                crash.wording().clause().replace(crash.excerpt().node() + " ", "a node ")
+                        + (message.isEmpty() ? "" : ": " + message.replace('#', '…')),
+                TITLE_MAX));
     }
 
     /** Returns the finding's worst consequence, which need not be the violation that the steps show. */
@@ -150,21 +171,28 @@ final class IssueDraft {
         // Where no request shows it, the summary quotes the log, and that is what people search for.
         if ((run.example().calls().isEmpty() && !run.check().check().equals(RecoveryCheck.NAME))
                 || !run.symptom().message().isEmpty()) {
-            String message = Symptom.of(run.fingerprint(), run.example().summary()).message();
+            String message =
+                    Symptom.of(run.fingerprint(), run.example().summary()).message();
             boolean staysDown = run.symptoms().stream()
                     .anyMatch(each -> each.check().check().equals(RecoveryCheck.NAME));
-            return DraftText.cut((message.isEmpty() ? Sighting.of(run.example())
-                    : (staysDown ? "a node cannot restart: " : "a node crashes: ") + message.replace('#', '…'))
-                    .replaceAll("\\.$", ""), TITLE_MAX);
+            return DraftText.cut(
+                    (message.isEmpty()
+                                    ? Sighting.of(run.example())
+                                    : (staysDown ? "a node cannot restart: " : "a node crashes: ")
+                                            + message.replace('#', '…'))
+                            .replaceAll("\\.$", ""),
+                    TITLE_MAX);
         }
         Example worst = run.symptoms().get(0);
-        return worst.anomaly().cycle().isEmpty() ? run.finding().symptoms().get(0).title()
+        return worst.anomaly().cycle().isEmpty()
+                ? run.finding().symptoms().get(0).title()
                 : ViolationHeadline.of(worst.check(), worst.anomaly()).name();
     }
 
     private static String duplicate(KnownBug bug) {
         String link = bug.link().matches("https://[\\w./%-]+") ? "<" + bug.link() + ">" : Markdown.code(bug.link());
-        String fix = bug.mendedIn().isEmpty() ? "for which Minos knows of no fix"
+        String fix = bug.mendedIn().isEmpty()
+                ? "for which Minos knows of no fix"
                 : "which is fixed in " + DraftText.prose(DraftText.list(bug.mendedIn()));
         return "**This may be a duplicate.** Its symptoms match " + DraftText.prose(bug.name())
                 + (bug.link().isEmpty() ? "" : " (" + link + ")") + ", " + fix + ".";
@@ -174,7 +202,9 @@ final class IssueDraft {
         if (fault.target().size() != 1) {
             return fault.target().size() == run.scenario().cluster().nodes() ? "all nodes" : "several nodes";
         }
-        boolean leads = run.leaderAt(fault.effectNanos()).filter(fault.target()::contains).isPresent();
+        boolean leads = run.leaderAt(fault.effectNanos())
+                .filter(fault.target()::contains)
+                .isPresent();
         return run.scenario().cluster().nodes() == 1 ? "the only node" : leads ? "the " + terms.leader() : "a node";
     }
 
@@ -182,12 +212,18 @@ final class IssueDraft {
         RepeatRate rate = result.repeatRate();
         if (!result.repeated()) {
             int others = Math.max(0, result.runs() - rate.runs());
-            return "It was seen once, and " + (rate.runs() == 0 ? "the scenario below has not been run again."
-                    : "**did not recur** in " + Quantity.of(rate.runs(), "further run") + " of the scenario below.")
-                    + (others == 0 ? "" : " Minos tried " + Quantity.of(others, "run") + " with other faults or less"
-                            + " load, in which it did not show; that says nothing about how often it recurs.");
+            return "It was seen once, and "
+                    + (rate.runs() == 0
+                            ? "the scenario below has not been run again."
+                            : "**did not recur** in " + Quantity.of(rate.runs(), "further run")
+                                    + " of the scenario below.")
+                    + (others == 0
+                            ? ""
+                            : " Minos tried " + Quantity.of(others, "run") + " with other faults or less"
+                                    + " load, in which it did not show; that says nothing about how often it recurs.");
         }
-        return rate.runs() == 0 ? "It was seen more than once; how often it recurs was not measured."
+        return rate.runs() == 0
+                ? "It was seen more than once; how often it recurs was not measured."
                 : "With the scenario below it recurred in **" + rate.text() + "**"
                         + (rate.failed() == 0 ? ", although it had shown before." : ".");
     }
@@ -197,98 +233,143 @@ final class IssueDraft {
         List<String> items = new ArrayList<>();
         items.add("Version: " + DraftText.prose(store())
                 + (run.fact(Provenance.SHA256).isEmpty()
-                        ? "" : ", SHA-256 " + Markdown.code(run.fact(Provenance.SHA256))));
-        new Provenance(run.judgement().run()).upgradedTo()
+                        ? ""
+                        : ", SHA-256 " + Markdown.code(run.fact(Provenance.SHA256))));
+        new Provenance(run.judgement().run())
+                .upgradedTo()
                 .forEach(version -> items.add("Upgraded during the run to: " + DraftText.prose(version)));
         items.add("Cluster: " + Quantity.of(scenario.cluster().nodes(), "node")
-                + (scenario.age().state().isPresent() ? ", started on the files of an aged store, "
-                        : scenario.aged() ? ", aged by overwrites, deletes and restarts before the load, "
-                        : ", started without data, ")
-                + (scenario.cluster().hosts().filter(hosts -> !hosts.areNamespaces()).isPresent()
-                        ? "on a host each" : "on one machine")
+                + (scenario.age().state().isPresent()
+                        ? ", started on the files of an aged store, "
+                        : scenario.aged()
+                                ? ", aged by overwrites, deletes and restarts before the load, "
+                                : ", started without data, ")
+                + (scenario.cluster()
+                                .hosts()
+                                .filter(hosts -> !hosts.areNamespaces())
+                                .isPresent()
+                        ? "on a host each"
+                        : "on one machine")
                 + (run.fact("network").contains("Toxiproxy") ? "; all connections pass through TCP proxies" : "")
                 + (run.fact("disk").isEmpty() ? "" : "; data on " + DraftText.prose(run.fact("disk")))
                 + (run.fact("tls").isEmpty() ? "" : "; TLS " + DraftText.prose(run.fact("tls"))));
-        List<String> settings = new ArrayList<>(List.of(run.fact(Caveats.IMPOSED_SETTINGS).split(", ")));
+        List<String> settings =
+                new ArrayList<>(List.of(run.fact(Caveats.IMPOSED_SETTINGS).split(", ")));
         scenario.cluster().flags().forEach((name, value) -> settings.add(name + "=" + value));
         settings.removeIf(String::isEmpty);
         if (!settings.isEmpty()) {
             items.add("Settings: " + settings.stream().map(Markdown::code).collect(Collectors.joining(", ")));
         }
         items.add("Load: " + Quantity.of(scenario.concurrency(), "client") + ", "
-                + (scenario.rate() == Rate.MAX ? "as fast as they can"
+                + (scenario.rate() == Rate.MAX
+                        ? "as fast as they can"
                         : "up to " + Rate.text(scenario.rate()) + " requests a second in all")
                 + (run.fact("protocol").isEmpty() ? "" : ", over " + DraftText.prose(run.fact("protocol")))
                 + (scenario.compactEvery().isZero()
-                        ? "" : "; a compaction every " + Quantities.duration(scenario.compactEvery())));
+                        ? ""
+                        : "; a compaction every " + Quantities.duration(scenario.compactEvery())));
         add("## Version and setup", items.stream().map("- "::concat).collect(Collectors.joining("\n")));
         if (!run.fact("images").isEmpty()) {
             add("The nodes ran in containers, from " + DraftText.prose(run.fact("images")) + ". **Attach the Compose"
                     + " file and the files that it mounts.** Minos does not copy them, because they may hold secrets.");
             return;
         }
-        startCommand().ifPresent(command -> add(scenario.cluster().nodes() == 1 ? "The node was started as follows:"
-                : "The first node was started as follows, and the others alike:",
-                Markdown.fenced("sh", command.replace(" --", " \\\n  --"))));
+        startCommand()
+                .ifPresent(command -> add(
+                        scenario.cluster().nodes() == 1
+                                ? "The node was started as follows:"
+                                : "The first node was started as follows, and the others alike:",
+                        Markdown.fenced("sh", command.replace(" --", " \\\n  --"))));
     }
 
     /** A store that a scenario describes by commands has its command in the first line of its log. */
     private Optional<String> startCommand() {
-        Optional<String> recorded = run.events().notes(F.NODE_STATE).map(note -> RunEvents.text(note, "command"))
-                .filter(command -> !command.isEmpty()).findFirst();
-        return recorded.or(() -> LogExcerpt.logsIn(run.directory()).values().stream().findFirst().flatMap(log -> {
-            try (Stream<String> lines = log.get()) {
-                return lines.findFirst().filter(line -> line.startsWith(START_COMMAND)).map(line -> line.substring(2));
-            }
-        }));
+        Optional<String> recorded = run.events()
+                .notes(F.NODE_STATE)
+                .map(note -> RunEvents.text(note, "command"))
+                .filter(command -> !command.isEmpty())
+                .findFirst();
+        return recorded.or(() -> LogExcerpt.logsIn(run.directory()).values().stream()
+                .findFirst()
+                .flatMap(log -> {
+                    try (Stream<String> lines = log.get()) {
+                        return lines.findFirst()
+                                .filter(line -> line.startsWith(START_COMMAND))
+                                .map(line -> line.substring(2));
+                    }
+                }));
     }
 
     private void events() {
         String steps = sequence.markdown();
         if (!steps.isEmpty()) {
             String start = RunFacts.began(run.judgement().run())
-                    .map(began -> " at " + began.truncatedTo(ChronoUnit.MILLIS)).orElse("");
-            boolean allNeeded = sequence.faults().stream().allMatch(fault -> context.needed().contains(fault.kind()))
-                    && (sequence.faults().size() <= 1 || (result.finished() && !run.scenario().hasStorm()));
+                    .map(began -> " at " + began.truncatedTo(ChronoUnit.MILLIS))
+                    .orElse("");
+            boolean allNeeded = sequence.faults().stream()
+                            .allMatch(fault -> context.needed().contains(fault.kind()))
+                    && (sequence.faults().size() <= 1
+                            || (result.finished() && !run.scenario().hasStorm()));
             boolean isRerun = run.directory().startsWith(result.directory().resolve("runs"));
-            add("## What happened", "These are the steps that matter in " + (isRerun
-                            ? "a run of the scenario below. It is not the run that first showed the bug, so its nodes,"
-                                    + " keys and times are others." : "the run that showed the bug.")
+            add(
+                    "## What happened",
+                    "These are the steps that matter in "
+                            + (isRerun
+                                    ? "a run of the scenario below. It is not the run that first showed the bug, so its nodes,"
+                                            + " keys and times are others."
+                                    : "the run that showed the bug.")
                             + " Other requests ran beside them. All times count from the start of this run" + start
-                            + ", as in its report." + (allNeeded ? "" : " It is not established that each fault is needed.")
+                            + ", as in its report."
+                            + (allNeeded ? "" : " It is not established that each fault is needed.")
                             + earlierOnset(),
-                    steps, run.example().calls().isEmpty() ? "" : terms.notation());
+                    steps,
+                    run.example().calls().isEmpty() ? "" : terms.notation());
         }
     }
 
     /** The faults among the steps cannot have caused what had shown before all of them. */
     private String earlierOnset() {
         long first = RunFindings.firstSeenNanos(run.judgement(), run.finding()).orElse(Long.MAX_VALUE);
-        return sequence.faults().isEmpty() || run.injected().get(0).injectedNanos() <= first ? ""
+        return sequence.faults().isEmpty() || run.injected().get(0).injectedNanos() <= first
+                ? ""
                 : " The bug first showed at " + Units.moment(first) + ", before any fault.";
     }
 
     private void verdict() {
         Anomaly anomaly = run.example();
-        add("## Expected", DraftText.prose(ViolationHeadline.of(run.check(), anomaly).expected()));
+        add(
+                "## Expected",
+                DraftText.prose(ViolationHeadline.of(run.check(), anomaly).expected()));
         add("## Observed", DraftText.prose(sequence.withSteps(anomaly.summary())));
         List<String> explanation = Stream.concat(anomaly.steps().stream(), AnomalyText.caption(anomaly).stream())
                 .distinct()
                 .filter(step -> !sequence.repeats(step) && !anomaly.summary().contains(step))
-                .limit(EXPLANATIONS_MAX).map(step -> DraftText.cut(sequence.withSteps(step), 400)).toList();
+                .limit(EXPLANATIONS_MAX)
+                .map(step -> DraftText.cut(sequence.withSteps(step), 400))
+                .toList();
         if (!explanation.isEmpty()) {
-            add(anomaly.calls().isEmpty() ? Markdown.fenced("text", String.join("\n", explanation))
-                    : explanation.stream().map(step -> "- " + DraftText.prose(step)).collect(Collectors.joining("\n")));
+            add(
+                    anomaly.calls().isEmpty()
+                            ? Markdown.fenced("text", String.join("\n", explanation))
+                            : explanation.stream()
+                                    .map(step -> "- " + DraftText.prose(step))
+                                    .collect(Collectors.joining("\n")));
         }
         clues("", Clue.Topic.CRASH, Clue.Topic.FILES);
-        long count = run.check().violations().stream().filter(each -> each.fingerprint().equals(run.fingerprint()))
-                .mapToLong(Violations::count).sum();
-        add(count > 1 && run.symptom().message().isEmpty() ? "This run has " + Units.count(count, "violation") + " of this kind." : "");
+        long count = run.check().violations().stream()
+                .filter(each -> each.fingerprint().equals(run.fingerprint()))
+                .mapToLong(Violations::count)
+                .sum();
+        add(
+                count > 1 && run.symptom().message().isEmpty()
+                        ? "This run has " + Units.count(count, "violation") + " of this kind."
+                        : "");
     }
 
     private void consequences() {
         Set<String> names = new HashSet<>(Set.of(name(run.check(), run.example())));
-        String others = run.symptoms().stream().filter(each -> !Symptom.isStackTrace(each.fingerprint()))
+        String others = run.symptoms().stream()
+                .filter(each -> !Symptom.isStackTrace(each.fingerprint()))
                 .filter(each -> names.add(name(each.check(), each.anomaly())))
                 .limit(CONSEQUENCES_MAX)
                 .map(each -> "- " + DraftText.prose(DraftText.cut(Sighting.of(each.anomaly()), 400)))
@@ -303,21 +384,29 @@ final class IssueDraft {
 
     /** Quotes the report of this crash or, if no report begins with its message, the node's first. */
     private void crash() {
-        Supplier<Stream<String>> log = LogExcerpt.logsIn(run.directory()).get(run.culprit().orElse(""));
+        Supplier<Stream<String>> log =
+                LogExcerpt.logsIn(run.directory()).get(run.culprit().orElse(""));
         Symptom symptom = Symptom.of(run.fingerprint(), run.example().summary());
-        if (log == null || (symptom.message().isEmpty() && run.example().crash() == null
-                && (!run.example().calls().isEmpty() || run.check().check().equals(RecoveryCheck.NAME)))) {
+        if (log == null
+                || (symptom.message().isEmpty()
+                        && run.example().crash() == null
+                        && (!run.example().calls().isEmpty()
+                                || run.check().check().equals(RecoveryCheck.NAME)))) {
             return;
         }
         LogFormat format = run.profile().logs();
-        Stream.<Predicate<String>>of(symptom::isLoggedIn,
-                line -> format.is(LineKind.CRASH_REPORT, line)).map(begins -> {
-            LogClock clock = run.events().clock(run.culprit().orElseThrow());
-            try (Stream<String> lines = clock.lines(log)) {
-                return crashLines(lines.map(line -> new LogEntry(clock.nanos(line).orElse(DatedEntry.NO_TIME), line))
-                        .iterator(), begins);
-            }
-        }).filter(report -> !report.isEmpty()).findFirst()
+        Stream.<Predicate<String>>of(symptom::isLoggedIn, line -> format.is(LineKind.CRASH_REPORT, line))
+                .map(begins -> {
+                    LogClock clock = run.events().clock(run.culprit().orElseThrow());
+                    try (Stream<String> lines = clock.lines(log)) {
+                        return crashLines(
+                                lines.map(line -> new LogEntry(clock.nanos(line).orElse(DatedEntry.NO_TIME), line))
+                                        .iterator(),
+                                begins);
+                    }
+                })
+                .filter(report -> !report.isEmpty())
+                .findFirst()
                 .ifPresent(report -> add("## The crash", Markdown.fenced("text", report)));
     }
 
@@ -354,7 +443,8 @@ final class IssueDraft {
         List<String> excerpts = new ArrayList<>();
         String said = String.join("\n", paragraphs);
         context.logs().entries(context.passing()).forEach((node, entries) -> {
-            String lines = entries.stream().map(LogEntry::quoted)
+            String lines = entries.stream()
+                    .map(LogEntry::quoted)
                     .filter(quoted -> !said.contains(quoted.lines().findFirst().orElse("")))
                     .collect(Collectors.joining("\n"));
             if (!lines.isEmpty()) excerpts.add(DraftText.prose(node) + ":\n\n" + Markdown.fenced("text", lines));
@@ -362,10 +452,14 @@ final class IssueDraft {
         if (!excerpts.isEmpty()) {
             List<String> compared = new ArrayList<>(List.of("the rest of the log"));
             if (run.scenario().cluster().nodes() > 1) compared.add("the other nodes");
-            if (context.passing().runs() > 0) compared.add(Quantity.of(context.passing().runs(), "passing run"));
-            add("## Log lines", "These lines are from the time of the steps. They show a node's recovery or a change"
-                    + " of its role, or they are rare compared with " + DraftText.list(compared)
-                    + ". They need not be related." + memberIds(String.join("\n", excerpts)));
+            if (context.passing().runs() > 0) {
+                compared.add(Quantity.of(context.passing().runs(), "passing run"));
+            }
+            add(
+                    "## Log lines",
+                    "These lines are from the time of the steps. They show a node's recovery or a change"
+                            + " of its role, or they are rare compared with " + DraftText.list(compared)
+                            + ". They need not be related." + memberIds(String.join("\n", excerpts)));
             paragraphs.addAll(excerpts);
         }
     }
@@ -373,7 +467,8 @@ final class IssueDraft {
     private String memberIds(String excerpts) {
         List<String> ids = run.events().nodesById().entrySet().stream()
                 .filter(member -> excerpts.contains(member.getKey()))
-                .map(member -> DraftText.prose(member.getValue()) + " is " + Markdown.code(member.getKey())).sorted()
+                .map(member -> DraftText.prose(member.getValue()) + " is " + Markdown.code(member.getKey()))
+                .sorted()
                 .toList();
         return ids.isEmpty() ? "" : " In them, " + DraftText.list(ids) + ".";
     }
@@ -381,36 +476,57 @@ final class IssueDraft {
     /** Returns the file that has the commands of a store behind an adapter, or of a Maelstrom program. */
     private Optional<String> description() {
         try {
-            return run.scenario().cluster().target().file()
-                    .map(source -> ScenarioFile.text(source.path())).filter(text -> text.length() <= DESCRIPTION_MAX);
+            return run.scenario()
+                    .cluster()
+                    .target()
+                    .file()
+                    .map(source -> ScenarioFile.text(source.path()))
+                    .filter(text -> text.length() <= DESCRIPTION_MAX);
         } catch (ScenarioException gone) {
             return Optional.empty();
         }
     }
 
     private void reproduction() {
-        String mutant = new Provenance(run.judgement().run()).plantedBug().map(bug -> "--mutant " + bug + " ")
+        String mutant = new Provenance(run.judgement().run())
+                .plantedBug()
+                .map(bug -> "--mutant " + bug + " ")
                 .orElse("");
-        add("## How to reproduce", "Save this as `scenario.yaml`"
-                + (run.scenario().cluster().target().toString().contains(":") ? ", and adjust the path in `target`:" : ":"),
+        add(
+                "## How to reproduce",
+                "Save this as `scenario.yaml`"
+                        + (run.scenario().cluster().target().toString().contains(":")
+                                ? ", and adjust the path in `target`:"
+                                : ":"),
                 Markdown.fenced("yaml", ScenarioCopy.text(ScenarioCopy.besideState(run.scenario()))),
-                run.scenario().episodes().isEmpty() ? ""
+                run.scenario().episodes().isEmpty()
+                        ? ""
                         : "The load runs throughout the episodes, and then for `duration`. One repetition may be enough.");
-        run.scenario().age().state().ifPresent(state -> add("The nodes start on the files in `" + ScenarioCopy.STATE
-                + "`, which lies beside this draft. Attach it, and save it beside the scenario."));
-        description().ifPresent(text -> add("`target` names this file, whose `cluster` says how the nodes are started."
-                        + " It is shown as it was during shrinking, and any workloads and faults in it are not used:",
-                Markdown.fenced("yaml", text)));
-        add(Markdown.fenced("sh", "minos " + mutant + "run scenario.yaml"
-                        + NextCommands.of(run.judgement().run()).classPathOption()),
+        run.scenario()
+                .age()
+                .state()
+                .ifPresent(state -> add("The nodes start on the files in `" + ScenarioCopy.STATE
+                        + "`, which lies beside this draft. Attach it, and save it beside the scenario."));
+        description()
+                .ifPresent(text -> add(
+                        "`target` names this file, whose `cluster` says how the nodes are started."
+                                + " It is shown as it was during shrinking, and any workloads and faults in it are not used:",
+                        Markdown.fenced("yaml", text)));
+        add(
+                Markdown.fenced(
+                        "sh",
+                        "minos " + mutant + "run scenario.yaml"
+                                + NextCommands.of(run.judgement().run()).classPathOption()),
                 "Minos " + DraftText.prose(run.fact("version")) + " starts the nodes, runs the load and the faults, and"
                         + " checks the responses. The bug has recurred if it ends with `INVALID`, and names "
                         + Markdown.code(run.finding().id())
                         + ". Timing differs from run to run, so it may take several runs.");
         if (RunFindings.precedesCrash(run.judgement(), run.finding())) return;
-        RunFacts.recover(run.directory(), run.judgement().run()).ifPresent(command -> add("The failing run has kept"
-                + " the files that the crash left, in `nodes/*.crashed` of its directory; attach them. This starts the"
-                + " store on a copy:",
-                Markdown.fenced("sh", command)));
+        RunFacts.recover(run.directory(), run.judgement().run())
+                .ifPresent(command -> add(
+                        "The failing run has kept"
+                                + " the files that the crash left, in `nodes/*.crashed` of its directory; attach them. This starts the"
+                                + " store on a copy:",
+                        Markdown.fenced("sh", command)));
     }
 }

@@ -77,6 +77,7 @@ final class LogExcerpt {
     private final Map<String, Map<String, Integer>> counts = new LinkedHashMap<>();
     /** The templates of a cluster that starts. */
     private final Set<String> beforeLoad = new HashSet<>();
+
     private final List<Candidate> candidates = new ArrayList<>();
     private final List<Candidate> recoveries = new ArrayList<>();
     private final List<Candidate> roleChanges = new ArrayList<>();
@@ -94,7 +95,9 @@ final class LogExcerpt {
     /** An outage is seen a minute after it began, and what the nodes log meanwhile is only its echo. */
     private static Optional<Long> onsetNanos(FailingRun run) {
         if (!run.check().check().equals(RecoveryCheck.NAME)) return Optional.empty();
-        return Optional.ofNullable(run.example().prelude()).map(Prelude::origin).map(Origin::wrongNanos)
+        return Optional.ofNullable(run.example().prelude())
+                .map(Prelude::origin)
+                .map(Origin::wrongNanos)
                 .or(() -> run.events().phaseNanos("done").stream().boxed().findFirst());
     }
 
@@ -124,8 +127,8 @@ final class LogExcerpt {
             } else if (isRecovering.test(entry.nanos()) && recovery.size() < TEMPLATES_MAX) {
                 recovery.putIfAbsent(template, candidate);
             }
-            boolean isNear = entry.nanos() == DatedEntry.NO_TIME
-                    || (entry.nanos() >= fromNanos && entry.nanos() <= untilNanos);
+            boolean isNear =
+                    entry.nanos() == DatedEntry.NO_TIME || (entry.nanos() >= fromNanos && entry.nanos() <= untilNanos);
             // Entries near the cause have room of their own, however much was logged before them.
             if (own.size() >= (isNear ? 2 : 1) * TEMPLATES_MAX && !own.containsKey(template)) {
                 return;
@@ -138,22 +141,30 @@ final class LogExcerpt {
             }
         });
         // A store that says much as it starts is quoted for what it says about its data.
-        recovery.values().stream().sorted(Comparator.comparing(each -> !RECOVERY.matcher(each.entry.text()).find()))
-                .limit(RECOVERY_ENTRIES_MAX).forEach(recoveries::add);
+        recovery.values().stream()
+                .sorted(Comparator.comparing(
+                        each -> !RECOVERY.matcher(each.entry.text()).find()))
+                .limit(RECOVERY_ENTRIES_MAX)
+                .forEach(recoveries::add);
         // In a log with timestamps, what precedes them is a banner.
         boolean hasTimes = latest.values().stream().anyMatch(each -> each.entry.nanos() != DatedEntry.NO_TIME);
-        latest.values().stream().filter(each -> !hasTimes || each.entry.nanos() != DatedEntry.NO_TIME)
-                .sorted(Comparator.comparingInt(each -> each.entry.number())).forEach(candidates::add);
+        latest.values().stream()
+                .filter(each -> !hasTimes || each.entry.nanos() != DatedEntry.NO_TIME)
+                .sorted(Comparator.comparingInt(each -> each.entry.number()))
+                .forEach(candidates::add);
     }
 
     /** Tests for the time from the node's last start before the violation until the node serves. */
     private LongPredicate recovering(String node) {
-        Optional<Event> start = sequence.starts().stream().filter(note -> RunEvents.text(note, "node").equals(node)
-                && note.timeNanos() <= sequence.seenNanos()).max(Comparator.comparingLong(Event::index));
+        Optional<Event> start = sequence.starts().stream()
+                .filter(note -> RunEvents.text(note, "node").equals(node) && note.timeNanos() <= sequence.seenNanos())
+                .max(Comparator.comparingLong(Event::index));
         if (start.isEmpty()) return nanos -> false;
         // A process may log before its start is noted, but not before the last one has ended.
-        long from = run.events().index().exits(node).stream().filter(exit -> exit.index() < start.get().index())
-                .mapToLong(NodeExit::nanos).reduce(start.get().timeNanos() - BEFORE_NANOS, Math::max);
+        long from = run.events().index().exits(node).stream()
+                .filter(exit -> exit.index() < start.get().index())
+                .mapToLong(NodeExit::nanos)
+                .reduce(start.get().timeNanos() - BEFORE_NANOS, Math::max);
         long until = Math.min(untilNanos, run.events().servingNanos(start.get()).orElse(untilNanos));
         return nanos -> nanos > from && nanos <= until;
     }
@@ -174,32 +185,44 @@ final class LogExcerpt {
         Map<Candidate, Double> weights = new LinkedHashMap<>();
         candidates.forEach(each -> weights.put(each, weight(each, passing)));
         weights.values().removeIf(weight -> weight < WEIGHT_MIN);
-        List<Candidate> chosen = run.events().index().exits().stream().filter(exit -> !exit.isOrderly())
-                .flatMap(exit -> lastBefore(exit, weights.keySet())).distinct().limit(ENTRIES_MAX / 3)
+        List<Candidate> chosen = run.events().index().exits().stream()
+                .filter(exit -> !exit.isOrderly())
+                .flatMap(exit -> lastBefore(exit, weights.keySet()))
+                .distinct()
+                .limit(ENTRIES_MAX / 3)
                 .collect(Collectors.toCollection(ArrayList::new));
-        roleChanges.stream().sorted(Comparator.comparingLong(each -> each.entry.nanos()))
-                .skip(Math.max(0, roleChanges.size() - ROLE_ENTRIES_MAX)).forEach(chosen::add);
+        roleChanges.stream()
+                .sorted(Comparator.comparingLong(each -> each.entry.nanos()))
+                .skip(Math.max(0, roleChanges.size() - ROLE_ENTRIES_MAX))
+                .forEach(chosen::add);
         chosen.addAll(recoveries);
         chosen.forEach(weights::remove);
         int limit = Math.max(ENTRIES_MAX, chosen.size() + RARE_ENTRIES_MIN);
         while (chosen.size() < limit && !weights.isEmpty()) {
             // Of equal entries this takes the first, which is the nearest to the fault.
-            Candidate best = Collections.max(weights.entrySet(), Map.Entry.comparingByValue()).getKey();
+            Candidate best = Collections.max(weights.entrySet(), Map.Entry.comparingByValue())
+                    .getKey();
             chosen.add(best);
             weights.keySet().removeIf(each -> each.template.equals(best.template));
             weights.replaceAll((each, weight) -> each.period.equals(best.period) ? weight * DECAY_IN_PERIOD : weight);
         }
-        return chosen.stream().distinct().sorted(Comparator.comparingInt(each -> each.entry.number()))
-                .collect(Collectors.groupingBy(each -> each.period.node, TreeMap::new,
-                        Collectors.mapping(each -> new LogEntry(each.entry.nanos(), each.entry.text()),
-                                Collectors.toList())));
+        return chosen.stream()
+                .distinct()
+                .sorted(Comparator.comparingInt(each -> each.entry.number()))
+                .collect(Collectors.groupingBy(
+                        each -> each.period.node,
+                        TreeMap::new,
+                        Collectors.mapping(
+                                each -> new LogEntry(each.entry.nanos(), each.entry.text()), Collectors.toList())));
     }
 
     /** Returns the last rare entries before a crash, which say what it has interrupted. */
     private static Stream<Candidate> lastBefore(NodeExit exit, Set<Candidate> rare) {
-        List<Candidate> before = rare.stream().filter(each -> each.period.node.equals(exit.node())
-                && each.entry.nanos() <= exit.nanos()
-                && each.entry.nanos() >= exit.nanos() - BEFORE_CRASH_NANOS).toList();
+        List<Candidate> before = rare.stream()
+                .filter(each -> each.period.node.equals(exit.node())
+                        && each.entry.nanos() <= exit.nanos()
+                        && each.entry.nanos() >= exit.nanos() - BEFORE_CRASH_NANOS)
+                .toList();
         return before.stream().skip(Math.max(0, before.size() - ENTRIES_BEFORE_CRASH));
     }
 
@@ -208,9 +231,14 @@ final class LogExcerpt {
         if (beforeLoad.contains(candidate.template)) {
             return 0;
         }
-        long others = counts.values().stream().filter(log -> log.containsKey(candidate.template)).count() - 1;
-        boolean isInvolved = faultsOf(node).findAny().isPresent() || run.culprit().filter(node::equals).isPresent();
-        return level(candidate.entry) * (isInvolved ? 1 : BYSTANDER_WEIGHT)
+        long others = counts.values().stream()
+                        .filter(log -> log.containsKey(candidate.template))
+                        .count()
+                - 1;
+        boolean isInvolved = faultsOf(node).findAny().isPresent()
+                || run.culprit().filter(node::equals).isPresent();
+        return level(candidate.entry)
+                * (isInvolved ? 1 : BYSTANDER_WEIGHT)
                 * (1 - ALL_OTHER_NODES_DISCOUNT * Math.sqrt((double) others / Math.max(1, counts.size() - 1)))
                 * (1 - ALL_PASSING_RUNS_DISCOUNT * passing.share(candidate.template))
                 / Math.sqrt(counts.get(node).get(candidate.template));

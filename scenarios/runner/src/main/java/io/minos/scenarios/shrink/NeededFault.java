@@ -18,8 +18,8 @@ import java.util.stream.Stream;
  * @param loadWith how long the load ran with the kind, each time until the violation
  * @param displaced the runs without the kind that ended at another violation, which the same bug may cause
  */
-record NeededFault(FaultKind kind, RepeatRate with, Duration loadWith, RepeatRate without, Duration loadWithout,
-        int displaced) {
+record NeededFault(
+        FaultKind kind, RepeatRate with, Duration loadWith, RepeatRate without, Duration loadWithout, int displaced) {
     /**
      * So seldom would all failures have come with the fault if the fault made no difference. It is half of
      * what the manual promises, because the search has chosen the scenario for its failures.
@@ -29,16 +29,27 @@ record NeededFault(FaultKind kind, RepeatRate with, Duration loadWith, RepeatRat
     /** @param isNew whether the original run failed without the kind */
     static <R> NeededFault of(FaultKind kind, Trial<R> best, List<Trial<R>> controls, boolean isNew) {
         int original = isNew ? 1 : 0;
-        return new NeededFault(kind, best.everyRun(), best.exposure(),
-                new RepeatRate(original + controls.stream().mapToInt(control -> control.record.failed()).sum(),
-                        original + controls.stream().mapToInt(control -> control.stints).sum()),
+        return new NeededFault(
+                kind,
+                best.everyRun(),
+                best.exposure(),
+                new RepeatRate(
+                        original
+                                + controls.stream()
+                                        .mapToInt(control -> control.record.failed())
+                                        .sum(),
+                        original
+                                + controls.stream()
+                                        .mapToInt(control -> control.stints)
+                                        .sum()),
                 controls.stream().map(Trial::exposure).reduce(Duration.ZERO, Duration::plus),
                 controls.stream().mapToInt(control -> control.displaced).sum());
     }
 
     /** If the fault made no difference, each failure would fall on the two loads in proportion to their times. */
     boolean isProved() {
-        double share = (double) loadWith.toNanos() / Math.max(1, loadWith.plus(loadWithout).toNanos());
+        double share = (double) loadWith.toNanos()
+                / Math.max(1, loadWith.plus(loadWithout).toNanos());
         return with.failed() > 1 && !isRefuted() && without.runs() > 0 && Math.pow(share, with.failed()) <= LUCK_MAX;
     }
 
@@ -53,14 +64,24 @@ record NeededFault(FaultKind kind, RepeatRate with, Duration loadWith, RepeatRat
     }
 
     String sentence(Scenario scenario) {
-        Set<Target> targets = Stream.concat(scenario.faults().stream(), scenario.episodes().stream()
-                .flatMap(one -> one.retargeted(target -> target.equals(Episode.NODE) ? one.node() : target).faults()))
-                .filter(fault -> fault.kind() == kind).map(FaultSpec::target).collect(Collectors.toSet());
+        Set<Target> targets = Stream.concat(
+                        scenario.faults().stream(),
+                        scenario.episodes().stream()
+                                .flatMap(one -> one.retargeted(
+                                                target -> target.equals(Episode.NODE) ? one.node() : target)
+                                        .faults()))
+                .filter(fault -> fault.kind() == kind)
+                .map(FaultSpec::target)
+                .collect(Collectors.toSet());
         String fault = FaultWords.noun(kind.text());
         if (isRefuted()) return "It also happened without " + fault + ".";
-        String other = displaced == 0 ? "" : " However, " + Quantity.of(displaced, "run")
-                + " without that fault showed another violation, which may have the same cause.";
-        if (!isProved()) return "Minos ran too little without " + fault + " to tell whether the bug needs that fault." + other;
+        String other = displaced == 0
+                ? ""
+                : " However, " + Quantity.of(displaced, "run")
+                        + " without that fault showed another violation, which may have the same cause.";
+        if (!isProved()) {
+            return "Minos ran too little without " + fault + " to tell whether the bug needs that fault." + other;
+        }
         return "It needs " + fault + (targets.equals(Set.of(new Target.Leader())) ? " of the leader" : "")
                 + ": with that fault it happened in " + with.text() + ", after " + seconds(loadWith)
                 + " of load in all, and without it never in " + seconds(loadWithout) + "." + other;

@@ -20,12 +20,22 @@ import java.util.Set;
  * @param episode the number of the last episode that began before the violation showed
  * @param crash the crash state that failed, if the run is of a sweep
  */
-record Observation(List<Injection> injections, Optional<Duration> seen, Set<String> workloads, List<String> shapes,
-        OptionalInt episode, Optional<SweepAim> crash) {
+record Observation(
+        List<Injection> injections,
+        Optional<Duration> seen,
+        Set<String> workloads,
+        List<String> shapes,
+        OptionalInt episode,
+        Optional<SweepAim> crash) {
     /**
      * @param targets named as in a scenario file
      * @param leader the node that was last seen to lead before the injection
      */
-    record Injection(FaultKind kind, List<String> targets, Map<String, String> parameters, Duration at, Duration end,
+    record Injection(
+            FaultKind kind,
+            List<String> targets,
+            Map<String, String> parameters,
+            Duration at,
+            Duration end,
             Optional<String> leader) {}
 }

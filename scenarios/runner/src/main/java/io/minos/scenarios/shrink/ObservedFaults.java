@@ -31,8 +31,14 @@ final class ObservedFaults {
                 unused.remove(planned);
             }
             Duration at = keepsItsTime(planned)
-                    && planned.trigger().first().minus(injection.at()).abs().compareTo(SLACK) < 0
-                    ? planned.trigger().first() : rounded(injection.at());
+                            && planned.trigger()
+                                            .first()
+                                            .minus(injection.at())
+                                            .abs()
+                                            .compareTo(SLACK)
+                                    < 0
+                    ? planned.trigger().first()
+                    : rounded(injection.at());
             for (int earlier = 0; earlier < faults.size(); earlier++) {
                 if (injections.get(earlier).end().compareTo(injection.at()) <= 0
                         && end(faults.get(earlier)).compareTo(at) >= 0) {
@@ -48,22 +54,34 @@ final class ObservedFaults {
     /** The faults' clock stands still while a fault waits for recovery, so it keeps its distance to later ones. */
     private static boolean keepsItsTime(FaultSpec fault) {
         return fault.trigger() instanceof Trigger.After
-                || (fault.trigger().awaitsRecovery() && fault.trigger().repetition().isEmpty());
+                || (fault.trigger().awaitsRecovery()
+                        && fault.trigger().repetition().isEmpty());
     }
 
     /** The history does not say which line of the scenario an injection came from, so this takes the likeliest. */
     private static FaultSpec planned(List<FaultSpec> faults, Injection injection) {
         return faults.stream()
-                .filter(fault -> !fault.isOfStorm() && fault.kind() == injection.kind()
-                        && injection.parameters().entrySet().containsAll(fault.parameters().entrySet())
+                .filter(fault -> !fault.isOfStorm()
+                        && fault.kind() == injection.kind()
+                        && injection
+                                .parameters()
+                                .entrySet()
+                                .containsAll(fault.parameters().entrySet())
                         && fault.trigger().first().compareTo(injection.at().plus(SLACK)) <= 0)
                 .min(Comparator.<FaultSpec, Boolean>comparing(fault -> !canHit(fault.target(), injection))
-                        .thenComparing(fault -> fault.duration().minus(injection.end().minus(injection.at())).abs()
-                                .toMillis() / SLACK.toMillis())
+                        .thenComparing(fault -> fault.duration()
+                                        .minus(injection.end().minus(injection.at()))
+                                        .abs()
+                                        .toMillis()
+                                / SLACK.toMillis())
                         .thenComparing(fault -> fault.trigger().repetition().isPresent())
                         .thenComparing(fault -> fault.trigger().first()))
-                .orElseGet(() -> new FaultSpec(injection.kind(), new Target.Any(), injection.parameters(),
-                        new Trigger.After(injection.at()), rounded(injection.end().minus(injection.at()))));
+                .orElseGet(() -> new FaultSpec(
+                        injection.kind(),
+                        new Target.Any(),
+                        injection.parameters(),
+                        new Trigger.After(injection.at()),
+                        rounded(injection.end().minus(injection.at()))));
     }
 
     private static boolean canHit(Target target, Injection injection) {
@@ -94,8 +112,10 @@ final class ObservedFaults {
 
     /** Returns the fault once, at this time. One that waited for a trigger still does, from a little earlier on. */
     private static FaultSpec at(FaultSpec fault, Duration at) {
-        Duration earlier = keepsItsTime(fault) ? at : max(at.minus(SLACK), fault.trigger().first());
-        Trigger trigger = fault.trigger().moment()
+        Duration earlier =
+                keepsItsTime(fault) ? at : max(at.minus(SLACK), fault.trigger().first());
+        Trigger trigger = fault.trigger()
+                .moment()
                 .<Trigger>map(moment -> new Trigger.When(moment, new Trigger.After(earlier)))
                 .orElse(new Trigger.After(at));
         return ScenarioReductions.changed(fault, Map.of("trigger", trigger));
@@ -103,8 +123,9 @@ final class ObservedFaults {
 
     /** Returns whether each of the faults comes once, at a time of its own or at a trigger from that time on. */
     static boolean areTimed(List<FaultSpec> faults) {
-        return faults.stream().allMatch(fault -> fault.trigger().repetition().isEmpty()
-                && !(fault.trigger() instanceof Trigger.Operations));
+        return faults.stream()
+                .allMatch(fault ->
+                        fault.trigger().repetition().isEmpty() && !(fault.trigger() instanceof Trigger.Operations));
     }
 
     /** Moves {@linkplain #areTimed timed} faults forward, so that no time without a fault is longer than this. */
@@ -112,12 +133,21 @@ final class ObservedFaults {
         List<FaultSpec> moved = new ArrayList<>();
         Duration busyUntil = Duration.ZERO;
         Duration shift = Duration.ZERO;
-        for (FaultSpec fault : faults.stream().sorted(Comparator.comparing(each -> each.trigger().first())).toList()) {
-            shift = shift.plus(max(Duration.ZERO, fault.trigger().first().minus(busyUntil).minus(longest)));
+        for (FaultSpec fault : faults.stream()
+                .sorted(Comparator.comparing(each -> each.trigger().first()))
+                .toList()) {
+            shift = shift.plus(
+                    max(Duration.ZERO, fault.trigger().first().minus(busyUntil).minus(longest)));
             busyUntil = max(busyUntil, end(fault));
             Trigger due = new Trigger.After(fault.trigger().first().minus(shift));
-            moved.add(ScenarioReductions.changed(fault, Map.of("trigger",
-                    fault.trigger().moment().<Trigger>map(moment -> new Trigger.When(moment, due)).orElse(due))));
+            moved.add(ScenarioReductions.changed(
+                    fault,
+                    Map.of(
+                            "trigger",
+                            fault.trigger()
+                                    .moment()
+                                    .<Trigger>map(moment -> new Trigger.When(moment, due))
+                                    .orElse(due))));
         }
         return moved;
     }
@@ -128,7 +158,9 @@ final class ObservedFaults {
     }
 
     private static Duration end(FaultSpec fault) {
-        return fault.trigger().first().plus(fault.duration())
+        return fault.trigger()
+                .first()
+                .plus(fault.duration())
                 .plus(fault.trigger().moment().isPresent() && !keepsItsTime(fault) ? SLACK : Duration.ZERO);
     }
 

@@ -16,11 +16,12 @@ final class PassingLogs {
     void add(Path directory) {
         Set<String> templates = new HashSet<>();
         RunEvents events = RunEvents.read(directory.resolve(Reports.HISTORY), Set.of());
-        LogExcerpt.logsIn(directory).forEach((node, log) -> DatedEntry.read(log, events.clock(node), entry -> {
-            if (templates.size() < LogExcerpt.TEMPLATES_MAX) {
-                templates.add(entry.template());
-            }
-        }));
+        LogExcerpt.logsIn(directory)
+                .forEach((node, log) -> DatedEntry.read(log, events.clock(node), entry -> {
+                    if (templates.size() < LogExcerpt.TEMPLATES_MAX) {
+                        templates.add(entry.template());
+                    }
+                }));
         templates.forEach(template -> runsByTemplate.merge(template, 1, Integer::sum));
         runs++;
     }

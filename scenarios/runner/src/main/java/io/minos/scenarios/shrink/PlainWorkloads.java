@@ -45,7 +45,8 @@ final class PlainWorkloads {
     static int stepsToSmallest(WorkloadDefinition workload) {
         WorkloadDefinition definition = workload;
         int steps = 0;
-        while (steps < STEPS_MAX && definition.huntDraw().rank() == WorkloadDefinition.Draw.UNRANKED
+        while (steps < STEPS_MAX
+                && definition.huntDraw().rank() == WorkloadDefinition.Draw.UNRANKED
                 && !definition.smaller().equals(definition)) {
             definition = definition.smaller();
             steps++;
@@ -62,6 +63,7 @@ final class PlainWorkloads {
         Stream<Map<String, Object>> singles = extras.keySet().stream().map(name -> Map.of(name, extras.get(name)));
         return Stream.concat(Stream.of(extras), singles)
                 .flatMap(changes -> ScenarioReductions.copy((Record) workload, changes).stream())
-                .map(plain -> (WorkloadDefinition) plain).distinct();
+                .map(plain -> (WorkloadDefinition) plain)
+                .distinct();
     }
 }

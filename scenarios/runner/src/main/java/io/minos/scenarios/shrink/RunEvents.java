@@ -29,12 +29,15 @@ final class RunEvents {
     private final Map<String, String> nodesById = new LinkedHashMap<>();
     /** By watch, and by whether it was a progress notification. */
     private final Map<String, Map<Boolean, Event>> lastResponses = new HashMap<>();
+
     private final Map<Long, List<Event>> earlierResponses = new HashMap<>();
     /** The chosen requests that have no completion yet, by process. */
     private final Map<String, Long> pending = new HashMap<>();
+
     private final Map<Long, Event> completions = new HashMap<>();
     /** The note of each node's last start, until the node serves. */
     private final Map<String, Event> starting = new HashMap<>();
+
     private final Map<Long, Long> servingNanosByStart = new HashMap<>();
     private long lastNanos;
     private long loadNanos;
@@ -47,7 +50,9 @@ final class RunEvents {
         var events = new RunEvents();
         HistoryReader.forEach(history, event -> {
             events.lastNanos = event.timeNanos();
-            if (event.node() != null && event.facts() != null && event.facts().memberId() != null
+            if (event.node() != null
+                    && event.facts() != null
+                    && event.facts().memberId() != null
                     && !event.facts().memberId().equals("0")) {
                 events.nodesById.putIfAbsent(event.facts().memberId(), event.node());
             }
@@ -58,8 +63,12 @@ final class RunEvents {
             events.followRequests(event);
             events.followStarts(event);
             events.findLoad(event);
-            if (event.process().equals(Event.NEMESIS) || event.f().equals(F.PHASE) || event.f().equals(F.NODE_STATE)
-                    || event.f().equals(F.FAIL_FAST) || event.f().equals(F.RUN) || event.f().equals(F.LEADER)) {
+            if (event.process().equals(Event.NEMESIS)
+                    || event.f().equals(F.PHASE)
+                    || event.f().equals(F.NODE_STATE)
+                    || event.f().equals(F.FAIL_FAST)
+                    || event.f().equals(F.RUN)
+                    || event.f().equals(F.LEADER)) {
                 events.notes.add(event);
                 events.index.observe(event);
             } else if (event.f().equals(F.COMPACT) && event.type() == Event.Type.OK) {
@@ -74,7 +83,8 @@ final class RunEvents {
         if (event.f().equals(F.PHASE)) {
             isConnecting = text(event, "name").equals("load");
             loadNanos = isConnecting ? event.timeNanos() : loadNanos;
-        } else if (isConnecting && (event.type() == Event.Type.INVOKE || event.process().equals(Event.NEMESIS))) {
+        } else if (isConnecting
+                && (event.type() == Event.Type.INVOKE || event.process().equals(Event.NEMESIS))) {
             loadNanos = event.type() == Event.Type.INVOKE ? event.timeNanos() : loadNanos;
             isConnecting = false;
         }
@@ -82,7 +92,8 @@ final class RunEvents {
 
     private void followRequests(Event event) {
         if (event.type() == Event.Type.INVOKE) {
-            pending.compute(event.process(), (process, old) -> chosen.containsKey(event.index()) ? event.index() : null);
+            pending.compute(
+                    event.process(), (process, old) -> chosen.containsKey(event.index()) ? event.index() : null);
         } else if (!event.f().equals(F.WATCH_RESPONSE) && pending.containsKey(event.process())) {
             completions.put(pending.remove(event.process()), event);
         }
@@ -142,7 +153,8 @@ final class RunEvents {
 
     /** Returns a new clock for a node's log. */
     LogClock clock(String node) {
-        return LogClock.of(History.part(Stream.concat(notes(F.RUN), notes(F.NODE_STATE)).toList()), node);
+        return LogClock.of(
+                History.part(Stream.concat(notes(F.RUN), notes(F.NODE_STATE)).toList()), node);
     }
 
     /** Returns what Minos did and saw, without the clients' operations. */
@@ -173,7 +185,10 @@ final class RunEvents {
     }
 
     OptionalLong phaseNanos(String name) {
-        return notes(F.PHASE).filter(note -> text(note, "name").equals(name)).mapToLong(Event::timeNanos).findFirst();
+        return notes(F.PHASE)
+                .filter(note -> text(note, "name").equals(name))
+                .mapToLong(Event::timeNanos)
+                .findFirst();
     }
 
     /** Returns when the load began, or zero if the cluster did not get that far. */
@@ -183,7 +198,9 @@ final class RunEvents {
 
     /** Returns the time of the first event {@code f} of a fault. */
     OptionalLong faultNanos(String f, String id) {
-        return notes(f).filter(note -> text(note, "id").equals(id)).mapToLong(Event::timeNanos).findFirst();
+        return notes(f).filter(note -> text(note, "id").equals(id))
+                .mapToLong(Event::timeNanos)
+                .findFirst();
     }
 
     /** Converts a time of the history to one of the scenario, whose clock stops while a fault is injected or healed. */

@@ -49,7 +49,9 @@ final class RunTimeline {
         readLogs();
         // A log dates an election more exactly than Minos's polls do.
         if (leaders.isEmpty()) {
-            run.judgement().availability().leaderChanges()
+            run.judgement()
+                    .availability()
+                    .leaderChanges()
                     .forEach(change -> leaders.put(change.timeNanos(), run.renamed(change.node())));
         }
         List<Long> writes = new ArrayList<>();
@@ -57,13 +59,25 @@ final class RunTimeline {
             if (operation.ok() && !operation.action().readOnly()) writes.add(operation.completedNanos());
         });
         Map<String, String> flags = run.scenario().cluster().flags();
-        long lag = signs.values().stream().flatMap(sign -> sign.cause().stream())
-                .flatMapToLong(cause -> cause.writesWith(flags).stream()).filter(count -> count <= LAG_WRITES_MAX)
-                .max().orElse(0);
-        return new FaultTimeline(run.events().index().header().nodes().stream().map(run::renamed).toList(),
-                run.planned().filter(fault -> fault.injectedNanos() <= onset.wrongNanos()).flatMap(this::fault).toList(),
-                visits, leaders, writes, onset.rightNanos(), GuaranteeBounds.program(run.scenario().cluster().target())
-                        .flatMap(program -> program.electionTimeout(flags)).orElse(StormTable.USUAL_ELECTION),
+        long lag = signs.values().stream()
+                .flatMap(sign -> sign.cause().stream())
+                .flatMapToLong(cause -> cause.writesWith(flags).stream())
+                .filter(count -> count <= LAG_WRITES_MAX)
+                .max()
+                .orElse(0);
+        return new FaultTimeline(
+                run.events().index().header().nodes().stream().map(run::renamed).toList(),
+                run.planned()
+                        .filter(fault -> fault.injectedNanos() <= onset.wrongNanos())
+                        .flatMap(this::fault)
+                        .toList(),
+                visits,
+                leaders,
+                writes,
+                onset.rightNanos(),
+                GuaranteeBounds.program(run.scenario().cluster().target())
+                        .flatMap(program -> program.electionTimeout(flags))
+                        .orElse(StormTable.USUAL_ELECTION),
                 (int) lag + LAG_WRITES_MIN);
     }
 
@@ -71,8 +85,9 @@ final class RunTimeline {
         if (signs.isEmpty()) return;
         History notes = run.events().history();
         try {
-            RunLogs.in(run.directory()).forEach((node, log) -> StateVisits.of(notes, node, log, signs)
-                    .forEach((situation, times) -> add(situation, node, times)));
+            RunLogs.in(run.directory())
+                    .forEach((node, log) -> StateVisits.of(notes, node, log, signs)
+                            .forEach((situation, times) -> add(situation, node, times)));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -86,14 +101,23 @@ final class RunTimeline {
     }
 
     private Stream<FaultTimeline.Fault> fault(FaultRecord fault) {
-        long endedNanos = run.events().faultNanos(F.FAULT_HEAL, fault.id()).orElse(run.events().lastNanos());
+        long endedNanos = run.events()
+                .faultNanos(F.FAULT_HEAL, fault.id())
+                .orElse(run.events().lastNanos());
         return run.injection(fault).map(injection -> {
             Map<String, String> parameters = new TreeMap<>(injection.parameters());
-            run.events().notes(CrashParameters.DRAWN).filter(note -> RunEvents.text(note, "id").equals(fault.id()))
-                    .filter(note -> injection.kind().parameters().contains(CrashParameters.STATE)).findFirst()
+            run.events()
+                    .notes(CrashParameters.DRAWN)
+                    .filter(note -> RunEvents.text(note, "id").equals(fault.id()))
+                    .filter(note -> injection.kind().parameters().contains(CrashParameters.STATE))
+                    .findFirst()
                     .ifPresent(note -> parameters.put(CrashParameters.STATE.name(), RunEvents.text(note, "state")));
-            return new FaultTimeline.Fault(injection.kind(), parameters, injection.targets(),
-                    Math.min(fault.effectNanos(), endedNanos), endedNanos);
+            return new FaultTimeline.Fault(
+                    injection.kind(),
+                    parameters,
+                    injection.targets(),
+                    Math.min(fault.effectNanos(), endedNanos),
+                    endedNanos);
         });
     }
 }

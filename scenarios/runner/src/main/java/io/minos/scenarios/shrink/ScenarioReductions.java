@@ -50,32 +50,51 @@ public final class ScenarioReductions {
     /** One fault at a time lasts half as long, but no less than {@code shortest}. */
     public static List<Scenario> shorterFaults(Scenario scenario, Duration shortest) {
         List<FaultSpec> faults = scenario.faults();
-        return with(scenario, "faults", IntStream.range(0, faults.size())
-                .filter(i -> faults.get(i).duration().compareTo(shortest) > 0).mapToObj(i -> {
-                    List<FaultSpec> all = new ArrayList<>(faults);
-                    long half = Math.max(shortest.toMillis(), faults.get(i).duration().toMillis() / 2);
-                    all.set(i, changed(faults.get(i), Map.of("duration", Duration.ofMillis(half))));
-                    return all;
-                }));
+        return with(
+                scenario,
+                "faults",
+                IntStream.range(0, faults.size())
+                        .filter(i -> faults.get(i).duration().compareTo(shortest) > 0)
+                        .mapToObj(i -> {
+                            List<FaultSpec> all = new ArrayList<>(faults);
+                            long half = Math.max(
+                                    shortest.toMillis(),
+                                    faults.get(i).duration().toMillis() / 2);
+                            all.set(i, changed(faults.get(i), Map.of("duration", Duration.ofMillis(half))));
+                            return all;
+                        }));
     }
 
     /** Without one workload at a time. */
     public static List<Scenario> fewerWorkloads(Scenario scenario) {
         List<WorkloadDefinition> all = scenario.workloads();
-        return with(scenario, "workloads",
-                all.stream().map(dropped -> all.stream().filter(other -> !other.equals(dropped)).toList()));
+        return with(
+                scenario,
+                "workloads",
+                all.stream()
+                        .map(dropped -> all.stream()
+                                .filter(other -> !other.equals(dropped))
+                                .toList()));
     }
 
     /** With one workload at a time replaced by each of its variants. */
-    public static List<Scenario> otherWorkloads(Scenario scenario, Function<WorkloadDefinition, Stream<WorkloadDefinition>> variants) {
+    public static List<Scenario> otherWorkloads(
+            Scenario scenario, Function<WorkloadDefinition, Stream<WorkloadDefinition>> variants) {
         List<WorkloadDefinition> all = scenario.workloads();
-        return with(scenario, "workloads", all.stream().flatMap(replaced -> variants.apply(replaced)
-                .map(variant -> all.stream().map(other -> other.equals(replaced) ? variant : other).toList())));
+        return with(
+                scenario,
+                "workloads",
+                all.stream()
+                        .flatMap(replaced -> variants.apply(replaced)
+                                .map(variant -> all.stream()
+                                        .map(other -> other.equals(replaced) ? variant : other)
+                                        .toList())));
     }
 
     public static List<Scenario> fewerClients(Scenario scenario) {
         int clients = scenario.concurrency();
-        return with(scenario, "concurrency", Stream.of(1, clients / 2, clients - 1).distinct());
+        return with(
+                scenario, "concurrency", Stream.of(1, clients / 2, clients - 1).distinct());
     }
 
     public static List<Scenario> lowerRate(Scenario scenario) {
@@ -89,26 +108,41 @@ public final class ScenarioReductions {
 
     /** On one, three or five nodes. Faults that name a node that is gone are dropped with it. */
     public static List<Scenario> fewerNodes(Scenario scenario) {
-        boolean isFixed = scenario.cluster().target().file()
+        boolean isFixed = scenario.cluster()
+                .target()
+                .file()
                 .filter(file -> !scenario.cluster().isMaelstrom() && Files.exists(file.path()))
-                .flatMap(ComposeSection::in).isPresent();
-        return Stream.of(1, 3, 5).filter(nodes -> !isFixed && nodes < scenario.cluster().nodes())
-                .flatMap(nodes -> onNodes(scenario, nodes).stream()).toList();
+                .flatMap(ComposeSection::in)
+                .isPresent();
+        return Stream.of(1, 3, 5)
+                .filter(nodes -> !isFixed && nodes < scenario.cluster().nodes())
+                .flatMap(nodes -> onNodes(scenario, nodes).stream())
+                .toList();
     }
 
     private static Optional<Scenario> onNodes(Scenario scenario, int nodes) {
         List<FaultSpec> faults = scenario.faults().stream()
-                .filter(fault -> namedNodes(fault).noneMatch(number -> number > nodes)).toList();
-        Optional<Hosts> hosts = scenario.cluster().hosts()
+                .filter(fault -> namedNodes(fault).noneMatch(number -> number > nodes))
+                .toList();
+        Optional<Hosts> hosts = scenario.cluster()
+                .hosts()
                 .map(all -> all.areNamespaces() ? all : new Hosts(all.places().subList(0, nodes)));
         return copy(scenario.cluster(), Map.of("nodes", nodes, "hosts", hosts))
-                .flatMap(cluster -> copy(scenario, Map.of("cluster", cluster, "faults", faults,
-                        "age", scenario.aged() ? StoreAge.AGED_IN_RUN : StoreAge.EMPTY)));
+                .flatMap(cluster -> copy(
+                        scenario,
+                        Map.of(
+                                "cluster",
+                                cluster,
+                                "faults",
+                                faults,
+                                "age",
+                                scenario.aged() ? StoreAge.AGED_IN_RUN : StoreAge.EMPTY)));
     }
 
     private static Stream<Integer> namedNodes(FaultSpec fault) {
         return Stream.concat(fault.namedNodes().stream(), fault.target().named())
-                .flatMap(name -> NODE.matcher(name).results()).map(found -> Integer.valueOf(found.group(1)));
+                .flatMap(name -> NODE.matcher(name).results())
+                .map(found -> Integer.valueOf(found.group(1)));
     }
 
     /** Without the flags of these names. */
@@ -124,7 +158,8 @@ public final class ScenarioReductions {
 
     static List<Scenario> with(Scenario scenario, String component, Stream<?> values) {
         return values.flatMap(value -> copy(scenario, Map.of(component, value)).stream())
-                .filter(copy -> !copy.equals(scenario)).toList();
+                .filter(copy -> !copy.equals(scenario))
+                .toList();
     }
 
     /**
@@ -133,12 +168,12 @@ public final class ScenarioReductions {
      */
     public static <R extends Record> Optional<R> copy(R record, Map<String, ?> changes) {
         if (!Components.of(record).keySet().containsAll(changes.keySet())) {
-            throw new IllegalArgumentException(record.getClass().getSimpleName() + " has not all of "
-                    + changes.keySet());
+            throw new IllegalArgumentException(
+                    record.getClass().getSimpleName() + " has not all of " + changes.keySet());
         }
         try {
-            return Optional.of(Components.changed(record,
-                    (name, value) -> changes.containsKey(name) ? changes.get(name) : value));
+            return Optional.of(
+                    Components.changed(record, (name, value) -> changes.containsKey(name) ? changes.get(name) : value));
         } catch (IllegalArgumentException refused) {
             return Optional.empty();
         }

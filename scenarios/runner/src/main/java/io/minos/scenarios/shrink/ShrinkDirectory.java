@@ -60,10 +60,16 @@ final class ShrinkDirectory implements AutoCloseable {
     private int judged;
     /** This much time is kept for saving the last run, whose logs may be long. */
     private long saveNanosMax;
+
     private boolean timedOut;
 
-    ShrinkDirectory(Path directory, FailingRun original, Duration budget, LongSupplier nanos,
-            long startNanos, Consumer<String> progress) {
+    ShrinkDirectory(
+            Path directory,
+            FailingRun original,
+            Duration budget,
+            LongSupplier nanos,
+            long startNanos,
+            Consumer<String> progress) {
         this.directory = directory;
         this.original = original;
         this.budget = budget;
@@ -72,9 +78,9 @@ final class ShrinkDirectory implements AutoCloseable {
         this.progress = progress;
         this.state = new State<>(original.scenario(), original, RepeatRate.NONE, false, false, List.of());
         this.documented = GuaranteeBounds.documented(original.scenario());
-        original.beyond(documented).ifPresent(why -> progress.accept(
-                "This may be no bug: the store documents that " + why
-                + ", and the scenario's promises demand more."));
+        original.beyond(documented)
+                .ifPresent(why -> progress.accept("This may be no bug: the store documents that " + why
+                        + ", and the scenario's promises demand more."));
         grace = GracePeriod.open();
     }
 
@@ -84,7 +90,8 @@ final class ShrinkDirectory implements AutoCloseable {
 
     /** Returns zero once the search has to stop. */
     Duration timeLeft() {
-        return isStopped() || failure.isPresent() ? Duration.ZERO
+        return isStopped() || failure.isPresent()
+                ? Duration.ZERO
                 : budget.minusNanos(nanos.getAsLong() - startNanos + saveNanosMax);
     }
 
@@ -110,7 +117,11 @@ final class ShrinkDirectory implements AutoCloseable {
     }
 
     /** Lists a run that has ended, and keeps its files if they show the violation or a failure of Minos. */
-    void note(int number, Job<FailingRun> job, Attempt<FailingRun> attempt, Optional<Judgement> judgement,
+    void note(
+            int number,
+            Job<FailingRun> job,
+            Attempt<FailingRun> attempt,
+            Optional<Judgement> judgement,
             String problem) {
         judged += judgement.isPresent() ? 1 : 0;
         judgement.filter(any -> any.verdict() != Verdict.INVALID).ifPresent(any -> passing.add(run(number)));
@@ -120,7 +131,9 @@ final class ShrinkDirectory implements AutoCloseable {
             discard(run(number));
         }
         ObjectNode row = list(number, job, attempt.outcome().name().toLowerCase(Locale.ROOT));
-        (attempt.failure().isPresent() ? Optional.<String>empty() : judgement.map(this::instead).orElse(Optional.of(problem)))
+        (attempt.failure().isPresent()
+                        ? Optional.<String>empty()
+                        : judgement.map(this::instead).orElse(Optional.of(problem)))
                 .ifPresent(summary -> {
                     row.put("instead", summary);
                     progress.accept("        instead: " + summary);
@@ -129,9 +142,12 @@ final class ShrinkDirectory implements AutoCloseable {
 
     /** Returns what a run has shown in place of the violation, if it was no pass. */
     private Optional<String> instead(Judgement judgement) {
-        return new Symptom(original.fingerprint(), "").exampleIn(judgement).map(Anomaly::summary)
+        return new Symptom(original.fingerprint(), "")
+                .exampleIn(judgement)
+                .map(Anomaly::summary)
                 .filter(any -> !original.symptom().message().isEmpty())
-                .or(() -> Optional.of(Headline.of(judgement).line()).filter(any -> judgement.verdict() != Verdict.VALID));
+                .or(() ->
+                        Optional.of(Headline.of(judgement).line()).filter(any -> judgement.verdict() != Verdict.VALID));
     }
 
     /**
@@ -155,11 +171,26 @@ final class ShrinkDirectory implements AutoCloseable {
     private ObjectNode list(int number, Job<FailingRun> job, String outcome) {
         ScenarioSize size = ScenarioSize.of(job.scenario());
         long seconds = Duration.ofNanos(nanos.getAsLong() - startNanos).toSeconds();
-        progress.accept(String.format(Locale.ROOT, "%3d:%02d  run %-3d %-12s  %s: %s", seconds / 60, seconds % 60, number,
-                outcome, job.step(), job.shared() ? job.scenario().faultKinds().stream().map(FaultKind::text).sorted()
-                        .collect(Collectors.joining(", ")) : size.line()));
-        return attempts.addObject().put("run", number).put("purpose", job.purpose().name().toLowerCase(Locale.ROOT))
-                .put("step", job.step()).put("outcome", outcome).set("size", JSON.valueToTree(size));
+        progress.accept(String.format(
+                Locale.ROOT,
+                "%3d:%02d  run %-3d %-12s  %s: %s",
+                seconds / 60,
+                seconds % 60,
+                number,
+                outcome,
+                job.step(),
+                job.shared()
+                        ? job.scenario().faultKinds().stream()
+                                .map(FaultKind::text)
+                                .sorted()
+                                .collect(Collectors.joining(", "))
+                        : size.line()));
+        return attempts.addObject()
+                .put("run", number)
+                .put("purpose", job.purpose().name().toLowerCase(Locale.ROOT))
+                .put("step", job.step())
+                .put("outcome", outcome)
+                .set("size", JSON.valueToTree(size));
     }
 
     void save(State<FailingRun> newState) {
@@ -172,16 +203,31 @@ final class ShrinkDirectory implements AutoCloseable {
             Files.createDirectories(directory);
             String small = ScenarioCopy.text(ScenarioCopy.carriedTo(directory, state.scenario()));
             if (state.scenario().age().state().isEmpty()) Files.deleteIfExists(directory.resolve(ScenarioCopy.STATE));
-            Reports.replace(result.scenario(), "# Violates " + result.fingerprint().toString().replaceAll("\\R", " ")
-                    + "\n" + small + (state.rate().runs() == 0 ? "" : ScenarioFile.REPEAT_RATE
-                            + ": {failed: " + state.rate().failed() + ", runs: " + state.rate().runs() + "}\n"));
+            Reports.replace(
+                    result.scenario(),
+                    "# Violates " + result.fingerprint().toString().replaceAll("\\R", " ")
+                            + "\n" + small
+                            + (state.rate().runs() == 0
+                                    ? ""
+                                    : ScenarioFile.REPEAT_RATE + ": {failed: "
+                                            + state.rate().failed() + ", runs: "
+                                            + state.rate().runs() + "}\n"));
             for (String page : List.of(Reports.HTML, Reports.TIMELINE)) {
                 copy(state.failure().directory().resolve(page), directory.resolve(page));
             }
             excerpts.keySet().retainAll(Set.of(result.failingRun()));
             LogExcerpt logs = excerpts.computeIfAbsent(result.failingRun(), run -> new LogExcerpt(state.failure()));
-            Reports.replace(result.issue(), IssueDraft.of(state.failure(), result, new IssueDraft.Context(logs, passing,
-                    documented, Optional.of(budget).filter(limit -> timedOut), needed())));
+            Reports.replace(
+                    result.issue(),
+                    IssueDraft.of(
+                            state.failure(),
+                            result,
+                            new IssueDraft.Context(
+                                    logs,
+                                    passing,
+                                    documented,
+                                    Optional.of(budget).filter(limit -> timedOut),
+                                    needed())));
             Reports.replace(directory.resolve(ShrinkResult.FILE), json(result).toPrettyString() + "\n");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -202,22 +248,34 @@ final class ShrinkDirectory implements AutoCloseable {
     }
 
     private ShrinkResult result() {
-        return new ShrinkResult(state.failure().fingerprint(), ScenarioSize.of(original.scenario()),
-                ScenarioSize.of(state.scenario()), state.repeated(), state.finished(), state.rate(), judged,
-                Optional.ofNullable(state.failure().finding().knownBug()), failure, directory,
-                state.failure().directory(), state.repeated() ? cause() : List.of());
+        return new ShrinkResult(
+                state.failure().fingerprint(),
+                ScenarioSize.of(original.scenario()),
+                ScenarioSize.of(state.scenario()),
+                state.repeated(),
+                state.finished(),
+                state.rate(),
+                judged,
+                Optional.ofNullable(state.failure().finding().knownBug()),
+                failure,
+                directory,
+                state.failure().directory(),
+                state.repeated() ? cause() : List.of());
     }
 
     private List<String> cause() {
         Scenario small = state.scenario();
-        List<String> sentences = new ArrayList<>(state.faults().stream().map(fault -> fault.sentence(small)).toList());
+        List<String> sentences = new ArrayList<>(
+                state.faults().stream().map(fault -> fault.sentence(small)).toList());
         if (FaultSelection.kinds(small).isEmpty() && !small.majorityFirst()) sentences.add("It needs no fault.");
         if (original.scenario().aged()) {
             sentences.add(small.aged() ? "The store is still aged." : "It needs no aged store.");
         }
-        small.shapes().filter(shapes -> !shapes.isEmpty() && shapes.size() < original.observation().shapes().size())
-                .ifPresent(shapes -> sentences.add("Of the unusual keys and values, only these are left: "
-                        + String.join(", ", shapes) + "."));
+        small.shapes()
+                .filter(shapes -> !shapes.isEmpty()
+                        && shapes.size() < original.observation().shapes().size())
+                .ifPresent(shapes -> sentences.add(
+                        "Of the unusual keys and values, only these are left: " + String.join(", ", shapes) + "."));
         RunFinding finding = state.failure().finding();
         if (original.byIdentity() && !original.finding().recursAs(finding)) {
             sentences.add("It now shows as " + finding.id() + ", which explains the original run too.");
@@ -226,24 +284,41 @@ final class ShrinkDirectory implements AutoCloseable {
     }
 
     private List<String> needed() {
-        return state.faults().stream().filter(NeededFault::isProved).map(fault -> fault.kind().text()).toList();
+        return state.faults().stream()
+                .filter(NeededFault::isProved)
+                .map(fault -> fault.kind().text())
+                .toList();
     }
 
     private ObjectNode json(ShrinkResult result) {
-        ObjectNode json = JSON.createObjectNode().put("formatVersion", FORMAT_VERSION)
-                .put("finding", state.failure().finding().id()).put("fingerprint", result.fingerprint().toString())
+        ObjectNode json = JSON.createObjectNode()
+                .put("formatVersion", FORMAT_VERSION)
+                .put("finding", state.failure().finding().id())
+                .put("fingerprint", result.fingerprint().toString())
                 .put("matching", state.failure().symptom().message())
-                .put("timeLimitMillis", budget.toMillis()).put("timedOut", timedOut)
-                .put("run", relative(original.directory())).put("failingRun", relative(result.failingRun()))
-                .put("repeated", result.repeated()).put("finished", result.finished()).put("runs", result.runs());
+                .put("timeLimitMillis", budget.toMillis())
+                .put("timedOut", timedOut)
+                .put("run", relative(original.directory()))
+                .put("failingRun", relative(result.failingRun()))
+                .put("repeated", result.repeated())
+                .put("finished", result.finished())
+                .put("runs", result.runs());
         json.set("repeatRate", JSON.valueToTree(result.repeatRate()));
         ArrayNode faults = json.putArray("faults");
-        state.faults().forEach(fault -> faults.addObject().put("kind", fault.kind().text())
-                .put("needed", fault.isProved()).put("millisWith", fault.loadWith().toMillis())
-                .put("millisWithout", fault.loadWithout().toMillis()).<ObjectNode>set("with", JSON.valueToTree(fault.with()))
-                .set("without", JSON.valueToTree(fault.without())));
-        state.failure().events().index().faults().stream().filter(fault -> needed().contains(fault.record().kind()))
-                .map(Suspects::family).distinct().sorted().forEach(json.putArray("neededFamilies")::add);
+        state.faults()
+                .forEach(fault -> faults.addObject()
+                        .put("kind", fault.kind().text())
+                        .put("needed", fault.isProved())
+                        .put("millisWith", fault.loadWith().toMillis())
+                        .put("millisWithout", fault.loadWithout().toMillis())
+                        .<ObjectNode>set("with", JSON.valueToTree(fault.with()))
+                        .set("without", JSON.valueToTree(fault.without())));
+        state.failure().events().index().faults().stream()
+                .filter(fault -> needed().contains(fault.record().kind()))
+                .map(Suspects::family)
+                .distinct()
+                .sorted()
+                .forEach(json.putArray("neededFamilies")::add);
         json.set("before", JSON.valueToTree(result.before()));
         json.set("after", JSON.valueToTree(result.after()));
         result.knownBug().ifPresent(bug -> json.set("looksLike", JSON.valueToTree(bug)));
@@ -252,14 +327,20 @@ final class ShrinkDirectory implements AutoCloseable {
     }
 
     private String relative(Path path) {
-        return directory.toAbsolutePath().normalize().relativize(path.toAbsolutePath().normalize()).toString();
+        return directory
+                .toAbsolutePath()
+                .normalize()
+                .relativize(path.toAbsolutePath().normalize())
+                .toString();
     }
 
     /** Deletes the failing runs other than the result's, and returns the result. */
     ShrinkResult finish() {
         timedOut = result().isCutShort() && !isStopped();
         save(state);
-        failingRuns.stream().filter(run -> !run.equals(state.failure().directory())).forEach(this::discard);
+        failingRuns.stream()
+                .filter(run -> !run.equals(state.failure().directory()))
+                .forEach(this::discard);
         return result();
     }
 

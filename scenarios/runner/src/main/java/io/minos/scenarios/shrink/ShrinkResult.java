@@ -22,9 +22,19 @@ import java.util.stream.Collectors;
  * @param failingRun the directory of a failing run of the scenario; the original one if no other failed
  * @param cause a sentence for each kind of fault in the scenario, with the runs that tell whether it is needed
  */
-public record ShrinkResult(Fingerprint fingerprint, ScenarioSize before, ScenarioSize after, boolean repeated,
-        boolean finished, RepeatRate repeatRate, int runs, Optional<KnownBug> knownBug, Optional<String> failure,
-        Path directory, Path failingRun, List<String> cause) {
+public record ShrinkResult(
+        Fingerprint fingerprint,
+        ScenarioSize before,
+        ScenarioSize after,
+        boolean repeated,
+        boolean finished,
+        RepeatRate repeatRate,
+        int runs,
+        Optional<KnownBug> knownBug,
+        Optional<String> failure,
+        Path directory,
+        Path failingRun,
+        List<String> cause) {
     /** The name of the file that has the result as data. */
     public static final String FILE = "shrink.json";
 
@@ -43,8 +53,10 @@ public record ShrinkResult(Fingerprint fingerprint, ScenarioSize before, Scenari
 
     /** Returns whether the search or the measurement of the repeat rate was cut short, although runs were possible. */
     boolean isCutShort() {
-        return failure.isEmpty() && (repeated ? !finished || repeatRate.runs() < ShrinkSearch.MEASURED_RUNS_MIN
-                : repeatRate.runs() < ShrinkSearch.MEASURED_RUNS_MAX);
+        return failure.isEmpty()
+                && (repeated
+                        ? !finished || repeatRate.runs() < ShrinkSearch.MEASURED_RUNS_MIN
+                        : repeatRate.runs() < ShrinkSearch.MEASURED_RUNS_MAX);
     }
 
     /** Returns the outcome in words, with the size and the repeat rate. */
@@ -52,12 +64,17 @@ public record ShrinkResult(Fingerprint fingerprint, ScenarioSize before, Scenari
         String ended = failure.map(reason -> " Shrinking ended early: " + reason)
                 .orElse(isCutShort() ? " The time ran out before all was tried." : "");
         if (repeated) {
-            String rate = repeatRate.runs() == 0 ? "; its repeat rate was not measured."
+            String rate = repeatRate.runs() == 0
+                    ? "; its repeat rate was not measured."
                     : ", which failed in " + repeatRate.text() + ".";
-            boolean isSmaller = !after.equals(before) && (after.repeat() > 1
-                    || (after.faults() <= before.faults() && after.loadMillis() <= before.loadMillis()));
-            return (isSmaller ? "Shrunk to " : "It recurred with ") + after.line() + rate
-                    + cause.stream().map(" "::concat).collect(Collectors.joining()) + ended;
+            boolean isSmaller = !after.equals(before)
+                    && (after.repeat() > 1
+                            || (after.faults() <= before.faults() && after.loadMillis() <= before.loadMillis()));
+            return (isSmaller ? "Shrunk to " : "It recurred with ")
+                    + after.line()
+                    + rate
+                    + cause.stream().map(" "::concat).collect(Collectors.joining())
+                    + ended;
         } else if (runs > 0) {
             return "It did not recur in " + Quantity.of(runs, "run") + "." + ended;
         }

@@ -34,13 +34,16 @@ final class ShrinkSearch<R extends ShrinkSearch.Failure> {
     private static final double MEASUREMENT_SHARE_MAX = 0.4;
     /** If the violation has not recurred in this share of the time, any recurrence is worth so much more. */
     private static final double PATIENCE = 0.35;
+
     private static final double ANY_RECURRENCE = 0.3;
     /** A run must promise this share of the best value. */
     private static final double GAIN_MIN = 0.004;
+
     private static final int SHARED_PLAYS = 2;
     private static final double SHARED_SECONDS = 14;
     /** A script that is this likely to fail gets a cluster of its own, so that its failure counts at once. */
     private static final double LIKELY = 0.5;
+
     private static final int CONTROLS_MAX = 3;
     private static final double CONTROL_SECONDS_MAX = 30;
     private static final int UNJUDGED_MAX = 3;
@@ -60,10 +63,20 @@ final class ShrinkSearch<R extends ShrinkSearch.Failure> {
         Duration overhead();
     }
 
-    enum Purpose { CANDIDATE, CONTROL, MEASUREMENT }
+    enum Purpose {
+        CANDIDATE,
+        CONTROL,
+        MEASUREMENT
+    }
 
     /** Another violation has ended a {@code DISPLACED} run, and an {@code INCONCLUSIVE} one has no verdict. */
-    enum Outcome { RECURRED, MISSED, DISPLACED, INCONCLUSIVE, REFUSED }
+    enum Outcome {
+        RECURRED,
+        MISSED,
+        DISPLACED,
+        INCONCLUSIVE,
+        REFUSED
+    }
 
     /**
      * The part of a run that one script had, or the whole run of any other scenario.
@@ -78,11 +91,16 @@ final class ShrinkSearch<R extends ShrinkSearch.Failure> {
     record Attempt<R>(Outcome outcome, Optional<R> failure, List<Stint> stints, Duration took) {}
 
     /** One run. If it is {@code shared}, the trials are its episodes. */
-    record Job<R>(Scenario scenario, List<Trial<R>> trials, boolean shared, Purpose purpose, String step,
-            boolean failFast) {}
+    record Job<R>(
+            Scenario scenario, List<Trial<R>> trials, boolean shared, Purpose purpose, String step, boolean failFast) {}
 
     /** The best failing scenario so far; {@code finished} is true once nothing else is worth a run. */
-    record State<R>(Scenario scenario, R failure, RepeatRate rate, boolean repeated, boolean finished,
+    record State<R>(
+            Scenario scenario,
+            R failure,
+            RepeatRate rate,
+            boolean repeated,
+            boolean finished,
             List<NeededFault> faults) {}
 
     private final R original;
@@ -95,6 +113,7 @@ final class ShrinkSearch<R extends ShrinkSearch.Failure> {
     private final Deque<Trial<R>> opening = new ArrayDeque<>();
     /** The last failure on a shared cluster, which is the result if no scenario fails alone. */
     private Optional<State<R>> sharedFailure = Optional.empty();
+
     private Trial<R> best;
     private double overhead;
     private double left;
@@ -102,6 +121,7 @@ final class ShrinkSearch<R extends ShrinkSearch.Failure> {
     private int judged;
     /** Of the runs that stop at their first violation, so many have shown the right one, and so many another. */
     private int recurred;
+
     private int displaced;
     private int controls;
     private boolean isControlling;
@@ -125,19 +145,31 @@ final class ShrinkSearch<R extends ShrinkSearch.Failure> {
         boolean precedesFaults = observed.crash().isEmpty()
                 && observed.injections().stream().allMatch(fault -> fault.at().compareTo(seen) > 0);
         if (scenario.aged()) {
-            opening.add(trial(new Variant(ShrinkCandidates.EMPTY_STORE, scenario.withAged(false), 0.6, Kinship.CUT),
-                    root));
+            opening.add(
+                    trial(new Variant(ShrinkCandidates.EMPTY_STORE, scenario.withAged(false), 0.6, Kinship.CUT), root));
         }
-        Trial<R> plain = trial(new Variant("no faults", Variants.withoutFaults(scenario, precedesFaults
-                ? Collections.min(List.of(seen.multipliedBy(2), scenario.expectedLoadTime())) : Duration.ZERO), precedesFaults ? 0.95 : 0.2, Kinship.NEW), root);
+        Trial<R> plain = trial(
+                new Variant(
+                        "no faults",
+                        Variants.withoutFaults(
+                                scenario,
+                                precedesFaults
+                                        ? Collections.min(List.of(seen.multipliedBy(2), scenario.expectedLoadTime()))
+                                        : Duration.ZERO),
+                        precedesFaults ? 0.95 : 0.2,
+                        Kinship.NEW),
+                root);
         // With little time, the first run must repeat the violation.
         if (4 * (plain.loadSeconds() + overhead) <= this.budget) opening.add(plain);
-        Variants.sweep(scenario, failure).map(sweep -> trial(sweep, root))
-                .filter(sweep -> sweep.loadSeconds() + overhead <= this.budget).ifPresent(opening::add);
+        Variants.sweep(scenario, failure)
+                .map(sweep -> trial(sweep, root))
+                .filter(sweep -> sweep.loadSeconds() + overhead <= this.budget)
+                .ifPresent(opening::add);
     }
 
     private Trial<R> trial(Variant variant, Trial<R> parent) {
-        Trial<R> trial = trials.computeIfAbsent(variant.scenario(), absent -> new Trial<>(variant, Optional.of(parent)));
+        Trial<R> trial =
+                trials.computeIfAbsent(variant.scenario(), absent -> new Trial<>(variant, Optional.of(parent)));
         if (trial != parent) trial.derive(variant, parent);
         return trial;
     }
@@ -182,8 +214,14 @@ final class ShrinkSearch<R extends ShrinkSearch.Failure> {
     /** A run is begun if it is likely to end in time. */
     private boolean fits(Trial<R> trial) {
         double whole = trial.loadSeconds() + overhead;
-        return !trial.isRefused && trial.unjudged() < UNJUDGED_MAX && left >= Math.min(whole,
-                failsFast(trial) ? 1.25 * Math.max(trial.expectedSeconds(overhead), trial.longestSeconds()) : whole);
+        return !trial.isRefused
+                && trial.unjudged() < UNJUDGED_MAX
+                && left
+                        >= Math.min(
+                                whole,
+                                failsFast(trial)
+                                        ? 1.25 * Math.max(trial.expectedSeconds(overhead), trial.longestSeconds())
+                                        : whole);
     }
 
     private Optional<Job<R>> search() {
@@ -195,7 +233,8 @@ final class ShrinkSearch<R extends ShrinkSearch.Failure> {
             boolean isSettled = trial.everyRun().runs() + trial.running >= MEASURED_RUNS_MAX;
             if (isSettled || gain < GAIN_MIN * (bar > 0 ? bar : 1)) continue;
             finished = false;
-            double worth = !shares(trial) ? (fits(trial) ? gain / trial.expectedSeconds(overhead) : 0)
+            double worth = !shares(trial)
+                    ? (fits(trial) ? gain / trial.expectedSeconds(overhead) : 0)
                     : gain(trial, SHARED_PLAYS, bar) / (SHARED_PLAYS * trial.playSeconds() + overhead / 3);
             // Further runs of the best scenario improve nothing, and the measurement has its own time.
             if (trial == best && trial.failure.isPresent()) worth /= 1 + 2 * trial.record.runs();
@@ -203,23 +242,32 @@ final class ShrinkSearch<R extends ShrinkSearch.Failure> {
                 promise.put(trial, worth / Math.pow(1 + trial.running, 2));
             }
         }
-        List<Trial<R>> ranked = promise.keySet().stream().sorted(Comparator.comparing(promise::get).reversed()).toList();
-        return ranked.stream().map(first -> shares(first) ? shared(first, ranked)
-                : Optional.of(alone(first, Purpose.CANDIDATE))).flatMap(Optional::stream).findFirst();
+        List<Trial<R>> ranked = promise.keySet().stream()
+                .sorted(Comparator.comparing(promise::get).reversed())
+                .toList();
+        return ranked.stream()
+                .map(first -> shares(first) ? shared(first, ranked) : Optional.of(alone(first, Purpose.CANDIDATE)))
+                .flatMap(Optional::stream)
+                .findFirst();
     }
 
     /** Returns the expected gain over the best value, if so many plays are all that the trial gets to show a failure. */
     private double gain(Trial<R> trial, double plays, double bar) {
         double playsOfRun = trial.playsPerRun();
         boolean isDesperate = best.failure.isEmpty() && budget - left >= PATIENCE * budget;
-        return trial.rate().expected(hazard -> FailureRate.within(plays, hazard)
-                * ((isDesperate ? ANY_RECURRENCE : 0) + Math.max(0, trial.value(playsOfRun, hazard) - bar)));
+        return trial.rate()
+                .expected(hazard -> FailureRate.within(plays, hazard)
+                        * ((isDesperate ? ANY_RECURRENCE : 0) + Math.max(0, trial.value(playsOfRun, hazard) - bar)));
     }
 
     /** A script that shares a cluster needs a second run to count, for which there must be time. */
     private boolean shares(Trial<R> trial) {
-        return trial.isScript && !trial.mustRunAlone && trial.failure.isEmpty() && failsFast(trial)
-                && trial.rate().within(trial.playsPerRun()) < LIKELY && left > 2 * overhead + SHARED_SECONDS;
+        return trial.isScript
+                && !trial.mustRunAlone
+                && trial.failure.isEmpty()
+                && failsFast(trial)
+                && trial.rate().within(trial.playsPerRun()) < LIKELY
+                && left > 2 * overhead + SHARED_SECONDS;
     }
 
     private Optional<Job<R>> shared(Trial<R> first, List<Trial<R>> ranked) {
@@ -228,9 +276,13 @@ final class ShrinkSearch<R extends ShrinkSearch.Failure> {
         double seconds = 0;
         for (Trial<R> trial : ranked) {
             if (seconds >= SHARED_SECONDS) break;
-            if (!shares(trial) || !trial.scenario.withEpisodes(List.of()).equals(stage) || scripts.stream()
-                    .filter(other -> !other.family().isEmpty() && other.family().equals(trial.family()))
-                    .count() >= RELATIVES_PER_RUN) {
+            if (!shares(trial)
+                    || !trial.scenario.withEpisodes(List.of()).equals(stage)
+                    || scripts.stream()
+                                    .filter(other -> !other.family().isEmpty()
+                                            && other.family().equals(trial.family()))
+                                    .count()
+                            >= RELATIVES_PER_RUN) {
                 continue;
             }
             scripts.add(trial);
@@ -238,13 +290,20 @@ final class ShrinkSearch<R extends ShrinkSearch.Failure> {
         }
         if (scripts.size() < 2) return Optional.of(first).filter(this::fits).map(one -> alone(one, Purpose.CANDIDATE));
         int plays = (int) Math.max(SHARED_PLAYS, Math.min(2 * SHARED_PLAYS, SHARED_PLAYS * SHARED_SECONDS / seconds));
-        return Optional.of(new Job<>(stage.withEpisodes(scripts.stream()
-                .map(script -> script.scenario.episodes().get(0).repeated(plays)).toList()),
-                scripts, true, Purpose.CANDIDATE, scripts.size() + " scripts in turn", true));
+        return Optional.of(new Job<>(
+                stage.withEpisodes(scripts.stream()
+                        .map(script -> script.scenario.episodes().get(0).repeated(plays))
+                        .toList()),
+                scripts,
+                true,
+                Purpose.CANDIDATE,
+                scripts.size() + " scripts in turn",
+                true));
     }
 
     private Job<R> alone(Trial<R> trial, Purpose purpose) {
-        String step = purpose == Purpose.MEASUREMENT ? "repeat rate"
+        String step = purpose == Purpose.MEASUREMENT
+                ? "repeat rate"
                 : trial.step() + (trial.record.runs() + trial.running > 0 ? ", again" : "");
         return new Job<>(trial.whole(), List.of(trial), false, purpose, step, failsFast(trial));
     }
@@ -256,24 +315,32 @@ final class ShrinkSearch<R extends ShrinkSearch.Failure> {
 
     private Optional<Job<R>> measure() {
         int runs = best.everyRun().runs() + best.running;
-        Optional<Job<R>> control = faults().stream().filter(fault -> !fault.isProved() && !fault.isRefuted())
-                .filter(fault -> runs >= MEASURED_RUNS_MIN && !isControlling && fault.with().failed() > 1
+        Optional<Job<R>> control = faults().stream()
+                .filter(fault -> !fault.isProved() && !fault.isRefuted())
+                .filter(fault -> runs >= MEASURED_RUNS_MIN
+                        && !isControlling
+                        && fault.with().failed() > 1
                         && controls < CONTROLS_MAX * best.kinds.size())
                 .map(this::control)
-                .filter(this::fits).findFirst().map(trial -> alone(trial, Purpose.CONTROL));
+                .filter(this::fits)
+                .findFirst()
+                .map(trial -> alone(trial, Purpose.CONTROL));
         boolean isDue = runs < MEASURED_RUNS_MAX && fits(best);
-        // Further failures strengthen the evidence for a fault too, so the controls come last if there is time for both.
+        // Further failures strengthen the evidence for a fault too, so the controls come last if there is time for
+        // both.
         return isDue && (control.isEmpty() || left > timeFor(MEASURED_RUNS_MAX - runs + 2, best))
-                ? Optional.of(alone(best, Purpose.MEASUREMENT)) : control;
+                ? Optional.of(alone(best, Purpose.MEASUREMENT))
+                : control;
     }
 
     private Trial<R> control(NeededFault fault) {
         FaultKind kind = fault.kind();
-        Duration wanted = Duration.ofMillis(Math.round(1_000 * Math.min(Math.min(CONTROL_SECONDS_MAX, left - 2 * overhead),
-                Trial.seconds(fault.loadToProve()))));
+        Duration wanted = Duration.ofMillis(Math.round(1_000
+                * Math.min(Math.min(CONTROL_SECONDS_MAX, left - 2 * overhead), Trial.seconds(fault.loadToProve()))));
         Scenario without = Variants.without(kind, best.scenario, ObservedFaults.max(best.earliest(), wanted));
-        return trial(new Variant(best.kinds.size() == 1 ? "no faults" : "without " + kind.text(), without, 0.2,
-                Kinship.CUT), best);
+        return trial(
+                new Variant(best.kinds.size() == 1 ? "no faults" : "without " + kind.text(), without, 0.2, Kinship.CUT),
+                best);
     }
 
     /** Takes the result of a job. */
@@ -289,22 +356,31 @@ final class ShrinkSearch<R extends ShrinkSearch.Failure> {
             }
             return;
         }
-        attempt.failure().filter(any -> job.shared()).ifPresent(run -> sharedFailure =
-                Optional.of(new State<>(job.scenario(), run, new RepeatRate(1, 1), true, false, List.of())));
+        attempt.failure()
+                .filter(any -> job.shared())
+                .ifPresent(run -> sharedFailure =
+                        Optional.of(new State<>(job.scenario(), run, new RepeatRate(1, 1), true, false, List.of())));
         recurred += job.failFast() && attempt.failure().isPresent() ? 1 : 0;
         displaced += job.failFast() && attempt.outcome() == Outcome.DISPLACED ? 1 : 0;
-        double load = attempt.stints().stream().mapToDouble(stint -> Trial.seconds(stint.time())).sum();
+        double load = attempt.stints().stream()
+                .mapToDouble(stint -> Trial.seconds(stint.time()))
+                .sum();
         overhead += (Math.max(0, Trial.seconds(attempt.took()) - load) - overhead) / Math.min(4, ++judged + 1);
-        double suspected = attempt.stints().stream().mapToDouble(Stint::suspected).sum();
+        double suspected =
+                attempt.stints().stream().mapToDouble(Stint::suspected).sum();
         for (int index = 0; index < job.trials().size(); index++) {
             Trial<R> trial = job.trials().get(index);
             Stint stint = attempt.stints().get(index);
             boolean isNew = !trial.isSuspect;
-            trial.add(stint, attempt.failure().isPresent(),
+            trial.add(
+                    stint,
+                    attempt.failure().isPresent(),
                     job.shared() ? Math.min(0.9, 0.02 + 0.08 * (suspected - stint.suspected())) : 0);
             if (!job.shared()) trial.count(attempt);
             // Each failure of a storm has other faults before it.
-            if (stint.suspected() > 0 && (isNew || !job.shared())) attempt.failure().ifPresent(run -> expand(trial, run));
+            if (stint.suspected() > 0 && (isNew || !job.shared())) {
+                attempt.failure().ifPresent(run -> expand(trial, run));
+            }
         }
         guessAgain();
         choose();
@@ -312,27 +388,34 @@ final class ShrinkSearch<R extends ShrinkSearch.Failure> {
 
     /** A trial that has missed makes its relatives less likely, which also spreads the search. */
     private void guessAgain() {
-        Map<Set<String>, Long> doubts = trials.values().stream().filter(Trial::isInDoubt)
+        Map<Set<String>, Long> doubts = trials.values().stream()
+                .filter(Trial::isInDoubt)
                 .filter(trial -> !trial.family().isEmpty())
                 .collect(Collectors.groupingBy(Trial::family, Collectors.counting()));
-        trials.values().forEach(trial -> trial.guessAgain(
-                Math.max(0, doubts.getOrDefault(trial.family(), 0L) - (trial.isInDoubt() ? 1 : 0))));
+        trials.values()
+                .forEach(trial -> trial.guessAgain(
+                        Math.max(0, doubts.getOrDefault(trial.family(), 0L) - (trial.isInDoubt() ? 1 : 0))));
     }
 
     /** Returns whether a job that is under way only keeps a cluster from the measurement. */
     boolean isInTheWay(Job<R> job, Duration timeLeft) {
         left = Trial.seconds(timeLeft);
-        return job.purpose() == Purpose.CANDIDATE && job.trials().stream().allMatch(trial -> trial.failure.isEmpty())
-                && best.failure.isPresent() && best.rate().within(best.playsPerRun()) >= LIKELY
+        return job.purpose() == Purpose.CANDIDATE
+                && job.trials().stream().allMatch(trial -> trial.failure.isEmpty())
+                && best.failure.isPresent()
+                && best.rate().within(best.playsPerRun()) >= LIKELY
                 && left <= Math.min(MEASUREMENT_SHARE_MAX * budget, timeFor(MEASURED_RUNS_MIN + 1, best));
     }
 
     /** A scenario takes the place of the best one only if there is time to measure it. */
     private void choose() {
-        best = trials.values().stream().filter(trial -> trial.failure.isPresent())
-                .filter(trial -> best.failure.isEmpty() || trial.everyRun().runs() >= best.everyRun().runs()
+        best = trials.values().stream()
+                .filter(trial -> trial.failure.isPresent())
+                .filter(trial -> best.failure.isEmpty()
+                        || trial.everyRun().runs() >= best.everyRun().runs()
                         || left >= timeFor(runsToAdopt(trial) - trial.everyRun().runs() - trial.running, trial))
-                .max(Comparator.comparingDouble(Trial::value)).orElse(root);
+                .max(Comparator.comparingDouble(Trial::value))
+                .orElse(root);
     }
 
     private int runsToAdopt(Trial<R> rival) {
@@ -346,9 +429,13 @@ final class ShrinkSearch<R extends ShrinkSearch.Failure> {
             Set<FaultKind> others = new TreeSet<>(best.kinds);
             others.remove(kind);
             // Any failure without the kind counts, but a miss only if the run had all else that the best one has.
-            Stream<Trial<R>> without = trials.values().stream().filter(trial -> others.containsAll(trial.kinds))
-                    .filter(trial -> trial.failure.isPresent() || (trial.kinds.equals(others) && (others.isEmpty()
-                            ? trial.scenario.duration().compareTo(best.earliest()) >= 0 : trial.isCutOf(lineage))));
+            Stream<Trial<R>> without = trials.values().stream()
+                    .filter(trial -> others.containsAll(trial.kinds))
+                    .filter(trial -> trial.failure.isPresent()
+                            || (trial.kinds.equals(others)
+                                    && (others.isEmpty()
+                                            ? trial.scenario.duration().compareTo(best.earliest()) >= 0
+                                            : trial.isCutOf(lineage))));
             faults.add(NeededFault.of(kind, best, without.toList(), !originalKinds.contains(kind)));
         }
         return faults;
@@ -356,7 +443,12 @@ final class ShrinkSearch<R extends ShrinkSearch.Failure> {
 
     State<R> state() {
         if (best.failure.isEmpty() && sharedFailure.isPresent()) return sharedFailure.get();
-        return new State<>(best.failure.isPresent() ? best.whole() : root.scenario, best.failure.orElse(original),
-                best.everyRun(), best.failure.isPresent(), finished, faults());
+        return new State<>(
+                best.failure.isPresent() ? best.whole() : root.scenario,
+                best.failure.orElse(original),
+                best.everyRun(),
+                best.failure.isPresent(),
+                finished,
+                faults());
     }
 }

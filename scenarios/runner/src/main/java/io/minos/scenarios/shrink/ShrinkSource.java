@@ -36,11 +36,16 @@ final class ShrinkSource implements RunSource {
     private final IntPredicate hasRoom;
     /** A search that has no run to offer gets a new one only from a result. */
     private boolean mayHaveJob = true;
+
     private int begun;
     private int failuresInRow;
 
     /** @param hasRoom says whether a cluster may start beside so many others */
-    ShrinkSource(FailingRun original, ShrinkDirectory directory, ScenarioRunner runner, LongSupplier nanos,
+    ShrinkSource(
+            FailingRun original,
+            ShrinkDirectory directory,
+            ScenarioRunner runner,
+            LongSupplier nanos,
             IntPredicate hasRoom) {
         this.hasRoom = hasRoom;
         this.original = original;
@@ -92,13 +97,16 @@ final class ShrinkSource implements RunSource {
         public void record(RunOutcome<Ended> outcome) {
             mayHaveJob = true;
             boolean counts = !directory.isStopped() && outcome.cancellation() != Cancellation.ABORTED;
-            Ended run = outcome.value().orElseGet(() -> unjudged(outcome.failure().orElseThrow()));
+            Ended run =
+                    outcome.value().orElseGet(() -> unjudged(outcome.failure().orElseThrow()));
             if (run.attempt().failure().isPresent() || (counts && outcome.cancellation() == Cancellation.NONE)) {
                 note(number, job, run);
                 return;
             }
             directory.abandon(number, job, counts, !outcome.isStuck());
-            if (counts && !outcome.isStuck()) search.record(job, withoutPlays(Outcome.INCONCLUSIVE), directory.timeLeft());
+            if (counts && !outcome.isStuck()) {
+                search.record(job, withoutPlays(Outcome.INCONCLUSIVE), directory.timeLeft());
+            }
         }
     }
 
@@ -109,18 +117,28 @@ final class ShrinkSource implements RunSource {
         Thread.interrupted(); // A run that was interrupted may have found the violation, whose files are read now.
         Optional<FailingRun> failing = original.recurrenceIn(run, job.scenario(), judgement);
         boolean isInvalid = judgement.verdict() == Verdict.INVALID;
-        boolean endsEarly = job.failFast() || job.scenario().hasStorm() || !job.scenario().episodes().isEmpty();
-        Outcome outcome = failing.isPresent() ? Outcome.RECURRED
-                : isInvalid && endsEarly ? Outcome.DISPLACED : Outcome.MISSED;
-        Optional<FailingRun> ending = outcome == Outcome.DISPLACED ? FailingRun.ofAny(run, job.scenario(), judgement)
-                : failing;
-        return new Ended(new Attempt<>(outcome, failing, stints(job, judgement, ending),
-                Duration.ofNanos(nanos.getAsLong() - beganNanos)), Optional.of(judgement), "");
+        boolean endsEarly = job.failFast()
+                || job.scenario().hasStorm()
+                || !job.scenario().episodes().isEmpty();
+        Outcome outcome =
+                failing.isPresent() ? Outcome.RECURRED : isInvalid && endsEarly ? Outcome.DISPLACED : Outcome.MISSED;
+        Optional<FailingRun> ending =
+                outcome == Outcome.DISPLACED ? FailingRun.ofAny(run, job.scenario(), judgement) : failing;
+        return new Ended(
+                new Attempt<>(
+                        outcome,
+                        failing,
+                        stints(job, judgement, ending),
+                        Duration.ofNanos(nanos.getAsLong() - beganNanos)),
+                Optional.of(judgement),
+                "");
     }
 
     private static Ended unjudged(Throwable failure) {
-        return new Ended(withoutPlays(failure instanceof ScenarioException ? Outcome.REFUSED : Outcome.INCONCLUSIVE),
-                Optional.empty(), String.valueOf(failure.getMessage()).lines().findFirst().orElse(""));
+        return new Ended(
+                withoutPlays(failure instanceof ScenarioException ? Outcome.REFUSED : Outcome.INCONCLUSIVE),
+                Optional.empty(),
+                String.valueOf(failure.getMessage()).lines().findFirst().orElse(""));
     }
 
     private static Attempt<FailingRun> withoutPlays(Outcome outcome) {
@@ -131,14 +149,24 @@ final class ShrinkSource implements RunSource {
     private static List<Stint> stints(Job<FailingRun> job, Judgement judgement, Optional<FailingRun> violation) {
         if (!job.trials().get(0).isScript) {
             Duration whole = job.scenario().expectedLoadTime();
-            return List.of(violation.map(run -> new Stint(0, 1, run.observation().seen()
-                    .filter(seen -> seen.compareTo(whole) < 0).orElse(whole))).orElse(new Stint(1, 0, whole)));
+            return List.of(violation
+                    .map(run -> new Stint(
+                            0,
+                            1,
+                            run.observation()
+                                    .seen()
+                                    .filter(seen -> seen.compareTo(whole) < 0)
+                                    .orElse(whole)))
+                    .orElse(new Stint(1, 0, whole)));
         }
-        FailingRun.Onset onset = violation.map(FailingRun::onset)
-                .orElse(new FailingRun.Onset(Long.MAX_VALUE, Long.MAX_VALUE));
+        FailingRun.Onset onset =
+                violation.map(FailingRun::onset).orElse(new FailingRun.Onset(Long.MAX_VALUE, Long.MAX_VALUE));
         List<PlayedEpisode> plays = PlayedEpisode.in(judgement.run()).stream()
-                .filter(play -> play.beganNanos() <= onset.wrongNanos()).toList();
-        int missed = (int) plays.stream().takeWhile(play -> play.endedNanos() < onset.rightNanos()).count();
+                .filter(play -> play.beganNanos() <= onset.wrongNanos())
+                .toList();
+        int missed = (int) plays.stream()
+                .takeWhile(play -> play.endedNanos() < onset.rightNanos())
+                .count();
         if (violation.isPresent()) missed = Math.min(missed, plays.size() - 1);
         List<Stint> stints = new ArrayList<>();
         for (int number = 1; number <= job.trials().size(); number++) {
@@ -159,10 +187,12 @@ final class ShrinkSource implements RunSource {
 
     private void note(int number, Job<FailingRun> job, Ended run) {
         Outcome outcome = run.attempt().outcome();
-        failuresInRow = outcome == Outcome.INCONCLUSIVE ? failuresInRow + 1
-                : outcome == Outcome.REFUSED ? failuresInRow : 0;
-        if (failuresInRow >= FAILURES_IN_ROW_MAX || (outcome == Outcome.REFUSED && (job.purpose() == Purpose.MEASUREMENT
-                || job.scenario().equals(original.scenario())))) {
+        failuresInRow =
+                outcome == Outcome.INCONCLUSIVE ? failuresInRow + 1 : outcome == Outcome.REFUSED ? failuresInRow : 0;
+        if (failuresInRow >= FAILURES_IN_ROW_MAX
+                || (outcome == Outcome.REFUSED
+                        && (job.purpose() == Purpose.MEASUREMENT
+                                || job.scenario().equals(original.scenario())))) {
             directory.fail(run.problem());
         }
         directory.note(number, job, run.attempt(), run.judgement(), run.problem());

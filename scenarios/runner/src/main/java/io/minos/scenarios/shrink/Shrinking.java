@@ -47,7 +47,7 @@ public final class Shrinking {
 
     private final FailingRun original;
     private Duration budget = DEFAULT_BUDGET;
-    private Consumer<String> progress = line -> { };
+    private Consumer<String> progress = line -> {};
     private IntPredicate hasRoom = running -> false;
     private LongSupplier nanos = System::nanoTime;
     /** How long reading the original run took, which counts towards the time limit. */
@@ -71,7 +71,10 @@ public final class Shrinking {
     public static Shrinking of(Path run, Symptom symptom, Scenario scenario) {
         Judgement judgement = judgement(run);
         String check = symptom.fingerprint().promise();
-        Scenario start = focused(scenario, judgement, check.equals(AvailabilityCheck.NAME),
+        Scenario start = focused(
+                scenario,
+                judgement,
+                check.equals(AvailabilityCheck.NAME),
                 scenario.checks().contains(check) ? List.of(check) : scenario.checks());
         return from(() -> FailingRun.of(run, start, judgement, symptom), run + " has no violation " + symptom);
     }
@@ -88,17 +91,19 @@ public final class Shrinking {
     /** As {@link #ofFinding(Path, String)}, for a run whose scenario is known from elsewhere. */
     public static Shrinking ofFinding(Path run, String id, Scenario scenario) {
         Judgement judgement = judgement(run);
-        boolean isOutage = RunFindings.of(judgement).stream().anyMatch(finding -> finding.id().equals(id)
-                && finding.fingerprints().get(0).startsWith(AvailabilityCheck.NAME + "/"));
+        boolean isOutage = RunFindings.of(judgement).stream()
+                .anyMatch(finding -> finding.id().equals(id)
+                        && finding.fingerprints().get(0).startsWith(AvailabilityCheck.NAME + "/"));
         Scenario start = focused(scenario, judgement, isOutage, scenario.checks());
-        return from(() -> FailingRun.ofFinding(run, start, judgement, id),
-                run + " has no example of the finding " + id);
+        return from(
+                () -> FailingRun.ofFinding(run, start, judgement, id), run + " has no example of the finding " + id);
     }
 
     private static Shrinking from(Supplier<Optional<FailingRun>> original, String refusal) {
         long beganNanos = System.nanoTime();
         try {
-            return original.get().map(run -> new Shrinking(run, System.nanoTime() - beganNanos))
+            return original.get()
+                    .map(run -> new Shrinking(run, System.nanoTime() - beganNanos))
                     .orElseThrow(() -> new ScenarioException(refusal));
         } catch (HarnessFailure damaged) {
             throw new ScenarioException(damaged.getMessage());
@@ -140,18 +145,31 @@ public final class Shrinking {
 
     /** Returns the violations of a judgement, in the order of its checks. */
     public static List<Violations> violations(Judgement judgement) {
-        return judgement.checks().stream().filter(check -> check.verdict() == Verdict.INVALID)
-                .flatMap(check -> check.violations().stream()).toList();
+        return judgement.checks().stream()
+                .filter(check -> check.verdict() == Verdict.INVALID)
+                .flatMap(check -> check.violations().stream())
+                .toList();
     }
 
     /** Drops what only judges other things, and the texts that would be wrong of a smaller scenario. */
     private static Scenario focused(Scenario scenario, Judgement judgement, boolean isOutage, List<String> checks) {
         long seed = judgement.run().get("seed") instanceof Number number
-                ? number.longValue() : scenario.seed().orElse(0);
-        Experiment experiment = isOutage ? scenario.experiment()
+                ? number.longValue()
+                : scenario.seed().orElse(0);
+        Experiment experiment = isOutage
+                ? scenario.experiment()
                 : ScenarioReductions.changed(scenario.experiment(), Map.of("serviceLimits", ServiceLimits.NONE));
-        return ScenarioReductions.changed(ScenarioCopy.portable(scenario, seed), Map.of("description", "",
-                "limits", isOutage ? scenario.limits() : Map.of(), "experiment", experiment, "checks", checks));
+        return ScenarioReductions.changed(
+                ScenarioCopy.portable(scenario, seed),
+                Map.of(
+                        "description",
+                        "",
+                        "limits",
+                        isOutage ? scenario.limits() : Map.of(),
+                        "experiment",
+                        experiment,
+                        "checks",
+                        checks));
     }
 
     /** Sets the time for all runs, 10 minutes by default. A run that is still under way then is abandoned. */

@@ -26,8 +26,8 @@ public record Symptom(Fingerprint fingerprint, String message) {
     private static final Pattern JSON_MESSAGE = Pattern.compile("\"msg\":\"([^\"]*)");
     private static final Pattern DIRECTORY = Pattern.compile("(?<![\\w.])\\.{0,2}/[^\\s\"']*/");
     /** The timestamp and the process at the start of a line, once their numbers are gone. Redis has its role there. */
-    private static final Pattern LINE_START =
-            Pattern.compile("^(?:(?:[^\\s#]{0,2}#\\S*+|Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec) ++){2,8}(?=\\S)");
+    private static final Pattern LINE_START = Pattern.compile(
+            "^(?:(?:[^\\s#]{0,2}#\\S*+|Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec) ++){2,8}(?=\\S)");
     /** A summary is cut at a fixed length, which keeps less of a message whose numbers are longer. */
     private static final int MESSAGE_LENGTH_MAX = 120;
 
@@ -38,7 +38,8 @@ public record Symptom(Fingerprint fingerprint, String message) {
         }
         String line = summary.substring(logged + LOGGED.length());
         Matcher json = JSON_MESSAGE.matcher(line);
-        String message = NodeLogs.withoutNumbers(DIRECTORY.matcher(json.find() ? json.group(1) : line).replaceAll(""));
+        String message = NodeLogs.withoutNumbers(
+                DIRECTORY.matcher(json.find() ? json.group(1) : line).replaceAll(""));
         message = LINE_START.matcher(message).replaceFirst("");
         return new Symptom(fingerprint, message.substring(0, Math.min(message.length(), MESSAGE_LENGTH_MAX)));
     }
@@ -47,10 +48,15 @@ public record Symptom(Fingerprint fingerprint, String message) {
     public static List<Anomaly> examples(Exhibit exhibit) {
         Anomaly smallest = exhibit.anomaly();
         // Anomalies of one kind can have other fingerprints if they are about requests.
-        Stream<Anomaly> others = exhibit.check().anomalies().stream().filter(other -> other.kind().equals(smallest.kind())
-                && (smallest.calls().isEmpty() || !of(exhibit.fingerprint(), other.summary()).message().isEmpty()));
+        Stream<Anomaly> others = exhibit.check().anomalies().stream()
+                .filter(other -> other.kind().equals(smallest.kind())
+                        && (smallest.calls().isEmpty()
+                                || !of(exhibit.fingerprint(), other.summary())
+                                        .message()
+                                        .isEmpty()));
         Map<Symptom, Anomaly> examples = new LinkedHashMap<>();
-        Stream.concat(Stream.of(smallest), others).sorted(Comparator.comparing(each -> each.looksLike() != null))
+        Stream.concat(Stream.of(smallest), others)
+                .sorted(Comparator.comparing(each -> each.looksLike() != null))
                 .forEach(each -> examples.putIfAbsent(of(exhibit.fingerprint(), each.summary()), each));
         return List.copyOf(examples.values());
     }
@@ -62,19 +68,23 @@ public record Symptom(Fingerprint fingerprint, String message) {
 
     /** Returns an anomaly of the run that has this fingerprint and contains this message, with or without its numbers. */
     public Optional<Anomaly> exampleIn(Judgement judgement) {
-        return Exhibit.of(judgement).stream().filter(exhibit -> exhibit.fingerprint().equals(fingerprint))
+        return Exhibit.of(judgement).stream()
+                .filter(exhibit -> exhibit.fingerprint().equals(fingerprint))
                 .flatMap(exhibit -> examples(exhibit).stream())
-                .filter(this::isShownBy).findFirst();
+                .filter(this::isShownBy)
+                .findFirst();
     }
 
     /** Returns whether this line of a log has the message. A summary ends the line that it quotes with a period. */
     boolean isLoggedIn(String line) {
-        return !message.isEmpty() && of(fingerprint, LOGGED + line + ".").message().startsWith(message);
+        return !message.isEmpty()
+                && of(fingerprint, LOGGED + line + ".").message().startsWith(message);
     }
 
     private boolean isShownBy(Anomaly anomaly) {
         String logged = of(fingerprint, anomaly.summary()).message();
-        return logged.contains(message) || !logged.isEmpty() && anomaly.summary().contains(message);
+        return logged.contains(message)
+                || !logged.isEmpty() && anomaly.summary().contains(message);
     }
 
     @Override

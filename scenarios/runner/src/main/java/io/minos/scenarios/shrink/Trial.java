@@ -26,10 +26,12 @@ import java.util.stream.Stream;
 final class Trial<R> {
     /** A script is repeated for at most so long, which leaves a small store time to start and be read in 30 s. */
     static final double SCRIPT_SECONDS = 17;
+
     private static final double SECONDS_PER_PLAY = 2;
     private static final double RELIABLE = 0.985;
     /** Spare repetitions cost nothing in a run that fails, and a cut or another machine may make a bug rarer. */
     private static final int MARGIN = 2;
+
     private static final int REPEAT_MIN = 2;
     private static final double STEP_SECONDS = 0.25;
     /** Each unit of a scenario's weight costs it this share of its value. */
@@ -46,6 +48,7 @@ final class Trial<R> {
     private Optional<FailureRate> rate = Optional.empty();
     /** The repetitions of a script are fixed by its first run alone, so that all such runs are of the same file. */
     private int repeat;
+
     private double plays;
     private double seconds;
     private double wallSeconds;
@@ -57,9 +60,11 @@ final class Trial<R> {
 
     /** Its runs alone, and its last failure in one of them. */
     RepeatRate record = RepeatRate.NONE;
+
     Optional<R> failure = Optional.empty();
     /** All runs in which it was played, also beside other scripts. */
     int stints;
+
     int running;
     int displaced;
     boolean isSuspect;
@@ -101,7 +106,9 @@ final class Trial<R> {
         for (Record each : List.of(scenario, scenario.cluster())) {
             Components.of(each).forEach((name, value) -> {
                 if (Set.of("cluster", "episodes", "faults").contains(name)) return;
-                (value instanceof Map<?, ?> map ? map.entrySet() : value instanceof List<?> list ? list : List.of(value))
+                (value instanceof Map<?, ?> map
+                                ? map.entrySet()
+                                : value instanceof List<?> list ? list : List.of(value))
                         .forEach(part -> parts.add(name + part));
             });
         }
@@ -111,7 +118,8 @@ final class Trial<R> {
     /** Returns what it shares with its relatives: the same cut of the load, the same pattern of faults, or a storm. */
     Set<String> family() {
         if (variant.kinship() != Kinship.NEW) return variant.kinship() == Kinship.CUT ? change : Set.of();
-        return isScript ? Set.of(variant.step() + scenario.allFaults().size())
+        return isScript
+                ? Set.of(variant.step() + scenario.allFaults().size())
                 : scenario.hasStorm() ? Set.of("storm") : Set.of();
     }
 
@@ -126,13 +134,15 @@ final class Trial<R> {
 
     /** Returns this trial, and those from which it was made by cuts. */
     Stream<Trial<R>> lineage() {
-        return Stream.concat(Stream.of(this),
+        return Stream.concat(
+                Stream.of(this),
                 parent.filter(any -> variant.kinship() == Kinship.CUT).stream().flatMap(Trial::lineage));
     }
 
     /** Returns whether a cut has made this trial from one of these. */
     boolean isCutOf(List<Trial<R>> others) {
-        return variant.kinship() == Kinship.CUT && parent.filter(others::contains).isPresent();
+        return variant.kinship() == Kinship.CUT
+                && parent.filter(others::contains).isPresent();
     }
 
     /**
@@ -148,14 +158,15 @@ final class Trial<R> {
     FailureRate rate() {
         if (rate.isEmpty()) {
             rate = Optional.of(kin().map(from -> from.rate().ofVariant(discount * variant.chance(), variant.kinship()))
-                    .orElseGet(() -> FailureRate.guess(discount * variant.chance(), playsMax())).and(evidence));
+                    .orElseGet(() -> FailureRate.guess(discount * variant.chance(), playsMax()))
+                    .and(evidence));
         }
         return rate.get();
     }
 
     private Optional<Trial<R>> kin() {
-        return parent.filter(from -> variant.kinship() != Kinship.NEW && from.isScript == isScript
-                && from.isContinuous == isContinuous);
+        return parent.filter(from ->
+                variant.kinship() != Kinship.NEW && from.isScript == isScript && from.isContinuous == isContinuous);
     }
 
     /** A script's play is measured, with the calm that follows it. */
@@ -169,17 +180,24 @@ final class Trial<R> {
 
     private double statedSeconds() {
         Episode episode = scenario.episodes().get(0);
-        return STEP_SECONDS * (episode.steps().size() + 2) + Stream.concat(episode.faults().map(one -> one.duration()),
-                episode.steps(EpisodeStep.Wait.class).map(EpisodeStep.Wait::time)).mapToDouble(Trial::seconds).sum();
+        return STEP_SECONDS * (episode.steps().size() + 2)
+                + Stream.concat(
+                                episode.faults().map(one -> one.duration()),
+                                episode.steps(EpisodeStep.Wait.class).map(EpisodeStep.Wait::time))
+                        .mapToDouble(Trial::seconds)
+                        .sum();
     }
 
     double loadSeconds() {
-        return isScript ? playsPerRun() * playSeconds() : seconds(scenario.expectedLoadTime()
-                .plus(scenario.sweepAt().isPresent() ? Duration.ZERO : scenario.sweep()));
+        return isScript
+                ? playsPerRun() * playSeconds()
+                : seconds(scenario.expectedLoadTime()
+                        .plus(scenario.sweepAt().isPresent() ? Duration.ZERO : scenario.sweep()));
     }
 
     private double playsMax() {
-        return !isScript ? Math.max(1, loadSeconds() / playSeconds())
+        return !isScript
+                ? Math.max(1, loadSeconds() / playSeconds())
                 : Math.max(REPEAT_MIN, Math.min(Episode.REPEAT_MAX, Math.floor(SCRIPT_SECONDS / playSeconds())));
     }
 
@@ -239,7 +257,8 @@ final class Trial<R> {
         displaced += attempt.outcome() == Outcome.DISPLACED ? 1 : 0;
         if (attempt.failure().isPresent()) {
             failure = attempt.failure();
-            earliestSeconds = Math.min(earliestSeconds, seconds(attempt.stints().get(0).time()));
+            earliestSeconds =
+                    Math.min(earliestSeconds, seconds(attempt.stints().get(0).time()));
         }
     }
 
@@ -265,8 +284,8 @@ final class Trial<R> {
     /** Returns how long a run of it alone is likely to take, if a violation ends the run. */
     double expectedSeconds(double overheadSeconds) {
         double playsOfRun = playsPerRun();
-        double untilFailure = rate().expected(hazard -> hazard == 0 ? playsOfRun
-                : FailureRate.within(playsOfRun, hazard) / FailureRate.within(1, hazard));
+        double untilFailure = rate().expected(hazard ->
+                hazard == 0 ? playsOfRun : FailureRate.within(playsOfRun, hazard) / FailureRate.within(1, hazard));
         return (wallSeconds + overheadSeconds + untilFailure * playSeconds()) / (record.runs() + 1);
     }
 

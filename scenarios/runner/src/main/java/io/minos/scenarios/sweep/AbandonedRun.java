@@ -43,15 +43,18 @@ public final class AbandonedRun {
 
     /** Returns whether a run stays on record although it did not finish: it has a new violation, or may have one. */
     public static boolean matters(Judgement judgement, Baseline baseline) {
-        return baseline.verdict(judgement) == Verdict.INVALID || !judgement.toConfirm().isEmpty();
+        return baseline.verdict(judgement) == Verdict.INVALID
+                || !judgement.toConfirm().isEmpty();
     }
 
     /** Returns the gravest history that {@link #matters}, and writes nothing. */
     public static Optional<Found> find(Path run, Baseline baseline) throws IOException {
         List<Found> found = new ArrayList<>();
         for (Path directory : recordings(run, DEPTH_MAX)) {
-            judge(directory, run).filter(judgement -> matters(judgement, baseline)).ifPresent(judgement ->
-                    found.add(new Found(directory, baseline.given() ? baseline.recordIn(judgement) : judgement)));
+            judge(directory, run)
+                    .filter(judgement -> matters(judgement, baseline))
+                    .ifPresent(judgement -> found.add(
+                            new Found(directory, baseline.given() ? baseline.recordIn(judgement) : judgement)));
         }
         return found.stream().min(Comparator.comparing(one -> baseline.verdict(one.judgement()) != Verdict.INVALID));
     }
@@ -78,7 +81,8 @@ public final class AbandonedRun {
     /** Moves all but the result, which lacks the sweep's verdict. The history comes last, since it marks the run. */
     static void moveUp(Path part, Path run) throws IOException {
         for (Path entry : FileTrees.entries(part).stream()
-                .sorted(Comparator.comparing(entry -> entry.endsWith(Reports.HISTORY))).toList()) {
+                .sorted(Comparator.comparing(entry -> entry.endsWith(Reports.HISTORY)))
+                .toList()) {
             Path target = run.resolve(entry.getFileName());
             if (!entry.endsWith(Reports.RESULT) && !Files.exists(target)) Files.move(entry, target);
         }
@@ -89,7 +93,8 @@ public final class AbandonedRun {
         if (Files.exists(Reports.history(directory))) return List.of(directory);
         List<Path> found = new ArrayList<>();
         for (Path entry : depth == 0 ? List.<Path>of() : FileTrees.entries(directory)) {
-            if (Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS) && !entry.endsWith(RunLogs.NODES)
+            if (Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)
+                    && !entry.endsWith(RunLogs.NODES)
                     && !entry.getFileName().toString().startsWith(SweepJob.INEXACT)) {
                 found.addAll(recordings(entry, depth - 1));
             }
@@ -102,8 +107,13 @@ public final class AbandonedRun {
             Path result = directory.resolve(Reports.RESULT);
             if (Files.exists(result)) return Optional.of(JudgementFile.read(result));
             History history = Run.history(directory, Reports.history(directory));
-            Judgement judgement = Run.judge(directory, history, RunLogs.in(directory),
-                    new Judge(ForkJoinPool.commonPool(), TIME_PER_CHECK).growing().withWorkloads(workloads(run)));
+            Judgement judgement = Run.judge(
+                    directory,
+                    history,
+                    RunLogs.in(directory),
+                    new Judge(ForkJoinPool.commonPool(), TIME_PER_CHECK)
+                            .growing()
+                            .withWorkloads(workloads(run)));
             return Optional.of(RunHeader.isCrashState(history) ? SweepCheck.withoutLoad(judgement) : judgement);
         } catch (HarnessFailure noFirstLine) {
             return Optional.empty();

@@ -20,9 +20,12 @@ final class Acknowledgements {
     }
 
     static Acknowledgements in(History history, long originNanos) {
-        return new Acknowledgements(history.operations().stream().filter(Operation::mayHaveChanged)
-                .map(write -> new Write(originNanos + write.invokedNanos(),
-                        write.ok() ? originNanos + write.completedNanos() : Long.MAX_VALUE)).toList());
+        return new Acknowledgements(history.operations().stream()
+                .filter(Operation::mayHaveChanged)
+                .map(write -> new Write(
+                        originNanos + write.invokedNanos(),
+                        write.ok() ? originNanos + write.completedNanos() : Long.MAX_VALUE))
+                .toList());
     }
 
     /** Returns whether a write that may have made the change was acknowledged after it and between these times. */
@@ -33,7 +36,8 @@ final class Acknowledgements {
 
     /** Returns how many writes may have made the change, and have no acknowledgement at the time of the crash. */
     long open(long changeNanos, long crashNanos) {
-        return writes.stream().filter(write -> write.invokedNanos() < changeNanos && write.endNanos() >= crashNanos)
+        return writes.stream()
+                .filter(write -> write.invokedNanos() < changeNanos && write.endNanos() >= crashNanos)
                 .count();
     }
 }

@@ -17,7 +17,12 @@ import java.util.Optional;
  * @param powerless the nodes that lose power; the others are only killed
  * @param first the crash whose recovery this one interrupts
  */
-record ClusterCrash(SweepAim kind, String moment, long nanos, List<String> powerless, Map<String, CrashedDisk> disks,
+record ClusterCrash(
+        SweepAim kind,
+        String moment,
+        long nanos,
+        List<String> powerless,
+        Map<String, CrashedDisk> disks,
         Optional<ClusterCrash> first) {
     /** Returns the fault with which the state's story begins. */
     String firstFault() {
@@ -26,7 +31,8 @@ record ClusterCrash(SweepAim kind, String moment, long nanos, List<String> power
 
     /** Returns the words that follow {@link #firstFault}, which tell of both crashes if there are two. */
     String moments() {
-        return first.map(one -> one.moment() + ", and in the recovery a " + fault() + " " + moment).orElse(moment);
+        return first.map(one -> one.moment() + ", and in the recovery a " + fault() + " " + moment)
+                .orElse(moment);
     }
 
     /** Returns the kinds of both crashes. */
@@ -40,13 +46,18 @@ record ClusterCrash(SweepAim kind, String moment, long nanos, List<String> power
 
     /** Returns a phrase such as "power cut of n2 (it kept nothing that was not synced)". */
     String fault() {
-        return powerless.isEmpty() ? "kill" : "power cut of " + String.join(", ", powerless)
-                + (powerless.size() == 1 ? " (it kept " : " (each kept ") + disk(powerless.get(0)).state().kept() + ")";
+        return powerless.isEmpty()
+                ? "kill"
+                : "power cut of " + String.join(", ", powerless)
+                        + (powerless.size() == 1 ? " (it kept " : " (each kept ")
+                        + disk(powerless.get(0)).state().kept() + ")";
     }
 
     /** Returns whether a node may have to repair a file, since it has kept only a part of its unsynced changes. */
     boolean isPartial() {
-        return disks.values().stream().anyMatch(disk -> disk.state() != CrashState.NOTHING && !disk.dropped().isEmpty());
+        return disks.values().stream()
+                .anyMatch(disk ->
+                        disk.state() != CrashState.NOTHING && !disk.dropped().isEmpty());
     }
 
     CrashedDisk disk(String node) {

@@ -18,9 +18,11 @@ import java.util.stream.Stream;
 final class CrashOrder {
     /** Of the states that need no repair, every so many have their recovery recorded. */
     private static final int RECORDED_ONE_IN = 4;
+
     private static final int FIRST_CRASHES_PER_SECOND_CRASH = 3;
     /** A call that only recoveries make gets so many turns for each turn of one that the recorded run has made too. */
     private static final int TURNS_OF_OWN_CALLS = 4;
+
     private static final int RECOVERIES_MAX = 3;
     private static final int AIMED_PER_RECOVERY = 3;
 
@@ -38,6 +40,7 @@ final class CrashOrder {
     private final Set<String> pointsOfRun;
     /** The newest comes first. */
     private final Deque<Recovery> recoveries = new ArrayDeque<>();
+
     private final Deque<Turn> due = new ArrayDeque<>();
     private final Map<String, Integer> turnsInRecovery = new HashMap<>();
     private int firstCrashes;
@@ -45,15 +48,20 @@ final class CrashOrder {
     private boolean reachedAimInRecovery;
 
     /** The parameters are those of {@link CrashPoints}. */
-    CrashOrder(Recording run, List<CrashState> states, boolean posix, long seed, SweptPoints swept,
+    CrashOrder(
+            Recording run,
+            List<CrashState> states,
+            boolean posix,
+            long seed,
+            SweptPoints swept,
             Optional<SweepAim> aim) {
         this.run = run;
         this.states = states;
         this.posix = posix;
         this.aim = aim;
         seeds = new SplittableRandom(seed).split();
-        points = new CrashPoints(run.window(), statesOf(aim), posix, seed, swept,
-                aim.map(both -> both.then(Optional.empty())));
+        points = new CrashPoints(
+                run.window(), statesOf(aim), posix, seed, swept, aim.map(both -> both.then(Optional.empty())));
         pointsOfRun = Set.copyOf(points.names());
     }
 
@@ -73,7 +81,9 @@ final class CrashOrder {
 
     /** Returns the point in a recovery at which the sweep is aimed, if no recovery has reached it. */
     Optional<String> missedAimInRecovery() {
-        return aim.flatMap(SweepAim::inRecovery).filter(any -> !reachedAimInRecovery).map(SweepAim::point);
+        return aim.flatMap(SweepAim::inRecovery)
+                .filter(any -> !reachedAimInRecovery)
+                .map(SweepAim::point);
     }
 
     Optional<Turn> next() {
@@ -109,7 +119,8 @@ final class CrashOrder {
     /** The point with the least delay has the next turn. */
     private int delayOf(String point) {
         boolean isOwn = !pointsOfRun.contains(point)
-                && !List.of(CrashPoints.AFTER_WRITES, CrashPoints.AFTER_ACKNOWLEDGEMENT).contains(point);
+                && !List.of(CrashPoints.AFTER_WRITES, CrashPoints.AFTER_ACKNOWLEDGEMENT)
+                        .contains(point);
         return (turnsInRecovery.getOrDefault(point, 0) + 1) * (isOwn ? 1 : TURNS_OF_OWN_CALLS);
     }
 
@@ -120,11 +131,13 @@ final class CrashOrder {
     /** Takes the recording of a recovery that has passed. */
     void add(Recording recovery) {
         Optional<SweepAim> second = aim.flatMap(SweepAim::inRecovery);
-        var own = new CrashPoints(recovery.window(), statesOf(second), posix, seeds.nextLong(),
-                new SweptPoints(List.of()), second);
+        var own = new CrashPoints(
+                recovery.window(), statesOf(second), posix, seeds.nextLong(), new SweptPoints(List.of()), second);
         if (second.isPresent()) {
             reachedAimInRecovery |= !own.missedAim();
-            Stream.generate(own::next).limit(own.missedAim() ? 1 : AIMED_PER_RECOVERY).flatMap(Optional::stream)
+            Stream.generate(own::next)
+                    .limit(own.missedAim() ? 1 : AIMED_PER_RECOVERY)
+                    .flatMap(Optional::stream)
                     .forEach(crash -> due.add(new Turn(recovery, crash, false)));
             return;
         }
@@ -137,7 +150,9 @@ final class CrashOrder {
         }
         if (recoveries.size() > RECOVERIES_MAX) {
             int longest = recoveries.stream().mapToInt(this::delayOf).max().orElseThrow();
-            recoveries.stream().filter(one -> delayOf(one) == longest).reduce((newer, older) -> older)
+            recoveries.stream()
+                    .filter(one -> delayOf(one) == longest)
+                    .reduce((newer, older) -> older)
                     .ifPresent(recoveries::remove);
         }
     }

@@ -34,12 +34,14 @@ final class CrashPoints {
     private static final Pattern NUMBER = Pattern.compile(IoPointSpec.RANDOM_WORD
             + "|(?<=[._-])(?=[a-z]*[A-Z\\d])\\p{Alnum}{6}\\b"
             + "|(?<=tmp)\\w{6,}|(?i)(?<![a-z])[0-9a-f]*\\d[0-9a-f]*|\\d+");
+
     private static final int ALL_NODES_ONE_IN = 3;
     private static final int UNIFORM_ONE_IN = 3;
     /** About this many of a point's slowest syncs share the other draws. */
     private static final int SLOWEST = 8;
     /** A sweep with a single point looks this hard for an occurrence that loses something else than the earlier ones. */
     private static final int AIMED_ATTEMPTS = 100;
+
     private static final int WINDOWS_MAX = 8;
     private static final int WRITE_RANK = 2;
 
@@ -47,6 +49,7 @@ final class CrashPoints {
     static final String AFTER_WRITES = "after further writes were acknowledged";
     /** A write has just been acknowledged, although a change that it may have made is unsynced. */
     static final String AFTER_ACKNOWLEDGEMENT = "just after an acknowledgement";
+
     private static final int ACKNOWLEDGEMENT_CANDIDATES = 200;
 
     /** The moment just before the call with this index. */
@@ -76,9 +79,11 @@ final class CrashPoints {
     private final Set<List<Object>> tried = new HashSet<>();
     /** The kinds of loss that each point has had in this pass. */
     private final Set<List<Object>> losses = new HashSet<>();
+
     private final Set<String> visited = new HashSet<>();
     /** How often the sweep has crashed after an acknowledgement, by the kind of the call before it. */
     private final Map<String, Integer> acknowledgements = new HashMap<>();
+
     private int extraTurns;
     private int turnsUntilExtra;
     private final boolean missedAim;
@@ -89,7 +94,12 @@ final class CrashPoints {
      * @param swept these points come last
      * @param aim the only kind of crash to try
      */
-    CrashPoints(CrashWindow window, List<CrashState> states, boolean posix, long seed, SweptPoints swept,
+    CrashPoints(
+            CrashWindow window,
+            List<CrashState> states,
+            boolean posix,
+            long seed,
+            SweptPoints swept,
             Optional<SweepAim> aim) {
         this.window = window;
         this.aim = aim;
@@ -100,17 +110,24 @@ final class CrashPoints {
         order = new ArrayList<>(points.values());
         aim.ifPresent(only -> {
             order.removeIf(point -> !point.name().equals(only.point()));
-            only.unsynced().stream().flatMap(change -> Stream.ofNullable(points.get("after the " + change)))
-                    .forEach(change -> order.add(new Point("long " + change.name(), change.rank(),
-                            change.occurrences().stream().limit(WINDOWS_MAX).map(this::endOfWindow).toList(),
+            only.unsynced().stream()
+                    .flatMap(change -> Stream.ofNullable(points.get("after the " + change)))
+                    .forEach(change -> order.add(new Point(
+                            "long " + change.name(),
+                            change.rank(),
+                            change.occurrences().stream()
+                                    .limit(WINDOWS_MAX)
+                                    .map(this::endOfWindow)
+                                    .toList(),
                             change.states())));
         });
         missedAim = aim.isPresent() && order.isEmpty();
         if (missedAim) order.addAll(points.values()); // A file that is never synced is lost at any call.
         Collections.shuffle(order, random);
-        order.sort(Comparator.comparingInt((Point point) -> swept.recency(point.name())).thenComparingInt(Point::rank));
-        order.forEach(point ->
-                Collections.shuffle(point.states().subList(random.nextInt(2), point.states().size()), random));
+        order.sort(Comparator.comparingInt((Point point) -> swept.recency(point.name()))
+                .thenComparingInt(Point::rank));
+        order.forEach(point -> Collections.shuffle(
+                point.states().subList(random.nextInt(2), point.states().size()), random));
         queue = new ArrayDeque<>(order);
     }
 
@@ -123,30 +140,47 @@ final class CrashPoints {
                 DiskJournal.Call next = calls.get(i);
                 if (next.nanos() > window.fromNanos() && next.nanos() < window.toNanos()) {
                     String after = "after " + journal.node() + "'s " + last.text();
-                    add(points, "before the " + withoutNumbers(next.text()), next.rank(), states, new Occurrence(
-                            journal, i, next.nanos(), "before " + journal.node() + "'s " + next.text()));
-                    add(points, "after the " + withoutNumbers(last.text()), last.rank(), states,
+                    add(
+                            points,
+                            "before the " + withoutNumbers(next.text()),
+                            next.rank(),
+                            states,
+                            new Occurrence(journal, i, next.nanos(), "before " + journal.node() + "'s " + next.text()));
+                    add(
+                            points,
+                            "after the " + withoutNumbers(last.text()),
+                            last.rank(),
+                            states,
                             new Occurrence(journal, i, next.nanos(), after));
                     // A write that was acknowledged too early is lost for certain if no unsynced change is kept.
                     if (next.unsyncedNanos().stream()
                             .anyMatch(change -> window.acknowledgements().follow(change, last.nanos(), next.nanos()))) {
-                        add(points, AFTER_ACKNOWLEDGEMENT, WRITE_RANK, states.subList(0, 1),
+                        add(
+                                points,
+                                AFTER_ACKNOWLEDGEMENT,
+                                WRITE_RANK,
+                                states.subList(0, 1),
                                 new Occurrence(journal, i, next.nanos(), after + " and an acknowledgement"));
                     }
                 }
             }
             if (window.first().isPresent()) {
-                add(points, AFTER_WRITES, 0, states,
+                add(
+                        points,
+                        AFTER_WRITES,
+                        0,
+                        states,
                         new Occurrence(journal, calls.size(), window.toNanos(), AFTER_WRITES));
             }
         }
         return points;
     }
 
-    private static void add(Map<String, Point> points, String name, int rank, List<CrashState> states,
-            Occurrence occurrence) {
+    private static void add(
+            Map<String, Point> points, String name, int rank, List<CrashState> states, Occurrence occurrence) {
         points.computeIfAbsent(name, absent -> new Point(name, rank, new ArrayList<>(), new ArrayList<>(states)))
-                .occurrences().add(occurrence);
+                .occurrences()
+                .add(occurrence);
     }
 
     static String withoutNumbers(String call) {
@@ -203,8 +237,10 @@ final class CrashPoints {
 
     /** Returns a crash with a further kind of loss at this point, or else removes the point from {@link #names}. */
     Optional<ClusterCrash> nextAt(String name) {
-        Optional<ClusterCrash> crash =
-                queue.stream().filter(point -> point.name().equals(name)).findFirst().flatMap(this::visit);
+        Optional<ClusterCrash> crash = queue.stream()
+                .filter(point -> point.name().equals(name))
+                .findFirst()
+                .flatMap(this::visit);
         if (crash.isEmpty()) queue.removeIf(point -> point.name().equals(name));
         return crash;
     }
@@ -214,14 +250,20 @@ final class CrashPoints {
         DiskJournal any = journals.get(0);
         var end = new Occurrence(any, any.calls().size(), window.toNanos(), AFTER_WRITES);
         Map<String, CrashedDisk> disks = disks(end, crash(any, end, CrashState.EVERYTHING), CrashState.EVERYTHING);
-        return new ClusterCrash(new SweepAim(AFTER_WRITES, CrashState.EVERYTHING, true, false, List.of()), AFTER_WRITES,
-                end.nanos(), List.of(), disks, window.first());
+        return new ClusterCrash(
+                new SweepAim(AFTER_WRITES, CrashState.EVERYTHING, true, false, List.of()),
+                AFTER_WRITES,
+                end.nanos(),
+                List.of(),
+                disks,
+                window.first());
     }
 
     /** Moves the points that any cluster of the sweep has tried behind those that none has. */
     void postpone(SweptPoints tried) {
-        Map<Boolean, List<Point>> byTried = queue.stream().collect(
-                Collectors.partitioningBy(point -> visited.contains(point.name()) || tried.recency(point.name()) >= 0));
+        Map<Boolean, List<Point>> byTried = queue.stream()
+                .collect(Collectors.partitioningBy(
+                        point -> visited.contains(point.name()) || tried.recency(point.name()) >= 0));
         queue.clear();
         Stream.of(false, true).map(byTried::get).forEach(queue::addAll);
     }
@@ -236,7 +278,11 @@ final class CrashPoints {
         if (point.isAcknowledgement()) {
             Optional<ClusterCrash> crash = Optional.empty();
             while (crash.isEmpty() && !point.occurrences().isEmpty()) {
-                crash = draw(point, takeAcknowledgement(point.occurrences()), point.states().get(0), true);
+                crash = draw(
+                        point,
+                        takeAcknowledgement(point.occurrences()),
+                        point.states().get(0),
+                        true);
             }
             return crash;
         }
@@ -258,10 +304,17 @@ final class CrashPoints {
      */
     private Occurrence takeAcknowledgement(List<Occurrence> untried) {
         Collections.shuffle(untried, random);
-        Occurrence best = untried.stream().limit(ACKNOWLEDGEMENT_CANDIDATES).min(Comparator
-                .comparingInt((Occurrence one) -> acknowledgements.getOrDefault(one.lastCall(), 0))
-                .thenComparingLong(one -> window.acknowledgements()
-                        .open(one.journal().calls().get(one.index()).unsyncedNanos().orElseThrow(), one.nanos())))
+        Occurrence best = untried.stream()
+                .limit(ACKNOWLEDGEMENT_CANDIDATES)
+                .min(Comparator.comparingInt((Occurrence one) -> acknowledgements.getOrDefault(one.lastCall(), 0))
+                        .thenComparingLong(one -> window.acknowledgements()
+                                .open(
+                                        one.journal()
+                                                .calls()
+                                                .get(one.index())
+                                                .unsyncedNanos()
+                                                .orElseThrow(),
+                                        one.nanos())))
                 .orElseThrow();
         untried.remove(best);
         acknowledgements.merge(best.lastCall(), 1, Integer::sum);
@@ -273,28 +326,46 @@ final class CrashPoints {
      * has received a response which should have waited for the sync.
      */
     private Occurrence occurrenceOf(Point point) {
-        int candidates = random.nextInt(UNIFORM_ONE_IN) == 0 ? 1 : 1 + point.occurrences().size() / SLOWEST;
-        return random.ints(candidates, 0, point.occurrences().size()).mapToObj(point.occurrences()::get)
-                .max(Comparator.comparingLong(Occurrence::exposedNanos)).orElseThrow();
+        int candidates = random.nextInt(UNIFORM_ONE_IN) == 0
+                ? 1
+                : 1 + point.occurrences().size() / SLOWEST;
+        return random.ints(candidates, 0, point.occurrences().size())
+                .mapToObj(point.occurrences()::get)
+                .max(Comparator.comparingLong(Occurrence::exposedNanos))
+                .orElseThrow();
     }
 
     private Optional<ClusterCrash> draw(Point point, Occurrence at, CrashState state, boolean allNodes) {
         CrashedDisk own = crash(at.journal(), at, state);
         boolean zeros = state == CrashState.ZEROS && !own.dropped().isEmpty();
-        List<Object> loss = List.of(point.name(), zeros,
+        List<Object> loss = List.of(
+                point.name(),
+                zeros,
                 own.dropped().stream().map(CrashPoints::withoutNumbers).collect(Collectors.toSet()));
         if ((losses.contains(loss) && !point.isAcknowledgement())
-                || !tried.add(List.of(at.journal().node(), at.index(), own.dropped().hashCode(), zeros))) {
+                || !tried.add(
+                        List.of(at.journal().node(), at.index(), own.dropped().hashCode(), zeros))) {
             return Optional.empty();
         }
         losses.add(loss);
         boolean all = aim.map(SweepAim::allNodes).orElse(allNodes);
-        List<String> powerless = state == CrashState.EVERYTHING ? List.of()
-                : journals.stream().filter(one -> all || one.equals(at.journal())).map(DiskJournal::node).toList();
+        List<String> powerless = state == CrashState.EVERYTHING
+                ? List.of()
+                : journals.stream()
+                        .filter(one -> all || one.equals(at.journal()))
+                        .map(DiskJournal::node)
+                        .toList();
         Map<String, CrashedDisk> disks = disks(at, own, all ? state : CrashState.EVERYTHING);
-        SweepAim kind = aim.orElseGet(() -> new SweepAim(point.name(), state, all, setUpSynced, journals.stream()
-                .flatMap(one -> unsynced(one, at.nanos(), Objects.requireNonNull(disks.get(one.node()))).stream())
-                .distinct().toList()));
+        SweepAim kind = aim.orElseGet(() -> new SweepAim(
+                point.name(),
+                state,
+                all,
+                setUpSynced,
+                journals.stream()
+                        .flatMap(one ->
+                                unsynced(one, at.nanos(), Objects.requireNonNull(disks.get(one.node()))).stream())
+                        .distinct()
+                        .toList()));
         return Optional.of(new ClusterCrash(kind, at.moment(), at.nanos(), powerless, disks, window.first()));
     }
 
@@ -310,8 +381,10 @@ final class CrashPoints {
 
     /** Returns the latest call before this time that changed a name or a size, and whose change the crash dropped. */
     private static Optional<String> unsynced(DiskJournal journal, long nanos, CrashedDisk crashed) {
-        return journal.calls().stream().takeWhile(call -> call.nanos() < nanos)
-                .filter(call -> call.rank() < WRITE_RANK && crashed.hasDropped(call.text())).reduce((earlier, later) -> later)
+        return journal.calls().stream()
+                .takeWhile(call -> call.nanos() < nanos)
+                .filter(call -> call.rank() < WRITE_RANK && crashed.hasDropped(call.text()))
+                .reduce((earlier, later) -> later)
                 .map(call -> withoutNumbers(call.text()));
     }
 
@@ -324,13 +397,18 @@ final class CrashPoints {
             int middle = (open + closed) / 2;
             long nanos = calls.get(middle).nanos();
             if (nanos < window.toNanos()
-                    && after.journal().crash(nanos, CrashState.NOTHING, posix, random).hasDropped(change)) {
+                    && after.journal()
+                            .crash(nanos, CrashState.NOTHING, posix, random)
+                            .hasDropped(change)) {
                 open = middle;
             } else {
                 closed = middle;
             }
         }
-        return new Occurrence(after.journal(), open, calls.get(open).nanos(),
+        return new Occurrence(
+                after.journal(),
+                open,
+                calls.get(open).nanos(),
                 "before " + after.journal().node() + "'s " + calls.get(open).text());
     }
 }

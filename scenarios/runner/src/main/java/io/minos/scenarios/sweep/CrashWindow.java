@@ -9,5 +9,9 @@ import java.util.Optional;
  *
  * @param first the crash whose recovery was recorded; empty for the recorded run
  */
-record CrashWindow(List<DiskJournal> journals, long fromNanos, long toNanos, Acknowledgements acknowledgements,
+record CrashWindow(
+        List<DiskJournal> journals,
+        long fromNanos,
+        long toNanos,
+        Acknowledgements acknowledgements,
         Optional<ClusterCrash> first) {}

@@ -44,20 +44,28 @@ final class CutHistory {
     CutHistory(History whole, long timeNanos) {
         this.whole = whole;
         this.timeNanos = timeNanos;
-        events = new ArrayList<>(whole.events().stream().takeWhile(event -> event.timeNanos() < timeNanos).toList());
+        events = new ArrayList<>(whole.events().stream()
+                .takeWhile(event -> event.timeNanos() < timeNanos)
+                .toList());
     }
 
     /** Returns the operations that may have taken effect. A bank counts only if it is known to be open. */
     List<Action> actions() {
-        return History.of(events).operations().stream().filter(operation -> !operation.failed())
+        return History.of(events).operations().stream()
+                .filter(operation -> !operation.failed())
                 .filter(operation -> operation.ok() || !(operation.action() instanceof ObjectAction.OpenAccounts))
-                .map(operation -> operation.action()).toList();
+                .map(operation -> operation.action())
+                .toList();
     }
 
     /** Returns names that no client of the recorded run has had. */
     ProcessIds unusedIds() {
-        long last = events.stream().map(Event::process).filter(process -> Character.isDigit(process.charAt(0)))
-                .mapToLong(Long::parseLong).max().orElse(0);
+        long last = events.stream()
+                .map(Event::process)
+                .filter(process -> Character.isDigit(process.charAt(0)))
+                .mapToLong(Long::parseLong)
+                .max()
+                .orElse(0);
         var ids = new ProcessIds();
         for (long id = 0; id <= last; id++) {
             ids.next();
@@ -71,7 +79,9 @@ final class CutHistory {
         run.remove(CheckSelection.PLANNED_FAULTS);
         run.put(RunHeader.CRASH_STATE, true);
         long firstNanos = run.path(RunHeader.CRASH_POINT).path("nanos").asLong(timeNanos);
-        run.set(RunHeader.CRASH_POINT, JSON.<ObjectNode>valueToTree(crash.aim().written()).put("nanos", firstNanos));
+        run.set(
+                RunHeader.CRASH_POINT,
+                JSON.<ObjectNode>valueToTree(crash.aim().written()).put("nanos", firstNanos));
         // The timestamps of the nodes' new logs are matched with the history's clock by this time.
         run.put("started", Instant.now().minusNanos(timeNanos).toString());
         events.set(0, new Event(0, 0, Event.RUNNER, null, Event.Type.INFO, F.RUN, run, null, null));
@@ -80,20 +90,27 @@ final class CutHistory {
         Map<String, List<Evidence>> faults = inject(journal, crash, directory.resolve("commands"));
         lastOf(event -> event.f().equals(F.NODE_STATE), event -> field(event, "node"))
                 .filter(event -> !field(event, "state").equals("exited"))
-                .forEach(event -> writer.record(Event.RUNNER, null, Event.Type.INFO, F.NODE_STATE,
+                .forEach(event -> writer.record(
+                        Event.RUNNER,
+                        null,
+                        Event.Type.INFO,
+                        F.NODE_STATE,
                         ExitFacts.of(true, BY_SIGKILL).writeTo(run.objectNode().put("node", field(event, "node"))),
-                        null, null));
+                        null,
+                        null));
         faults.forEach(journal::active);
-        lastOf(event -> true, Event::process).filter(event -> event.type() == Event.Type.INVOKE).forEach(event ->
-                writer.record(event.process(), event.node(), Event.Type.INFO, event.f(), event.said(), "crash", null));
+        lastOf(event -> true, Event::process)
+                .filter(event -> event.type() == Event.Type.INVOKE)
+                .forEach(event -> writer.record(
+                        event.process(), event.node(), Event.Type.INFO, event.f(), event.said(), "crash", null));
         lastOf(event -> List.of(F.FAULT_INJECT, F.FAULT_HEALED).contains(event.f()), event -> field(event, "id"))
                 .filter(event -> event.f().equals(F.FAULT_INJECT))
                 .forEach(event -> faults.put(field(event, "id"), List.of()));
         if (crash.first().isEmpty()) Phase.HEAL.record(writer);
         faults.forEach((id, evidence) -> {
             journal.healing(id);
-            journal.healed(id, evidence.isEmpty() ? List.of(Evidence.note("crash", "it ended the fault")) : List.of(),
-                    true);
+            journal.healed(
+                    id, evidence.isEmpty() ? List.of(Evidence.note("crash", "it ended the fault")) : List.of(), true);
         });
         return writer;
     }
@@ -106,14 +123,15 @@ final class CutHistory {
             boolean cutsPower = kind == FaultKind.POWER_CUT;
             String id = (crash.first().isPresent() ? "second-" : "") + (cutsPower ? "crash" : "stop");
             List<String> nodes = crash.disks().keySet().stream()
-                    .filter(node -> crash.powerless().contains(node) == cutsPower).toList();
+                    .filter(node -> crash.powerless().contains(node) == cutsPower)
+                    .toList();
             List<Evidence> evidence = new ArrayList<>();
             for (String node : nodes) {
                 evidence.add(Evidence.proof("disk", crash.disk(node).describe(id, node, commands))
                         .stating(crash.disk(node).facts(node)));
             }
-            evidence.add(Evidence.note("moment",
-                    (crash.first().isPresent() ? "in the recovery, " : "") + crash.moment()));
+            evidence.add(
+                    Evidence.note("moment", (crash.first().isPresent() ? "in the recovery, " : "") + crash.moment()));
             if (!nodes.isEmpty()) {
                 journal.injecting(id, FaultSpec.of(kind, new Target.Named(nodes)), nodes);
                 faults.put(id, evidence);

@@ -19,23 +19,41 @@ record Recording(History history, long originNanos, CrashWindow window) {
     /** Returns a run that may crash during its load. */
     static Recording ofRun(History history, long originNanos, List<DiskJournal> journals) {
         long loadNanos = nanosOf(Phase.LOAD, history);
-        long fromNanos = history.operations().stream().filter(operation -> operation.invokedNanos() >= loadNanos)
-                .filter(operation -> operation.ofLoad() && operation.ok()).limit(OPERATIONS_MIN)
-                .mapToLong(Operation::completedNanos).max().orElse(loadNanos);
-        return new Recording(history, originNanos, new CrashWindow(journals, originNanos + fromNanos,
-                originNanos + nanosOf(Phase.HEAL, history), Acknowledgements.in(history, originNanos),
-                Optional.empty()));
+        long fromNanos = history.operations().stream()
+                .filter(operation -> operation.invokedNanos() >= loadNanos)
+                .filter(operation -> operation.ofLoad() && operation.ok())
+                .limit(OPERATIONS_MIN)
+                .mapToLong(Operation::completedNanos)
+                .max()
+                .orElse(loadNanos);
+        return new Recording(
+                history,
+                originNanos,
+                new CrashWindow(
+                        journals,
+                        originNanos + fromNanos,
+                        originNanos + nanosOf(Phase.HEAL, history),
+                        Acknowledgements.in(history, originNanos),
+                        Optional.empty()));
     }
 
     /** Returns a recovery that may crash until its final reads begin. */
     static Recording ofRecovery(History history, long originNanos, List<DiskJournal> journals, ClusterCrash first) {
-        return new Recording(history, originNanos, new CrashWindow(journals, originNanos,
-                originNanos + nanosOf(Phase.FINAL, history), Acknowledgements.in(history, originNanos),
-                Optional.of(first)));
+        return new Recording(
+                history,
+                originNanos,
+                new CrashWindow(
+                        journals,
+                        originNanos,
+                        originNanos + nanosOf(Phase.FINAL, history),
+                        Acknowledgements.in(history, originNanos),
+                        Optional.of(first)));
     }
 
     private static long nanosOf(Phase phase, History history) {
-        return history.events().get((int) history.phaseIndex(phase.text()).orElseThrow()).timeNanos();
+        return history.events()
+                .get((int) history.phaseIndex(phase.text()).orElseThrow())
+                .timeNanos();
     }
 
     /** Returns when the load began, by {@link System#nanoTime}. */

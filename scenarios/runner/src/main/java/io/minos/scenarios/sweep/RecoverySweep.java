@@ -51,9 +51,11 @@ import java.util.function.Predicate;
 public final class RecoverySweep {
     /** The directory of the recorded run, in the sweep's. */
     public static final String RECORDING = "recording";
+
     public static final String STATES = "states";
     /** The sweep's directory in that of a run which sweeps, until it has ended. */
     public static final String IN_RUN = "sweep";
+
     public static final int STATES_MAX = 10_000;
     private static final String NOT_SWEPT = "No crash state was tried, because the recorded run has a violation of its"
             + " own. Another seed or other workloads may avoid it.";
@@ -106,7 +108,7 @@ public final class RecoverySweep {
     private final Path directory;
     private final Display display;
     private IntPredicate allowsBeside = running -> false;
-    private FurtherClusters further = (run, seed, job) -> { };
+    private FurtherClusters further = (run, seed, job) -> {};
     private BooleanSupplier isTimeUp = () -> false;
     private Predicate<String> isKnown = id -> false;
     private Optional<SweepResult> ended = Optional.empty();
@@ -144,8 +146,13 @@ public final class RecoverySweep {
             Run.report(spec.directory(), unswept, RunLogs.in(spec.directory()));
             Files.delete(directory.resolve(SweepResult.FILE));
             int exitCode = baseline.verdict(unswept).exitCode();
-            new CommandSummary(SweepCheck.NAME).findings(Triage.of(unswept))
-                    .add(SweepCheck.TEST, unswept.verdict().name(), exitCode, Headline.of(unswept).sentence(),
+            new CommandSummary(SweepCheck.NAME)
+                    .findings(Triage.of(unswept))
+                    .add(
+                            SweepCheck.TEST,
+                            unswept.verdict().name(),
+                            exitCode,
+                            Headline.of(unswept).sentence(),
                             spec.directory().resolve(Reports.HTML))
                     .write(directory, unswept.verdict().name(), exitCode, NOT_SWEPT, display::print);
             return baseline.verdict(unswept);
@@ -154,8 +161,9 @@ public final class RecoverySweep {
     }
 
     private boolean hasNewViolation(Judgement recorded) {
-        return recorded.verdict() == Verdict.INVALID && !RunFindings.of(recorded).stream()
-                .allMatch(finding -> baseline.accepts(finding) || isKnown.test(finding.id()));
+        return recorded.verdict() == Verdict.INVALID
+                && !RunFindings.of(recorded).stream()
+                        .allMatch(finding -> baseline.accepts(finding) || isKnown.test(finding.id()));
     }
 
     /**
@@ -193,7 +201,8 @@ public final class RecoverySweep {
      * is the first state with a violation, or else the recorded run with the sweep's verdict.
      */
     public Judgement moveTo(Path run) throws IOException {
-        Path example = directory.resolve(ended.flatMap(result -> result.example(isKnown)).orElse(RECORDING));
+        Path example = directory.resolve(
+                ended.flatMap(result -> result.example(isKnown)).orElse(RECORDING));
         Judgement moved = JudgementFile.read(example.resolve(Reports.RESULT));
         AbandonedRun.moveUp(example, run);
         keepLogsOfUndecidedStates(run);
@@ -209,7 +218,8 @@ public final class RecoverySweep {
         for (Path state : FileTrees.entries(directory.resolve(STATES))) {
             Path result = state.resolve(Reports.RESULT);
             if (Files.exists(result) && !JudgementFile.read(result).toConfirm().isEmpty()) {
-                Files.move(state.resolve(RunLogs.NODES),
+                Files.move(
+                        state.resolve(RunLogs.NODES),
                         Files.createDirectories(run.resolve(STATES)).resolve(state.getFileName()));
             }
         }
@@ -220,11 +230,16 @@ public final class RecoverySweep {
         ManagedCluster cluster = trial.cluster();
         trial.disks().forEach(RecordedDisk::beginJournal);
         var originNanos = new AtomicLong();
-        Judgement judged = follower.follow(progress -> new Run(plan, trial.spec(), cluster, (recorder, random) -> {
-            progress.endLoadWhen(endsLoad);
-            originNanos.set(((HistoryWriter) recorder).originNanos());
-            return Faults.of(cluster.nemesis(recorder, random));
-        }, progress));
+        Judgement judged = follower.follow(progress -> new Run(
+                plan,
+                trial.spec(),
+                cluster,
+                (recorder, random) -> {
+                    progress.endLoadWhen(endsLoad);
+                    originNanos.set(((HistoryWriter) recorder).originNanos());
+                    return Faults.of(cluster.nemesis(recorder, random));
+                },
+                progress));
         cluster.stopRecording();
         cluster.killAll();
         return new Recorded(judged, originNanos.get());
@@ -235,8 +250,8 @@ public final class RecoverySweep {
         for (RecordedDisk disk : trial.disks()) {
             journals.add(disk.endJournal());
         }
-        return Recording.ofRun(HistoryReader.read(Reports.history(trial.spec().directory())), run.originNanos(),
-                journals);
+        return Recording.ofRun(
+                HistoryReader.read(Reports.history(trial.spec().directory())), run.originNanos(), journals);
     }
 
     private boolean cutsPower() {
@@ -246,8 +261,13 @@ public final class RecoverySweep {
     private CrashOrder order(Recording recording, long seed) {
         Optional<SweepAim> aim = plan.scenario().sweepAt();
         List<CrashState> states = cutsPower() ? List.of(CrashState.values()) : List.of(CrashState.EVERYTHING);
-        var order = new CrashOrder(recording, states, limits.posix(), seed,
-                new SweptPoints(plan.scenario().swept()), aim);
+        var order = new CrashOrder(
+                recording,
+                states,
+                limits.posix(),
+                seed,
+                new SweptPoints(plan.scenario().swept()),
+                aim);
         aim.filter(SweepAim::setUpSynced).ifPresent(any -> order.syncSetUp());
         return order;
     }
@@ -256,17 +276,27 @@ public final class RecoverySweep {
             throws IOException, InterruptedException {
         CrashOrder order = order(recording, spec.seed());
         boolean isAimed = plan.scenario().sweepAt().isPresent();
-        var result = new SweepResult(spec.command(), order.points().names(), notes(recording, trial),
-                doubts(order.points(), trial, recorded), baseline);
+        var result = new SweepResult(
+                spec.command(),
+                order.points().names(),
+                notes(recording, trial),
+                doubts(order.points(), trial, recorded),
+                baseline);
         if (recorded.verdict() == Verdict.INVALID) {
             result.noteKnownViolation(Headline.of(recorded).sentence());
         }
         if (!plan.scenario().promises().durable()) {
             result.allowLosses();
         }
-        var ledger = new StateLedger(result, directory, limits, display, soFar -> soFar.isInexact()
-                || (limits.failFast() && soFar.hasNewFinding(isKnown))
-                || (isAimed && soFar.outcome() == Verdict.INVALID), isTimeUp);
+        var ledger = new StateLedger(
+                result,
+                directory,
+                limits,
+                display,
+                soFar -> soFar.isInexact()
+                        || (limits.failFast() && soFar.hasNewFinding(isKnown))
+                        || (isAimed && soFar.outcome() == Verdict.INVALID),
+                isTimeUp);
         ledger.say("The recorded run has " + Quantity.of(order.points().count(), "crash point") + ".");
         new RunPool("sweep-job", GRACE).drain(new SweepSource(allowsBeside, recordingTime, ledger, number -> {
             if (number == 1) new SweepJob(trial, recording, order, baseline, ledger).perform();
@@ -275,7 +305,8 @@ public final class RecoverySweep {
         FileTrees.delete(directory.resolve(JOBS));
         Optional<BuildObserver> build = trial.cluster().capability(BuildObserver.class);
         if (build.isPresent()) {
-            Reports.replace(spec.directory().resolve(BuildObserver.LATER_RECORD),
+            Reports.replace(
+                    spec.directory().resolve(BuildObserver.LATER_RECORD),
                     build.get().facts(recording.history().run()).path(Provenance.BUILD) + "\n");
         }
         if (result.outcome() != Verdict.INVALID && !result.isInexact()) {
@@ -321,8 +352,8 @@ public final class RecoverySweep {
     private List<String> doubts(CrashPoints points, RecoveryTrial trial, Judgement recorded) {
         List<String> doubts = new ArrayList<>();
         if (points.missedAim()) {
-            doubts.add("The recorded run never reached the point \"" + plan.scenario().sweepAt().orElseThrow().point()
-                    + "\".");
+            doubts.add("The recorded run never reached the point \""
+                    + plan.scenario().sweepAt().orElseThrow().point() + "\".");
         } else if (points.count() == 0) {
             doubts.add("Minos saw no node change a file in its data directory during the load.");
             SweepJob.outside(trial, OutsideFiles::changed).ifPresent(doubts::add);
@@ -333,10 +364,14 @@ public final class RecoverySweep {
     }
 
     private List<String> notes(Recording recording, RecoveryTrial trial) {
-        List<String> notes = new ArrayList<>(SweepJob.mapped(recording, trial).stream().toList());
+        List<String> notes =
+                new ArrayList<>(SweepJob.mapped(recording, trial).stream().toList());
         List<String> saved = recording.journals().stream()
                 .flatMap(one -> one.savedWithoutDirectorySync(recording.window().toNanos()).stream())
-                .map(CrashPoints::withoutNumbers).distinct().limit(3).toList();
+                .map(CrashPoints::withoutNumbers)
+                .distinct()
+                .limit(3)
+                .toList();
         if (!cutsPower()) {
             notes.add("The store's guarantees do not cover power cuts, so every state keeps all that was written.");
         } else if (!limits.posix() && !saved.isEmpty()) {

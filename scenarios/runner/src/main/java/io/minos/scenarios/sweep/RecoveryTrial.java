@@ -56,14 +56,15 @@ record RecoveryTrial(ManagedCluster cluster, RunSpec spec) {
      * @param exits what the nodes logged when they exited by themselves, without numbers
      * @param recovery is present if it was recorded, and can be rebuilt
      */
-    record Outcome(Judgement judgement, Duration took, boolean seemedStuck, Set<String> exits,
-            Optional<Recording> recovery) {}
+    record Outcome(
+            Judgement judgement, Duration took, boolean seemedStuck, Set<String> exits, Optional<Recording> recovery) {}
 
     /** Returns the checks that keep a state from passing. */
     static List<CheckResult> objections(Judgement judgement) {
         return judgement.checks().stream()
                 .filter(check -> check.verdict() != Verdict.VALID && !SweepCheck.lacksLoad(check))
-                .sorted(Comparator.comparing(check -> check.verdict() != Verdict.INVALID)).toList();
+                .sorted(Comparator.comparing(check -> check.verdict() != Verdict.INVALID))
+                .toList();
     }
 
     /**
@@ -104,20 +105,31 @@ record RecoveryTrial(ManagedCluster cluster, RunSpec spec) {
         }
         deleteLogs();
         History history = Run.history(directory, Reports.history(directory));
-        Judgement judgement = Run.judge(directory, history, RunLogs.in(directory),
-                new Judge(Runnable::run, spec.timePerCheck()).withWorkloads(spec.scenario().workloads()));
+        Judgement judgement = Run.judge(
+                directory,
+                history,
+                RunLogs.in(directory),
+                new Judge(Runnable::run, spec.timePerCheck())
+                        .withWorkloads(spec.scenario().workloads()));
         Set<String> exits = EventIndex.of(history).exits().stream()
                 .filter(exit -> exit.isUnexpected() && exit.nanos() > crashNanos)
-                .map(exit -> CrashPoints.withoutNumbers(exit.logged())).collect(Collectors.toSet());
+                .map(exit -> CrashPoints.withoutNumbers(exit.logged()))
+                .collect(Collectors.toSet());
         List<DiskJournal> journals = turn.recordsRecovery() ? endJournals() : List.of();
-        Optional<Recording> recovery = journals.size() < disks().size() || !exits.isEmpty() ? Optional.empty()
+        Optional<Recording> recovery = journals.size() < disks().size() || !exits.isEmpty()
+                ? Optional.empty()
                 : Optional.of(Recording.ofRecovery(history, originNanos, journals, turn.crash()));
-        return new Outcome(judgement, load.took(), load.hasGivenUp(), exits,
+        return new Outcome(
+                judgement,
+                load.took(),
+                load.hasGivenUp(),
+                exits,
                 recovery.filter(recorded -> recorded.unseen().isEmpty()));
     }
 
-    private void recover(RestartedLoad load, Optional<Duration> patience, HistoryWriter writer, History recorded,
-            Path directory) throws IOException, InterruptedException {
+    private void recover(
+            RestartedLoad load, Optional<Duration> patience, HistoryWriter writer, History recorded, Path directory)
+            throws IOException, InterruptedException {
         try (var assertions = AssertionCollector.open(spec.directory())) {
             assertions.recordIn(writer);
             try {
@@ -144,9 +156,12 @@ record RecoveryTrial(ManagedCluster cluster, RunSpec spec) {
     private BooleanSupplier seemsStuck(Duration patience) {
         Deadline deadline = Deadline.after(patience);
         Map<String, Integer> exitsBefore = cluster.capabilities().names().stream()
-                .collect(Collectors.toMap(node -> node, node -> cluster.crashesNanos(node).size()));
-        return () -> deadline.hasPassed() || exitsBefore.entrySet().stream().anyMatch(node ->
-                cluster.crashesNanos(node.getKey()).size() - node.getValue() >= EXITS_OF_STUCK_NODE);
+                .collect(Collectors.toMap(
+                        node -> node, node -> cluster.crashesNanos(node).size()));
+        return () -> deadline.hasPassed()
+                || exitsBefore.entrySet().stream()
+                        .anyMatch(node ->
+                                cluster.crashesNanos(node.getKey()).size() - node.getValue() >= EXITS_OF_STUCK_NODE);
     }
 
     private List<DiskJournal> endJournals() throws IOException {

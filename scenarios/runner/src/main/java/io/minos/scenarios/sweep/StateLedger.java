@@ -33,8 +33,13 @@ final class StateLedger {
      * @param isDecided whether further states would not change the result
      * @param isTimeUp a further reason to begin no more states
      */
-    StateLedger(SweepResult result, Path directory, RecoverySweep.Limits limits, RecoverySweep.Display display,
-            Predicate<SweepResult> isDecided, BooleanSupplier isTimeUp) {
+    StateLedger(
+            SweepResult result,
+            Path directory,
+            RecoverySweep.Limits limits,
+            RecoverySweep.Display display,
+            Predicate<SweepResult> isDecided,
+            BooleanSupplier isTimeUp) {
         this.result = result;
         this.directory = directory;
         this.limits = limits;
@@ -50,8 +55,11 @@ final class StateLedger {
 
     /** Returns whether no further state may begin. */
     synchronized boolean isOver() {
-        return isStopped || begun >= limits.states() || (begun > 0 && timeLeft().isNegative())
-                || isTimeUp.getAsBoolean() || isDecided();
+        return isStopped
+                || begun >= limits.states()
+                || (begun > 0 && timeLeft().isNegative())
+                || isTimeUp.getAsBoolean()
+                || isDecided();
     }
 
     Duration timeLeft() {
@@ -117,7 +125,7 @@ final class StateLedger {
         say(state.line());
         if (state.verdict() != Verdict.VALID || System.nanoTime() - writtenNanos >= WRITE_EVERY_NANOS) {
             result.write(directory, false);
-            result.summarize(directory, false, warning -> { });
+            result.summarize(directory, false, warning -> {});
             writtenNanos = System.nanoTime();
         }
     }

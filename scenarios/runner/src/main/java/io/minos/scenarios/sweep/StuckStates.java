@@ -20,6 +20,7 @@ import java.util.function.Consumer;
 final class StuckStates<T> {
     /** Each state holds the files of all nodes. */
     private static final int HELD_MAX = 12;
+
     private static final int PATIENCE_PER_RECOVERY = 3;
 
     /** @param symptom is equal for states that seem stuck in the same way */
@@ -56,8 +57,8 @@ final class StuckStates<T> {
     }
 
     void add(Stuck<T> state) {
-        if (provedSymptoms.stream().anyMatch(proved -> covers(proved, state.symptom())
-                && covers(state.symptom(), proved))) {
+        if (provedSymptoms.stream()
+                .anyMatch(proved -> covers(proved, state.symptom()) && covers(state.symptom(), proved))) {
             repeats.accept(state.state());
         } else {
             held.add(state);

@@ -28,6 +28,7 @@ public final class SweepCheck {
     /** The load ends at the crash and does not resume, so only the recorded run can satisfy these checks. */
     private static final List<String> OF_LOAD =
             List.of(new EnoughEvidence().name(), new FaultsEffective().name(), new AssertionCheck().name());
+
     private static final String NO_LOAD =
             "no load follows the crash of a sweep, so its recorded run was checked instead";
 
@@ -40,14 +41,19 @@ public final class SweepCheck {
             stored = JudgementFile.read(run.resolve(Reports.RESULT));
         } catch (HarnessFailure missingOrDamaged) {
             Path scenario = run.resolve(ScenarioCopy.FILE);
-            boolean sweeps = Files.exists(scenario) && Files.readString(scenario).contains("\n" + NAME + ": ");
-            return sweeps ? add(rechecked, Verdict.UNKNOWN, "the sweep's result is lost; repeat the run")
-                    : rechecked;
+            boolean sweeps =
+                    Files.exists(scenario) && Files.readString(scenario).contains("\n" + NAME + ": ");
+            return sweeps ? add(rechecked, Verdict.UNKNOWN, "the sweep's result is lost; repeat the run") : rechecked;
         }
-        Judgement judgement = stored.skipped().stream().anyMatch(check -> OF_LOAD.contains(check.check())
-                && NO_LOAD.equals(check.reason())) ? withoutLoad(rechecked) : rechecked;
-        return stored.checks().stream().filter(check -> NAME.equals(check.check())).findFirst()
-                .map(check -> add(judgement, check)).orElse(judgement);
+        Judgement judgement = stored.skipped().stream()
+                        .anyMatch(check -> OF_LOAD.contains(check.check()) && NO_LOAD.equals(check.reason()))
+                ? withoutLoad(rechecked)
+                : rechecked;
+        return stored.checks().stream()
+                .filter(check -> NAME.equals(check.check()))
+                .findFirst()
+                .map(check -> add(judgement, check))
+                .orElse(judgement);
     }
 
     static boolean lacksLoad(CheckResult check) {
@@ -59,10 +65,18 @@ public final class SweepCheck {
         if (state.verdict() != Verdict.INVALID) {
             return state;
         }
-        List<SkippedCheck> skipped = Stream.concat(state.skipped().stream(), state.checks().stream()
-                .filter(SweepCheck::lacksLoad).map(check -> new SkippedCheck(check.check(), NO_LOAD))).toList();
-        return changed(state, state.verdict(), state.reason(),
-                state.checks().stream().filter(check -> !lacksLoad(check)).toList(), skipped);
+        List<SkippedCheck> skipped = Stream.concat(
+                        state.skipped().stream(),
+                        state.checks().stream()
+                                .filter(SweepCheck::lacksLoad)
+                                .map(check -> new SkippedCheck(check.check(), NO_LOAD)))
+                .toList();
+        return changed(
+                state,
+                state.verdict(),
+                state.reason(),
+                state.checks().stream().filter(check -> !lacksLoad(check)).toList(),
+                skipped);
     }
 
     static Judgement add(Judgement run, Verdict verdict, String reason) {
@@ -73,19 +87,43 @@ public final class SweepCheck {
     static Judgement add(Judgement run, Verdict verdict, String reason, SweepTally states, List<String> toConfirm) {
         Map<String, Object> facts = states.facts();
         if (!toConfirm.isEmpty()) facts.put(CheckResult.TO_CONFIRM, List.copyOf(toConfirm));
-        return add(run, new CheckResult(NAME, "The cluster recovers from every state that a crash can leave.", verdict,
-                reason, List.of(), 0, facts, 0));
+        return add(
+                run,
+                new CheckResult(
+                        NAME,
+                        "The cluster recovers from every state that a crash can leave.",
+                        verdict,
+                        reason,
+                        List.of(),
+                        0,
+                        facts,
+                        0));
     }
 
     private static Judgement add(Judgement run, CheckResult sweep) {
         Verdict verdict = run.verdict().and(sweep.verdict());
-        return changed(run, verdict, verdict == run.verdict() ? run.reason() : sweep.reason(),
-                Stream.concat(run.checks().stream(), Stream.of(sweep)).toList(), run.skipped());
+        return changed(
+                run,
+                verdict,
+                verdict == run.verdict() ? run.reason() : sweep.reason(),
+                Stream.concat(run.checks().stream(), Stream.of(sweep)).toList(),
+                run.skipped());
     }
 
-    private static Judgement changed(Judgement run, Verdict verdict, String reason, List<CheckResult> checks,
-            List<SkippedCheck> skipped) {
-        return new Judgement(run.formatVersion(), verdict, reason, run.run(), checks, run.faults(), run.availability(),
-                run.counts(), run.performance(), run.experiment(), skipped, run.coverage());
+    private static Judgement changed(
+            Judgement run, Verdict verdict, String reason, List<CheckResult> checks, List<SkippedCheck> skipped) {
+        return new Judgement(
+                run.formatVersion(),
+                verdict,
+                reason,
+                run.run(),
+                checks,
+                run.faults(),
+                run.availability(),
+                run.counts(),
+                run.performance(),
+                run.experiment(),
+                skipped,
+                run.coverage());
     }
 }

@@ -38,7 +38,11 @@ final class SweepJob {
      *
      * @param inexact why the state may be one that no crash leaves, so that it proves nothing
      */
-    record Tried(CrashOrder.Turn turn, RecoveryTrial.Outcome outcome, Judgement judgement, Optional<String> inexact,
+    record Tried(
+            CrashOrder.Turn turn,
+            RecoveryTrial.Outcome outcome,
+            Judgement judgement,
+            Optional<String> inexact,
             Path files) {}
 
     private final RecoveryTrial trial;
@@ -108,7 +112,8 @@ final class SweepJob {
         }
         Set<String> symptom = new HashSet<>(tried.outcome().exits());
         RunFindings.of(tried.judgement()).forEach(finding -> symptom.add(finding.id()));
-        ledger.say(SweepResult.line("", "stuck?", turn.crash().firstFault(), turn.crash().moments()));
+        ledger.say(SweepResult.line(
+                "", "stuck?", turn.crash().firstFault(), turn.crash().moments()));
         stuck.add(new StuckStates.Stuck<>(tried, symptom));
     }
 
@@ -125,7 +130,12 @@ final class SweepJob {
             boolean isDown = isDown(again.judgement());
             if (isDown && isSuspect(again.judgement())) stuck.prove(next.get().symptom());
             // The first attempt was then not merely slow, and might never have recovered.
-            boolean differs = !isDown && again.outcome().took().multipliedBy(2).compareTo(first.outcome().took()) < 0;
+            boolean differs = !isDown
+                    && again.outcome()
+                                    .took()
+                                    .multipliedBy(2)
+                                    .compareTo(first.outcome().took())
+                            < 0;
             if (differs || (isSuspect(first.judgement()) && !isSuspect(again.judgement()))) {
                 stuck.stopSettingAside();
                 ledger.add(first, trial);
@@ -136,7 +146,8 @@ final class SweepJob {
     }
 
     private static boolean isDown(Judgement state) {
-        return RecoveryTrial.objections(state).stream().anyMatch(check -> check.check().equals(RecoveryCheck.NAME));
+        return RecoveryTrial.objections(state).stream()
+                .anyMatch(check -> check.check().equals(RecoveryCheck.NAME));
     }
 
     /** Returns whether there is a violation, or an exit or a hang that may be a bug. */
@@ -145,8 +156,11 @@ final class SweepJob {
     }
 
     private Tried start(CrashOrder.Turn turn, Optional<Duration> patience) throws IOException, InterruptedException {
-        boolean isInDoubt = run.unseen().or(() -> outside(trial, OutsideFiles::changed)).or(() -> mapped(run, trial))
-                .or(() -> mapped(turn.recording(), trial)).isPresent();
+        boolean isInDoubt = run.unseen()
+                .or(() -> outside(trial, OutsideFiles::changed))
+                .or(() -> mapped(run, trial))
+                .or(() -> mapped(turn.recording(), trial))
+                .isPresent();
         Path files = directory.resolve(TRIALS).resolve((isInDoubt ? INEXACT : "") + ++trials);
         trial.disks().forEach(disk -> disk.outside().watchReads());
         RecoveryTrial.Outcome outcome = trial.perform(turn, files, patience);
@@ -155,17 +169,26 @@ final class SweepJob {
             throw new IOException(String.join(" ", judgement.harnessFailures()));
         }
         // A state without the unsynced writes to a mapping is harder than a kill, so only its pass counts.
-        Optional<String> inexact = notRebuilt().or(() -> mapped(run, trial).or(() -> mapped(turn.recording(), trial))
-                .filter(any -> judgement.verdict() == Verdict.INVALID));
+        Optional<String> inexact = notRebuilt()
+                .or(() -> mapped(run, trial)
+                        .or(() -> mapped(turn.recording(), trial))
+                        .filter(any -> judgement.verdict() == Verdict.INVALID));
         return new Tried(turn, outcome, judgement, inexact, files);
     }
 
     private void conclude(Tried tried) throws IOException {
         ledger.add(tried, trial);
-        if (!isDown(tried.judgement()) && !tried.outcome().seemedStuck()) stuck.recoveredIn(tried.outcome().took());
-        if (RecoveryTrial.objections(tried.judgement()).isEmpty() && tried.turn().recordsRecovery()) {
-            tried.outcome().recovery().ifPresentOrElse(order::add, () -> ledger.update(result -> result.note(
-                    "Minos could not record every recovery that it wanted to crash.")));
+        if (!isDown(tried.judgement()) && !tried.outcome().seemedStuck()) {
+            stuck.recoveredIn(tried.outcome().took());
+        }
+        if (RecoveryTrial.objections(tried.judgement()).isEmpty()
+                && tried.turn().recordsRecovery()) {
+            tried.outcome()
+                    .recovery()
+                    .ifPresentOrElse(
+                            order::add,
+                            () -> ledger.update(result ->
+                                    result.note("Minos could not record every recovery that it wanted to crash.")));
         }
         if (!isSetUpSynced && ledger.query(SweepResult::verdict) == Verdict.INVALID) {
             // A file that the first start left unsynced would fail every state, and hide all other bugs.
@@ -176,13 +199,16 @@ final class SweepJob {
 
     /** Returns why the state that was just tried is one that no crash leaves. */
     private Optional<String> notRebuilt() {
-        return run.unseen().map(file -> "Minos could not see how " + (file.isEmpty() ? "the data directory" : file)
+        return run.unseen()
+                .map(file -> "Minos could not see how " + (file.isEmpty() ? "the data directory" : file)
                         + " changed, so it cannot rebuild the files of a crash.")
                 .or(() -> outside(trial, OutsideFiles::neededForRecovery));
     }
 
     static Optional<String> outside(RecoveryTrial trial, Function<OutsideFiles, Optional<Path>> selected) {
-        return trial.disks().stream().flatMap(disk -> selected.apply(disk.outside()).stream()).findFirst()
+        return trial.disks().stream()
+                .flatMap(disk -> selected.apply(disk.outside()).stream())
+                .findFirst()
                 .map(file -> "The store keeps " + file + " outside its data directory, where Minos cannot rebuild it;"
                         + " move it into {data}.");
     }
@@ -190,7 +216,9 @@ final class SweepJob {
     /** Returns why a state may lack changes that no crash within the guarantees would lose. */
     static Optional<String> mapped(Recording recording, RecoveryTrial trial) {
         if (trial.spec().scenario().promises().covers(FaultKind.POWER_CUT.text())) return Optional.empty();
-        return recording.journals().stream().flatMap(one -> one.mapped().stream()).findFirst()
+        return recording.journals().stream()
+                .flatMap(one -> one.mapped().stream())
+                .findFirst()
                 .map(file -> "Minos could not see when " + file
                         + " changed, so a state that fails is UNKNOWN and not INVALID.");
     }

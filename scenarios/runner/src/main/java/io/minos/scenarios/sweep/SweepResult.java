@@ -57,8 +57,15 @@ final class SweepResult {
      * @param directory relative to the sweep's; empty if the state's files were not kept
      */
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
-    record State(int number, String point, String recoveryPoint, String moment, String fault, Verdict verdict,
-            String reason, String directory) {
+    record State(
+            int number,
+            String point,
+            String recoveryPoint,
+            String moment,
+            String fault,
+            Verdict verdict,
+            String reason,
+            String directory) {
         String line() {
             return SweepResult.line(Integer.toString(number), verdict.name(), fault, moment);
         }
@@ -79,9 +86,11 @@ final class SweepResult {
     private final Set<List<String>> causes = new HashSet<>();
     /** The numbers of the undecided states, by the check that could not decide. */
     private final Map<String, List<Integer>> undecided = new LinkedHashMap<>();
+
     private final long startNanos = System.nanoTime();
     /** The points of the states that seemed stuck like an earlier one, and were not waited for. */
     private final List<String> repeats = new ArrayList<>();
+
     private SweepTally tally = SweepTally.NONE;
     private boolean isInexact;
     private boolean allowsLosses;
@@ -140,22 +149,31 @@ final class SweepResult {
 
     /** @param inexact why the state may be one that no crash leaves, so that it proves nothing */
     State add(ClusterCrash crash, Judgement judgement, Optional<String> inexact, String directory) {
-        var unjudged = new State(size() + 1, crash.aim().point(),
-                crash.aim().inRecovery().map(SweepAim::point).orElse(""), crash.moments(), crash.firstFault(),
-                Verdict.UNKNOWN, "", directory);
+        var unjudged = new State(
+                size() + 1,
+                crash.aim().point(),
+                crash.aim().inRecovery().map(SweepAim::point).orElse(""),
+                crash.moments(),
+                crash.firstFault(),
+                Verdict.UNKNOWN,
+                "",
+                directory);
         return add(unjudged, Optional.of(crash), judgement, inexact);
     }
 
     /** Adds the recorded run of a further cluster, which has a violation before any crash state. */
     State addRecordedRun(Judgement judgement, String directory) {
-        return add(new State(size() + 1, "", "", "on a further cluster", "recorded run", Verdict.UNKNOWN, "",
-                directory), Optional.empty(), judgement, Optional.empty());
+        return add(
+                new State(size() + 1, "", "", "on a further cluster", "recorded run", Verdict.UNKNOWN, "", directory),
+                Optional.empty(),
+                judgement,
+                Optional.empty());
     }
 
     private State add(State state, Optional<ClusterCrash> crash, Judgement judgement, Optional<String> inexact) {
         List<CheckResult> objections = RecoveryTrial.objections(judgement);
-        Verdict verdict = inexact.isPresent() ? Verdict.UNKNOWN
-                : objections.isEmpty() ? Verdict.VALID : judgement.verdict();
+        Verdict verdict =
+                inexact.isPresent() ? Verdict.UNKNOWN : objections.isEmpty() ? Verdict.VALID : judgement.verdict();
         String name = STATE + (size() + 1);
         String reason = "";
         boolean kept = false;
@@ -164,14 +182,16 @@ final class SweepResult {
             reason = Headline.of(judgement).sentence();
             List<RunFinding> own = RunFindings.of(judgement);
             // 'minos accept' reads the states that are kept, so each consequence needs one.
-            kept = causes.addAll(own.stream().flatMap(finding -> finding.symptoms().stream()
-                    .map(sign -> List.of(finding.id(), sign.cause()))).toList());
+            kept = causes.addAll(own.stream()
+                    .flatMap(finding -> finding.symptoms().stream().map(sign -> List.of(finding.id(), sign.cause())))
+                    .toList());
             findings.put(name, own);
             if (kept) {
                 crash.ifPresent(this::noteExt4);
             }
             kept |= triage().all().stream()
-                    .anyMatch(item -> item.runs().size() <= KEPT_PER_FINDING && item.runs().contains(name));
+                    .anyMatch(item -> item.runs().size() <= KEPT_PER_FINDING
+                            && item.runs().contains(name));
             if (baseline.verdict(judgement) == Verdict.UNKNOWN) {
                 reason = RunFindings.doubt(judgement).orElse(reason);
                 undecidedBy = Optional.of(objections.get(objections.size() - 1).check());
@@ -195,18 +215,31 @@ final class SweepResult {
             alike.add(size() + 1);
             kept |= alike.size() <= KEPT_PER_FINDING;
         }
-        tally = tally.plus(SweepTally.of(verdict, crash.filter(ClusterCrash::cutsPower).isPresent()));
-        states.add(new State(state.number(), state.point(), state.recoveryPoint(), state.moment(), state.fault(),
-                verdict, reason, kept ? state.directory() : ""));
+        tally = tally.plus(
+                SweepTally.of(verdict, crash.filter(ClusterCrash::cutsPower).isPresent()));
+        states.add(new State(
+                state.number(),
+                state.point(),
+                state.recoveryPoint(),
+                state.moment(),
+                state.fault(),
+                verdict,
+                reason,
+                kept ? state.directory() : ""));
         return states.get(size() - 1);
     }
 
     private void noteExt4(ClusterCrash crash) {
-        List<String> kept = crash.disks().values().stream().flatMap(disk -> disk.keptByExt4().stream()).toList();
-        int dropped = crash.disks().values().stream().mapToInt(disk -> disk.dropped().size()).sum();
+        List<String> kept = crash.disks().values().stream()
+                .flatMap(disk -> disk.keptByExt4().stream())
+                .toList();
+        int dropped = crash.disks().values().stream()
+                .mapToInt(disk -> disk.dropped().size())
+                .sum();
         if (!kept.isEmpty()) {
             note("Crash state " + (size() + 1) + " loses " + Quantity.of(dropped, "unsynced change")
-                    + ". With its default options, ext4 may keep " + kept.size() + " of them, such as " + kept.get(0) + ".");
+                    + ". With its default options, ext4 may keep " + kept.size() + " of them, such as " + kept.get(0)
+                    + ".");
         }
     }
 
@@ -217,7 +250,9 @@ final class SweepResult {
     }
 
     private static List<Integer> numbers(Triage.Item item) {
-        return item.runs().stream().map(name -> Integer.valueOf(name.substring(STATE.length()))).toList();
+        return item.runs().stream()
+                .map(name -> Integer.valueOf(name.substring(STATE.length())))
+                .toList();
     }
 
     private State first(List<Integer> numbers) {
@@ -226,8 +261,11 @@ final class SweepResult {
 
     /** Returns the directory of the first state with a finding, preferably a new one. */
     Optional<String> example(Predicate<String> isKnown) {
-        return triage().fresh().stream().filter(item -> !isKnown.test(item.id())).findFirst()
-                .or(() -> triage().all().stream().findFirst()).map(item -> first(numbers(item)).directory());
+        return triage().fresh().stream()
+                .filter(item -> !isKnown.test(item.id()))
+                .findFirst()
+                .or(() -> triage().all().stream().findFirst())
+                .map(item -> first(numbers(item)).directory());
     }
 
     /** Makes the verdict say that a recovery need not have every acknowledged write. */
@@ -256,28 +294,48 @@ final class SweepResult {
     }
 
     private boolean isInDoubt() {
-        return states.isEmpty() || !doubts.isEmpty() || !toConfirm.isEmpty()
+        return states.isEmpty()
+                || !doubts.isEmpty()
+                || !toConfirm.isEmpty()
                 || undecidedCount() * UNKNOWN_ONE_IN > size();
     }
 
     String sentence() {
-        long seconds = Math.max(1, Duration.ofNanos(System.nanoTime() - startNanos).toSeconds());
-        long second = states.stream().filter(state -> !state.recoveryPoint().isEmpty()).count();
-        return String.format(Locale.ROOT,
-                "%sThe cluster recovered from %,d of %s, taken at %,d of %s, in %,d s.%s",
-                findings.isEmpty() ? "" : triage().fresh().stream().limit(1)
-                        .map(item -> TriageText.sentence(item.finding()) + " ").collect(Collectors.joining())
-                        + "Findings: " + triage().sentence() + " ",
-                states.stream().filter(state -> state.verdict() == Verdict.VALID).count(),
-                Quantity.of(size(), "crash state"),
-                states.stream().map(State::point).filter(point -> !point.isEmpty()).distinct().count(),
-                Quantity.of(points.size(), "crash point"), seconds,
-                undecided.isEmpty() ? "" : " " + undecidedCount() + " stayed undecided.")
+        long seconds =
+                Math.max(1, Duration.ofNanos(System.nanoTime() - startNanos).toSeconds());
+        long second = states.stream()
+                .filter(state -> !state.recoveryPoint().isEmpty())
+                .count();
+        return String.format(
+                        Locale.ROOT,
+                        "%sThe cluster recovered from %,d of %s, taken at %,d of %s, in %,d s.%s",
+                        findings.isEmpty()
+                                ? ""
+                                : triage().fresh().stream()
+                                                .limit(1)
+                                                .map(item -> TriageText.sentence(item.finding()) + " ")
+                                                .collect(Collectors.joining())
+                                        + "Findings: " + triage().sentence() + " ",
+                        states.stream()
+                                .filter(state -> state.verdict() == Verdict.VALID)
+                                .count(),
+                        Quantity.of(size(), "crash state"),
+                        states.stream()
+                                .map(State::point)
+                                .filter(point -> !point.isEmpty())
+                                .distinct()
+                                .count(),
+                        Quantity.of(points.size(), "crash point"),
+                        seconds,
+                        undecided.isEmpty() ? "" : " " + undecidedCount() + " stayed undecided.")
                 + (second == 0 ? "" : " In " + second + " of the states, Minos had also crashed the recovery.")
-                + (repeats.isEmpty() ? "" : " Minos did not wait for " + Quantity.of(repeats.size(), "further state")
-                        + " that seemed stuck like one of these.")
+                + (repeats.isEmpty()
+                        ? ""
+                        : " Minos did not wait for " + Quantity.of(repeats.size(), "further state")
+                                + " that seemed stuck like one of these.")
                 + (toConfirm.isEmpty() ? "" : " An exit or a hang may be a bug: " + toConfirm.get(0) + ".")
-                + (allowsLosses ? LOSSES_ALLOWED : "") + doubts.stream().map(" "::concat).collect(Collectors.joining());
+                + (allowsLosses ? LOSSES_ALLOWED : "")
+                + doubts.stream().map(" "::concat).collect(Collectors.joining());
     }
 
     /**
@@ -288,21 +346,31 @@ final class SweepResult {
         if (findings.isEmpty()) {
             return SweepCheck.add(run, verdict(), sentence(), tally, toConfirm);
         }
-        boolean showsAll = baseline.given() || triage().all().size() == RunFindings.of(run).size();
-        return showsAll && triage().fresh().isEmpty() && !isInDoubt() ? run : SweepCheck.add(run, Verdict.UNKNOWN,
-                "This is one state of a sweep. " + sentence(),
-                tally, toConfirm);
+        boolean showsAll =
+                baseline.given() || triage().all().size() == RunFindings.of(run).size();
+        return showsAll && triage().fresh().isEmpty() && !isInDoubt()
+                ? run
+                : SweepCheck.add(run, Verdict.UNKNOWN, "This is one state of a sweep. " + sentence(), tally, toConfirm);
     }
 
     List<String> lines(Path directory) {
         Triage triage = triage();
         List<String> lines = new ArrayList<>(List.of(""));
-        triage.fresh().forEach(item ->
-                lines.addAll(lines(item.id(), numbers(item), Stream.concat(Stream.of(account(item)),
-                        judgement(item, directory).stream().flatMap(state -> ClueText.of(state, item.finding()).console()
-                                .stream())).toList(), directory)));
-        undecided.values().forEach(alike ->
-                lines.addAll(lines("UNKNOWN", alike, List.of(first(alike).reason()), directory)));
+        triage.fresh()
+                .forEach(item -> lines.addAll(lines(
+                        item.id(),
+                        numbers(item),
+                        Stream.concat(
+                                        Stream.of(account(item)),
+                                        judgement(item, directory).stream()
+                                                .flatMap(
+                                                        state -> ClueText.of(state, item.finding()).console().stream()))
+                                .toList(),
+                        directory)));
+        undecided
+                .values()
+                .forEach(alike -> lines.addAll(
+                        lines("UNKNOWN", alike, List.of(first(alike).reason()), directory)));
         notes.forEach(note -> lines.add("note: " + note));
         lines.addAll(TriageText.console(triage));
         lines.add(verdict().and(ofRecording) + ": " + headline());
@@ -310,8 +378,11 @@ final class SweepResult {
     }
 
     private String headline() {
-        return sentence() + (outcome() == verdict().and(ofRecording) ? ""
-                : " The baseline accepts every finding, and the exit code is " + outcome().exitCode() + ".");
+        return sentence()
+                + (outcome() == verdict().and(ofRecording)
+                        ? ""
+                        : " The baseline accepts every finding, and the exit code is "
+                                + outcome().exitCode() + ".");
     }
 
     /** Says the same as {@link #lines(Path)} on a terminal, with the verdict first. */
@@ -319,21 +390,33 @@ final class SweepResult {
         Triage triage = triage();
         brief.gap().verdict(verdict().and(ofRecording).name(), headline());
         triage.known().forEach(item -> brief.row("known", triage.name(item)));
-        brief.limits(Stream.concat(notes.stream().map(note -> new Brief.Limit(note, "further notes")),
-                triage.notes().stream().map(Brief.Limit::whole)).toList(), 1, "the result");
+        brief.limits(
+                Stream.concat(
+                                notes.stream().map(note -> new Brief.Limit(note, "further notes")),
+                                triage.notes().stream().map(Brief.Limit::whole))
+                        .toList(),
+                1,
+                "the result");
         brief.file("result", directory.resolve(FILE));
         for (Triage.Item item : triage.fresh()) {
             brief.gap().alert("finding", place(item.id(), numbers(item)) + " " + account(item));
             judgement(item, directory).ifPresent(state -> {
-                RunFindings.examples(state, item.finding()).stream().findFirst()
+                RunFindings.examples(state, item.finding()).stream()
+                        .findFirst()
                         .ifPresent(example -> brief.counterexample(example.check(), example.anomaly()));
                 brief.clues(ClueText.of(state, item.finding()));
             });
             evidence(brief, directory.resolve(first(numbers(item)).directory()));
         }
-        undecided.values().forEach(alike -> evidence(
-                brief.gap().outcome("UNKNOWN", place("No verdict", alike) + " " + first(alike).reason()),
-                directory.resolve(first(alike).directory())));
+        undecided
+                .values()
+                .forEach(alike -> evidence(
+                        brief.gap()
+                                .outcome(
+                                        "UNKNOWN",
+                                        place("No verdict", alike) + " "
+                                                + first(alike).reason()),
+                        directory.resolve(first(alike).directory())));
     }
 
     private static String account(Triage.Item item) {
@@ -343,7 +426,8 @@ final class SweepResult {
     /** Returns the judgement of a finding's first state, if that was kept. */
     private Optional<Judgement> judgement(Triage.Item item, Path directory) {
         return Optional.of(directory.resolve(first(numbers(item)).directory()).resolve(Reports.RESULT))
-                .filter(Files::exists).map(JudgementFile::read);
+                .filter(Files::exists)
+                .map(JudgementFile::read);
     }
 
     private void evidence(Brief brief, Path state) {
@@ -367,7 +451,8 @@ final class SweepResult {
         List<String> lines = new ArrayList<>(List.of(place(what, numbers)));
         details.forEach(detail -> lines.add("  " + detail));
         lines.add(Files.exists(report) ? "  report " + report : "  files " + report.getParent());
-        RunFacts.recover(report.resolveSibling(""), Map.of("command", command)).filter(any -> Files.exists(report))
+        RunFacts.recover(report.resolveSibling(""), Map.of("command", command))
+                .filter(any -> Files.exists(report))
                 .ifPresent(recover -> lines.add("  " + CrashFiles.INVITATION + recover));
         lines.add("");
         return lines;
@@ -381,8 +466,12 @@ final class SweepResult {
         String sentence = (finished ? "" : "The sweep did not finish. ") + headline();
         var summary = new CommandSummary(SweepCheck.NAME).add(SweepCheck.TEST, word, exitCode, sentence, null);
         for (Triage.Item item : triage().fresh()) {
-            summary.add(item.id(), Verdict.INVALID.name(), outcome() == Verdict.INVALID ? exitCode : 0,
-                    place(item.finding().title(), numbers(item)) + " " + item.finding().summary(),
+            summary.add(
+                    item.id(),
+                    Verdict.INVALID.name(),
+                    outcome() == Verdict.INVALID ? exitCode : 0,
+                    place(item.finding().title(), numbers(item)) + " "
+                            + item.finding().summary(),
                     directory.resolve(first(numbers(item)).directory()).resolve(Reports.HTML));
         }
         summary.findings(triage()).write(directory, word, exitCode, sentence, warn);
@@ -392,15 +481,24 @@ final class SweepResult {
     void write(Path directory, boolean finished) throws IOException {
         Verdict best = finished ? Verdict.VALID : Verdict.UNKNOWN;
         Triage triage = triage();
-        List<Group> groups = triage.all().stream().map(item -> new Group(item.id(), item.finding().fingerprints(),
-                triage.known().contains(item), numbers(item))).toList();
+        List<Group> groups = triage.all().stream()
+                .map(item -> new Group(
+                        item.id(), item.finding().fingerprints(), triage.known().contains(item), numbers(item)))
+                .toList();
         var json = new ObjectMapper();
-        ObjectNode all = json.createObjectNode().put("formatVersion", FORMAT_VERSION)
-                .putPOJO("verdict", verdict().and(ofRecording).and(best)).put("exitCode", outcome().and(best).exitCode())
+        ObjectNode all = json.createObjectNode()
+                .put("formatVersion", FORMAT_VERSION)
+                .putPOJO("verdict", verdict().and(ofRecording).and(best))
+                .put("exitCode", outcome().and(best).exitCode())
                 .putPOJO("triage", TriageJson.of(triage))
-                .put("reason", sentence()).put("finished", finished).put("command", command)
+                .put("reason", sentence())
+                .put("finished", finished)
+                .put("command", command)
                 .put("points", points.size())
-                .putPOJO("notes", notes).putPOJO("findings", groups).putPOJO("states", states);
-        Reports.replace(directory.resolve(FILE), json.writerWithDefaultPrettyPrinter().writeValueAsString(all) + "\n");
+                .putPOJO("notes", notes)
+                .putPOJO("findings", groups)
+                .putPOJO("states", states);
+        Reports.replace(
+                directory.resolve(FILE), json.writerWithDefaultPrettyPrinter().writeValueAsString(all) + "\n");
     }
 }

@@ -37,11 +37,16 @@ final class SweepSource implements RunSource {
     @Override
     public Optional<PooledRun<?>> next(int running) throws IOException {
         if (running == 0 && failure != null) {
-            throw new IOException("a further cluster of the sweep failed: " + failure.getMessage()
-                    + "; if clusters of this store disturb each other, give --jobs 1", failure);
+            throw new IOException(
+                    "a further cluster of the sweep failed: " + failure.getMessage()
+                            + "; if clusters of this store disturb each other, give --jobs 1",
+                    failure);
         }
-        boolean mayBegin = begun == 0 || (running == begun && !ledger.isOver()
-                && ledger.timeLeft().compareTo(recordingTime) > 0 && allowsBeside.test(running));
+        boolean mayBegin = begun == 0
+                || (running == begun
+                        && !ledger.isOver()
+                        && ledger.timeLeft().compareTo(recordingTime) > 0
+                        && allowsBeside.test(running));
         return mayBegin ? Optional.of(new Begun(++begun)) : Optional.empty();
     }
 

@@ -19,14 +19,19 @@ import java.util.stream.Stream;
 public record SweptPoints(List<String> ids) {
     /** In the directory of a run that sweeps, and in that of its hunt. */
     public static final String FILE = "swept-points.txt";
+
     private static final int POINTS_MAX = 500;
     private static final int DIGITS = 6;
 
     /** Returns none if the directory has no such file, and skips damaged lines. */
     public static SweptPoints in(Path directory) throws IOException {
         Path file = directory.resolve(FILE);
-        return new SweptPoints(!Files.exists(file) ? List.of() : Files.readAllLines(file, StandardCharsets.ISO_8859_1)
-                .stream().filter(line -> line.matches("p\\p{XDigit}+")).toList());
+        return new SweptPoints(
+                !Files.exists(file)
+                        ? List.of()
+                        : Files.readAllLines(file, StandardCharsets.ISO_8859_1).stream()
+                                .filter(line -> line.matches("p\\p{XDigit}+"))
+                                .toList());
     }
 
     static SweptPoints named(Stream<String> points) {

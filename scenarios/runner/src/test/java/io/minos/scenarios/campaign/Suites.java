@@ -12,7 +12,8 @@ public final class Suites {
     /** What a file with these lines is read as. */
     public static Suite of(Path directory, String... lines) {
         try {
-            return SuiteFile.read(Files.writeString(directory.resolve("nightly.yaml"), String.join("\n", lines) + "\n"));
+            return SuiteFile.read(
+                    Files.writeString(directory.resolve("nightly.yaml"), String.join("\n", lines) + "\n"));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

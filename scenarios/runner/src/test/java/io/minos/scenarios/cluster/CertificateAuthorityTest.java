@@ -47,9 +47,13 @@ class CertificateAuthorityTest {
         var credentials = TlsServerCredentials.newBuilder()
                 .keyManager(stream(node.certificatePem()), stream(node.keyPem()))
                 .trustManager(stream(AUTHORITY.certificatePem()))
-                        .clientAuth(TlsServerCredentials.ClientAuth.REQUIRE).build();
+                .clientAuth(TlsServerCredentials.ClientAuth.REQUIRE)
+                .build();
         server = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), credentials)
-                .addService(new KVGrpc.KVImplBase() {}).intercept(new NamingClients()).build().start();
+                .addService(new KVGrpc.KVImplBase() {})
+                .intercept(new NamingClients())
+                .build()
+                .start();
     }
 
     @AfterAll
@@ -68,22 +72,30 @@ class CertificateAuthorityTest {
     @Test
     void another_authority_and_plaintext_are_diagnosed() {
         assertThat(diagnosis(CONNECTOR.withTls(new CertificateAuthority().named("")), "https"))
-                .startsWith("fails the TLS handshake: ").contains("PKIX path");
+                .startsWith("fails the TLS handshake: ")
+                .contains("PKIX path");
         assertThat(diagnosis(CONNECTOR, "http")).isEqualTo("speaks TLS, and was addressed in plaintext: use https://");
     }
 
     private static String nameSeenByServer(String commonName) {
-        return CONNECTOR.withTls(AUTHORITY.named(commonName))
+        return CONNECTOR
+                .withTls(AUTHORITY.named(commonName))
                 .client(Protocol.GRPC, "https://127.0.0.1:" + server.getPort(), Duration.ofSeconds(60))
-                .await(Rpc.RANGE, RangeRequest.getDefaultInstance()).problem().orElseThrow().detail();
+                .await(Rpc.RANGE, RangeRequest.getDefaultInstance())
+                .problem()
+                .orElseThrow()
+                .detail();
     }
 
     /** Repeats while an overloaded machine lets the probes time out. */
     private static String diagnosis(EtcdConnector connector, String scheme) {
-        return Stream.generate(() ->
-                Diagnosis.of(connector, scheme + "://127.0.0.1:" + server.getPort(), new ClientMix(0)))
-                .limit(5).filter(found -> found.finding() != Diagnosis.Finding.NO_ANSWER)
-                        .findFirst().orElseThrow().explanation();
+        return Stream.generate(
+                        () -> Diagnosis.of(connector, scheme + "://127.0.0.1:" + server.getPort(), new ClientMix(0)))
+                .limit(5)
+                .filter(found -> found.finding() != Diagnosis.Finding.NO_ANSWER)
+                .findFirst()
+                .orElseThrow()
+                .explanation();
     }
 
     private static InputStream stream(String pem) {
@@ -95,7 +107,10 @@ class CertificateAuthorityTest {
         public <Q, R> ServerCall.Listener<Q> interceptCall(
                 ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
             try {
-                String name = call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION).getPeerPrincipal().getName();
+                String name = call.getAttributes()
+                        .get(Grpc.TRANSPORT_ATTR_SSL_SESSION)
+                        .getPeerPrincipal()
+                        .getName();
                 call.close(Status.PERMISSION_DENIED.withDescription(name), new Metadata());
             } catch (SSLPeerUnverifiedException e) {
                 call.close(Status.UNAUTHENTICATED, new Metadata());

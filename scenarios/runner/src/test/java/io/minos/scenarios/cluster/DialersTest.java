@@ -25,8 +25,16 @@ class DialersTest {
             InetSocketAddress gate = fabric.advertisedPeers("n1").getFirst();
             String child = "(exec 3<>/dev/tcp/$0/$1; printf 'GET / HTTP/1.0\\r\\n\\r\\n' >&3; head -n 1 <&3); true";
 
-            assertThat(Exec.ask(List.of("bash", "-c", child, gate.getAddress().getHostAddress(),
-                    Integer.toString(gate.getPort())), Duration.ofMinutes(1)).text()).startsWith("HTTP/1.1 404");
+            assertThat(Exec.ask(
+                                    List.of(
+                                            "bash",
+                                            "-c",
+                                            child,
+                                            gate.getAddress().getHostAddress(),
+                                            Integer.toString(gate.getPort())),
+                                    Duration.ofMinutes(1))
+                            .text())
+                    .startsWith("HTTP/1.1 404");
             try (var stranger = new Socket(gate.getAddress(), gate.getPort())) {
                 stranger.setSoTimeout(60_000);
                 assertThat(stranger.getInputStream().read()).isEqualTo(-1);

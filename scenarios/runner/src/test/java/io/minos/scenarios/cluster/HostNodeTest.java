@@ -24,13 +24,21 @@ class HostNodeTest {
         Host.HERE.run("mkfifo \"$1\"", fifo.toString());
         Host host = new Host(List.of("sh", "-c", SILENT, fifo.toString()), false, Duration.ofSeconds(2));
         CompletableFuture<String> exit = new CompletableFuture<>();
-        HostNode node = new HostNode("n1", host, directory, () -> List.of("sh", "-c", "kill -s STOP $$"), Set.of(),
-                directory.resolve("log"), (status, wanted) -> exit.complete(status + " " + wanted));
+        HostNode node = new HostNode(
+                "n1",
+                host,
+                directory,
+                () -> List.of("sh", "-c", "kill -s STOP $$"),
+                Set.of(),
+                directory.resolve("log"),
+                (status, wanted) -> exit.complete(status + " " + wanted));
         try {
             node.start();
 
             assertThat(exit.get(60, TimeUnit.SECONDS)).isEqualTo("137 false");
-            assertThat(ProcFs.alive(Long.parseLong(Files.readString(directory.resolve("pid-1")).replaceAll("\\D", "")))).isFalse();
+            assertThat(ProcFs.alive(Long.parseLong(
+                            Files.readString(directory.resolve("pid-1")).replaceAll("\\D", ""))))
+                    .isFalse();
         } finally {
             node.abandon();
         }

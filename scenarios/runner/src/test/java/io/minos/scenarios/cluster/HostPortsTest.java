@@ -22,7 +22,8 @@ class HostPortsTest {
     @Test
     void two_runs_get_other_ports_though_no_node_listens_yet_and_leave_no_claim() throws Exception {
         List<InetSocketAddress> first;
-        try (var one = new HostPorts(); var other = new HostPorts()) {
+        try (var one = new HostPorts();
+                var other = new HostPorts()) {
             first = one.claim(Host.HERE, ADDRESS, 2);
 
             assertThat(other.claim(Host.HERE, ADDRESS, 2)).hasSize(2).doesNotContainAnyElementsOf(first);
@@ -32,18 +33,21 @@ class HostPortsTest {
 
     @Test
     void a_port_that_a_program_listens_on_is_passed_over() throws Exception {
-        try (var program = new ServerSocket(); var run = new HostPorts()) {
+        try (var program = new ServerSocket();
+                var run = new HostPorts()) {
             try (var earlier = new HostPorts()) {
                 program.bind(earlier.claim(Host.HERE, ADDRESS, 1).get(0));
             }
 
-            assertThat(run.claim(Host.HERE, ADDRESS, 3)).doesNotContain(new InetSocketAddress(InetAddress.getByName(ADDRESS), program.getLocalPort()));
+            assertThat(run.claim(Host.HERE, ADDRESS, 3))
+                    .doesNotContain(new InetSocketAddress(InetAddress.getByName(ADDRESS), program.getLocalPort()));
         }
     }
 
     @Test
     void the_claim_of_a_process_that_was_killed_is_void() throws Exception {
-        List<Path> left = IntStream.range(23790, 23890).mapToObj(HostPortsTest::claim).toList();
+        List<Path> left =
+                IntStream.range(23790, 23890).mapToObj(HostPortsTest::claim).toList();
         try (var run = new HostPorts()) {
             for (Path claim : left) {
                 Files.deleteIfExists(claim);

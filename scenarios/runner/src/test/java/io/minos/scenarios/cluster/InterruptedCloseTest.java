@@ -15,10 +15,15 @@ import org.junit.jupiter.api.io.TempDir;
 /** JUnit interrupts a test that takes too long, also while its cluster is being set up. */
 class InterruptedCloseTest {
     @Test
-    void an_interrupted_thread_closes_the_whole_cluster_and_stays_interrupted(@TempDir Path directory) throws IOException {
+    void an_interrupted_thread_closes_the_whole_cluster_and_stays_interrupted(@TempDir Path directory)
+            throws IOException {
         List<ProcessHandle> before = ProcessHandle.current().descendants().toList();
-        var cluster = new ManagedCluster(new ClusterSpec(Stores.program("reference"), Catalogue.find("smoke"), directory,
-                Optional.empty(), new SplittableRandom(1)));
+        var cluster = new ManagedCluster(new ClusterSpec(
+                Stores.program("reference"),
+                Catalogue.find("smoke"),
+                directory,
+                Optional.empty(),
+                new SplittableRandom(1)));
 
         boolean interrupted;
         Thread.currentThread().interrupt();
@@ -29,6 +34,7 @@ class InterruptedCloseTest {
         }
 
         assertThat(interrupted).isTrue();
-        assertThat(ProcessHandle.current().descendants().filter(ProcessHandle::isAlive)).isSubsetOf(before);
+        assertThat(ProcessHandle.current().descendants().filter(ProcessHandle::isAlive))
+                .isSubsetOf(before);
     }
 }

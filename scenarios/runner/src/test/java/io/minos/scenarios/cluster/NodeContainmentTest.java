@@ -63,7 +63,12 @@ class NodeContainmentTest {
     }
 
     private NodeProcess started(String script, int sleepers) throws IOException {
-        var node = new NodeProcess("n1", command(script), Set.of(), directory.resolve("n1.log"), (status, wanted) -> exits.add(status + " " + wanted));
+        var node = new NodeProcess(
+                "n1",
+                command(script),
+                Set.of(),
+                directory.resolve("n1.log"),
+                (status, wanted) -> exits.add(status + " " + wanted));
         node.start();
         awaitTree(node.pid().orElseThrow(), sleepers);
         return node;
@@ -77,7 +82,9 @@ class NodeContainmentTest {
     }
 
     private long sleepers() {
-        return tree.stream().filter(pid -> ProcFs.describe(pid).startsWith("sleep")).count();
+        return tree.stream()
+                .filter(pid -> ProcFs.describe(pid).startsWith("sleep"))
+                .count();
     }
 
     @AfterEach
@@ -87,9 +94,14 @@ class NodeContainmentTest {
 
     @Test
     void a_node_outlives_the_thread_that_started_it_and_nothing_of_it_the_harness() throws Exception {
-        Process harness = new ProcessBuilder(JavaCommand.of("-XX:TieredStopAtLevel=1",
-                "-cp", System.getProperty("java.class.path"), Harness.class.getName(), directory.resolve("n1.log").toString()))
-                .redirectError(ProcessBuilder.Redirect.INHERIT).start();
+        Process harness = new ProcessBuilder(JavaCommand.of(
+                        "-XX:TieredStopAtLevel=1",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        Harness.class.getName(),
+                        directory.resolve("n1.log").toString()))
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
         try (BufferedReader said = harness.inputReader()) {
             awaitTree(Long.parseLong(said.readLine()), 3);
 
@@ -114,7 +126,13 @@ class NodeContainmentTest {
     }
 
     private HostNode onHost(Host host, String script) {
-        return new HostNode("n1", host, directory, () -> command(script), Set.of(), directory.resolve("n1.log"),
+        return new HostNode(
+                "n1",
+                host,
+                directory,
+                () -> command(script),
+                Set.of(),
+                directory.resolve("n1.log"),
                 (status, wanted) -> exits.add(status + " " + wanted));
     }
 
@@ -171,7 +189,9 @@ class NodeContainmentTest {
 
         assertThat(exits.poll(20, TimeUnit.SECONDS)).isEqualTo("143 false");
         assertThat(tree).noneMatch(ProcFs::alive);
-        assertThat(node.lastWords()).matches("exit status 143, its log .*; it left sleep \\(pid \\d+\\) behind \\(a wrapper has to stay as long as its node\\)");
+        assertThat(node.lastWords())
+                .matches(
+                        "exit status 143, its log .*; it left sleep \\(pid \\d+\\) behind \\(a wrapper has to stay as long as its node\\)");
     }
 
     @Test

@@ -25,7 +25,9 @@ class NodeProcessTest {
             Waits.sleepBriefly();
         }
 
-        assertThat(Files.readString(log)).contains("PATH=" + System.getenv("PATH") + "\n", "LC_MESSAGES=C\n").doesNotContain("\nHOME=");
+        assertThat(Files.readString(log))
+                .contains("PATH=" + System.getenv("PATH") + "\n", "LC_MESSAGES=C\n")
+                .doesNotContain("\nHOME=");
     }
 
     @Test

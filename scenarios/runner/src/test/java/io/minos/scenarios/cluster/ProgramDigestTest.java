@@ -60,6 +60,7 @@ class ProgramDigestTest {
     @Test
     void a_program_whose_files_are_unknown_or_unreadable_has_no_digest() throws IOException {
         assertThat(Sha256.facts(referenceNode("wrapper").files())).isEmpty();
-        assertThat(Sha256.facts(List.of(file("there", ""), directory.resolve("missing")))).isEmpty();
+        assertThat(Sha256.facts(List.of(file("there", ""), directory.resolve("missing"))))
+                .isEmpty();
     }
 }

@@ -23,8 +23,15 @@ class ProgramsByPathTest {
 
     private static List<String> command(StoreProgram program) {
         var nowhere = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-        return program.command(new NodePlace("n1", Path.of(""), List.of(nowhere), nowhere,
-                Map.of("n1", List.of(nowhere)), OptionalLong.empty()), Map.of());
+        return program.command(
+                new NodePlace(
+                        "n1",
+                        Path.of(""),
+                        List.of(nowhere),
+                        nowhere,
+                        Map.of("n1", List.of(nowhere)),
+                        OptionalLong.empty()),
+                Map.of());
     }
 
     @Test
@@ -33,7 +40,8 @@ class ProgramsByPathTest {
         assertThat(program.toFile().setExecutable(true)).isTrue();
 
         assertThat(Stores.program("etcd:" + program))
-                .extracting(StoreProgram::name, StoreProgram::version).containsExactly("etcd", "3.5.99");
+                .extracting(StoreProgram::name, StoreProgram::version)
+                .containsExactly("etcd", "3.5.99");
         assertThat(command(Stores.program("etcd:" + program))).startsWith(program.toString());
     }
 
@@ -51,6 +59,7 @@ class ProgramsByPathTest {
     @Test
     void one_that_is_not_there_is_refused() {
         assertThatThrownBy(() -> Stores.program("etcd:" + directory.resolve("none")))
-                .isInstanceOf(IOException.class).hasMessageContaining("is not an executable file");
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining("is not an executable file");
     }
 }

@@ -64,9 +64,15 @@ class StartLineTest {
     @Test
     void etcds_assertions_are_set_among_the_flags_and_reach_it_as_a_variable() throws Exception {
         var address = new InetSocketAddress("127.0.0.1", 12_345);
-        var place = new NodePlace("n1", Path.of("/data"), List.of(address), address, Map.of("n1", List.of(address)),
+        var place = new NodePlace(
+                "n1",
+                Path.of("/data"),
+                List.of(address),
+                address,
+                Map.of("n1", List.of(address)),
                 OptionalLong.empty());
-        List<String> words = new StartLine(place, Stores.program("etcd:/bin/true"), Map.of("ETCD_VERIFY", "all")).words();
+        List<String> words =
+                new StartLine(place, Stores.program("etcd:/bin/true"), Map.of("ETCD_VERIFY", "all")).words();
         assertThat(words).startsWith("env").contains("ETCD_VERIFY=all").noneMatch(word -> word.startsWith("--ETCD"));
     }
 }

@@ -51,13 +51,40 @@ class PolicyFileTest {
                   - {fingerprint: node-logs/none/panic, matching: bad index, reason: r, owner: ana, until: 2026-12-31}
                 """.replace("%%", "%"));
 
-        assertThat(policy).isEqualTo(new Policy("p.yaml", Map.of("default", 5, "smoke", 1), Map.of("etcd 3.5.36", 1), Map.of("watch", 3),
-                Map.of(Amount.OPERATIONS, 10_000L, Amount.FAULTS, 20L, Amount.LEADER_CHANGES, 5L), 1,
-                Map.of(Measure.WITHOUT_SUCCESS, Duration.ofSeconds(10), Measure.NEW_LEADER, Duration.ofMillis(1500)),
-                new Policy.Performance(".", Map.of(Speed.P50, 20.0, Speed.THROUGHPUT, 12.5)), new Policy.Bugs(20, 0.9),
-                List.of(new Policy.Waiver(Fingerprint.of("watch/watch/back-in-time"), "etcd issue 1", "ana", LocalDate.of(2026, 12, 31), ""),
-                        new Policy.Waiver(Fingerprint.of("node-logs/none/panic"), "r", "ana", LocalDate.of(2026, 12, 31), "bad index")),
-                Policy.RunLimits.NONE, List.of(), HuntDemand.NONE, List.of(), true, List.of()));
+        assertThat(policy)
+                .isEqualTo(new Policy(
+                        "p.yaml",
+                        Map.of("default", 5, "smoke", 1),
+                        Map.of("etcd 3.5.36", 1),
+                        Map.of("watch", 3),
+                        Map.of(Amount.OPERATIONS, 10_000L, Amount.FAULTS, 20L, Amount.LEADER_CHANGES, 5L),
+                        1,
+                        Map.of(
+                                Measure.WITHOUT_SUCCESS,
+                                Duration.ofSeconds(10),
+                                Measure.NEW_LEADER,
+                                Duration.ofMillis(1500)),
+                        new Policy.Performance(".", Map.of(Speed.P50, 20.0, Speed.THROUGHPUT, 12.5)),
+                        new Policy.Bugs(20, 0.9),
+                        List.of(
+                                new Policy.Waiver(
+                                        Fingerprint.of("watch/watch/back-in-time"),
+                                        "etcd issue 1",
+                                        "ana",
+                                        LocalDate.of(2026, 12, 31),
+                                        ""),
+                                new Policy.Waiver(
+                                        Fingerprint.of("node-logs/none/panic"),
+                                        "r",
+                                        "ana",
+                                        LocalDate.of(2026, 12, 31),
+                                        "bad index")),
+                        Policy.RunLimits.NONE,
+                        List.of(),
+                        HuntDemand.NONE,
+                        List.of(),
+                        true,
+                        List.of()));
     }
 
     @Test
@@ -68,15 +95,34 @@ class PolicyFileTest {
 
     @Test
     void nothing_needs_to_be_said() {
-        assertThat(parse("{}")).isEqualTo(new Policy("p.yaml", Map.of(), Map.of(), Map.of(), Map.of(), 0, Map.of(),
-                null, null, List.of(), Policy.RunLimits.NONE, List.of(), HuntDemand.NONE, List.of(), true, List.of()));
+        assertThat(parse("{}"))
+                .isEqualTo(new Policy(
+                        "p.yaml",
+                        Map.of(),
+                        Map.of(),
+                        Map.of(),
+                        Map.of(),
+                        0,
+                        Map.of(),
+                        null,
+                        null,
+                        List.of(),
+                        Policy.RunLimits.NONE,
+                        List.of(),
+                        HuntDemand.NONE,
+                        List.of(),
+                        true,
+                        List.of()));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16", "UTF-16LE", "UTF-16BE"})
     void a_file_is_read_as_people_save_it(String charset) throws Exception {
         Path file = directory.resolve("p.yaml");
-        Files.write(file, ((charset.equals("UTF-16") ? "" : "\uFEFF") + "Scenarios: [smoke]\r\nLEADERCHANGES: 3\r\n").getBytes(Charset.forName(charset)));
+        Files.write(
+                file,
+                ((charset.equals("UTF-16") ? "" : "\uFEFF") + "Scenarios: [smoke]\r\nLEADERCHANGES: 3\r\n")
+                        .getBytes(Charset.forName(charset)));
 
         assertThat(parse(ScenarioFile.text(file))).satisfies(policy -> {
             assertThat(policy.scenarios()).containsExactly(Map.entry("smoke", 1));
@@ -115,12 +161,17 @@ class PolicyFileTest {
             waivers: [{fingerprint: set/a/b, reason: x, owner: y, until: 2026-12-31, matching: }] ~ line 2, column 74: waivers[0].matching is missing ~ missing
             """, quoteCharacter = '`')
     void a_mistake_is_one_line_with_its_place(String yaml, String begins, String ends) {
-        assertThatThrownBy(() -> parse("# a policy\n" + yaml)).isInstanceOf(ScenarioException.class)
-                .hasMessageStartingWith("p.yaml " + begins).hasMessageEndingWith(ends).message().doesNotContain("\n");
+        assertThatThrownBy(() -> parse("# a policy\n" + yaml))
+                .isInstanceOf(ScenarioException.class)
+                .hasMessageStartingWith("p.yaml " + begins)
+                .hasMessageEndingWith(ends)
+                .message()
+                .doesNotContain("\n");
     }
 
     @Test
     void a_demand_without_a_value_is_refused() {
-        assertThatThrownBy(() -> parse("faults: 3\noperations:\n")).hasMessageStartingWith("p.yaml line 2, column 1: operations has no value");
+        assertThatThrownBy(() -> parse("faults: 3\noperations:\n"))
+                .hasMessageStartingWith("p.yaml line 2, column 1: operations has no value");
     }
 }

@@ -29,12 +29,18 @@ class ReverificationTest {
 
     /** @param operations each its name, its request and optionally its response, separated by blanks */
     private void writeHistory(String... operations) throws IOException {
-        List<String> lines = new ArrayList<>(List.of("{'index':0,'time':0,'process':'runner','type':'info','f':'run','value':{'historyVersion':1,'scenario':'s'}}"));
+        List<String> lines = new ArrayList<>(
+                List.of(
+                        "{'index':0,'time':0,'process':'runner','type':'info','f':'run','value':{'historyVersion':1,'scenario':'s'}}"));
         for (String operation : operations) {
             String[] parts = operation.split(" ", -1);
             for (String type : List.of("invoke", "ok")) {
                 lines.add("{'index':%d,'time':%<d000000,'process':'0','type':'%s','f':'%s','value':{%s}}"
-                        .formatted(lines.size(), type, parts[0], parts[1] + (type.equals("ok") && parts.length > 2 ? "," + parts[2] : "")));
+                        .formatted(
+                                lines.size(),
+                                type,
+                                parts[0],
+                                parts[1] + (type.equals("ok") && parts.length > 2 ? "," + parts[2] : "")));
             }
         }
         Files.writeString(run.resolve("history.jsonl"), String.join("\n", lines).replace('\'', '"') + "\n");
@@ -87,14 +93,22 @@ class ReverificationTest {
 
     @Test
     void a_baseline_of_stale_reads_accepts_the_balances_of_an_earlier_state_and_no_others() throws IOException {
-        var baseline = new Baseline("baseline.yaml", "2027-01-01", List.of(new Baseline.Accepted("stale-read", "", List.of("stale-read in read"), "lag", "")));
-        String balances = "balances 'accounts':['b/0','b/1'] 'balances':[{'account':'b/0','balance':%d},{'account':'b/1','balance':%d}]";
+        var baseline = new Baseline(
+                "baseline.yaml",
+                "2027-01-01",
+                List.of(new Baseline.Accepted("stale-read", "", List.of("stale-read in read"), "lag", "")));
+        String balances =
+                "balances 'accounts':['b/0','b/1'] 'balances':[{'account':'b/0','balance':%d},{'account':'b/1','balance':%d}]";
         List<Verdict> verdicts = new ArrayList<>();
         for (int shown : List.of(4, 1)) {
-            List<String> operations = new ArrayList<>(List.of(WRITE_A, WRITE_B, READ_A, READ_B, "open-accounts 'accounts':['b/0','b/1'],'balance':5"));
+            List<String> operations = new ArrayList<>(
+                    List.of(WRITE_A, WRITE_B, READ_A, READ_B, "open-accounts 'accounts':['b/0','b/1'],'balance':5"));
             for (int round = 0; round < 6; round++) {
-                operations.addAll(List.of("transfer 'from':'b/0','to':'b/1','amount':1 'succeeded':true", balances.formatted(4, 6),
-                        "transfer 'from':'b/1','to':'b/0','amount':1 'succeeded':true", balances.formatted(5, 5)));
+                operations.addAll(List.of(
+                        "transfer 'from':'b/0','to':'b/1','amount':1 'succeeded':true",
+                        balances.formatted(4, 6),
+                        "transfer 'from':'b/1','to':'b/0','amount':1 'succeeded':true",
+                        balances.formatted(5, 5)));
             }
             operations.addAll(List.of(balances.formatted(shown, 10 - shown), balances.formatted(5, 5)));
             verdicts.add(baseline.verdict(judged(operations.toArray(String[]::new))));

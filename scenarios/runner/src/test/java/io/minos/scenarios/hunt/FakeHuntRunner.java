@@ -54,6 +54,7 @@ final class FakeHuntRunner implements HuntRunner {
     final List<Long> performed = new CopyOnWriteArrayList<>();
     /** By seed, what a run calls when it has stopped its nodes. */
     final Map<Long, Runnable> nodeStops = new ConcurrentHashMap<>();
+
     final List<Duration> shrinkBudgets = new CopyOnWriteArrayList<>();
     /** By the name of a run, the family of faults that shrinking finds it to need. */
     final Map<String, String> needs = new HashMap<>();
@@ -62,7 +63,8 @@ final class FakeHuntRunner implements HuntRunner {
     /** How often the hunt has considered what to start. */
     final AtomicInteger turns = new AtomicInteger();
     /** Runs on the hunt's thread, after the hunt has read the clock and before it looks for room. */
-    Runnable inEachTurn = () -> { };
+    Runnable inEachTurn = () -> {};
+
     Duration runTime = Duration.ofSeconds(20);
     volatile boolean measures;
     boolean keepsApart = true;
@@ -71,6 +73,7 @@ final class FakeHuntRunner implements HuntRunner {
     LongFunction<String> themes = seed -> "";
     /** By seed, the scenario in place of {@link #DRAWN}. */
     final Map<Long, DrawnScenario> scenarios = new HashMap<>();
+
     List<Condition> conditions = List.of();
 
     static DrawnScenario drawn(String text) {
@@ -79,10 +82,14 @@ final class FakeHuntRunner implements HuntRunner {
 
     /** The run violates the check {@code watch} in these ways; {@link #KNOWN} looks like a known bug. */
     static Behaviour violating(String... kinds) {
-        List<Anomaly> anomalies = Arrays.stream(kinds).map(kind -> {
-            var anomaly = new Anomaly(kind, "The store shows " + kind + ".", null, List.of(), List.of());
-            return kind.equals(KNOWN) ? anomaly.like(new KnownBug("issue 1", "it is wrong", List.of(), "")) : anomaly;
-        }).toList();
+        List<Anomaly> anomalies = Arrays.stream(kinds)
+                .map(kind -> {
+                    var anomaly = new Anomaly(kind, "The store shows " + kind + ".", null, List.of(), List.of());
+                    return kind.equals(KNOWN)
+                            ? anomaly.like(new KnownBug("issue 1", "it is wrong", List.of(), ""))
+                            : anomaly;
+                })
+                .toList();
         return (directory, seed) -> judge(directory, seed, Verdict.INVALID, anomalies);
     }
 
@@ -100,27 +107,50 @@ final class FakeHuntRunner implements HuntRunner {
         judge(directory, seed, verdict, anomalies, Map.of());
     }
 
-    static void judge(Path directory, long seed, Verdict verdict, List<Anomaly> anomalies, Map<String, Object> moreFacts)
+    static void judge(
+            Path directory, long seed, Verdict verdict, List<Anomaly> anomalies, Map<String, Object> moreFacts)
             throws IOException {
         judge(directory, seed, verdict, anomalies, moreFacts, Map.of());
     }
 
-    static void judge(Path directory, long seed, Verdict verdict, List<Anomaly> anomalies, Map<String, Object> moreFacts,
-            Map<String, Object> checkFacts) throws IOException {
+    static void judge(
+            Path directory,
+            long seed,
+            Verdict verdict,
+            List<Anomaly> anomalies,
+            Map<String, Object> moreFacts,
+            Map<String, Object> checkFacts)
+            throws IOException {
         Files.createDirectories(directory.resolve("nodes/n1.data"));
         for (String file : List.of("nodes/n1.log", "history.jsonl", "timeline.html", "report.html")) {
             Files.writeString(directory.resolve(file), "");
         }
         Map<String, Object> facts = new HashMap<>(moreFacts);
-        facts.putAll(Map.of("scenario", "hunt", "seed", seed, "target", "etcd", "started", Instant.ofEpochSecond(seed).toString()));
+        facts.putAll(Map.of(
+                "scenario",
+                "hunt",
+                "seed",
+                seed,
+                "target",
+                "etcd",
+                "started",
+                Instant.ofEpochSecond(seed).toString()));
         List<FaultRecord> faults = List.of(
                 new FaultRecord("f1", "kill", List.of("n1"), Map.of(), 0, 1L, true, List.of()),
                 new FaultRecord("f2", "pause", List.of("n1"), Map.of(), 0, 1L, false, List.of()));
-        var check = new CheckResult("watch", "In order.", verdict, "a reason", anomalies,
-                anomalies.size(), checkFacts, 1);
-        Files.writeString(directory.resolve("result.json"), JudgementFile.toJson(new Judgement(Judgement.FORMAT_VERSION,
-                verdict, "a reason", facts, List.of(check), faults, new Availability(List.of(), List.of(), List.of()),
-                new Counts(1, 1, 0, 0, Map.of()))));
+        var check =
+                new CheckResult("watch", "In order.", verdict, "a reason", anomalies, anomalies.size(), checkFacts, 1);
+        Files.writeString(
+                directory.resolve("result.json"),
+                JudgementFile.toJson(new Judgement(
+                        Judgement.FORMAT_VERSION,
+                        verdict,
+                        "a reason",
+                        facts,
+                        List.of(check),
+                        faults,
+                        new Availability(List.of(), List.of(), List.of()),
+                        new Counts(1, 1, 0, 0, Map.of()))));
     }
 
     @Override
@@ -182,10 +212,11 @@ final class FakeHuntRunner implements HuntRunner {
             throw new IOException("no space left");
         }
         if (!needs.isEmpty()) {
-            Files.writeString(out.resolve("shrink.json"),
+            Files.writeString(
+                    out.resolve("shrink.json"),
                     "{\"neededFamilies\":[\"" + needs.get(run.getFileName().toString()) + "\"]}");
         }
-        return new ShrinkOutput("One fault is left.",
-                Map.of("draft", Files.writeString(out.resolve("draft.md"), symptom.toString())));
+        return new ShrinkOutput(
+                "One fault is left.", Map.of("draft", Files.writeString(out.resolve("draft.md"), symptom.toString())));
     }
 }

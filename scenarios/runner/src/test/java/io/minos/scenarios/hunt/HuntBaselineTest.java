@@ -59,10 +59,18 @@ class HuntBaselineTest extends HuntFixture {
     @Test
     void an_accepted_run_is_no_pass_if_it_was_cut_short_or_minos_failed_or_its_result_is_gone() throws Exception {
         List<Anomaly> gap = List.of(new Anomaly("gap", "A gap.", null, List.of(), List.of()));
-        runner.behaviours.put(1L, (run, seed) -> FakeHuntRunner.judge(run, seed, Verdict.INVALID, gap, Map.of(),
-                Map.of(Ruling.ALSO_UNKNOWN, "it ran out of time")));
-        runner.behaviours.put(2L, (run, seed) -> FakeHuntRunner.judge(run, seed, Verdict.INVALID, gap,
-                Map.of(Judgement.HARNESS_FAILURES, List.of("A check crashed"))));
+        runner.behaviours.put(
+                1L,
+                (run, seed) -> FakeHuntRunner.judge(
+                        run, seed, Verdict.INVALID, gap, Map.of(), Map.of(Ruling.ALSO_UNKNOWN, "it ran out of time")));
+        runner.behaviours.put(
+                2L,
+                (run, seed) -> FakeHuntRunner.judge(
+                        run,
+                        seed,
+                        Verdict.INVALID,
+                        gap,
+                        Map.of(Judgement.HARNESS_FAILURES, List.of("A check crashed"))));
         accept("watch/gap");
 
         assertThat(hunt(runs(1))).isEqualTo(2);

@@ -25,33 +25,48 @@ class HuntFindingTest {
     }
 
     private static RunFinding finding(String check, String kind, String summary) {
-        var result = new CheckResult(check, "", Verdict.INVALID, summary,
-                List.of(new Anomaly(kind, summary, null, List.of(), List.of())), 1, Map.of(), 0);
-        return RunFindings.of(new Judgement(Judgement.FORMAT_VERSION, Verdict.INVALID, summary, Map.of(),
-                List.of(result), List.of(), new Judgement.Availability(List.of(), List.of(), List.of()),
-                new Judgement.Counts(1, 1, 0, 0, Map.of()))).get(0);
+        var result = new CheckResult(
+                check,
+                "",
+                Verdict.INVALID,
+                summary,
+                List.of(new Anomaly(kind, summary, null, List.of(), List.of())),
+                1,
+                Map.of(),
+                0);
+        return RunFindings.of(new Judgement(
+                        Judgement.FORMAT_VERSION,
+                        Verdict.INVALID,
+                        summary,
+                        Map.of(),
+                        List.of(result),
+                        List.of(),
+                        new Judgement.Availability(List.of(), List.of(), List.of()),
+                        new Judgement.Counts(1, 1, 0, 0, Map.of())))
+                .get(0);
     }
 
     /** Returns the findings of the runs 1, 2 and so on. */
     private static List<HuntFinding> hunted(List<RunFinding> oneForEachRun) {
         Map<String, List<RunFinding>> runs = new LinkedHashMap<>();
         oneForEachRun.forEach(finding -> runs.put(String.valueOf(runs.size() + 1), List.of(finding)));
-        return Triage.of(runs, Baseline.NONE).fresh().stream().map(item -> new HuntFinding(item, List.of(), List.of()))
+        return Triage.of(runs, Baseline.NONE).fresh().stream()
+                .map(item -> new HuntFinding(item, List.of(), List.of()))
                 .toList();
     }
 
     @Test
     void crash_loops_with_different_errors_are_different_findings() {
-        List<HuntFinding> findings = hunted(List.of(crashLoop("log.12 is empty"),
-                crashLoop("No snapshot found"), crashLoop("log.300000001 is empty")));
+        List<HuntFinding> findings = hunted(List.of(
+                crashLoop("log.12 is empty"), crashLoop("No snapshot found"), crashLoop("log.300000001 is empty")));
 
-        assertThat(findings).map(finding -> finding.item().runs())
-                .containsExactly(List.of("1", "3"), List.of("2"));
+        assertThat(findings).map(finding -> finding.item().runs()).containsExactly(List.of("1", "3"), List.of("2"));
     }
 
     @Test
     void the_month_and_the_role_at_the_start_of_a_line_make_no_second_finding() {
-        List<HuntFinding> findings = hunted(List.of(crashLoop("358:S 31 Dec 2026 23:59:32.837 # Bad file format"),
+        List<HuntFinding> findings = hunted(List.of(
+                crashLoop("358:S 31 Dec 2026 23:59:32.837 # Bad file format"),
                 crashLoop("25802:M 01 Jan 2027 00:01:10.412 # Bad file format")));
 
         assertThat(findings).singleElement().extracting(HuntFinding::id).isEqualTo("crash: Bad file format");
@@ -66,7 +81,8 @@ class HuntFindingTest {
                 panicked("n1 logged: {\"level\":\"panic\",\"msg\":\"no snapshot\",\"path\":\"other\"}"),
                 panicked("n1 logged: panic: runtime error: invalid memory address")));
 
-        assertThat(findings).map(finding -> finding.item().runs())
+        assertThat(findings)
+                .map(finding -> finding.item().runs())
                 .containsExactly(List.of("1", "3"), List.of("2", "4"), List.of("5"));
         assertThat(findings).map(HuntFinding::name).doesNotHaveDuplicates();
     }

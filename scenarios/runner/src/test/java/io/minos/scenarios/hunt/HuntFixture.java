@@ -22,8 +22,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Performs hunts whose runs take no real time. */
 abstract class HuntFixture {
-    static final List<Feature> POSSIBLE = List.of(new Feature("fault", "kill"), new Feature("fault", "pause"),
-            new Feature("fault", "partition"), new Feature("workload", "register"),
+    static final List<Feature> POSSIBLE = List.of(
+            new Feature("fault", "kill"),
+            new Feature("fault", "pause"),
+            new Feature("fault", "partition"),
+            new Feature("workload", "register"),
             new Feature("moment", "leaderElected"));
 
     @TempDir
@@ -55,27 +58,42 @@ abstract class HuntFixture {
     }
 
     void accept(String... findings) {
-        baseline = new Baseline("baseline.yaml", "2030-01-01", Stream.of(findings)
-                .map(id -> new Baseline.Accepted(id, "", List.of(id + " without a fault"), "reported", "")).toList());
+        baseline = new Baseline(
+                "baseline.yaml",
+                "2030-01-01",
+                Stream.of(findings)
+                        .map(id -> new Baseline.Accepted(id, "", List.of(id + " without a fault"), "reported", ""))
+                        .toList());
     }
 
     HuntSubject subject() {
-        return new HuntSubject("etcd", "etcd", build, Map.of("the store's build", build), POSSIBLE,
-                List.of(new UnsupportedFeature(new Feature("fault", "clock"), "libfaketime is not installed")), "",
-                machineLacks, runner.conditions);
+        return new HuntSubject(
+                "etcd",
+                "etcd",
+                build,
+                Map.of("the store's build", build),
+                POSSIBLE,
+                List.of(new UnsupportedFeature(new Feature("fault", "clock"), "libfaketime is not installed")),
+                "",
+                machineLacks,
+                runner.conditions);
     }
 
     Hunt open(HuntLimits limits) throws IOException {
-        var directory = HuntDirectory.open(out, subject(), CampaignState.ofHunt(build, shard), firstSeed,
-                () -> freshSeed, baseline);
-        return new Hunt(directory, runner, limits, console::add,
+        var directory = HuntDirectory.open(
+                out, subject(), CampaignState.ofHunt(build, shard), firstSeed, () -> freshSeed, baseline);
+        return new Hunt(
+                directory,
+                runner,
+                limits,
+                console::add,
                 new Hunt.Timing(runner.nanos::get, expected -> deadline, grace));
     }
 
     int hunt(HuntLimits limits) throws IOException, InterruptedException {
         try (Hunt hunt = open(limits)) {
             HuntResult result = hunt.perform(1);
-                return result.exitCode();
+            return result.exitCode();
         }
     }
 

@@ -32,15 +32,18 @@ class HuntLeadTest extends HuntFixture {
     private String header(String name) throws IOException {
         String page = Files.readString(out.resolve("hunt.html"));
         if (System.getProperty("show") != null) {
-            Files.writeString(Files.createDirectories(Path.of(System.getProperty("show"))).resolve(name + ".html"), page);
+            Files.writeString(
+                    Files.createDirectories(Path.of(System.getProperty("show"))).resolve(name + ".html"), page);
         }
-        return page.substring(page.indexOf("<h1"), page.indexOf("</header>")).replaceAll("<[^>]+>", "")
-                .replace("&#39;", "'").replace("&apos;", "'");
+        return page.substring(page.indexOf("<h1"), page.indexOf("</header>"))
+                .replaceAll("<[^>]+>", "")
+                .replace("&#39;", "'")
+                .replace("&apos;", "'");
     }
 
     private List<String> openings(String name) throws IOException {
-        return List.of(header(name), Files.readString(out.resolve("summary.md")).replaceAll("\\\\(?=[^'])", ""),
-                printed());
+        return List.of(
+                header(name), Files.readString(out.resolve("summary.md")).replaceAll("\\\\(?=[^'])", ""), printed());
     }
 
     @Test
@@ -52,11 +55,16 @@ class HuntLeadTest extends HuntFixture {
 
         huntWithCommand(runs(4));
 
-        assertThat(openings("findings")).allSatisfy(text -> assertThat(text).containsSubsequence("INVALID",
-                "3 of 4 runs had a violation, with 1 new finding and 1 known finding.",
-                "New: lost-watch-event, in 2 runs", MINOS + " shrink '" + run(2) + "' --finding lost-watch-event",
-                "Known: issue 1, in 1 run", MINOS + " accept '" + out + "' --baseline baseline.yaml --only 'issue 1'")
-                .doesNotContain("--time-limit"));
+        assertThat(openings("findings"))
+                .allSatisfy(text -> assertThat(text)
+                        .containsSubsequence(
+                                "INVALID",
+                                "3 of 4 runs had a violation, with 1 new finding and 1 known finding.",
+                                "New: lost-watch-event, in 2 runs",
+                                MINOS + " shrink '" + run(2) + "' --finding lost-watch-event",
+                                "Known: issue 1, in 1 run",
+                                MINOS + " accept '" + out + "' --baseline baseline.yaml --only 'issue 1'")
+                        .doesNotContain("--time-limit"));
     }
 
     private List<String> onTerminal(HuntLimits limits) throws Exception {
@@ -73,8 +81,12 @@ class HuntLeadTest extends HuntFixture {
     void a_terminal_gets_each_finding_at_once_and_its_command_at_the_end_but_no_line_for_a_run() throws Exception {
         runner.behaviours.put(2L, violating("reliable"));
 
-        assertThat(String.join("\n", onTerminal(runs(3)))).containsSubsequence("finding  lost-watch-event, with seed 2",
-                "report   " + run(2), "INVALID: 1 of 3 runs", "next     " + MINOS + " shrink " + run(2));
+        assertThat(String.join("\n", onTerminal(runs(3))))
+                .containsSubsequence(
+                        "finding  lost-watch-event, with seed 2",
+                        "report   " + run(2),
+                        "INVALID: 1 of 3 runs",
+                        "next     " + MINOS + " shrink " + run(2));
         assertThat(printed()).doesNotContain("seed 2", "seed 3");
     }
 
@@ -84,7 +96,10 @@ class HuntLeadTest extends HuntFixture {
 
         List<String> lines = onTerminal(runs(6));
 
-        assertThat(lines.stream().dropWhile(String::isEmpty)).hasSizeLessThanOrEqualTo(8).first().asString()
+        assertThat(lines.stream().dropWhile(String::isEmpty))
+                .hasSizeLessThanOrEqualTo(8)
+                .first()
+                .asString()
                 .startsWith("VALID: ");
         assertThat(lines).anyMatch(line -> line.startsWith("limits   No verdict in 1 run, because the check watch"));
         assertThat(String.join(" ", lines)).containsPattern("and settings, among them\\s+partition,\\s+pause\\.");
@@ -94,18 +109,22 @@ class HuntLeadTest extends HuntFixture {
     void only_a_finding_that_recurred_is_offered_as_a_regression() throws Exception {
         runner.behaviours.put(1L, violating("reliable"));
         huntWithCommand(new HuntLimits(Optional.empty(), 1, Duration.ofMinutes(1), false));
-        Path shrunk = out.resolve("findings").resolve(json().at("/findings/0/name").asText());
+        Path shrunk =
+                out.resolve("findings").resolve(json().at("/findings/0/name").asText());
 
         Files.writeString(shrunk.resolve("shrink.json"), "{\"repeated\": false}");
         huntWithCommand(runs(1));
-        assertThat(openings("not-repeated")).allSatisfy(text -> assertThat(text).contains("Shrink it for longer")
-                .doesNotContain(" regression "));
+        assertThat(openings("not-repeated"))
+                .allSatisfy(text ->
+                        assertThat(text).contains("Shrink it for longer").doesNotContain(" regression "));
 
         Files.writeString(shrunk.resolve("shrink.json"), "{\"repeated\": true}");
         huntWithCommand(runs(1));
-        assertThat(openings("shrunk")).allSatisfy(text -> assertThat(text)
-                .contains(MINOS + " regression " + shrunk + " ci/regressions").doesNotContain(MINOS + " shrink ")
-                .contains("It is partly shrunk."));
+        assertThat(openings("shrunk"))
+                .allSatisfy(text -> assertThat(text)
+                        .contains(MINOS + " regression " + shrunk + " ci/regressions")
+                        .doesNotContain(MINOS + " shrink ")
+                        .contains("It is partly shrunk."));
 
         Files.writeString(shrunk.resolve("shrink.json"), "{\"repeated\": true, \"finished\": true}");
         huntWithCommand(runs(1));
@@ -115,15 +134,24 @@ class HuntLeadTest extends HuntFixture {
     @Test
     void a_hunt_without_anything_new_says_how_to_continue() throws Exception {
         huntWithCommand(runs(6));
-        assertThat(openings("nothing")).allSatisfy(text -> assertThat(text).containsSubsequence("VALID",
-                "No violation was found in 6 checked runs.", "minos hunt --out hunt --time-limit 32m"));
+        assertThat(openings("nothing"))
+                .allSatisfy(text -> assertThat(text)
+                        .containsSubsequence(
+                                "VALID",
+                                "No violation was found in 6 checked runs.",
+                                "minos hunt --out hunt --time-limit 32m"));
 
         runner.behaviours.put(7L, violating("reliable"));
         accept("lost-watch-event");
         huntWithCommand(runs(7));
-        assertThat(openings("accepted")).allSatisfy(text -> assertThat(text).containsSubsequence(
-                "1 of 7 runs had a violation, with no new finding", "the exit code is 0", "Accepted: reported.",
-                "--time-limit 32m").doesNotContain(" accept ", " shrink "));
+        assertThat(openings("accepted"))
+                .allSatisfy(text -> assertThat(text)
+                        .containsSubsequence(
+                                "1 of 7 runs had a violation, with no new finding",
+                                "the exit code is 0",
+                                "Accepted: reported.",
+                                "--time-limit 32m")
+                        .doesNotContain(" accept ", " shrink "));
     }
 
     @Test
@@ -133,9 +161,12 @@ class HuntLeadTest extends HuntFixture {
 
         huntWithCommand(runs(4));
 
-        assertThat(openings("unknown")).allSatisfy(text -> assertThat(text).contains("2 of 4 runs had no verdict",
-                "No verdict in 2 runs, because the check watch could not decide",
-                "The first of these runs says: a reason"));
+        assertThat(openings("unknown"))
+                .allSatisfy(text -> assertThat(text)
+                        .contains(
+                                "2 of 4 runs had no verdict",
+                                "No verdict in 2 runs, because the check watch could not decide",
+                                "The first of these runs says: a reason"));
     }
 
     @Test
@@ -153,8 +184,10 @@ class HuntLeadTest extends HuntFixture {
 
         huntWithCommand(runs(3));
 
-        assertThat(seen.subList(0, 2)).allSatisfy(text -> assertThat(text)
-                .contains("RUNNING", "in 1 checked run so far").doesNotContain("MISSING", "--time-limit"));
+        assertThat(seen.subList(0, 2))
+                .allSatisfy(text -> assertThat(text)
+                        .contains("RUNNING", "in 1 checked run so far")
+                        .doesNotContain("MISSING", "--time-limit"));
         assertThat(seen.get(2)).contains("INVALID", "1 of 2 runs had a violation", "still running");
         assertThat(header("ended")).contains("1 of 3 runs").doesNotContain("running");
     }

@@ -47,7 +47,9 @@ class HuntMergeTest extends HuntFixture {
         assertThat(root.resolve("shards/2/summary.md")).content().contains("New: watch/gap", "shard: 2/3");
 
         accept("watch/gap");
-        assertThat(merge(root.resolve("shards")).exitCode()).as("a shard is missing").isEqualTo(2);
+        assertThat(merge(root.resolve("shards")).exitCode())
+                .as("a shard is missing")
+                .isEqualTo(2);
     }
 
     @Test
@@ -103,8 +105,10 @@ class HuntMergeTest extends HuntFixture {
         shard = new Shard(2, 2);
         out = root.resolve("shards/2");
         hunt(runs(2));
-        assertThat(printed()).contains("Not possible on this machine: power-cut needs perl.",
-                "This machine could not inject power-cut.");
+        assertThat(printed())
+                .contains(
+                        "Not possible on this machine: power-cut needs perl.",
+                        "This machine could not inject power-cut.");
         assertThat(out.resolve("summary.md")).content().contains("in 2 of 2 runs: power-cut needs perl.");
 
         out = root.resolve("whole");

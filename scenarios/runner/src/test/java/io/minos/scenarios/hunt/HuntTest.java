@@ -56,8 +56,8 @@ class HuntTest extends HuntFixture {
         assertThat(runner.performed).containsExactly(41L, 42L, 43L, 44L, 45L, 46L);
         assertThat(json().path("runsPerHour").asInt()).isEqualTo(180);
         assertThat(run(41).resolve("scenario.yaml")).hasContent(FakeHuntRunner.DRAWN.text());
-        assertThat(printed()).contains("seed 41  VALID    20 s  swarm ",
-                "VALID: No violation was found in 6 checked runs.");
+        assertThat(printed())
+                .contains("seed 41  VALID    20 s  swarm ", "VALID: No violation was found in 6 checked runs.");
     }
 
     @Test
@@ -84,7 +84,9 @@ class HuntTest extends HuntFixture {
         });
 
         assertThat(hunt(minutes(1, 0))).isEqualTo(findings);
-        assertThat(json().path("findings")).hasSize(findings).allMatch(found -> found.toString().contains("nil map"));
+        assertThat(json().path("findings"))
+                .hasSize(findings)
+                .allMatch(found -> found.toString().contains("nil map"));
     }
 
     @Test
@@ -113,7 +115,9 @@ class HuntTest extends HuntFixture {
     @Test
     void the_effort_adds_up_across_resumptions_also_of_a_hunt_that_has_measured_none() throws Exception {
         hunt(runs(1));
-        Files.writeString(out.resolve("hunt.json"), ((ObjectNode) json()).without("effort").toString());
+        Files.writeString(
+                out.resolve("hunt.json"),
+                ((ObjectNode) json()).without("effort").toString());
         for (int count = 2; count <= 3; count++) {
             runner.behaviours.put((long) count, (run, seed) -> {
                 ending(Verdict.VALID).perform(run, seed);
@@ -143,8 +147,14 @@ class HuntTest extends HuntFixture {
 
     @Test
     void a_check_that_crashed_fails_the_hunt_however_few_runs_it_hit() throws Exception {
-        runner.behaviours.put(2L, (directory, seed) -> FakeHuntRunner.judge(directory, seed, Verdict.UNKNOWN, List.of(),
-                Map.of("harnessFailures", List.of("In watch, the check itself failed"))));
+        runner.behaviours.put(
+                2L,
+                (directory, seed) -> FakeHuntRunner.judge(
+                        directory,
+                        seed,
+                        Verdict.UNKNOWN,
+                        List.of(),
+                        Map.of("harnessFailures", List.of("In watch, the check itself failed"))));
 
         assertThat(hunt(runs(10))).isEqualTo(255);
         assertThat(printed()).contains("Minos itself failed in 1 of 10 runs");
@@ -152,9 +162,15 @@ class HuntTest extends HuntFixture {
 
     @Test
     void a_run_in_which_knossos_contradicted_minos_is_not_replaced_when_the_hunt_goes_on() throws Exception {
-        runner.behaviours.put(2L, (directory, seed) -> FakeHuntRunner.judge(directory, seed, Verdict.UNKNOWN, List.of(),
-                Map.of("harnessFailures", List.of("Two checkers disagree")),
-                new CrossCheck("Knossos", 1, 1, 1, 0, "").facts()));
+        runner.behaviours.put(
+                2L,
+                (directory, seed) -> FakeHuntRunner.judge(
+                        directory,
+                        seed,
+                        Verdict.UNKNOWN,
+                        List.of(),
+                        Map.of("harnessFailures", List.of("Two checkers disagree")),
+                        new CrossCheck("Knossos", 1, 1, 1, 0, "").facts()));
         assertThat(hunt(runs(2))).isEqualTo(255);
         runner.behaviours.clear();
 
@@ -169,14 +185,17 @@ class HuntTest extends HuntFixture {
             assertThatThrownBy(() -> open(runs(1))).hasMessageContaining("is running");
         }
         firstSeed = OptionalLong.of(7);
-        assertThatThrownBy(() -> open(runs(1))).isInstanceOf(ScenarioException.class)
+        assertThatThrownBy(() -> open(runs(1)))
+                .isInstanceOf(ScenarioException.class)
                 .hasMessageContaining("began with seed 1");
         build = "other";
-        assertThatThrownBy(() -> open(runs(1))).isInstanceOf(ScenarioException.class)
+        assertThatThrownBy(() -> open(runs(1)))
+                .isInstanceOf(ScenarioException.class)
                 .hasMessageContaining("has a hunt that differs in the store's build");
         out = root.resolve("second");
         hunt(runs(1));
-        assertThatThrownBy(() -> HuntMerge.requireMergeable(List.of(root))).hasMessageContaining("differ in the store's build");
+        assertThatThrownBy(() -> HuntMerge.requireMergeable(List.of(root)))
+                .hasMessageContaining("differ in the store's build");
     }
 
     @Test
@@ -186,14 +205,20 @@ class HuntTest extends HuntFixture {
 
         hunt(runs(2));
 
-        assertThat(json().path("assertions")).map(each -> each.path("message").asText() + " " + each.path("met"))
+        assertThat(json().path("assertions"))
+                .map(each -> each.path("message").asText() + " " + each.path("met"))
                 .containsExactly("<rare> 0", "common 1");
         assertThat(out.resolve("hunt.html")).content().contains("never met", "&lt;rare");
         assertThat(printed()).contains("The runs met 1 of 2 known assertions.");
     }
 
     private static void asserting(Path run, long seed, Verdict verdict, String met, String unmet) throws IOException {
-        FakeHuntRunner.judge(run, seed, verdict, List.of(), Map.of(),
+        FakeHuntRunner.judge(
+                run,
+                seed,
+                verdict,
+                List.of(),
+                Map.of(),
                 Map.of(AssertionCoverage.MET, List.of(met), AssertionCoverage.UNMET, List.of(unmet)));
     }
 
@@ -210,10 +235,12 @@ class HuntTest extends HuntFixture {
         runner.behaviours.put(2L, violating("reliable", "atomic", KNOWN));
         runner.behaviours.put(3L, violating("reliable"));
 
-        assertThat(hunt(new HuntLimits(Optional.empty(), 4, Duration.ofMinutes(1), false))).isEqualTo(1);
+        assertThat(hunt(new HuntLimits(Optional.empty(), 4, Duration.ofMinutes(1), false)))
+                .isEqualTo(1);
 
         JsonNode findings = json().path("findings");
-        assertThat(findings.findValues("fingerprints")).map(JsonNode::toString)
+        assertThat(findings.findValues("fingerprints"))
+                .map(JsonNode::toString)
                 .containsExactly("[\"watch/none/reliable\",\"watch/none/atomic\"]");
         assertThat(findings.at("/0/foundAfterMillis").asLong()).isEqualTo(40_000);
         assertThat(json().at("/knownBugs/0/runs")).hasSize(2);
@@ -221,7 +248,8 @@ class HuntTest extends HuntFixture {
         String draft = "findings/" + findings.at("/0/name").asText() + "/draft.md";
         assertThat(out.resolve(draft)).hasContent("watch/none/reliable");
         assertThat(out.resolve("hunt.html")).content().contains("href=\"" + draft + "\"", "issue 1");
-        assertThat(printed()).containsOnlyOnce("NEW FINDING")
+        assertThat(printed())
+                .containsOnlyOnce("NEW FINDING")
                 .contains("INVALID: 3 of 4 runs had a violation, with 1 new finding and 1 known finding.");
     }
 
@@ -230,7 +258,8 @@ class HuntTest extends HuntFixture {
         Anomaly known = new Anomaly("panic", "n1 logged an old panic", null, List.of(), List.of())
                 .like(new KnownBug("issue 1", "it is wrong", List.of(), ""));
         Anomaly other = new Anomaly("panic", "n2 logged a new panic", null, List.of(), List.of());
-        runner.behaviours.put(1L, (run, seed) -> FakeHuntRunner.judge(run, seed, Verdict.INVALID, List.of(known, other)));
+        runner.behaviours.put(
+                1L, (run, seed) -> FakeHuntRunner.judge(run, seed, Verdict.INVALID, List.of(known, other)));
 
         hunt(runs(1));
 
@@ -240,14 +269,20 @@ class HuntTest extends HuntFixture {
     @Test
     void every_panic_of_a_run_counts_and_the_stack_trace_that_they_share_is_no_finding() throws Exception {
         runner.behaviours.put(1L, (run, seed) -> LostWriteRun.crashing(run, "lease 1 is missing"));
-        runner.behaviours.put(2L, (run, seed) -> LostWriteRun.crashing(run, "lease 22 is missing", "index out of range"));
+        runner.behaviours.put(
+                2L, (run, seed) -> LostWriteRun.crashing(run, "lease 22 is missing", "index out of range"));
 
         hunt(new HuntLimits(Optional.empty(), 2, Duration.ofMinutes(1), false));
 
-        assertThat(json().path("findings")).map(finding -> finding.path("summary").asText())
+        assertThat(json().path("findings"))
+                .map(finding -> finding.path("summary").asText())
                 .containsExactly("n1 logged: panic: lease 1 is missing", "n1 logged: panic: index out of range");
-        assertThat(out.resolve("findings").resolve(json().at("/findings/1/name").asText()).resolve("draft.md"))
-                .content().startsWith("node-logs/none/panic ").endsWith("index out of range");
+        assertThat(out.resolve("findings")
+                        .resolve(json().at("/findings/1/name").asText())
+                        .resolve("draft.md"))
+                .content()
+                .startsWith("node-logs/none/panic ")
+                .endsWith("index out of range");
         assertThat(out.resolve("hunt.html")).content().contains("lease 1 is missing", "index out of range");
     }
 
@@ -294,14 +329,24 @@ class HuntTest extends HuntFixture {
     @ParameterizedTest(name = "run {0}")
     @CsvSource({"1", "6"})
     void a_hunt_is_no_pass_beside_an_exit_to_confirm_even_in_its_last_run(long suspect) throws Exception {
-        runner.behaviours.put(suspect, (run, seed) -> FakeHuntRunner.judge(run, seed, Verdict.UNKNOWN, List.of(), Map.of(),
-                Map.of(CheckResult.TO_CONFIRM, List.of("n1 exited with status 1"))));
+        runner.behaviours.put(
+                suspect,
+                (run, seed) -> FakeHuntRunner.judge(
+                        run,
+                        seed,
+                        Verdict.UNKNOWN,
+                        List.of(),
+                        Map.of(),
+                        Map.of(CheckResult.TO_CONFIRM, List.of("n1 exited with status 1"))));
 
         assertThat(hunt(minutes(2, 0))).isEqualTo(2);
         assertThat(hunt(minutes(2, 0))).as("resumed").isEqualTo(2);
 
-        assertThat(printed()).contains("A possible bug, with seed " + suspect + ". n1 exited with status 1.",
-                "1 of 6 runs had an exit or a hang that may be a bug", "hunt-" + suspect + "/scenario.yaml --seed");
+        assertThat(printed())
+                .contains(
+                        "A possible bug, with seed " + suspect + ". n1 exited with status 1.",
+                        "1 of 6 runs had an exit or a hang that may be a bug",
+                        "hunt-" + suspect + "/scenario.yaml --seed");
         assertThat(json().path("toConfirm").path("runs/hunt-" + suspect)).hasSize(1);
         assertThat(out.resolve("hunt.html")).content().contains("A possible bug");
     }
@@ -316,12 +361,15 @@ class HuntTest extends HuntFixture {
         });
 
         assertThat(hunt(minutes(1, 0))).isEqualTo(exitCode);
-        assertThat(printed().contains("A possible bug, with seed 2. the cluster accepted no write for 30 s")).isEqualTo(exitCode == 2);
+        assertThat(printed().contains("A possible bug, with seed 2. the cluster accepted no write for 30 s"))
+                .isEqualTo(exitCode == 2);
     }
 
     private static void writeOutage(Path run, int seconds) throws IOException {
-        List<String> lines = new ArrayList<>(List.of("{\"index\":0,\"time\":0,\"process\":\"runner\",\"type\":\"info\","
-                + "\"f\":\"run\",\"value\":{\"historyVersion\":1,\"target\":\"etcd\",\"concurrency\":1,\"nodes\":[\"n1\"]}}"));
+        List<String> lines = new ArrayList<>(
+                List.of(
+                        "{\"index\":0,\"time\":0,\"process\":\"runner\",\"type\":\"info\","
+                                + "\"f\":\"run\",\"value\":{\"historyVersion\":1,\"target\":\"etcd\",\"concurrency\":1,\"nodes\":[\"n1\"]}}"));
         for (int second = 0; second <= seconds; second++) {
             for (String type : List.of("\"invoke\"", "\"fail\",\"error\":\"no-leader\"")) {
                 lines.add("{\"index\":" + lines.size() + ",\"time\":" + (second * 1_000_000_000L + lines.size())
@@ -490,8 +538,14 @@ class HuntTest extends HuntFixture {
         assertThat(run(10).resolve("nodes").toFile().list()).containsExactly("n1.log");
         assertThat(run(10).resolve("history.jsonl")).exists();
         for (long seed : List.of(11L, 12L)) {
-            assertThat(run(seed).toFile().list()).containsExactlyInAnyOrder("scenario.yaml", "result.json",
-                    "report.html", "timeline.html", "hunt-run.json", "pruned.txt");
+            assertThat(run(seed).toFile().list())
+                    .containsExactlyInAnyOrder(
+                            "scenario.yaml",
+                            "result.json",
+                            "report.html",
+                            "timeline.html",
+                            "hunt-run.json",
+                            "pruned.txt");
             assertThat(run(seed).resolve("timeline.html")).content().contains("deleted the history");
         }
     }
@@ -511,13 +565,26 @@ class HuntTest extends HuntFixture {
         hunt(minutes(3, 1));
 
         assertThat(out.resolve("hunt.html")).content().contains("&lt;script").doesNotContain("<script");
-        assertThat(out.resolve("findings").toFile().list()).singleElement().asString().matches("[\\w-]+");
+        assertThat(out.resolve("findings").toFile().list())
+                .singleElement()
+                .asString()
+                .matches("[\\w-]+");
     }
 
     @Test
     void excused_violations_and_the_weaker_guarantees_are_reported() throws Exception {
-        runner.behaviours.put(2L, (run, seed) -> FakeHuntRunner.judge(run, seed, Verdict.VALID, List.of(),
-                Map.of(Judge.WEAKER_PROMISES, "writes are not durable", Judge.EXCUSED_VIOLATIONS, List.of("set: 44 violations excused"))));
+        runner.behaviours.put(
+                2L,
+                (run, seed) -> FakeHuntRunner.judge(
+                        run,
+                        seed,
+                        Verdict.VALID,
+                        List.of(),
+                        Map.of(
+                                Judge.WEAKER_PROMISES,
+                                "writes are not durable",
+                                Judge.EXCUSED_VIOLATIONS,
+                                List.of("set: 44 violations excused"))));
 
         assertThat(hunt(runs(2))).isZero();
 
@@ -533,7 +600,8 @@ class HuntTest extends HuntFixture {
         runner.behaviours.put(1L, violating("reliable", "atomic", "gap"));
         hunt(runs(1));
         Path older = Files.createDirectories(out.resolve("findings/watch-none-atomic-0a1b2c"));
-        Files.writeString(older.resolve("finding.json"),
+        Files.writeString(
+                older.resolve("finding.json"),
                 "{\"seed\":1,\"millis\":5,\"outcome\":\"Small.\",\"files\":{\"draft\":\"draft.md\"}}");
 
         hunt(new HuntLimits(Optional.empty(), 1, Duration.ofMinutes(1), false));
@@ -565,9 +633,11 @@ class HuntTest extends HuntFixture {
 
     @Test
     void a_part_outside_the_identity_tells_two_hunts_apart_only_if_both_have_recorded_it() {
-        List<HuntSubject> hunts = List.of(Map.of("variables", "1"), Map.of("variables", "2"), Map.<String, String>of())
-                .stream().map(parts -> new HuntSubject("kv", "kv", "same", parts, List.of(), List.of(), "", Map.of(), List.of()))
-                .toList();
+        List<HuntSubject> hunts =
+                List.of(Map.of("variables", "1"), Map.of("variables", "2"), Map.<String, String>of()).stream()
+                        .map(parts -> new HuntSubject(
+                                "kv", "kv", "same", parts, List.of(), List.of(), "", Map.of(), List.of()))
+                        .toList();
 
         assertThat(hunts).map(hunts.get(0)::isSameAs).containsExactly(true, false, true);
     }

@@ -17,8 +17,9 @@ class NeededFaultsOfHuntTest extends HuntFixture {
     private void huntWhereThirdNeeds(String family) throws Exception {
         for (long seed = 1; seed <= 3; seed++) {
             var suspect = new Origin.Suspect("f1", seed < 3 ? "restart" : "isolation", List.of());
-            Anomaly gap = new Anomaly("gap", "A gap.", null, List.of(), List.of()).after(new Prelude(2, List.of(),
-                    new Origin(1, 2, "watch", List.of(), List.of(), List.of(suspect), false)));
+            Anomaly gap = new Anomaly("gap", "A gap.", null, List.of(), List.of())
+                    .after(new Prelude(
+                            2, List.of(), new Origin(1, 2, "watch", List.of(), List.of(), List.of(suspect), false)));
             runner.behaviours.put(seed, (run, own) -> FakeHuntRunner.judge(run, own, Verdict.INVALID, List.of(gap)));
         }
         runner.needs.putAll(Map.of("hunt-1", "restart", "hunt-3", family));
@@ -29,8 +30,12 @@ class NeededFaultsOfHuntTest extends HuntFixture {
     void the_same_name_with_another_needed_fault_is_another_finding() throws Exception {
         huntWhereThirdNeeds("isolation");
 
-        assertThat(printed()).contains("NEW FINDING watch/gap without restart", "with 2 new findings",
-                "New: watch/gap, in 2 runs", "New: watch/gap without restart, in 1 run");
+        assertThat(printed())
+                .contains(
+                        "NEW FINDING watch/gap without restart",
+                        "with 2 new findings",
+                        "New: watch/gap, in 2 runs",
+                        "New: watch/gap without restart, in 1 run");
         assertThat(json().path("findings")).hasSize(2);
     }
 

@@ -89,7 +89,8 @@ class OverlappingRunsTest extends HuntFixture {
             assertThat(hunt.perform(2).exitCode()).isEqualTo(1);
         }
 
-        assertThat(printed()).containsOnlyOnce("NEW FINDING")
+        assertThat(printed())
+                .containsOnlyOnce("NEW FINDING")
                 .containsSubsequence("seed 2  INVALID", "NEW FINDING", "Shrinking", "seed 1  INVALID")
                 .contains("seed 3  VALID");
     }

@@ -57,12 +57,16 @@ class SeedOrderTest extends HuntFixture {
 
     @Test
     void leaks_and_ballast_come_after_the_first_five_minutes() throws Exception {
-        List<String> themes = List.of("leaks", "storm", "late", "sweep", "tour", "contention", "io-points", "recovery", "file");
+        List<String> themes =
+                List.of("leaks", "storm", "late", "sweep", "tour", "contention", "io-points", "recovery", "file");
         runner.themes = seed -> themes.get((int) (seed % themes.size()));
 
         hunt(minutes(5, 0));
 
-        assertThat(runner.performed).map(runner::theme).contains("tour", "contention").doesNotContain("leaks", "late");
+        assertThat(runner.performed)
+                .map(runner::theme)
+                .contains("tour", "contention")
+                .doesNotContain("leaks", "late");
 
         hunt(minutes(30, 0));
 
@@ -72,10 +76,14 @@ class SeedOrderTest extends HuntFixture {
     @Test
     void the_next_seed_plans_the_pairs_that_have_not_met_also_after_a_resumption() throws Exception {
         runner.themes = seed -> "swarm";
-        runner.conditions = Stream.of(FaultFamily.KILL, FaultFamily.BAD_LINKS, FaultFamily.PARTITION, FaultFamily.DAMAGED_FILES)
-                .map(FaultFamily::condition).toList();
-        Map.of(1L, "kill, latency", 3L, "kill, latency", 5L, "kill, latency, partition", 7L, "kill, partition").forEach((seed, kinds) ->
-                runner.scenarios.put(seed, FakeHuntRunner.drawn("name: hunt\nworkloads: [{kind: set}]\nstorm: {kinds: [" + kinds + "]}")));
+        runner.conditions = Stream.of(
+                        FaultFamily.KILL, FaultFamily.BAD_LINKS, FaultFamily.PARTITION, FaultFamily.DAMAGED_FILES)
+                .map(FaultFamily::condition)
+                .toList();
+        Map.of(1L, "kill, latency", 3L, "kill, latency", 5L, "kill, latency, partition", 7L, "kill, partition")
+                .forEach((seed, kinds) -> runner.scenarios.put(
+                        seed,
+                        FakeHuntRunner.drawn("name: hunt\nworkloads: [{kind: set}]\nstorm: {kinds: [" + kinds + "]}")));
         runner.behaviours.put(1L, (run, seed) -> {
             FakeHuntRunner.ending(Verdict.VALID).perform(run, seed);
             Files.writeString(run.resolve("history.jsonl"), KILL_UNDER_LATENCY);
@@ -85,11 +93,17 @@ class SeedOrderTest extends HuntFixture {
         hunt(minutes(1, 0));
         hunt(minutes(3, 0));
 
-        assertThat(runner.performed).as("pairs that were tried in vain soon count for nothing").containsExactly(1L, 5L, 2L);
+        assertThat(runner.performed)
+                .as("pairs that were tried in vain soon count for nothing")
+                .containsExactly(1L, 5L, 2L);
         assertThat(json().at("/pairs/runsInVain")).hasToString("{\"bad-links + partition\":1,\"kill + partition\":1}");
         assertThat(printed()).contains("1 of 3 possible pairs of conditions met, 2 were tried in vain");
-        assertThat(out.resolve("hunt.html")).content().contains("title=\"bad-links + kill\">1<", "tried in vain in 1 run",
-                "damaged-files + kill: A cluster survives");
+        assertThat(out.resolve("hunt.html"))
+                .content()
+                .contains(
+                        "title=\"bad-links + kill\">1<",
+                        "tried in vain in 1 run",
+                        "damaged-files + kill: A cluster survives");
     }
 
     @Test

@@ -27,15 +27,23 @@ class WaitingRunsTest extends HuntFixture {
     /** Only one cluster may work, so a second one starts only in the place of one that waits. */
     private void hunt(HuntLimits limits, OptionalInt jobs) throws IOException, InterruptedException {
         try (Hunt hunt = open(limits)) {
-            hunt.perform(jobs, new FreeProcessors(2, 1, running -> hasMemory, () -> idle,
-                    () -> sampledNanos.addAndGet(Duration.ofSeconds(5).toNanos())));
+            hunt.perform(
+                    jobs,
+                    new FreeProcessors(
+                            2,
+                            1,
+                            running -> hasMemory,
+                            () -> idle,
+                            () -> sampledNanos.addAndGet(Duration.ofSeconds(5).toNanos())));
         }
     }
 
     /** Returns when the hunt has decided what to do about the present state. */
     private void awaitTurns() {
         int turns = runner.turns.get();
-        Awaitility.await().pollInterval(Duration.ofMillis(5)).atMost(Duration.ofMinutes(1))
+        Awaitility.await()
+                .pollInterval(Duration.ofMillis(5))
+                .atMost(Duration.ofMinutes(1))
                 .until(() -> runner.turns.get() >= turns + 2);
     }
 
@@ -50,8 +58,8 @@ class WaitingRunsTest extends HuntFixture {
             15, 2, true,  false, 0, false
             15, 2, true,  true,  1, false
             """)
-    void a_run_that_only_waits_is_replaced_if_the_next_cannot_harm_it_and_still_has_its_verdict(int waited, double free,
-            boolean memory, boolean keepsApart, int jobs, boolean replaced) throws Exception {
+    void a_run_that_only_waits_is_replaced_if_the_next_cannot_harm_it_and_still_has_its_verdict(
+            int waited, double free, boolean memory, boolean keepsApart, int jobs, boolean replaced) throws Exception {
         idle = free;
         hasMemory = memory;
         runner.keepsApart = keepsApart;
@@ -104,7 +112,9 @@ class WaitingRunsTest extends HuntFixture {
         hunt(runs(1));
         hunt(runs(1));
 
-        assertThat(json().at("/effort/shareWithoutLoad").asDouble()).as("also after a resumption").isEqualTo(0.25);
+        assertThat(json().at("/effort/shareWithoutLoad").asDouble())
+                .as("also after a resumption")
+                .isEqualTo(0.25);
     }
 
     @Test

@@ -21,14 +21,21 @@ class DestinationTest {
     Path directory;
 
     private static List<Path> atOnce(Supplier<@Nullable Path> taking) {
-        return IntStream.range(0, TWINS).parallel().mapToObj(i -> taking.get()).filter(Objects::nonNull).toList();
+        return IntStream.range(0, TWINS)
+                .parallel()
+                .mapToObj(i -> taking.get())
+                .filter(Objects::nonNull)
+                .toList();
     }
 
     @Test
     void runs_of_the_same_second_and_seed_have_a_directory_each() {
         Path runs = directory.resolve("runs");
 
-        assertThat(atOnce(() -> Destination.fresh(runs, "20260101-120000-smoke-7"))).hasSize(TWINS).doesNotHaveDuplicates().allMatch(Files::isDirectory)
+        assertThat(atOnce(() -> Destination.fresh(runs, "20260101-120000-smoke-7")))
+                .hasSize(TWINS)
+                .doesNotHaveDuplicates()
+                .allMatch(Files::isDirectory)
                 .contains(runs.resolve("20260101-120000-smoke-7"), runs.resolve("20260101-120000-smoke-7-2"));
     }
 
@@ -37,23 +44,29 @@ class DestinationTest {
         Path out = directory.resolve("mine");
 
         assertThat(atOnce(() -> {
-            try {
-                return Destination.empty(out);
-            } catch (ScenarioException e) {
-                assertThat(e).hasMessage(out + " is not empty; give a directory that is new or empty");
-                return null;
-            }
-        })).containsExactly(out);
+                    try {
+                        return Destination.empty(out);
+                    } catch (ScenarioException e) {
+                        assertThat(e).hasMessage(out + " is not empty; give a directory that is new or empty");
+                        return null;
+                    }
+                }))
+                .containsExactly(out);
     }
 
     @Test
     void where_nothing_can_be_written_the_reason_is_said_before_the_work() throws Exception {
         Path file = Files.writeString(directory.resolve("file"), "mine");
 
-        assertThatThrownBy(() -> Destination.empty(file.resolve("run"))).isInstanceOf(ScenarioException.class)
-                .hasMessageStartingWith("nothing can be written to " + file).hasMessageEndingWith("; give another directory");
-        assertThatThrownBy(() -> Destination.fresh(file, "run")).isInstanceOf(ScenarioException.class).hasMessageContaining(file + ": it exists already");
-        assertThatThrownBy(() -> Destination.check(directory.resolve("no/such/smaller.yaml"))).isInstanceOf(ScenarioException.class)
+        assertThatThrownBy(() -> Destination.empty(file.resolve("run")))
+                .isInstanceOf(ScenarioException.class)
+                .hasMessageStartingWith("nothing can be written to " + file)
+                .hasMessageEndingWith("; give another directory");
+        assertThatThrownBy(() -> Destination.fresh(file, "run"))
+                .isInstanceOf(ScenarioException.class)
+                .hasMessageContaining(file + ": it exists already");
+        assertThatThrownBy(() -> Destination.check(directory.resolve("no/such/smaller.yaml")))
+                .isInstanceOf(ScenarioException.class)
                 .hasMessageEndingWith("there is no directory " + directory.resolve("no/such"));
     }
 
@@ -69,7 +82,8 @@ class DestinationTest {
 
     @Test
     void a_link_to_a_directory_is_one() throws Exception {
-        Path link = Files.createSymbolicLink(directory.resolve("runs"), Files.createDirectory(directory.resolve("large disk")));
+        Path link = Files.createSymbolicLink(
+                directory.resolve("runs"), Files.createDirectory(directory.resolve("large disk")));
 
         assertThat(Destination.fresh(link, "run")).isDirectory();
     }

@@ -19,7 +19,8 @@ final class IoPointCacheTest {
     Path home;
 
     private IoPointCache cache(String build) {
-        return IoPointCache.of(Map.of("HOME", home.toString(), "XDG_CACHE_HOME", "relative"), build).orElseThrow();
+        return IoPointCache.of(Map.of("HOME", home.toString(), "XDG_CACHE_HOME", "relative"), build)
+                .orElseThrow();
     }
 
     @Test

@@ -10,7 +10,8 @@ import org.junit.jupiter.api.Test;
 
 final class MachineSpeedTest {
     private static List<Performance> run(long medianMillis) {
-        return List.of(new Performance("write", 900, 900, 0, 0, 90, medianMillis * 1_000_000, 0, 0),
+        return List.of(
+                new Performance("write", 900, 900, 0, 0, 90, medianMillis * 1_000_000, 0, 0),
                 new Performance("status", 9, 9, 0, 0, 1, 1, 0, 0));
     }
 

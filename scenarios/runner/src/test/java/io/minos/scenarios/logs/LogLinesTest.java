@@ -47,7 +47,8 @@ class LogLinesTest {
 
     @Test
     void each_line_is_read_as_what_it_is() throws Exception {
-        assertThat(lines(utf8("größer → 日本\n"), latin1("größer\n"), utf8("\nЖ\r\nlast €"))).containsExactly("größer → 日本", "größer", "", "Ж", "last €");
+        assertThat(lines(utf8("größer → 日本\n"), latin1("größer\n"), utf8("\nЖ\r\nlast €")))
+                .containsExactly("größer → 日本", "größer", "", "Ж", "last €");
     }
 
     @Test
@@ -65,7 +66,9 @@ class LogLinesTest {
         byte[] rubbish = new byte[1 << 20];
         new Random(7).nextBytes(rubbish);
 
-        assertThat(lines(rubbish)).isNotEmpty().allSatisfy(line -> assertThat(line.length()).isLessThanOrEqualTo(LogLines.BYTES_MAX));
+        assertThat(lines(rubbish))
+                .isNotEmpty()
+                .allSatisfy(line -> assertThat(line.length()).isLessThanOrEqualTo(LogLines.BYTES_MAX));
         Arrays.fill(rubbish, (byte) 0);
         assertThat(lines(rubbish)).hasSize(1);
     }
@@ -80,6 +83,8 @@ class LogLinesTest {
 
         byte[] packed = Files.readAllBytes(file);
         Files.write(file, Arrays.copyOf(packed, packed.length - 9));
-        assertThatThrownBy(() -> lines(file)).isInstanceOf(UncheckedIOException.class).hasMessageContaining("n1.log.gz");
+        assertThatThrownBy(() -> lines(file))
+                .isInstanceOf(UncheckedIOException.class)
+                .hasMessageContaining("n1.log.gz");
     }
 }

@@ -52,7 +52,9 @@ class LogStampsTest {
         long between;
         try (var stamper = new LogStamper(log)) {
             append(log, "serving\n");
-            Awaitility.await().pollInterval(Duration.ofMillis(5)).until(() -> LogStamps.of(log).toFile().length() > 0);
+            Awaitility.await()
+                    .pollInterval(Duration.ofMillis(5))
+                    .until(() -> LogStamps.of(log).toFile().length() > 0);
             between = Duration.between(STARTED, Instant.now()).toMillis();
             append(log, "the end");
         }
@@ -74,7 +76,11 @@ class LogStampsTest {
             """)
     void a_timestamp_refines_the_arrival_only_if_it_can_be_true(long expected, String fault, String line, String what)
             throws IOException {
-        note(1, F.FAULT_INJECT).put("id", "f1").put("kind", fault).putArray("target").add("n1");
+        note(1, F.FAULT_INJECT)
+                .put("id", "f1")
+                .put("kind", fault)
+                .putArray("target")
+                .add("n1");
         arrives(20_500, line + "\n");
 
         assertThat(millis(run)).containsExactly(expected);
@@ -99,7 +105,11 @@ class LogStampsTest {
     @CsvSource({"25000, VALID", "50000, INVALID"})
     void the_arrival_decides_whether_a_crash_without_a_timestamp_is_excused(long millis, Verdict expected)
             throws IOException {
-        note(20, F.FAULT_INJECT).put("id", "f1").put("kind", "disk-full").putArray("target").add("n1");
+        note(20, F.FAULT_INJECT)
+                .put("id", "f1")
+                .put("kind", "disk-full")
+                .putArray("target")
+                .add("n1");
         note(30, F.FAULT_HEALED).put("id", "f1").put("effective", true);
         arrives(millis, "panic: no space left on device\n");
 
@@ -125,7 +135,9 @@ class LogStampsTest {
 
     private void arrives(long millis, String text) throws IOException {
         append(log, text);
-        append(LogStamps.of(log), Files.size(log) + " " + STARTED.plusMillis(millis).toEpochMilli() + "000\n");
+        append(
+                LogStamps.of(log),
+                Files.size(log) + " " + STARTED.plusMillis(millis).toEpochMilli() + "000\n");
     }
 
     private static void append(Path file, String text) throws IOException {
@@ -135,14 +147,15 @@ class LogStampsTest {
     private List<Long> millis(Path directory) throws IOException {
         LogClock clock = LogClock.of(History.of(events), "n1");
         try (Stream<String> lines = clock.lines(RunLogs.in(directory).get("n1"))) {
-            return lines.map(line -> clock.nanos(line).orElse(-1_000_000) / 1_000_000).toList();
+            return lines.map(line -> clock.nanos(line).orElse(-1_000_000) / 1_000_000)
+                    .toList();
         }
     }
 
     private ObjectNode note(long seconds, String f) {
         ObjectNode value = JsonNodeFactory.instance.objectNode();
-        events.add(new Event(events.size(), seconds * 1_000_000_000, Event.RUNNER, null, Event.Type.INFO, f, value,
-                null, null));
+        events.add(new Event(
+                events.size(), seconds * 1_000_000_000, Event.RUNNER, null, Event.Type.INFO, f, value, null, null));
         return value;
     }
 }

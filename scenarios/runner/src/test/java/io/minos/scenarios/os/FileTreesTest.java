@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 class FileTreesTest {
     @TempDir
     Path from;
+
     @TempDir
     Path to;
 

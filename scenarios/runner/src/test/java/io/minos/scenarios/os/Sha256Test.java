@@ -22,7 +22,8 @@ class Sha256Test {
         String digest = Sha256.ofText(content);
 
         for (String name : List.of("a store", "back\\slash")) {
-            assertThat(Sha256.of(Files.writeString(place.resolve(name), content))).contains(digest);
+            assertThat(Sha256.of(Files.writeString(place.resolve(name), content)))
+                    .contains(digest);
         }
     }
 
@@ -35,6 +36,7 @@ class Sha256Test {
         Files.writeString(file, "one");
         assertThat(Sha256.ofFiles(List.of(directory.resolve("classes")))).contains(before);
         Files.writeString(file, "two");
-        assertThat(Sha256.ofFiles(List.of(directory.resolve("classes"))).orElseThrow()).isNotEqualTo(before);
+        assertThat(Sha256.ofFiles(List.of(directory.resolve("classes"))).orElseThrow())
+                .isNotEqualTo(before);
     }
 }

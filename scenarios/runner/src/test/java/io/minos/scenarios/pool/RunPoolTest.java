@@ -79,7 +79,10 @@ class RunPoolTest {
 
         new RunPool("test", AMPLE).drain(all(failing, new Work(() -> "done")));
 
-        assertThat(outcomes).hasSize(2).filteredOn(outcome -> outcome.value().isEmpty()).singleElement()
+        assertThat(outcomes)
+                .hasSize(2)
+                .filteredOn(outcome -> outcome.value().isEmpty())
+                .singleElement()
                 .satisfies(outcome -> assertThatThrownBy(outcome::orThrow).hasMessage("no disk"));
     }
 
@@ -92,8 +95,9 @@ class RunPoolTest {
             }
         }));
 
-        assertThat(outcomes).containsExactly(
-                new RunOutcome<>(Optional.of("so far"), Optional.empty(), Cancellation.UNWANTED, false));
+        assertThat(outcomes)
+                .containsExactly(
+                        new RunOutcome<>(Optional.of("so far"), Optional.empty(), Cancellation.UNWANTED, false));
     }
 
     @Test
@@ -125,8 +129,9 @@ class RunPoolTest {
         };
 
         assertThatThrownBy(() -> new RunPool("test", AMPLE).drain(source)).hasMessage("no disk");
-        assertThat(outcomes).containsExactly(
-                new RunOutcome<>(Optional.of("so far"), Optional.empty(), Cancellation.ABORTED, false));
+        assertThat(outcomes)
+                .containsExactly(
+                        new RunOutcome<>(Optional.of("so far"), Optional.empty(), Cancellation.ABORTED, false));
     }
 
     @Test

@@ -44,7 +44,9 @@ class AbortTest {
         @Override
         public Store connect(String node, Duration timeout) {
             Store store = super.connect(node, timeout);
-            return operation -> broken ? CompletableFuture.completedFuture(Outcome.of(new CallError("connection-refused", true, ""))) : store.perform(operation);
+            return operation -> broken
+                    ? CompletableFuture.completedFuture(Outcome.of(new CallError("connection-refused", true, "")))
+                    : store.perform(operation);
         }
     };
 
@@ -109,11 +111,17 @@ class AbortTest {
         assertThat(calls).as("the second fault never comes").containsExactly("inject kill", "heal all");
         assertThat(judgement.verdict()).isEqualTo(Verdict.UNKNOWN);
         assertThat(judgement.reason()).startsWith("The run was aborted after ");
-        assertThat(judgement.experiment().hypothesis()).satisfies(stated -> assertThat(stated.ended()).isEqualTo("is undecided"));
+        assertThat(judgement.experiment().hypothesis())
+                .satisfies(stated -> assertThat(stated.ended()).isEqualTo("is undecided"));
         History history = HistoryReader.read(directory.resolve("run").resolve(Reports.HISTORY));
         assertThat(history.notes(F.ABORT)).hasSize(1);
-        assertThat(history.notes(F.PHASE)).extracting(note -> note.value().path("name").asText()).containsExactly("setup", "load", "heal", "recovery", "final", "done");
-        assertThat(history.events()).as("everything is read back").filteredOn(event -> event.f().equals(F.FINAL_READ) && event.type() == Event.Type.OK).isNotEmpty();
+        assertThat(history.notes(F.PHASE))
+                .extracting(note -> note.value().path("name").asText())
+                .containsExactly("setup", "load", "heal", "recovery", "final", "done");
+        assertThat(history.events())
+                .as("everything is read back")
+                .filteredOn(event -> event.f().equals(F.FINAL_READ) && event.type() == Event.Type.OK)
+                .isNotEmpty();
     }
 
     @Test
@@ -121,6 +129,11 @@ class AbortTest {
         var store = new FaultScheduler(new Endless(), FaultGate.OPEN, RunClock.SYSTEM, text -> {});
         store.stop();
 
-        assertThat(store.hasTarget(ScenarioFile.parse("test", "name: t\nworkloads: [{kind: set}]\nfaults: [{kind: kill}]").faults().get(0))).as("nothing more is injected").isFalse();
+        assertThat(store.hasTarget(
+                        ScenarioFile.parse("test", "name: t\nworkloads: [{kind: set}]\nfaults: [{kind: kill}]")
+                                .faults()
+                                .get(0)))
+                .as("nothing more is injected")
+                .isFalse();
     }
 }

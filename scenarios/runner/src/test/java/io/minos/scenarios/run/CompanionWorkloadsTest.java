@@ -56,23 +56,35 @@ class CompanionWorkloadsTest {
 
     @Test
     void a_correct_store_passes_and_each_node_keeps_a_watch() throws Exception {
-        Judgement judgement = run(new MemoryCluster(MemoryCluster.Lie.BROKEN_STREAM),
+        Judgement judgement = run(
+                new MemoryCluster(MemoryCluster.Lie.BROKEN_STREAM),
                 BALLAST + ", {kind: long-lived}, {kind: watch, streams: 1, old: 0}");
 
         assertThat(judgement.verdict()).as(judgement.reason()).isEqualTo(Verdict.VALID);
         assertThat(check(judgement, "ballast").reason()).startsWith("200 cold keys read back, 60 of them");
-        assertThat(HistoryReader.read(Reports.history(directory.resolve("run"))).watches().subList(0, 4))
-                .extracting(watch -> watch.request().node()).containsExactlyInAnyOrder("n1", "n1", "n2", "n3");
+        assertThat(HistoryReader.read(Reports.history(directory.resolve("run")))
+                        .watches()
+                        .subList(0, 4))
+                .extracting(watch -> watch.request().node())
+                .containsExactlyInAnyOrder("n1", "n1", "n2", "n3");
     }
 
     @Test
     void a_range_that_ends_with_its_first_page_loses_ballast() throws Exception {
-        MemoryCluster paging = clients(store -> request -> store.perform(request).thenApply(outcome ->
-                outcome.map(answer -> answer.told() instanceof Action.Range range && range.count() > 50
-                        ? new Answer(new Action.Range(range.prefix(), range.serializable(),
-                                range.kvs().subList(0, 50), 50), answer.facts()) : answer)));
+        MemoryCluster paging = clients(store -> request -> store.perform(request)
+                .thenApply(outcome ->
+                        outcome.map(answer -> answer.told() instanceof Action.Range range && range.count() > 50
+                                ? new Answer(
+                                        new Action.Range(
+                                                range.prefix(),
+                                                range.serializable(),
+                                                range.kvs().subList(0, 50),
+                                                50),
+                                        answer.facts())
+                                : answer)));
 
-        assertThat(check(run(paging, BALLAST), "ballast").anomalies()).extracting(Anomaly::kind)
+        assertThat(check(run(paging, BALLAST), "ballast").anomalies())
+                .extracting(Anomaly::kind)
                 .containsOnly("cold-key-lost");
     }
 
@@ -84,12 +96,14 @@ class CompanionWorkloadsTest {
             @Override
             Outcome<Answer> intercept(String node, Operation request) {
                 return skips && request.asked() instanceof Action.Write && !seen.add(request)
-                        ? Outcome.ok(new Answer(request.asked())) : null;
+                        ? Outcome.ok(new Answer(request.asked()))
+                        : null;
             }
 
             @Override
             public <T> Optional<T> capability(Class<T> type) {
-                return type == Shapes.class ? Optional.of(type.cast(Shapes.of(List.of("repeated-values"))))
+                return type == Shapes.class
+                        ? Optional.of(type.cast(Shapes.of(List.of("repeated-values"))))
                         : super.capability(type);
             }
         };
@@ -102,10 +116,12 @@ class CompanionWorkloadsTest {
         MemoryCluster caching = clients(store -> {
             Map<Operation, CompletableFuture<Outcome<Answer>>> cache = new HashMap<>();
             return request -> request.asked().firstKey().contains("idle")
-                    ? cache.computeIfAbsent(request, store::perform) : store.perform(request);
+                    ? cache.computeIfAbsent(request, store::perform)
+                    : store.perform(request);
         });
 
-        assertThat(check(run(caching, "{kind: long-lived}"), "linearizable-register").verdict())
+        assertThat(check(run(caching, "{kind: long-lived}"), "linearizable-register")
+                        .verdict())
                 .isEqualTo(Verdict.INVALID);
     }
 
@@ -131,20 +147,32 @@ class CompanionWorkloadsTest {
             Outcome<Answer> intercept(String node, Operation request) {
                 sent.add(node + " " + request.f());
                 requests.countDown();
-                return Outcome.ok(new Answer(request.asked() instanceof LeaseAction.KeepAlive alive
-                        ? new LeaseAction.KeepAlive(alive.lease(), sent.size() == 4 ? 0L : 8L) : request.asked()));
+                return Outcome.ok(new Answer(
+                        request.asked() instanceof LeaseAction.KeepAlive alive
+                                ? new LeaseAction.KeepAlive(alive.lease(), sent.size() == 4 ? 0L : 8L)
+                                : request.asked()));
             }
         };
         try (var history = HistoryWriter.create(directory.resolve("history"), JsonNodeFactory.instance.objectNode())) {
-            var lease = new LastingLease(new LeaseWorkload(), cluster.nodes(),
+            var lease = new LastingLease(
+                    new LeaseWorkload(),
+                    cluster.nodes(),
                     new NodeRecovery(Duration.ofSeconds(1), cluster, history, new ProcessIds()).client());
             try (lease) {
                 requests.await();
             }
         }
 
-        assertThat(sent).startsWith("n1 lease-grant", "n2 lease-put", "n3 lease-keep-alive", "n1 lease-keep-alive",
-                "n2 lease-grant").last().asString().endsWith("lease-revoke");
+        assertThat(sent)
+                .startsWith(
+                        "n1 lease-grant",
+                        "n2 lease-put",
+                        "n3 lease-keep-alive",
+                        "n1 lease-keep-alive",
+                        "n2 lease-grant")
+                .last()
+                .asString()
+                .endsWith("lease-revoke");
     }
 
     /** Its writes take 20 ms, and one that is aborted may leave its key locked against other writes. */
@@ -166,7 +194,8 @@ class CompanionWorkloadsTest {
             String key = request.asked().firstKey();
             aborted = new CompletableFuture<Boolean>().completeOnTimeout(false, 20, TimeUnit.MILLISECONDS);
             if (aborted.join() && !releases && locked.isEmpty()) locked.add(key);
-            return aborted.join() || locked.contains(key) ? CompletableFuture.completedFuture(TIMEOUT)
+            return aborted.join() || locked.contains(key)
+                    ? CompletableFuture.completedFuture(TIMEOUT)
                     : store.perform(request);
         }
 
@@ -191,14 +220,20 @@ class CompanionWorkloadsTest {
     }
 
     private Judgement run(MemoryCluster cluster, String workloads) throws Exception {
-        Scenario scenario = ScenarioFile.parse("test", "name: memory\nconcurrency: 3\nrate: 300\nduration: "
-                + (workloads.equals(VANISHING) ? "1500ms" : "300ms") + "\nworkloads: [{kind: register}, " + workloads
-                + "]");
+        Scenario scenario = ScenarioFile.parse(
+                "test",
+                "name: memory\nconcurrency: 3\nrate: 300\nduration: "
+                        + (workloads.equals(VANISHING) ? "1500ms" : "300ms") + "\nworkloads: [{kind: register}, "
+                        + workloads
+                        + "]");
         var options = new RunSpec(scenario, 1, "").in(directory.resolve("run"));
         return PlainRun.perform(options, cluster, (recorder, random) -> new RunTest.Idle(), new Progress());
     }
 
     private static CheckResult check(Judgement judgement, String name) {
-        return judgement.checks().stream().filter(check -> check.check().equals(name)).findFirst().orElseThrow();
+        return judgement.checks().stream()
+                .filter(check -> check.check().equals(name))
+                .findFirst()
+                .orElseThrow();
     }
 }

@@ -89,7 +89,8 @@ class DeadClusterTest {
             return new Store() {
                 @Override
                 public CompletableFuture<Outcome<Answer>> perform(Operation operation) {
-                    return attempts >= attemptsNeeded ? store.perform(operation)
+                    return attempts >= attemptsNeeded
+                            ? store.perform(operation)
                             : CompletableFuture.completedFuture(Outcome.of(new CallError("refused", true, "")));
                 }
 
@@ -133,7 +134,8 @@ class DeadClusterTest {
             public Store connect(String node, Duration timeout) {
                 Store store = super.connect(node, timeout);
                 return operation -> {
-                    assertThatCode(() -> assertThat(restarts.await(30, TimeUnit.SECONDS)).isTrue())
+                    assertThatCode(() -> assertThat(restarts.await(30, TimeUnit.SECONDS))
+                                    .isTrue())
                             .doesNotThrowAnyException();
                     return store.perform(operation);
                 };
@@ -151,10 +153,12 @@ class DeadClusterTest {
     @Test
     void the_load_ends_when_a_majority_has_crashed_and_the_run_is_no_pass() throws Exception {
         Scenario scenario = ScenarioFile.parse("test", "name: dead\nworkloads: [{kind: register}]\nduration: 10m\n");
-        var options = new RunSpec(scenario, 1, "./minos run").in(directory).with(RunOption.CHECK_TIME, Duration.ofSeconds(30));
+        var options = new RunSpec(scenario, 1, "./minos run")
+                .in(directory)
+                .with(RunOption.CHECK_TIME, Duration.ofSeconds(30));
 
-        Judgement judgement = PlainRun.perform(options, new Failing(2, 1), (recorder, random) -> new RunTest.Idle(),
-                new Progress());
+        Judgement judgement =
+                PlainRun.perform(options, new Failing(2, 1), (recorder, random) -> new RunTest.Idle(), new Progress());
 
         assertThat(judgement.verdict()).isEqualTo(Verdict.UNKNOWN);
         assertThat(judgement.experiment().abort().reason()).isEqualTo("a majority of the nodes has crashed (n1, n2)");
@@ -173,8 +177,15 @@ class DeadClusterTest {
 
         @Override
         public void start(Recorder recorder, ProcessIds ids) {
-            recorder.record(Event.RUNNER, null, Event.Type.INFO, F.NODE_STATE, ExitFacts.of(false, status)
-                    .writeTo(JsonNodeFactory.instance.objectNode().put("node", "n3")), null, null);
+            recorder.record(
+                    Event.RUNNER,
+                    null,
+                    Event.Type.INFO,
+                    F.NODE_STATE,
+                    ExitFacts.of(false, status)
+                            .writeTo(JsonNodeFactory.instance.objectNode().put("node", "n3")),
+                    null,
+                    null);
         }
 
         @Override
@@ -193,7 +204,8 @@ class DeadClusterTest {
         }
 
         @Override
-        @Nullable Outcome<Answer> intercept(String node, Operation operation) {
+        @Nullable
+        Outcome<Answer> intercept(String node, Operation operation) {
             return isCrashed(node) ? Outcome.of(new CallError("refused", true, "")) : null;
         }
 
@@ -205,7 +217,10 @@ class DeadClusterTest {
 
     private Judgement run(MemoryCluster cluster, String fields, boolean failFast, Progress progress) throws Exception {
         Scenario scenario = ScenarioFile.parse("test", "name: dead\nworkloads: [{kind: register}]\n" + fields);
-        var options = new RunSpec(scenario, 1, "./minos run").in(directory).with(RunOption.FAIL_FAST, failFast).with(RunOption.CHECK_TIME, Duration.ofSeconds(30));
+        var options = new RunSpec(scenario, 1, "./minos run")
+                .in(directory)
+                .with(RunOption.FAIL_FAST, failFast)
+                .with(RunOption.CHECK_TIME, Duration.ofSeconds(30));
         return PlainRun.perform(options, cluster, (recorder, random) -> new RunTest.Idle(), progress);
     }
 
@@ -213,19 +228,21 @@ class DeadClusterTest {
     void fail_fast_ends_the_run_at_a_panic_without_a_recovery() throws Exception {
         var cluster = new Crashing("panic: nil map", 2);
 
-        assertThat(run(cluster, "duration: 10m", true, new Progress()).verdict()).isEqualTo(Verdict.INVALID);
+        assertThat(run(cluster, "duration: 10m", true, new Progress()).verdict())
+                .isEqualTo(Verdict.INVALID);
         assertThat(cluster.dead).isTrue();
     }
 
     @Tag("long")
     @ParameterizedTest
     @CsvSource({"panic: nil map, 2, 10m, false, INVALID", "shutting down, 143, 1s, true, UNKNOWN"})
-    void no_fault_waits_for_the_recovery_of_a_dead_node(String line, int status, String duration, boolean failFast,
-            Verdict verdict) throws Exception {
+    void no_fault_waits_for_the_recovery_of_a_dead_node(
+            String line, int status, String duration, boolean failFast, Verdict verdict) throws Exception {
         var cluster = new Crashing(line, status);
         String faults = "faults: [{kind: pause, target: n1, at: 100ms, for: 100ms, when: {recovered: true}}]";
 
-        assertThat(run(cluster, faults + "\nduration: " + duration, failFast, new Progress()).verdict())
+        assertThat(run(cluster, faults + "\nduration: " + duration, failFast, new Progress())
+                        .verdict())
                 .isEqualTo(verdict);
         assertThat(cluster.dead).isFalse();
     }
@@ -235,16 +252,22 @@ class DeadClusterTest {
         var progress = new Progress();
         progress.endLoadWhen(() -> progress.invocations() > 100);
 
-        assertThat(run(new MemoryCluster(), "duration: 10m", false, progress).verdict()).isEqualTo(Verdict.VALID);
+        assertThat(run(new MemoryCluster(), "duration: 10m", false, progress).verdict())
+                .isEqualTo(Verdict.VALID);
     }
 
     @Test
     void a_restarted_cluster_whose_nodes_differ_needs_stack_dumps() throws Exception {
         var cluster = new MemoryCluster() {
             @Override
-            @Nullable Outcome<Answer> intercept(String node, Operation operation) {
+            @Nullable
+            Outcome<Answer> intercept(String node, Operation operation) {
                 if (!node.equals("n2") || !(operation instanceof Operation.FinalRead read)) return null;
-                Answer right = connect("n1", Duration.ofSeconds(1)).perform(read).join().success().orElseThrow();
+                Answer right = connect("n1", Duration.ofSeconds(1))
+                        .perform(read)
+                        .join()
+                        .success()
+                        .orElseThrow();
                 var nothing = new Action.Range(read.prefix(), read.serializable(), List.of(), 0);
                 return Outcome.ok(new Answer(nothing, right.facts()));
             }
@@ -276,7 +299,8 @@ class DeadClusterTest {
                 return new Store() {
                     @Override
                     public CompletableFuture<Outcome<Answer>> perform(Operation operation) {
-                        return broken ? CompletableFuture.completedFuture(Outcome.of(new CallError("reset", true, "")))
+                        return broken
+                                ? CompletableFuture.completedFuture(Outcome.of(new CallError("reset", true, "")))
                                 : store.perform(operation);
                     }
 
@@ -288,7 +312,10 @@ class DeadClusterTest {
             }
         };
         try (var history = HistoryWriter.create(directory.resolve("history"), JsonNodeFactory.instance.objectNode())) {
-            new FinalState(cluster, new NodeRecovery(Duration.ofSeconds(1), cluster, history, new ProcessIds()), List.of("r/", "s/"))
+            new FinalState(
+                            cluster,
+                            new NodeRecovery(Duration.ofSeconds(1), cluster, history, new ProcessIds()),
+                            List.of("r/", "s/"))
                     .readFinalState(true);
         }
 

@@ -28,6 +28,7 @@ class DrivenRunTest {
 
     @TempDir
     Path directory;
+
     private final ObjectNode facts = JsonNodeFactory.instance.objectNode().put("seed", 7);
 
     @Test
@@ -55,15 +56,21 @@ class DrivenRunTest {
     @Test
     void the_time_to_settle_begins_when_the_nodes_have_recovered() throws Exception {
         var system = new MemoryCluster();
-        facts.putObject("promises").put("reads", "eventual").put("isolation", "serializable").put("durable", true)
+        facts.putObject("promises")
+                .put("reads", "eventual")
+                .put("isolation", "serializable")
+                .put("durable", true)
                 .put("settleMillis", 500);
 
         judged(system);
 
         History history = HistoryReader.read(Reports.history(directoryOf(system)));
         List<Event> afterRecovery = history.events().stream()
-                .filter(event -> event.index() >= history.phaseIndex("final").orElseThrow()).toList();
-        assertThat(afterRecovery).filteredOn(event -> event.f().equals(F.FINAL_READ)).isNotEmpty()
+                .filter(event -> event.index() >= history.phaseIndex("final").orElseThrow())
+                .toList();
+        assertThat(afterRecovery)
+                .filteredOn(event -> event.f().equals(F.FINAL_READ))
+                .isNotEmpty()
                 .allMatch(read -> read.timeNanos() - afterRecovery.get(0).timeNanos() >= 500_000_000);
     }
 
@@ -88,7 +95,8 @@ class DrivenRunTest {
             var store = new RecordedStore(run.recorder(), system.connect("n1", TIMEOUT), "n1");
             String process = run.ids().next();
             for (int i = 0; i < WRITES; i++) {
-                store.perform(process, Operation.request(new Action.Write("k" + i, "v" + i, null))).join();
+                store.perform(process, Operation.request(new Action.Write("k" + i, "v" + i, null)))
+                        .join();
                 store.perform(process, Operation.request(new Action.Read("k0"))).join();
             }
             return run.end(() -> {}, TIMEOUT, List.of("k"), TIMEOUT.multipliedBy(10));

@@ -119,9 +119,14 @@ final class EventMomentsTest {
             nodes.start(node);
         }
         history = HistoryWriter.create(directory.resolve("history.jsonl"), JsonNodeFactory.instance.objectNode());
-        nemesis = new Nemesis(Capabilities.of(nodes).with(Processes.class, nodes).with(Operators.class, nodes)
-                .with(LeaderQuery.class, () -> Optional.of("n1"))
-                .with(LogFiles.class, node -> Optional.of(directory.resolve(node))), history, new SplittableRandom(1));
+        nemesis = new Nemesis(
+                Capabilities.of(nodes)
+                        .with(Processes.class, nodes)
+                        .with(Operators.class, nodes)
+                        .with(LeaderQuery.class, () -> Optional.of("n1"))
+                        .with(LogFiles.class, node -> Optional.of(directory.resolve(node))),
+                history,
+                new SplittableRandom(1));
     }
 
     @AfterEach
@@ -131,11 +136,14 @@ final class EventMomentsTest {
     }
 
     private static List<FaultSpec> faults(String yaml) {
-        return ScenarioFile.parse("test", "name: test\nworkloads: [{kind: set}]\nfaults: [" + yaml + "]").faults();
+        return ScenarioFile.parse("test", "name: test\nworkloads: [{kind: set}]\nfaults: [" + yaml + "]")
+                .faults();
     }
 
     private Optional<ActiveFault> kill() {
-        return nemesis.faults().stream().filter(fault -> fault.spec().kind() == FaultKind.KILL).findFirst();
+        return nemesis.faults().stream()
+                .filter(fault -> fault.spec().kind() == FaultKind.KILL)
+                .findFirst();
     }
 
     /** Repeats the step until a node is killed or the time is over, and returns the faults that never came. */
@@ -170,7 +178,9 @@ final class EventMomentsTest {
 
     @Test
     void a_node_is_killed_during_a_request_that_another_fault_is_waiting_for() throws Exception {
-        play("{kind: snapshot, target: n3, every: 10ms, for: 1ms}, {kind: kill, when: {during: snapshot}}", DEADLINE,
+        play(
+                "{kind: snapshot, target: n3, every: 10ms, for: 1ms}, {kind: kill, when: {during: snapshot}}",
+                DEADLINE,
                 () -> {});
 
         assertKilled("n3", "the request snapshot was sent to n3; it ");
@@ -178,8 +188,10 @@ final class EventMomentsTest {
 
     @Test
     void the_successor_is_killed_during_a_transfer_and_not_the_leader_that_got_the_request() throws Exception {
-        play("{kind: transfer-leader, target: n3, every: 10ms, for: 1ms}, {kind: kill, when: {during: leadership-transfer}}",
-                DEADLINE, () -> {});
+        play(
+                "{kind: transfer-leader, target: n3, every: 10ms, for: 1ms}, {kind: kill, when: {during: leadership-transfer}}",
+                DEADLINE,
+                () -> {});
 
         assertKilled("n3", "the request move-leader was sent to n1; it ");
     }
@@ -207,9 +219,11 @@ final class EventMomentsTest {
 
     @Test
     void no_node_is_killed_if_requests_end_before_the_delay_and_no_line_matches() throws Exception {
-        List<FaultSpec> never = play("{kind: kill, when: {during: compaction, delay: 2s}},"
-                + " {kind: kill, when: {after: defragmentation}}, {kind: kill, when: {logLine: panic}}",
-                Duration.ofMillis(300), () -> {
+        List<FaultSpec> never = play(
+                "{kind: kill, when: {during: compaction, delay: 2s}},"
+                        + " {kind: kill, when: {after: defragmentation}}, {kind: kill, when: {logLine: panic}}",
+                Duration.ofMillis(300),
+                () -> {
                     compact("n2", Event.Type.OK);
                     log("n2", "all is well");
                 });
@@ -224,15 +238,23 @@ final class EventMomentsTest {
         List<FaultSpec> read = faults("{kind: kill, when: {" + when + "}}");
 
         assertThat(ScenarioFile.parse("test", "name: t\nworkloads: [{kind: set}]\n" + ScenarioText.faults(read))
-                .faults()).isEqualTo(read);
+                        .faults())
+                .isEqualTo(read);
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = ';', value = {"during: compacting; compaction", "logLine: \"(\"; not a regular expression",
-        "after: snapshot, delay: 3s; from 0ms to 2s", "leaseEnds: 1s, delay: 1ms; only for during",
-        "delay: 1ms; one of"})
+    @CsvSource(
+            delimiter = ';',
+            value = {
+                "during: compacting; compaction",
+                "logLine: \"(\"; not a regular expression",
+                "after: snapshot, delay: 3s; from 0ms to 2s",
+                "leaseEnds: 1s, delay: 1ms; only for during",
+                "delay: 1ms; one of"
+            })
     void a_wrong_moment_is_refused(String when, String complaint) {
-        assertThatThrownBy(() -> faults("{kind: kill, when: {" + when + "}}")).isInstanceOf(ScenarioException.class)
+        assertThatThrownBy(() -> faults("{kind: kill, when: {" + when + "}}"))
+                .isInstanceOf(ScenarioException.class)
                 .hasMessageContaining(complaint);
     }
 }

@@ -75,19 +75,22 @@ class LoadClientsTest {
         var completions = new LinkedBlockingQueue<ClientProcess.Completion>();
         Path file = directory.resolve("history");
         try (var history = HistoryWriter.create(file, JsonNodeFactory.instance.objectNode());
-                var client = new ClientProcess(List.of("n1"), history, new ProcessIds(), node -> connect(blocks),
-                        completions::add)) {
+                var client = new ClientProcess(
+                        List.of("n1"), history, new ProcessIds(), node -> connect(blocks), completions::add)) {
             for (int i = 0; i < 2; i++) {
                 client.perform(READ);
                 assertThat(completions.take().outcome()).isInstanceOf(Outcome.Info.class);
             }
         }
 
-        assertThat(HistoryReader.read(file).operations()).extracting(operation -> operation.process())
-                .hasSize(2).doesNotHaveDuplicates();
+        assertThat(HistoryReader.read(file).operations())
+                .extracting(operation -> operation.process())
+                .hasSize(2)
+                .doesNotHaveDuplicates();
         assertThat(connections).hasSize(2).allSatisfy(connection -> {
             assertThat(connection.disconnected).isTrue();
-            assertThat(connection.senders).singleElement()
+            assertThat(connection.senders)
+                    .singleElement()
                     .matches(sender -> sender.getName().startsWith("client-") == blocks);
         });
     }
@@ -96,10 +99,17 @@ class LoadClientsTest {
     void a_client_thread_says_when_it_takes_an_operation_over_and_before_it_sends() throws Exception {
         var steps = new LinkedBlockingQueue<String>();
         try (var history = HistoryWriter.create(directory.resolve("history"), JsonNodeFactory.instance.objectNode());
-                var client = new ClientProcess(List.of("n1"), history, new ProcessIds(), node -> connect(true),
+                var client = new ClientProcess(
+                        List.of("n1"),
+                        history,
+                        new ProcessIds(),
+                        node -> connect(true),
                         completion -> steps.add("ended"))) {
-            client.perform(READ, null, () -> steps.add(Thread.currentThread().getName() + " has sent "
-                    + connections.get(0).senders.size()));
+            client.perform(
+                    READ,
+                    null,
+                    () -> steps.add(Thread.currentThread().getName() + " has sent "
+                            + connections.get(0).senders.size()));
 
             assertThat(steps.take()).startsWith("client-").endsWith(" has sent 0");
             assertThat(steps.take()).isEqualTo("ended");
@@ -123,8 +133,8 @@ class LoadClientsTest {
         var completions = new LinkedBlockingQueue<ClientProcess.Completion>();
         Path file = directory.resolve("history");
         try (var history = HistoryWriter.create(file, JsonNodeFactory.instance.objectNode());
-                var client = new ClientProcess(List.of("n1"), history, new ProcessIds(), node -> refusing,
-                        completions::add)) {
+                var client = new ClientProcess(
+                        List.of("n1"), history, new ProcessIds(), node -> refusing, completions::add)) {
             for (boolean isLost : List.of(false, false, true)) {
                 lost.set(isLost);
                 client.perform(READ);
@@ -132,7 +142,9 @@ class LoadClientsTest {
             }
         }
 
-        List<String> processes = HistoryReader.read(file).operations().stream().map(one -> one.process()).toList();
+        List<String> processes = HistoryReader.read(file).operations().stream()
+                .map(one -> one.process())
+                .toList();
         assertThat(processes.get(1)).isEqualTo(processes.get(0)).isNotEqualTo(processes.get(2));
     }
 
@@ -146,9 +158,13 @@ class LoadClientsTest {
                 store.disconnect();
             }
 
-            assertThat(connections).hasSize(expected)
+            assertThat(connections)
+                    .hasSize(expected)
                     .allMatch(connection -> connection.disconnected == (expected == clients));
-            assertThat(connections.stream().mapToInt(connection -> connection.senders.size()).sum()).isEqualTo(clients);
+            assertThat(connections.stream()
+                            .mapToInt(connection -> connection.senders.size())
+                            .sum())
+                    .isEqualTo(clients);
         }
         assertThat(connections).allMatch(connection -> connection.disconnected);
     }

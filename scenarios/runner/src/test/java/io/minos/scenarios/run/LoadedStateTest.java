@@ -11,12 +11,16 @@ class LoadedStateTest {
     private long nanos;
     private Optional<MemoryCluster.Leadership> leads = Optional.of(new MemoryCluster.Leadership("n1", 2));
 
-    private final LoadedState state = new LoadedState(new MemoryCluster() {
-        @Override
-        public Optional<Leadership> leadership() {
-            return leads;
-        }
-    }, Optional::empty, () -> false, () -> nanos);
+    private final LoadedState state = new LoadedState(
+            new MemoryCluster() {
+                @Override
+                public Optional<Leadership> leadership() {
+                    return leads;
+                }
+            },
+            Optional::empty,
+            () -> false,
+            () -> nanos);
 
     private Duration age() {
         return state.reign().orElseThrow().age();

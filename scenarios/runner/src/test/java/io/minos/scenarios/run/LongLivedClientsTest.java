@@ -58,15 +58,18 @@ class LongLivedClientsTest {
                 return node.equals("n3") ? new Repeating(super.connect(node, timeout)) : super.connect(node, timeout);
             }
         };
-        Scenario scenario =
-                ScenarioFile.parse("test", "name: memory\nconcurrency: 3\nrate: 300\nduration: 300ms\nworkloads:"
-                + " [{kind: register}, {kind: watch, streams: 1, old: 0}, {kind: long-lived, watches: " + watches
-                + "}]");
+        Scenario scenario = ScenarioFile.parse(
+                "test",
+                "name: memory\nconcurrency: 3\nrate: 300\nduration: 300ms\nworkloads:"
+                        + " [{kind: register}, {kind: watch, streams: 1, old: 0}, {kind: long-lived, watches: "
+                        + watches
+                        + "}]");
         var options = new RunSpec(scenario, 1, "").in(directory.resolve("run"));
 
         assertThat(PlainRun.perform(options, cluster, (recorder, random) -> new RunTest.Idle(), new Progress())
-                .checks())
-                .filteredOn(check -> check.check().equals("watch")).extracting(CheckResult::verdict)
+                        .checks())
+                .filteredOn(check -> check.check().equals("watch"))
+                .extracting(CheckResult::verdict)
                 .containsExactly(expected);
     }
 
@@ -95,15 +98,20 @@ class LongLivedClientsTest {
         facts.putArray("notJudged").add("revision");
         Path file = directory.resolve("history");
         try (var history = HistoryWriter.create(file, facts)) {
-            var lease = new LastingLease(new LeaseWorkload(1, 1, 600, 1, 1), cluster.nodes(),
+            var lease = new LastingLease(
+                    new LeaseWorkload(1, 1, 600, 1, 1),
+                    cluster.nodes(),
                     new NodeRecovery(Duration.ofSeconds(1), cluster, history, new ProcessIds()).client());
             try (lease) {
                 renewed.await();
             }
         }
 
-        assertThat(new LeaseCheck().check(HistoryReader.read(file), Budget.unlimited()).anomalies())
-                .extracting(Anomaly::kind).isEqualTo(drops ? List.of("gone") : List.of());
+        assertThat(new LeaseCheck()
+                        .check(HistoryReader.read(file), Budget.unlimited())
+                        .anomalies())
+                .extracting(Anomaly::kind)
+                .isEqualTo(drops ? List.of("gone") : List.of());
     }
 
     private record Repeating(Store store) implements Store {

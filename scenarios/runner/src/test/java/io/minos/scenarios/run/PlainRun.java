@@ -14,8 +14,11 @@ import java.util.random.RandomGenerator;
 final class PlainRun {
     private PlainRun() {}
 
-    static Judgement perform(RunSpec options, SystemUnderTest system,
-            BiFunction<Recorder, RandomGenerator, Faults> faults, Progress progress)
+    static Judgement perform(
+            RunSpec options,
+            SystemUnderTest system,
+            BiFunction<Recorder, RandomGenerator, Faults> faults,
+            Progress progress)
             throws IOException, InterruptedException {
         Plan plan = Plan.of(options.scenario(), new OperationsOffer(system::answers));
         return new Run(plan, options, system, faults, progress).perform();

@@ -44,10 +44,14 @@ class ScheduleTest {
 
     @Test
     void faults_are_injected_and_healed_at_their_times() throws Exception {
-        run("{kind: kill, target: n2, at: 30s}, {kind: pause, target: n1, at: 5s, for: 10s}, {kind: pause, target: n3, afterOperations: 2000}");
+        run(
+                "{kind: kill, target: n2, at: 30s}, {kind: pause, target: n1, at: 5s, for: 10s}, {kind: pause, target: n3, afterOperations: 2000}");
 
-        assertThat(calls).startsWith("5 inject n1", "15 heal n1", "20 inject n3", "30 inject n2")
-                .endsWith("60 heal all").contains("60 heal n2", "60 heal n3").hasSize(7);
+        assertThat(calls)
+                .startsWith("5 inject n1", "15 heal n1", "20 inject n3", "30 inject n2")
+                .endsWith("60 heal all")
+                .contains("60 heal n2", "60 heal n3")
+                .hasSize(7);
     }
 
     @Test
@@ -58,15 +62,26 @@ class ScheduleTest {
 
         assertThat(calls).containsExactly("65 inject n2", "70 heal n2", "72 inject n1", "77 heal n1", "77 heal all");
         assertThat(HistoryReader.read(directory.resolve(Reports.HISTORY)).notes(F.PHASE))
-                .extracting(event -> event.value().get("name").asText()).startsWith("setup", "load", "overtime", "heal");
+                .extracting(event -> event.value().get("name").asText())
+                .startsWith("setup", "load", "overtime", "heal");
     }
 
     @Test
     void a_repeated_fault_comes_again_and_never_overlaps_another_that_repeats() throws Exception {
-        run("{kind: kill, target: n1, at: 5s, every: 30s, for: 10s}, {kind: pause, target: n2, at: 5s, every: 30s, for: 5s}");
+        run(
+                "{kind: kill, target: n1, at: 5s, every: 30s, for: 10s}, {kind: pause, target: n2, at: 5s, every: 30s, for: 5s}");
 
-        assertThat(calls).containsExactly("5 inject n1", "15 heal n1", "15 inject n2", "20 heal n2",
-                "35 inject n1", "45 heal n1", "45 inject n2", "50 heal n2", "60 heal all");
+        assertThat(calls)
+                .containsExactly(
+                        "5 inject n1",
+                        "15 heal n1",
+                        "15 inject n2",
+                        "20 heal n2",
+                        "35 inject n1",
+                        "45 heal n1",
+                        "45 inject n2",
+                        "50 heal n2",
+                        "60 heal all");
     }
 
     @Test
@@ -83,10 +98,13 @@ class ScheduleTest {
     void a_fault_that_was_never_due_does_not_pass() throws Exception {
         Judgement judgement = run("{kind: pause, target: n1, afterOperations: 1000000}");
 
-        assertThat(judgement.checks()).filteredOn(check -> check.check().equals("faults")).singleElement().satisfies(check -> {
-            assertThat(check.verdict()).isEqualTo(Verdict.UNKNOWN);
-            assertThat(check.reason()).contains("pause", "the load ended before it was due");
-        });
+        assertThat(judgement.checks())
+                .filteredOn(check -> check.check().equals("faults"))
+                .singleElement()
+                .satisfies(check -> {
+                    assertThat(check.verdict()).isEqualTo(Verdict.UNKNOWN);
+                    assertThat(check.reason()).contains("pause", "the load ended before it was due");
+                });
     }
 
     @ParameterizedTest
@@ -122,7 +140,10 @@ class ScheduleTest {
     }
 
     private void takeLongIf(boolean isSlow) {
-        if (isSlow) Waits.unlessInterrupted(() -> load.sleepUntil(load.nanos() + Duration.ofSeconds(20).toNanos()));
+        if (isSlow) {
+            Waits.unlessInterrupted(
+                    () -> load.sleepUntil(load.nanos() + Duration.ofSeconds(20).toNanos()));
+        }
     }
 
     private long seconds() {
@@ -130,10 +151,18 @@ class ScheduleTest {
     }
 
     private Judgement run(String faults) throws Exception {
-        Scenario scenario = ScenarioFile.parse("test", "name: timed\nworkloads: [{kind: register}]\nduration: 60s\nfaults: [" + faults + "]");
+        Scenario scenario = ScenarioFile.parse(
+                "test", "name: timed\nworkloads: [{kind: register}]\nduration: 60s\nfaults: [" + faults + "]");
         var options = new RunSpec(scenario, 42, "./minos run").in(directory);
-        return new Run(Plan.of(scenario, new OperationsOffer(f -> true)), options, new MemoryCluster(), load,
-                (recorder, random) -> new Noting(), new Progress()).by(load).perform();
+        return new Run(
+                        Plan.of(scenario, new OperationsOffer(f -> true)),
+                        options,
+                        new MemoryCluster(),
+                        load,
+                        (recorder, random) -> new Noting(),
+                        new Progress())
+                .by(load)
+                .perform();
     }
 
     /** Notes each call with its second. */

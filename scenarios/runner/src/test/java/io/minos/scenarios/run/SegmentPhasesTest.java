@@ -70,6 +70,7 @@ class SegmentPhasesTest {
 
     @TempDir
     Path directory;
+
     private final Progress progress = new Progress();
     private volatile boolean hasHadFault;
     private volatile boolean hasHandedOver;
@@ -84,16 +85,23 @@ class SegmentPhasesTest {
         }
 
         private WithoutNodes(Scenario scenario, MemoryCluster store) throws IOException {
-            super(new ClusterSpec(Stores.program("reference"), scenario, directory.resolve("nodes"), Optional.empty(),
+            super(new ClusterSpec(
+                    Stores.program("reference"),
+                    scenario,
+                    directory.resolve("nodes"),
+                    Optional.empty(),
                     new SplittableRandom(1)));
             this.scenario = scenario;
             this.store = store;
         }
 
         Judgement runTwoSegments(boolean failFast) throws IOException, InterruptedException {
-            var options = new RunSpec(scenario, 1, "./minos run").in(directory).with(RunOption.FAIL_FAST, failFast).with(RunOption.CHECK_TIME, TIME_PER_CHECK);
+            var options = new RunSpec(scenario, 1, "./minos run")
+                    .in(directory)
+                    .with(RunOption.FAIL_FAST, failFast)
+                    .with(RunOption.CHECK_TIME, TIME_PER_CHECK);
             Plan plan = Plan.of(scenario, new OperationsOffer(this::answers));
-            return new LongRun(plan, options, 2, this, progress, line -> { }).perform();
+            return new LongRun(plan, options, 2, this, progress, line -> {}).perform();
         }
 
         @Override
@@ -196,13 +204,16 @@ class SegmentPhasesTest {
     private class LosingKeptKeys extends MemoryCluster {
         @Override
         Outcome<Answer> intercept(String node, Operation operation) {
-            return hasHandedOver && operation instanceof Operation.FinalRead read && read.prefix().equals("kept/")
-                    ? Outcome.ok(new Answer(new Action.Range("kept/", false, List.of(), 0))) : null;
+            return hasHandedOver
+                            && operation instanceof Operation.FinalRead read
+                            && read.prefix().equals("kept/")
+                    ? Outcome.ok(new Answer(new Action.Range("kept/", false, List.of(), 0)))
+                    : null;
         }
     }
 
     private Judgement recheck() throws IOException {
-        return SegmentJudge.recheck(directory, new Judge(Runnable::run, TIME_PER_CHECK), line -> { });
+        return SegmentJudge.recheck(directory, new Judge(Runnable::run, TIME_PER_CHECK), line -> {});
     }
 
     @Test
@@ -250,13 +261,16 @@ class SegmentPhasesTest {
         var printed = new StringWriter();
         var option = new HoldOption("--hold", "100ms", Baseline.NONE, new PrintWriter(printed), false);
         String fault = "\nfaults: [{kind: latency, target: n1, at: 50ms, for: 50ms, optional: true}]";
-        try (var hold = new Hold(option, directory, false); var cluster = new WithoutNodes(BRIEF + fault, store) {
-            @Override
-            public <T> Optional<T> capability(Class<T> type) {
-                return Set.of(HeldNodes.class, NodeInspection.class, SystemUnderTest.class).contains(type)
-                        ? capabilities().find(type) : Optional.empty();
-            }
-        }) {
+        try (var hold = new Hold(option, directory, false);
+                var cluster = new WithoutNodes(BRIEF + fault, store) {
+                    @Override
+                    public <T> Optional<T> capability(Class<T> type) {
+                        return Set.of(HeldNodes.class, NodeInspection.class, SystemUnderTest.class)
+                                        .contains(type)
+                                ? capabilities().find(type)
+                                : Optional.empty();
+                    }
+                }) {
             progress.holdBy(hold);
             assertThat(cluster.runTwoSegments(false).verdict()).isEqualTo(Verdict.INVALID);
         }

@@ -36,10 +36,17 @@ import org.junit.jupiter.api.io.TempDir;
 /** Whole runs of a storm on a store in memory, whose n2 falls ill at every heal and is cured by the next fault. */
 @Timeout(180)
 class StormRunTest {
-    private enum Illness { NONE, DIVERGES, DIVERGES_UNTIL_HEAL_PHASE, HANGS, REFUSES }
+    private enum Illness {
+        NONE,
+        DIVERGES,
+        DIVERGES_UNTIL_HEAL_PHASE,
+        HANGS,
+        REFUSES
+    }
 
     @TempDir
     Path directory;
+
     private final AtomicInteger injections = new AtomicInteger();
     private volatile Illness illness = Illness.NONE;
 
@@ -50,19 +57,29 @@ class StormRunTest {
                 if (!node.equals("n2") || illness == Illness.NONE) return null;
                 if (illness == Illness.REFUSES) return Outcome.of(new CallError("unavailable", true, ""));
                 if (illness == Illness.HANGS) {
-                    return operation instanceof Operation.Add ? Outcome.of(new CallError("unavailable", true, "")) : null;
+                    return operation instanceof Operation.Add
+                            ? Outcome.of(new CallError("unavailable", true, ""))
+                            : null;
                 }
                 if (!(operation instanceof Operation.FinalRead read && read.serializable())) return null;
-                Answer right = connect("n1", Duration.ofSeconds(1)).perform(read).join().success().orElseThrow();
-                return Outcome.ok(new Answer(new Action.Range(read.prefix(), true, List.of(), 0),
+                Answer right = connect("n1", Duration.ofSeconds(1))
+                        .perform(read)
+                        .join()
+                        .success()
+                        .orElseThrow();
+                return Outcome.ok(new Answer(
+                        new Action.Range(read.prefix(), true, List.of(), 0),
                         new Event.Facts(right.facts().revision(), 2, node)));
             }
         };
-        Scenario scenario = ScenarioFile.parse("test", "name: storm\nworkloads: [{kind: register}, {kind: set}]\n"
-                + "storm: {kinds: [pause], rate: 20, for: 1ms..50ms, round: 500ms, calm: 300ms}\nduration: " + duration);
+        Scenario scenario = ScenarioFile.parse(
+                "test",
+                "name: storm\nworkloads: [{kind: register}, {kind: set}]\n"
+                        + "storm: {kinds: [pause], rate: 20, for: 1ms..50ms, round: 500ms, calm: 300ms}\nduration: "
+                        + duration);
         var options = new RunSpec(scenario, 42, "./minos run").in(directory).with(RunOption.FAIL_FAST, true);
-        return PlainRun.perform(options, cluster, (recorder, random) -> faults(new FaultJournal(recorder), afterHeal),
-                new Progress());
+        return PlainRun.perform(
+                options, cluster, (recorder, random) -> faults(new FaultJournal(recorder), afterHeal), new Progress());
     }
 
     private Faults faults(FaultJournal journal, Illness afterHeal) {
@@ -108,7 +125,10 @@ class StormRunTest {
     }
 
     private static CheckResult check(Judgement judgement, String name) {
-        return judgement.checks().stream().filter(check -> check.check().equals(name)).findFirst().orElseThrow();
+        return judgement.checks().stream()
+                .filter(check -> check.check().equals(name))
+                .findFirst()
+                .orElseThrow();
     }
 
     @Test
@@ -123,7 +143,8 @@ class StormRunTest {
 
     @Test
     void a_storm_waits_for_a_timed_fault_that_outlasts_the_load() throws Exception {
-        List<FaultRecord> faults = run(Illness.NONE, "500ms\nfaults: [{kind: kill, target: n1, for: 3s}]").faults();
+        List<FaultRecord> faults = run(Illness.NONE, "500ms\nfaults: [{kind: kill, target: n1, for: 3s}]")
+                .faults();
 
         assertThat(faults.get(1).injectedNanos()).isGreaterThan(faults.get(0).healedNanos());
     }
@@ -142,7 +163,8 @@ class StormRunTest {
         Judgement judgement = run(Illness.REFUSES, "10m", MemoryCluster.Lie.STALE_READ);
 
         assertThat(judgement.verdict()).isEqualTo(Verdict.INVALID);
-        assertThat(HistoryReader.read(directory.resolve(Reports.HISTORY)).phaseIndex("recovery")).isEmpty();
+        assertThat(HistoryReader.read(directory.resolve(Reports.HISTORY)).phaseIndex("recovery"))
+                .isEmpty();
     }
 
     @Test
@@ -155,13 +177,16 @@ class StormRunTest {
     @Test
     @Tag("long")
     void a_divergence_that_the_final_reads_miss_is_no_pass() throws Exception {
-        assertThat(run(Illness.DIVERGES_UNTIL_HEAL_PHASE, "10m").toConfirm()).asString().contains("n1 and n2 differed");
+        assertThat(run(Illness.DIVERGES_UNTIL_HEAL_PHASE, "10m").toConfirm())
+                .asString()
+                .contains("n1 and n2 differed");
     }
 
     @Test
     @Tag("long")
     void a_short_calm_goes_on_while_a_node_fails_one_kind_of_request() throws Exception {
-        assertThat(check(run(Illness.HANGS, "15s"), "recovery").anomalies()).extracting(Anomaly::kind)
+        assertThat(check(run(Illness.HANGS, "15s"), "recovery").anomalies())
+                .extracting(Anomaly::kind)
                 .contains("partial-outage");
     }
 }

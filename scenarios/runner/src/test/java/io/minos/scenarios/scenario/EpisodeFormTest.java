@@ -10,8 +10,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class EpisodeFormTest {
     private static Scenario read(String steps) {
-        return ScenarioValidator.checked(ScenarioFile.parse("s.yaml",
-                "name: s\nworkloads: [{kind: register}]\nepisodes: [{name: 'a: b', steps: [" + steps + "]}]"), "s.yaml");
+        return ScenarioValidator.checked(
+                ScenarioFile.parse(
+                        "s.yaml",
+                        "name: s\nworkloads: [{kind: register}]\nepisodes: [{name: 'a: b', steps: [" + steps + "]}]"),
+                "s.yaml");
     }
 
     @Test
@@ -36,7 +39,8 @@ class EpisodeFormTest {
             {wait: 1h}                   | must be at most 300s
             """)
     void a_wrong_step_is_refused_with_its_place(String steps, String says) {
-        assertThatThrownBy(() -> read(steps)).isInstanceOf(ScenarioException.class)
+        assertThatThrownBy(() -> read(steps))
+                .isInstanceOf(ScenarioException.class)
                 .hasMessageContainingAll("episodes[0].steps[", says);
     }
 }

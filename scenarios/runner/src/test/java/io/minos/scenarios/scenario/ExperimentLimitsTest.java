@@ -18,20 +18,26 @@ class ExperimentLimitsTest {
     void a_latency_is_spelt_like_every_other_duration() {
         Scenario scenario = ScenarioFile.parse("f.yaml", FAULTY + "limits: {p50: 200 ms, p90: 1s500ms, p99: 1m30s}");
 
-        assertThat(scenario.experiment().serviceLimits().during()).extracting(ServiceLimit::value)
+        assertThat(scenario.experiment().serviceLimits().during())
+                .extracting(ServiceLimit::value)
                 .containsExactly(2e8, 1.5e9, 9e10);
         assertThat(ScenarioFile.parse("f.yaml", ScenarioText.full(scenario))).isEqualTo(scenario);
     }
 
     @Test
     void limits_are_read_and_survive_in_a_stored_scenario() {
-        Scenario scenario = ScenarioFile.parse("f.yaml", FAULTY
-                + "limits: {writesAgain: 5s, errors: 2.5 %, p99: 1.5s, throughput: 50/s, after: {within: 3s, p50: 2x, throughput: 80%}}");
+        Scenario scenario = ScenarioFile.parse(
+                "f.yaml",
+                FAULTY
+                        + "limits: {writesAgain: 5s, errors: 2.5 %, p99: 1.5s, throughput: 50/s, after: {within: 3s, p50: 2x, throughput: 80%}}");
 
         ServiceLimits limits = scenario.experiment().serviceLimits();
         assertThat(limits.during()).extracting(ServiceLimit::value).containsExactly(0.025, 1.5e9, 50.0);
         assertThat(limits.during()).noneMatch(ServiceLimit::relative);
-        assertThat(limits.after()).allMatch(ServiceLimit::relative).extracting(ServiceLimit::value).containsExactly(2.0, 0.8);
+        assertThat(limits.after())
+                .allMatch(ServiceLimit::relative)
+                .extracting(ServiceLimit::value)
+                .containsExactly(2.0, 0.8);
         assertThat(limits.within()).isEqualTo(Duration.ofSeconds(3));
         assertThat(ScenarioFile.parse("f.yaml", ScenarioText.full(scenario))).isEqualTo(scenario);
     }
@@ -54,7 +60,9 @@ class ExperimentLimitsTest {
             """)
     void a_limit_that_cannot_be_meant_is_refused_in_one_line(String limits, String message) {
         assertThatThrownBy(() -> checked(FAULTY + "limits: " + limits))
-                .isInstanceOf(ScenarioException.class).hasMessageContaining(message).hasMessageNotContaining("\n");
+                .isInstanceOf(ScenarioException.class)
+                .hasMessageContaining(message)
+                .hasMessageNotContaining("\n");
     }
 
     @Test

@@ -51,7 +51,9 @@ class OpenLoopFileTest {
         OPEN; faults: [{kind: surge, parameters: {factor: 1}}] | factor must be a whole number from 2 to 1000
         """)
     void a_mistake_gets_one_line(String fields, String complaint) {
-        assertThatThrownBy(() -> read(fields)).isInstanceOf(ScenarioException.class).hasMessageContaining(complaint)
+        assertThatThrownBy(() -> read(fields))
+                .isInstanceOf(ScenarioException.class)
+                .hasMessageContaining(complaint)
                 .hasMessageNotContaining("\n");
     }
 }

@@ -31,7 +31,8 @@ class PromisesSectionTest {
 
         assertThat(String.join("; ", scenario.promises().weaknesses())).isEqualTo(weaknesses);
         assertThat(scenario.promises().covers("kill")).isEqualTo(coversKill);
-        assertThat(ScenarioFile.parse("again.yaml", ScenarioText.full(scenario))).isEqualTo(scenario);
+        assertThat(ScenarioFile.parse("again.yaml", ScenarioText.full(scenario)))
+                .isEqualTo(scenario);
     }
 
     @ParameterizedTest
@@ -51,7 +52,8 @@ class PromisesSectionTest {
             """)
     void a_mistake_is_named_with_its_field(String promises, String complaint) {
         assertThatThrownBy(() -> ScenarioFile.parse("weak.yaml", HEAD + "promises: " + promises))
-                .isInstanceOf(ScenarioException.class).hasMessageContaining(complaint);
+                .isInstanceOf(ScenarioException.class)
+                .hasMessageContaining(complaint);
     }
 
     @ParameterizedTest
@@ -61,7 +63,9 @@ class PromisesSectionTest {
             {reads: sequential}                            | false
             """)
     void only_the_weakest_reads_leave_the_isolation_level_open(String promises, boolean isOpen) {
-        assertThat(ScenarioFile.parse("weak.yaml", HEAD + "promises: " + promises).promises().isolationUnstated())
+        assertThat(ScenarioFile.parse("weak.yaml", HEAD + "promises: " + promises)
+                        .promises()
+                        .isolationUnstated())
                 .isEqualTo(isOpen);
     }
 
@@ -71,9 +75,15 @@ class PromisesSectionTest {
         Path store = Files.writeString(directory.resolve("store.yaml"), HEAD + "promises: {reads: eventual}");
         var target = RunOptions.NONE.with(RunOption.TARGET, "program:" + store);
 
-        assertThat(new Overrides(target).apply(ScenarioFile.parse("plain.yaml", HEAD)).promises().reads())
+        assertThat(new Overrides(target)
+                        .apply(ScenarioFile.parse("plain.yaml", HEAD))
+                        .promises()
+                        .reads())
                 .isEqualTo(Guarantees.Reads.EVENTUAL);
-        assertThat(new Overrides(target).apply(ScenarioFile.parse("own.yaml", HEAD + "promises: {}")).promises().reads())
+        assertThat(new Overrides(target)
+                        .apply(ScenarioFile.parse("own.yaml", HEAD + "promises: {}"))
+                        .promises()
+                        .reads())
                 .isEqualTo(Guarantees.Reads.LINEARIZABLE);
     }
 }

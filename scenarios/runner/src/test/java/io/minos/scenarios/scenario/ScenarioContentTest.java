@@ -13,7 +13,13 @@ class ScenarioContentTest {
     private static final String CONTENT = ScenarioContent.of(KILLS, KILLS);
 
     private static Scenario on(String target, int nodes) {
-        return new Overrides(RunOptions.NONE.with(RunOption.TARGET, target).with(RunOption.NODES, nodes).with(RunOption.TIME_LIMIT, Duration.ofSeconds(7)).with(RunOption.RATE, 50.0).with(RunOption.CONCURRENCY, 2)).apply(KILLS);
+        return new Overrides(RunOptions.NONE
+                        .with(RunOption.TARGET, target)
+                        .with(RunOption.NODES, nodes)
+                        .with(RunOption.TIME_LIMIT, Duration.ofSeconds(7))
+                        .with(RunOption.RATE, 50.0)
+                        .with(RunOption.CONCURRENCY, 2))
+                .apply(KILLS);
     }
 
     private static String contentOf(String yaml) {
@@ -23,7 +29,8 @@ class ScenarioContentTest {
 
     @Test
     void target_length_rate_more_nodes_and_an_upgrade_leave_the_scenario_the_same() {
-        assertThat(ScenarioContent.of(KILLS, Upgrades.over(on("etcd", 5), List.of("etcd:new")))).isEqualTo(CONTENT);
+        assertThat(ScenarioContent.of(KILLS, Upgrades.over(on("etcd", 5), List.of("etcd:new"))))
+                .isEqualTo(CONTENT);
     }
 
     @Test
@@ -35,14 +42,17 @@ class ScenarioContentTest {
     @Test
     void fewer_nodes_other_workloads_skipped_faults_and_an_edited_file_make_another_scenario() {
         Endpoints endpoints = Endpoints.parse("http://a:1,http://b:1,http://c:1");
-        Scenario attached = Plan.of(on(endpoints.target().toString(), 3), endpoints, false).scenario();
+        Scenario attached =
+                Plan.of(on(endpoints.target().toString(), 3), endpoints, false).scenario();
 
         assertThat(List.of(
-                ScenarioContent.of(KILLS, on("etcd", 1)),
-                ScenarioContent.of(KILLS, KILLS.with(ScenarioFile.workloads("--workload", List.of("register")))),
-                ScenarioContent.of(KILLS, attached),
-                contentOf(Catalogue.yaml("kills").replace("for: 3s", "for: 1ms")),
-                contentOf(Catalogue.yaml("kills") + "checks: [set]\n"))).doesNotContain(CONTENT);
+                        ScenarioContent.of(KILLS, on("etcd", 1)),
+                        ScenarioContent.of(
+                                KILLS, KILLS.with(ScenarioFile.workloads("--workload", List.of("register")))),
+                        ScenarioContent.of(KILLS, attached),
+                        contentOf(Catalogue.yaml("kills").replace("for: 3s", "for: 1ms")),
+                        contentOf(Catalogue.yaml("kills") + "checks: [set]\n")))
+                .doesNotContain(CONTENT);
     }
 
     /** Policies pin the digest of this text. */
@@ -70,7 +80,8 @@ class ScenarioContentTest {
         String file = "name: a\nduration: 30s\nworkloads: [{kind: set}]\ncluster: {target: etcd}\nfaults:\n"
                 + "  - {kind: upgrade, at: 1s, parameters: {to: 'etcd:new'}, %s}";
 
-        assertThat(Upgrades.finalTargets(Upgrades.over(KILLS, List.of("etcd:a", "etcd:b")))).containsExactly("etcd:b");
+        assertThat(Upgrades.finalTargets(Upgrades.over(KILLS, List.of("etcd:a", "etcd:b"))))
+                .containsExactly("etcd:b");
         assertThat(Upgrades.finalTargets(ScenarioFile.parse("file", file.formatted("for: 10s"))))
                 .containsExactly("etcd");
         assertThat(Upgrades.finalTargets(ScenarioFile.parse("file", file.formatted("target: n1"))))

@@ -37,7 +37,8 @@ class StoreTargetTest {
         Path file = Files.createFile(directory.resolve("kv.yaml"));
         Path relative = Path.of("").toAbsolutePath().relativize(file);
 
-        StoreTarget absolute = StoreTarget.parse("program:" + relative + "?level=one").absolute();
+        StoreTarget absolute =
+                StoreTarget.parse("program:" + relative + "?level=one").absolute();
 
         assertThat(absolute).hasToString("program:" + file + "?level=one");
         assertThat(absolute.file().orElseThrow().values()).isEqualTo(Map.of("level", "one"));

@@ -16,9 +16,12 @@ class StormFormTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"storm: {kinds: [kill, pause]}",
-        "storm: {rate: 0.5, round: 2s, calm: 20s, for: 5ms .. 1s, kinds: [{kind: latency, weight: 3, for: 2s,"
-                + " target: [leader, all], parameters: {latency: 5ms}}, clog]}\nfaults: [{kind: wipe, for: 1s}]"})
+    @ValueSource(
+            strings = {
+                "storm: {kinds: [kill, pause]}",
+                "storm: {rate: 0.5, round: 2s, calm: 20s, for: 5ms .. 1s, kinds: [{kind: latency, weight: 3, for: 2s,"
+                        + " target: [leader, all], parameters: {latency: 5ms}}, clog]}\nfaults: [{kind: wipe, for: 1s}]"
+            })
     void a_storm_reads_back_as_it_is_written(String storm) {
         Scenario scenario = read(storm);
 
@@ -27,10 +30,17 @@ class StormFormTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = ';', value = {"{kinds: []}; must list faults", "{kinds: [wipe]}; list it under faults",
-        "{kinds: [kill], rate: 0}; from 0.01 to 100", "{kinds: [kill], for: 2s..1s}; a range such as",
-        "{kinds: [kill], round: 0s}; from 1ms to 5m", "{kinds: [{kind: kill, weight: 0}]}; from 1 to 1000",
-        "{kinds: [pause, {kind: kill, target: n9}]}; storm.kinds[1].target"})
+    @CsvSource(
+            delimiter = ';',
+            value = {
+                "{kinds: []}; must list faults",
+                "{kinds: [wipe]}; list it under faults",
+                "{kinds: [kill], rate: 0}; from 0.01 to 100",
+                "{kinds: [kill], for: 2s..1s}; a range such as",
+                "{kinds: [kill], round: 0s}; from 1ms to 5m",
+                "{kinds: [{kind: kill, weight: 0}]}; from 1 to 1000",
+                "{kinds: [pause, {kind: kill, target: n9}]}; storm.kinds[1].target"
+            })
     void a_wrong_storm_is_refused(String storm, String complaint) {
         assertThatThrownBy(() -> read("storm: " + storm)).hasMessageContaining(complaint);
     }
@@ -39,7 +49,9 @@ class StormFormTest {
     void a_storm_may_hit_all_nodes_and_has_no_number_of_faults() {
         Scenario scenario = read("storm: {kinds: [kill, pause]}");
 
-        assertThat(BlastRadius.of(scenario).toString()).startsWith("at most 3 of 3").doesNotContain("more");
+        assertThat(BlastRadius.of(scenario).toString())
+                .startsWith("at most 3 of 3")
+                .doesNotContain("more");
         assertThat(ScenarioSize.of(scenario).line()).startsWith("a storm of 2 kinds, 30 s");
     }
 

@@ -17,14 +17,16 @@ import org.junit.jupiter.api.Test;
  * golden files, which is right only after a scenario has been added or edited.
  */
 class WrittenScenariosTest {
-    private static final Path HOME = Path.of(System.getProperty("minos.home")).toAbsolutePath().normalize();
+    private static final Path HOME =
+            Path.of(System.getProperty("minos.home")).toAbsolutePath().normalize();
     private static final Path GOLDEN = HOME.resolve("scenarios/runner/src/test/resources/io/minos/scenarios/scenario");
 
     /** The inputs have every key, and some scenarios that a hunt has drawn. */
     @Test
     void every_key_is_written_as_before() throws IOException {
         StringBuilder written = new StringBuilder();
-        for (String yaml : Files.readString(GOLDEN.resolve("written-inputs.txt")).split("(?m)^---\n", -1)) {
+        for (String yaml :
+                Files.readString(GOLDEN.resolve("written-inputs.txt")).split("(?m)^---\n", -1)) {
             Scenario scenario = ScenarioFile.parse(HOME.resolve("f.yaml").toString(), yaml);
             written.append(bothForms(scenario));
             String full = ScenarioText.full(scenario);
@@ -41,7 +43,9 @@ class WrittenScenariosTest {
         StringBuilder digests = new StringBuilder();
         Catalogue.names().forEach(name -> digests.append(digest(name, Catalogue.scenario(name))));
         try (Stream<Path> files = Files.walk(HOME.resolve("examples"))) {
-            files.filter(file -> file.toString().endsWith(".yaml") && !file.toString().contains("/target/")).sorted()
+            files.filter(file -> file.toString().endsWith(".yaml")
+                            && !file.toString().contains("/target/"))
+                    .sorted()
                     .filter(file -> !file.endsWith("ledger.yaml")) // Its workload is a class of the example.
                     .filter(file -> ScenarioFile.text(file).lines().anyMatch(line -> line.startsWith("workloads:")))
                     .forEach(file -> digests.append(digest(HOME.relativize(file).toString(), ScenarioFile.read(file))));

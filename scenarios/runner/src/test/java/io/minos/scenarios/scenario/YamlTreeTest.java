@@ -43,14 +43,17 @@ class YamlTreeTest {
 
     @Test
     void scalars_are_what_jackson_makes_of_them() throws IOException {
-        String yaml = "{a: yes, b: 'yes', c: 1_000, d: 0x10, e: 1.50, f: ~, g: , h: 2026-01-31, i: Off, j: 1:30, k: !!str 5, l: 010}";
+        String yaml =
+                "{a: yes, b: 'yes', c: 1_000, d: 0x10, e: 1.50, f: ~, g: , h: 2026-01-31, i: Off, j: 1:30, k: !!str 5, l: 010}";
 
-        assertThat(ScenarioFile.tree("f", yaml)).isEqualTo(YAMLMapper.builder().build().readTree(yaml));
+        assertThat(ScenarioFile.tree("f", yaml))
+                .isEqualTo(YAMLMapper.builder().build().readTree(yaml));
     }
 
     @Test
     void a_no_break_space_within_quotes_stays() {
-        assertThat(ScenarioFile.tree("f", "😀: &a '1\u00a0km'").path("😀").asText()).isEqualTo("1\u00a0km");
+        assertThat(ScenarioFile.tree("f", "😀: &a '1\u00a0km'").path("😀").asText())
+                .isEqualTo("1\u00a0km");
     }
 
     static Stream<Arguments> mistakes() {
@@ -59,12 +62,15 @@ class YamlTreeTest {
             doubling.append("a%d: &a%d [*a%d, *a%d]\n".formatted(i, i, i - 1, i - 1));
         }
         return Stream.of(
-                Arguments.of(PLAIN.replace("  - {kind: set}", "\t- {kind: set}"), "f line 3, column 1: is not YAML: the line has a tab"),
+                Arguments.of(
+                        PLAIN.replace("  - {kind: set}", "\t- {kind: set}"),
+                        "f line 3, column 1: is not YAML: the line has a tab"),
                 Arguments.of("```yaml\n" + PLAIN + "```\n", "f line 1, column 1: is not YAML"),
                 Arguments.of(PLAIN.replace(' ', '\u00a0'), "f"),
                 Arguments.of(PLAIN.replace("set", "sett").replace('\n', '\r'), "f line 3, column 6: workloads[0].kind"),
                 Arguments.of(PLAIN.replace("n3", "*hunter2"), "f line 5, column 27: is not YAML: no &anchor"),
-                Arguments.of(PLAIN + "limits: {<<: {newLeadr: 1s}}", "f line 7, column 15: limits.newLeadr is not a field"),
+                Arguments.of(
+                        PLAIN + "limits: {<<: {newLeadr: 1s}}", "f line 7, column 15: limits.newLeadr is not a field"),
                 Arguments.of(PLAIN + "limits: {<<: 5}", "f line 7, column 14: is merged by <<"),
                 Arguments.of(PLAIN + "---\nrate: 5", "f line 8, column 1: a second YAML document"),
                 Arguments.of(PLAIN + "rate: \u0007", "f line 7: is not YAML: it has the control character U+0007"),
@@ -81,8 +87,13 @@ class YamlTreeTest {
     @ParameterizedTest(name = "{1}")
     @MethodSource("mistakes")
     void a_refusal_is_one_short_line_with_the_cause(String yaml, String why) {
-        assertThatThrownBy(() -> ScenarioFile.parse("f", yaml)).isInstanceOf(ScenarioException.class).message()
-                .startsWith(why).hasLineCount(1).hasSizeLessThan(1_600).doesNotContain("hunter2");
+        assertThatThrownBy(() -> ScenarioFile.parse("f", yaml))
+                .isInstanceOf(ScenarioException.class)
+                .message()
+                .startsWith(why)
+                .hasLineCount(1)
+                .hasSizeLessThan(1_600)
+                .doesNotContain("hunter2");
     }
 
     @Test

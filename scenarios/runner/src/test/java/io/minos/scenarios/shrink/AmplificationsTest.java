@@ -35,8 +35,10 @@ class AmplificationsTest {
             """);
 
     private static List<Variant> variants(Scenario scenario, Optional<SweepAim> crash) {
-        return Amplifications.of(scenario, new Observation(List.of(), Optional.of(Duration.ofSeconds(9)), Set.of(),
-                List.of(), OptionalInt.of(2), crash));
+        return Amplifications.of(
+                scenario,
+                new Observation(
+                        List.of(), Optional.of(Duration.ofSeconds(9)), Set.of(), List.of(), OptionalInt.of(2), crash));
     }
 
     private static List<Variant> ofHunted(Scenario scenario) {
@@ -44,7 +46,10 @@ class AmplificationsTest {
     }
 
     private static String text(List<Variant> variants, String step) {
-        return text(variants.stream().filter(variant -> variant.step().equals(step)).findFirst().orElseThrow());
+        return text(variants.stream()
+                .filter(variant -> variant.step().equals(step))
+                .findFirst()
+                .orElseThrow());
     }
 
     private static String text(Variant variant) {
@@ -55,7 +60,8 @@ class AmplificationsTest {
 
     @Test
     void each_kind_is_tried_alone_in_a_storm() {
-        assertThat(text(ofHunted(HUNTED), "a busy storm, only kill")).contains("storm:", "kind: kill", "rate: 600")
+        assertThat(text(ofHunted(HUNTED), "a busy storm, only kill"))
+                .contains("storm:", "kind: kill", "rate: 600")
                 .doesNotContain("episodes", "pause");
     }
 
@@ -63,7 +69,8 @@ class AmplificationsTest {
     void a_storms_latency_may_outlast_a_round_and_need_not() {
         Scenario slow = ScenarioFile.parse("s", "{name: s, workloads: [{kind: set}], storm: {kinds: [kill, latency]}}");
 
-        assertThat(text(variants(slow, Optional.empty()), "a busy storm")).contains("round: 4s")
+        assertThat(text(variants(slow, Optional.empty()), "a busy storm"))
+                .contains("round: 4s")
                 .containsPattern("kind: latency.*for: 1ms..12s");
     }
 
@@ -75,21 +82,27 @@ class AmplificationsTest {
 
     @Test
     void a_sweep_is_aimed_at_the_state_that_failed_and_ends_soon_after_it() {
-        Scenario swept = ScenarioFile.parse("swept.yaml", "{name: s, workloads: [{kind: set}], sweep: 1m, swept: [p1]}");
-        var crash = new SweepAim("after the rename of *.tmp to db", CrashState.NAMES, true, false, List.of("rename of *.tmp to db"));
+        Scenario swept =
+                ScenarioFile.parse("swept.yaml", "{name: s, workloads: [{kind: set}], sweep: 1m, swept: [p1]}");
+        var crash = new SweepAim(
+                "after the rename of *.tmp to db", CrashState.NAMES, true, false, List.of("rename of *.tmp to db"));
         assertThat(text(variants(swept, Optional.of(crash)), "aimed at its system call"))
-                .doesNotContain("swept").contains("duration: 11s",
-                "sweepAt: {point: after the rename of *.tmp to db, state: names, allNodes: true, setUpSynced: false,"
-                        + " unsynced: [rename of *.tmp to db]}");
+                .doesNotContain("swept")
+                .contains(
+                        "duration: 11s",
+                        "sweepAt: {point: after the rename of *.tmp to db, state: names, allNodes: true, setUpSynced: false,"
+                                + " unsynced: [rename of *.tmp to db]}");
         assertThat(SweepAim.ofRun(Map.of("crashPoint", crash.written()))).contains(crash);
     }
 
     @Test
     void an_aimed_sweep_is_first_tried_without_other_faults() {
-        Scenario swept = ScenarioFile.parse("swept.yaml",
+        Scenario swept = ScenarioFile.parse(
+                "swept.yaml",
                 "{name: s, workloads: [{kind: set}], sweep: 1m, faults: [{kind: kill, at: 1s, for: 1s}]}");
         var crash = new SweepAim("before the sync of db", CrashState.NOTHING, false, false, List.of());
         assertThat(text(Collections.max(variants(swept, Optional.of(crash)), Comparator.comparing(Variant::chance))))
-                .contains("duration: 4s", "sweepAt").doesNotContain("kill");
+                .contains("duration: 4s", "sweepAt")
+                .doesNotContain("kill");
     }
 }

@@ -39,9 +39,14 @@ class FailedStartTest {
             4300 EXIT
             5100 START
             5300 EXIT
-            """.replace("START", "NOTE 'node-state','value':{'node':'n1','state':'started'}")
-            .replace("EXIT", "NOTE 'node-state','value':{'node':'n1','state':'exited','requested':false,'status':1,"
-                    + "'logged':'cannot read <b>.snap'}").replace('\'', '"').replace(" NOTE ", NOTE)
+            """.replace(
+                    "START", "NOTE 'node-state','value':{'node':'n1','state':'started'}")
+            .replace(
+                    "EXIT",
+                    "NOTE 'node-state','value':{'node':'n1','state':'exited','requested':false,'status':1,"
+                            + "'logged':'cannot read <b>.snap'}")
+            .replace('\'', '"')
+            .replace(" NOTE ", NOTE)
             .replace(" FAULT ", FAULT);
     private static final String LOG = """
             2026-01-01 10:00:02.900 saving a snapshot
@@ -54,6 +59,7 @@ class FailedStartTest {
 
     @TempDir
     private Path directory;
+
     private Path run;
     private Judgement judgement;
 
@@ -69,34 +75,49 @@ class FailedStartTest {
         var out = new StringWriter();
         Conclusion.print(new PrintWriter(out, true), judgement);
 
-        assertThat(out.toString()).contains("INVALID: Failed start: n1 cannot start after a power cut.",
-                "cannot read <b>.snap", "n1 crashed 2 times in the same way.", "on n1: <b>.snap (1 write",
-                "saving a snapshot").doesNotContain("no fault");
+        assertThat(out.toString())
+                .contains(
+                        "INVALID: Failed start: n1 cannot start after a power cut.",
+                        "cannot read <b>.snap",
+                        "n1 crashed 2 times in the same way.",
+                        "on n1: <b>.snap (1 write",
+                        "saving a snapshot")
+                .doesNotContain("no fault");
     }
 
     @Test
     void a_headline_quotes_only_the_message_of_a_structured_entry() {
-        Judgement panics = LostWriteRun.judged(directory.resolve("json"), HISTORY,
+        Judgement panics = LostWriteRun.judged(
+                directory.resolve("json"),
+                HISTORY,
                 "{\"level\":\"panic\",\"ts\":\"2026-01-01T10:00:04.250Z\",\"msg\":\"no snapshot\",\"index\":7}\n");
 
-        assertThat(Headline.of(panics).sentence()).contains("n1 logged: no snapshot.").doesNotContain("level");
+        assertThat(Headline.of(panics).sentence())
+                .contains("n1 logged: no snapshot.")
+                .doesNotContain("level");
     }
 
     @Test
     void the_head_of_the_report_has_them_as_text() throws IOException {
         String page = Files.readString(Reports.write(run, judgement).html());
 
-        assertThat(page.substring(0, page.indexOf("</header>"))).contains("n1 cannot start after a power cut.",
-                "n1 crashed 2 times", "on n1: &lt;b&gt;.snap (1 write");
+        assertThat(page.substring(0, page.indexOf("</header>")))
+                .contains("n1 cannot start after a power cut.", "n1 crashed 2 times", "on n1: &lt;b&gt;.snap (1 write");
     }
 
     @Test
     void the_draft_has_them_and_quotes_the_crash_once() throws IOException {
-        Path issue = Shrinking.ofFinding(run, RunFindings.of(judgement).get(0).id()).within(Duration.ZERO)
-                .into(directory.resolve("out"), (file, place, failFast) -> judgement).issue();
+        Path issue = Shrinking.ofFinding(run, RunFindings.of(judgement).get(0).id())
+                .within(Duration.ZERO)
+                .into(directory.resolve("out"), (file, place, failFast) -> judgement)
+                .issue();
 
-        assertThat(Files.readString(issue)).startsWith("# kv: a node cannot start after a power cut: cannot read")
-                .contains("n1 crashed 2 times", ".snap (1 write from byte 0), wal", "saving a snapshot",
+        assertThat(Files.readString(issue))
+                .startsWith("# kv: a node cannot start after a power cut: cannot read")
+                .contains(
+                        "n1 crashed 2 times",
+                        ".snap (1 write from byte 0), wal",
+                        "saving a snapshot",
                         "04.200 loading\n4.250 s  2026-01-01 10:00:04.250 cannot read <b>.snap\n```")
                 .containsOnlyOnce("exits by itself");
     }

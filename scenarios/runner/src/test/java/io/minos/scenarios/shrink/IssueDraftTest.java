@@ -26,6 +26,7 @@ class IssueDraftTest {
 
     @TempDir
     private Path directory;
+
     private Judgement judgement;
 
     private static String add(int millis, String key) {
@@ -65,39 +66,64 @@ class IssueDraftTest {
     }
 
     private String draft(String events, String log) throws IOException {
-        String history = (START + events).lines()
+        String history = (START + events)
+                .lines()
                 .sorted(Comparator.comparingInt(line -> Integer.parseInt(line.split(" ", 2)[0])))
-                .collect(Collectors.joining("\n")).replace("NOTE ", "'process':'runner','type':'info','f':")
-                .replace("FAULT ", "'process':'nemesis','type':'info','f':").replace('\'', '"');
+                .collect(Collectors.joining("\n"))
+                .replace("NOTE ", "'process':'runner','type':'info','f':")
+                .replace("FAULT ", "'process':'nemesis','type':'info','f':")
+                .replace('\'', '"');
         Path run = directory.resolve("run");
         judgement = LostWriteRun.judged(run, history, log);
         Files.createDirectories(run.resolve("nodes/n1.crashed"));
-        return Files.readString(Shrinking.ofFinding(run, RunFindings.of(judgement).get(0).id(),
-                        ScenarioFile.parse("f", LostWriteRun.SCENARIO)).within(Duration.ZERO)
-                .into(directory.resolve("out"), (file, place, failFast) -> judgement).issue());
+        return Files.readString(Shrinking.ofFinding(
+                        run, RunFindings.of(judgement).get(0).id(), ScenarioFile.parse("f", LostWriteRun.SCENARIO))
+                .within(Duration.ZERO)
+                .into(directory.resolve("out"), (file, place, failFast) -> judgement)
+                .issue());
     }
 
     @Test
     void a_loss_after_a_restart_has_the_last_sighting_the_restart_and_what_the_node_recovered() throws IOException {
-        String banner = IntStream.range(0, 10).mapToObj(i -> "TIME option x" + (char) ('a' + i) + " is set\n")
-                .collect(Collectors.joining()) + "TIME replayed 0 writes\n";
+        String banner = IntStream.range(0, 10)
+                        .mapToObj(i -> "TIME option x" + (char) ('a' + i) + " is set\n")
+                        .collect(Collectors.joining())
+                + "TIME replayed 0 writes\n";
         String log = banner.replace("TIME", "2026-01-01 10:00:00.200") + "2026-01-01 10:00:00.300 stepping down\n"
                 + "2026-01-01 10:00:02.500 stepping down\n" + banner.replace("TIME", "2026-01-01 10:00:03.400");
 
         assertThat(draft(add(1000, "s/0/1") + read(2000, 1) + powerCut(3000) + read(4000, 0), log))
-                .containsSubsequence("1. **1.000 s** Client 0", "2. **2.000 s** Client 1", "3. **3.000 s** The power",
-                        "4. **3.300 s** n1 is started again", "5. **3.600 s** n1 is first seen to serve",
-                        "6. **4.000 s** Client 1", "first in step 6.", "Last seen by step 2.",
+                .containsSubsequence(
+                        "1. **1.000 s** Client 0",
+                        "2. **2.000 s** Client 1",
+                        "3. **3.000 s** The power",
+                        "4. **3.300 s** n1 is started again",
+                        "5. **3.600 s** n1 is first seen to serve",
+                        "6. **4.000 s** Client 1",
+                        "first in step 6.",
+                        "Last seen by step 2.",
                         "2.500 s  2026-01-01 10:00:02.500 stepping down",
-                        "3.400 s  2026-01-01 10:00:03.400 replayed 0 writes", "files that the crash left")
+                        "3.400 s  2026-01-01 10:00:03.400 replayed 0 writes",
+                        "files that the crash left")
                 .doesNotContain("lost nothing", "Known by", "10:00:00.200", "10:00:00.300");
     }
 
     @Test
     void of_a_repeated_episode_the_steps_have_the_whole_failing_repetition_and_no_other() throws IOException {
-        assertThat(draft(powerCut(1000) + episode(900, 1900) + powerCut(2000) + episode(1950, 2900) + powerCut(3000)
-                + add(3800, "s/0/1") + powerCut(4000) + read(4700, 0) + episode(2950, 4900), ""))
-                .contains("1. **3.000 s** The power", "**4.000 s** The power",
+        assertThat(draft(
+                        powerCut(1000)
+                                + episode(900, 1900)
+                                + powerCut(2000)
+                                + episode(1950, 2900)
+                                + powerCut(3000)
+                                + add(3800, "s/0/1")
+                                + powerCut(4000)
+                                + read(4700, 0)
+                                + episode(2950, 4900),
+                        ""))
+                .contains(
+                        "1. **3.000 s** The power",
+                        "**4.000 s** The power",
                         "omits 2 earlier faults: the run had played the same episode 2 times before.");
     }
 
@@ -111,7 +137,8 @@ class IssueDraftTest {
 
     @Test
     void the_files_of_a_crash_are_not_offered_for_a_violation_before_it() throws IOException {
-        assertThat(draft(add(1000, "s/0/1") + read(2000, 0) + powerCut(3000), "")).doesNotContain("crash left");
+        assertThat(draft(add(1000, "s/0/1") + read(2000, 0) + powerCut(3000), ""))
+                .doesNotContain("crash left");
         assertThat(RunFacts.recover(directory.resolve("run"), judgement)).isEmpty();
     }
 
@@ -128,14 +155,23 @@ class IssueDraftTest {
                 %d 'process':'0','node':'n1','type':'invoke','f':'write','value':{'key':'r/3','value':'%s'}
                 %d 'process':'0','node':'n1','type':'ok','f':'write','value':{'key':'r/3','value':'%2$s'}
                 """;
-        String kvs = IntStream.range(3, 9).mapToObj(key -> "{'key':'r/" + key + "','value':'old'}")
+        String kvs = IntStream.range(3, 9)
+                .mapToObj(key -> "{'key':'r/" + key + "','value':'old'}")
                 .collect(Collectors.joining(","));
-        String others = IntStream.range(4, 9).mapToObj(key -> write.formatted(600 + 20 * key, "old", 610 + 20 * key)
-                .replace("r/3", "r/" + key)).collect(Collectors.joining());
+        String others = IntStream.range(4, 9)
+                .mapToObj(key ->
+                        write.formatted(600 + 20 * key, "old", 610 + 20 * key).replace("r/3", "r/" + key))
+                .collect(Collectors.joining());
 
-        assertThat(draft(others + write.formatted(1_000, "old", 1_010) + write.formatted(1_100, "new", 1_110) + """
+        assertThat(draft(
+                        others
+                                + write.formatted(1_000, "old", 1_010)
+                                + write.formatted(1_100, "new", 1_110)
+                                + """
                 1200 'process':'1','node':'n1','type':'invoke','f':'final-read','value':{'prefix':'r/'}
                 1210 'process':'1','node':'n1','type':'ok','f':'final-read','value':{'prefix':'r/','kvs':[%s],'count':6}
-                """.formatted(kvs), "")).contains("Among them is `r/3=old`");
+                """.formatted(kvs),
+                        ""))
+                .contains("Among them is `r/3=old`");
     }
 }

@@ -66,17 +66,30 @@ public final class LostWriteRun {
     /** @param facts further fields of the run event, each after a comma */
     public static Judgement write(Path directory, boolean lost, String value, String facts) {
         String json = TextNode.valueOf(value).toString();
-        return judged(directory, HISTORY.replace("KVS", lost ? "" : "{\"key\":\"s/0/1\",\"value\":VALUE}")
-                .replace("HEADER", lost ? ",\"facts\":{\"revision\":2,\"raftTerm\":2,\"memberId\":\"8e9e\"}" : "")
-                .replace("COUNT", lost ? "0" : "1").replace("FACTS", facts).replace("VALUE", json));
+        return judged(
+                directory,
+                HISTORY.replace("KVS", lost ? "" : "{\"key\":\"s/0/1\",\"value\":VALUE}")
+                        .replace(
+                                "HEADER",
+                                lost ? ",\"facts\":{\"revision\":2,\"raftTerm\":2,\"memberId\":\"8e9e\"}" : "")
+                        .replace("COUNT", lost ? "0" : "1")
+                        .replace("FACTS", facts)
+                        .replace("VALUE", json));
     }
 
     /** Writes a run that loses nothing, but whose node crashes with each of these messages. */
     public static Judgement crashing(Path directory, String... messages) {
-        String log = Stream.of(messages).map(message -> "panic: " + message + "\n\ngoroutine 7 [running]:\nmain.serve()\n")
+        String log = Stream.of(messages)
+                .map(message -> "panic: " + message + "\n\ngoroutine 7 [running]:\nmain.serve()\n")
                 .collect(Collectors.joining("2026-01-01 10:00:17.000 I | started\n", LOG, ""));
-        return judged(directory, HISTORY.replace("KVS", "{\"key\":\"s/0/1\",\"value\":VALUE}").replace("HEADER", "")
-                .replace("COUNT", "1").replace("FACTS", "").replace("VALUE", "\"e1\""), log);
+        return judged(
+                directory,
+                HISTORY.replace("KVS", "{\"key\":\"s/0/1\",\"value\":VALUE}")
+                        .replace("HEADER", "")
+                        .replace("COUNT", "1")
+                        .replace("FACTS", "")
+                        .replace("VALUE", "\"e1\""),
+                log);
     }
 
     /** @param events one a line: the time in milliseconds, and the other fields */
@@ -89,11 +102,19 @@ public final class LostWriteRun {
         try {
             Files.createDirectories(directory.resolve(RunLogs.NODES));
             Files.writeString(directory.resolve(RunLogs.NODES).resolve("n1.log"), log);
-            Files.write(directory.resolve(Reports.HISTORY), IntStream.range(0, lines.size()).mapToObj(i -> {
-                String[] line = lines.get(i).split(" ", 2);
-                return "{\"index\":" + i + ",\"time\":" + Long.parseLong(line[0]) * 1_000_000 + "," + line[1] + "}";
-            }).toList());
-            Judgement judgement = Run.judge(directory, directory.resolve(Reports.HISTORY), RunLogs.in(directory),
+            Files.write(
+                    directory.resolve(Reports.HISTORY),
+                    IntStream.range(0, lines.size())
+                            .mapToObj(i -> {
+                                String[] line = lines.get(i).split(" ", 2);
+                                return "{\"index\":" + i + ",\"time\":" + Long.parseLong(line[0]) * 1_000_000 + ","
+                                        + line[1] + "}";
+                            })
+                            .toList());
+            Judgement judgement = Run.judge(
+                    directory,
+                    directory.resolve(Reports.HISTORY),
+                    RunLogs.in(directory),
                     new Judge(Runnable::run, Duration.ofMinutes(1)));
             JudgementFile.write(judgement, directory.resolve(Reports.RESULT));
             Files.writeString(directory.resolve(Reports.HTML), "the report of " + directory);

@@ -29,16 +29,26 @@ class ShrinkCandidatesTest {
 
     private static List<Scenario> smaller(String rest) {
         return ShrinkCandidates.of(scenario(rest), NOTHING, GuaranteeBounds.optionalFlags(scenario(rest))).stream()
-                .map(Variant::scenario).toList();
+                .map(Variant::scenario)
+                .toList();
     }
 
     private static List<Integer> nodesUnder(String rest) {
-        return smaller(rest).stream().filter(each -> !each.faults().isEmpty()).map(each -> each.cluster().nodes())
-                .distinct().sorted().toList();
+        return smaller(rest).stream()
+                .filter(each -> !each.faults().isEmpty())
+                .map(each -> each.cluster().nodes())
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     private static Injection injection(FaultKind kind, String node, long atMillis, long endMillis) {
-        return new Injection(kind, List.of(node), Map.of(), Duration.ofMillis(atMillis), Duration.ofMillis(endMillis),
+        return new Injection(
+                kind,
+                List.of(node),
+                Map.of(),
+                Duration.ofMillis(atMillis),
+                Duration.ofMillis(endMillis),
                 Optional.of("n1"));
     }
 
@@ -52,19 +62,24 @@ class ShrinkCandidatesTest {
                   - {name: b, steps: [{kind: partition}, {await: just-elected}, {kind: kill}]}
                   - {name: c, steps: [{kind: kill}]}
                 """);
-        var observed = new Observation(List.of(), Optional.empty(), Set.of(), List.of(), OptionalInt.of(2), Optional.empty());
-        assertThat(ShrinkCandidates.of(run, observed, List.of())).map(candidate -> candidate.scenario().episodes())
-                .contains(run.episodes().subList(0, 2)).allMatch(run.episodes()::containsAll);
+        var observed =
+                new Observation(List.of(), Optional.empty(), Set.of(), List.of(), OptionalInt.of(2), Optional.empty());
+        assertThat(ShrinkCandidates.of(run, observed, List.of()))
+                .map(candidate -> candidate.scenario().episodes())
+                .contains(run.episodes().subList(0, 2))
+                .allMatch(run.episodes()::containsAll);
     }
 
     @Test
     void fewer_nodes_never_turn_lost_files_of_a_minority_into_those_of_a_majority() {
-        assertThat(nodesUnder("cluster: {nodes: 5}\nfaults: [{kind: wipe, at: 3s, for: 2s}]")).containsExactly(3, 5);
+        assertThat(nodesUnder("cluster: {nodes: 5}\nfaults: [{kind: wipe, at: 3s, for: 2s}]"))
+                .containsExactly(3, 5);
         assertThat(nodesUnder("cluster: {nodes: 5}\nfaults: [{kind: wipe, target: 'n1,n2', at: 3s, for: 2s}]"))
                 .containsExactly(5);
         assertThat(nodesUnder("faults: [{kind: io-point, at: 3s, for: 2s, parameters: {action: torn-write}}]"))
                 .containsExactly(3);
-        assertThat(nodesUnder("faults: [{kind: kill, target: follower, at: 3s, for: 2s}]")).containsExactly(1, 3);
+        assertThat(nodesUnder("faults: [{kind: kill, target: follower, at: 3s, for: 2s}]"))
+                .containsExactly(1, 3);
     }
 
     @Test
@@ -77,7 +92,8 @@ class ShrinkCandidatesTest {
 
     @Test
     void a_setting_on_which_a_guarantee_may_rest_stays() {
-        assertThat(smaller("cluster: {target: redis, flags: {min-replicas-to-write: 1}}")).isNotEmpty()
+        assertThat(smaller("cluster: {target: redis, flags: {min-replicas-to-write: 1}}"))
+                .isNotEmpty()
                 .allMatch(each -> each.cluster().flags().containsKey("min-replicas-to-write"));
         assertThat(smaller("cluster: {target: etcd, flags: {snapshot-count: 5}}"))
                 .anyMatch(each -> each.cluster().flags().isEmpty());
@@ -94,8 +110,8 @@ class ShrinkCandidatesTest {
     @Test
     void repeated_faults_become_those_that_happened_with_their_targets_and_without_new_overlaps() {
         Scenario scenario = scenario("faults: [{kind: kill, target: random, at: 1s, every: 2s, for: 2s}]");
-        List<Injection> happened = List.of(injection(FaultKind.KILL, "n1", 1_060, 3_010),
-                injection(FaultKind.KILL, "n3", 3_020, 5_020));
+        List<Injection> happened =
+                List.of(injection(FaultKind.KILL, "n1", 1_060, 3_010), injection(FaultKind.KILL, "n3", 3_020, 5_020));
         assertThat(ScenarioText.faults(ObservedFaults.of(scenario, happened))).isEqualTo("""
                 faults:
                   - {kind: kill, target: leader, at: 1.1s, for: 2s}
@@ -112,7 +128,9 @@ class ShrinkCandidatesTest {
                   - {kind: pause, target: leader, at: 25s, for: 1s}
                 """);
         List<FaultSpec> moved = ObservedFaults.withGapsOf(Duration.ofSeconds(2), scenario.faults());
-        assertThat(moved).extracting(fault -> fault.trigger().first().toSeconds()).containsExactly(2L, 3L, 8L);
+        assertThat(moved)
+                .extracting(fault -> fault.trigger().first().toSeconds())
+                .containsExactly(2L, 3L, 8L);
         assertThat(moved.get(1).trigger().moment()).isPresent();
     }
 

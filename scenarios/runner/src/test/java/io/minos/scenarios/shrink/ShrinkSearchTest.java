@@ -56,10 +56,22 @@ class ShrinkSearchTest {
 
         @Override
         public Observation observation() {
-            List<Injection> injections = scenario.allFaults().stream().map(fault -> new Injection(fault.kind(),
-                    List.of("n1"), Map.of(), Duration.ofSeconds(1), Duration.ofSeconds(2), Optional.of("n1"))).toList();
-            return new Observation(injections, Optional.of(Duration.ofSeconds(9)), Set.of("set"),
-                    scenario.shapes().orElse(SHAPES), OptionalInt.empty(), Optional.empty());
+            List<Injection> injections = scenario.allFaults().stream()
+                    .map(fault -> new Injection(
+                            fault.kind(),
+                            List.of("n1"),
+                            Map.of(),
+                            Duration.ofSeconds(1),
+                            Duration.ofSeconds(2),
+                            Optional.of("n1")))
+                    .toList();
+            return new Observation(
+                    injections,
+                    Optional.of(Duration.ofSeconds(9)),
+                    Set.of("set"),
+                    scenario.shapes().orElse(SHAPES),
+                    OptionalInt.empty(),
+                    Optional.empty());
         }
 
         @Override
@@ -69,8 +81,15 @@ class ShrinkSearchTest {
                 long nanos = Duration.ofSeconds(2L * faults.size() + 1).toNanos();
                 faults.add(new FaultTimeline.Fault(fault.kind(), Map.of(), List.of("n2"), nanos, nanos + 500_000_000));
             }
-            return new FaultTimeline(List.of("n1", "n2", "n3", "n4", "n5"), faults, List.of(),
-                    new TreeMap<>(Map.of(0L, "n1")), List.of(), 0, Duration.ofMillis(300), 30);
+            return new FaultTimeline(
+                    List.of("n1", "n2", "n3", "n4", "n5"),
+                    faults,
+                    List.of(),
+                    new TreeMap<>(Map.of(0L, "n1")),
+                    List.of(),
+                    0,
+                    Duration.ofMillis(300),
+                    30);
         }
 
         @Override
@@ -98,7 +117,8 @@ class ShrinkSearchTest {
             boolean failed = false;
             for (int index = 0; index < job.trials().size(); index++) {
                 Trial<FakeFailure> trial = job.trials().get(index);
-                long plays = trial.isScript ? scenario.episodes().get(index).repeat()
+                long plays = trial.isScript
+                        ? scenario.episodes().get(index).repeat()
                         : scenario.duration().dividedBy(PLAY);
                 int missed = 0;
                 int suspected = 0;
@@ -109,8 +129,10 @@ class ShrinkSearchTest {
                 }
                 stints.add(new Stint(missed, suspected, PLAY.multipliedBy(missed + suspected)));
             }
-            return new Attempt<>(failed ? Outcome.RECURRED : Outcome.MISSED,
-                    failed ? Optional.of(new FakeFailure(scenario)) : Optional.empty(), stints,
+            return new Attempt<>(
+                    failed ? Outcome.RECURRED : Outcome.MISSED,
+                    failed ? Optional.of(new FakeFailure(scenario)) : Optional.empty(),
+                    stints,
                     stints.stream().map(Stint::time).reduce(OVERHEAD, Duration::plus));
         }
 
@@ -137,9 +159,13 @@ class ShrinkSearchTest {
 
     /** A storm meets any bug of its kinds now and then. A script must aim at the leader, with the set's load. */
     private static double ofLeader(FaultKind kind, double chance, Scenario scenario) {
-        if (!scenario.faultKinds().contains(kind) || scenario.workloads(SetWorkload.class).findAny().isEmpty()) return 0;
-        return scenario.hasStorm() ? 0.03 : scenario.episodes().stream()
-                .anyMatch(episode -> episode.node() instanceof Target.Leader) ? chance : 0;
+        if (!scenario.faultKinds().contains(kind)
+                || scenario.workloads(SetWorkload.class).findAny().isEmpty()) return 0;
+        return scenario.hasStorm()
+                ? 0.03
+                : scenario.episodes().stream().anyMatch(episode -> episode.node() instanceof Target.Leader)
+                        ? chance
+                        : 0;
     }
 
     private static double partitionOfLeader(Scenario scenario) {
@@ -159,10 +185,14 @@ class ShrinkSearchTest {
         assertThat(ScenarioSize.of(result.scenario()).line()).contains("3 nodes, 1 workload,", "0 settings");
         assertThat(result.finished()).isTrue();
         assertThat(result.rate().runs()).isEqualTo(ShrinkSearch.MEASURED_RUNS_MAX);
-        assertThat(result.faults()).singleElement().extracting(fault -> fault.sentence(result.scenario())).asString()
+        assertThat(result.faults())
+                .singleElement()
+                .extracting(fault -> fault.sentence(result.scenario()))
+                .asString()
                 .matches("It needs a partition of the leader: with that fault it happened in \\d+ of 10 runs, after"
                         + " \\d+ s of load in all, and without it never in \\d+ s.");
-        assertThat(store.performed).anyMatch(run -> run.job().shared() && run.job().trials().size() > 3);
+        assertThat(store.performed)
+                .anyMatch(run -> run.job().shared() && run.job().trials().size() > 3);
         assertThat(store.clustersMax).isEqualTo(2);
     }
 
@@ -172,8 +202,11 @@ class ShrinkSearchTest {
             State<FakeFailure> result = new FlakyStore(seed, scenario -> ofLeader(FaultKind.PAUSE, 0.25, scenario))
                     .shrink(THREE_MINUTES, 2);
 
-            assertThat(result.scenario().episodes()).as("seed %d", seed).singleElement()
-                    .matches(episode -> Math.pow(0.75, episode.repeat()) < 0.2 && episode.faults().count() <= 2);
+            assertThat(result.scenario().episodes())
+                    .as("seed %d", seed)
+                    .singleElement()
+                    .matches(episode -> Math.pow(0.75, episode.repeat()) < 0.2
+                            && episode.faults().count() <= 2);
             assertThat(result.rate().runs()).as("seed %d", seed).isGreaterThanOrEqualTo(4);
         }
     }
@@ -182,8 +215,10 @@ class ShrinkSearchTest {
     void an_aged_store_is_first_replaced_by_an_empty_one() {
         Scenario aged = STORM.withAge(StoreAge.from(Path.of("start.zip")));
 
-        assertThat(new ShrinkSearch<>(aged, new FakeFailure(aged), THREE_MINUTES).next(THREE_MINUTES, 0)).get()
-                .extracting(Job::scenario).isEqualTo(STORM);
+        assertThat(new ShrinkSearch<>(aged, new FakeFailure(aged), THREE_MINUTES).next(THREE_MINUTES, 0))
+                .get()
+                .extracting(Job::scenario)
+                .isEqualTo(STORM);
     }
 
     @Test
@@ -196,15 +231,23 @@ class ShrinkSearchTest {
         assertThat(second.sweep()).isPositive();
         assertThat(second.allFaults()).isEmpty();
 
-        search.record(sweep, new Attempt<>(Outcome.RECURRED, Optional.of(new FakeFailure(second)),
-                List.of(new Stint(0, 1, PLAY)), OVERHEAD), THREE_MINUTES);
-        assertThat(search.state().faults()).map(fault -> fault.sentence(second))
+        search.record(
+                sweep,
+                new Attempt<>(
+                        Outcome.RECURRED,
+                        Optional.of(new FakeFailure(second)),
+                        List.of(new Stint(0, 1, PLAY)),
+                        OVERHEAD),
+                THREE_MINUTES);
+        assertThat(search.state().faults())
+                .map(fault -> fault.sentence(second))
                 .containsExactly("It also happened without a power cut.");
     }
 
     @Test
     void a_cut_that_has_missed_is_not_tried_on_every_relative() {
-        var store = new FlakyStore(1, scenario -> scenario.cluster().flags().size() == 2 ? partitionOfLeader(scenario) : 0);
+        var store =
+                new FlakyStore(1, scenario -> scenario.cluster().flags().size() == 2 ? partitionOfLeader(scenario) : 0);
         store.shrink(Duration.ofMinutes(20), 2);
 
         assertThat(store.performed.stream().filter(run -> run.job().step().startsWith("fewer settings")))
@@ -216,10 +259,15 @@ class ShrinkSearchTest {
         var store = new FlakyStore(3, scenario -> ofLeader(FaultKind.KILL, 0.06, scenario));
         State<FakeFailure> result = store.shrink(Duration.ofMinutes(10), 1);
 
-        List<Performed> own = store.performed.stream().filter(run -> run.job().scenario().equals(result.scenario()))
+        List<Performed> own = store.performed.stream()
+                .filter(run -> run.job().scenario().equals(result.scenario()))
                 .toList();
-        assertThat(result.rate()).isEqualTo(new RepeatRate(
-                (int) own.stream().filter(run -> run.attempt().failure().isPresent()).count(), own.size()));
+        assertThat(result.rate())
+                .isEqualTo(new RepeatRate(
+                        (int) own.stream()
+                                .filter(run -> run.attempt().failure().isPresent())
+                                .count(),
+                        own.size()));
         assertThat(result.rate().failed()).isLessThan(result.rate().runs());
     }
 
@@ -228,47 +276,68 @@ class ShrinkSearchTest {
         var store = new FlakyStore(1, ShrinkSearchTest::partitionOfLeader) {
             @Override
             Attempt<FakeFailure> run(Job<FakeFailure> job) {
-                return job.trials().get(0).record.runs() != 3 || job.trials().get(0).unjudged() > 0 ? super.run(job)
+                return job.trials().get(0).record.runs() != 3
+                                || job.trials().get(0).unjudged() > 0
+                        ? super.run(job)
                         : new Attempt<>(Outcome.INCONCLUSIVE, Optional.empty(), List.of(), OVERHEAD);
             }
         };
         State<FakeFailure> result = store.shrink(Duration.ofMinutes(20), 1);
 
-        assertThat(result.rate().runs()).isEqualTo(ShrinkSearch.MEASURED_RUNS_MAX).isGreaterThan(result.rate().failed());
+        assertThat(result.rate().runs())
+                .isEqualTo(ShrinkSearch.MEASURED_RUNS_MAX)
+                .isGreaterThan(result.rate().failed());
     }
 
     @Test
     void only_the_shape_that_a_bug_needs_stays() {
-        State<FakeFailure> result = new FlakyStore(1, scenario -> scenario.faultKinds().contains(FaultKind.KILL)
-                && scenario.shapes().orElse(SHAPES).contains("128KiB-values") ? 0.8 : 0).shrink(Duration.ofMinutes(10), 2);
+        State<FakeFailure> result = new FlakyStore(
+                        1,
+                        scenario -> scenario.faultKinds().contains(FaultKind.KILL)
+                                        && scenario.shapes().orElse(SHAPES).contains("128KiB-values")
+                                ? 0.8
+                                : 0)
+                .shrink(Duration.ofMinutes(10), 2);
 
         assertThat(result.scenario().shapes()).contains(List.of("128KiB-values"));
-        assertThat(ScenarioSize.of(result.scenario()).line()).startsWith("1 fault repeated").contains("1 workload,");
+        assertThat(ScenarioSize.of(result.scenario()).line())
+                .startsWith("1 fault repeated")
+                .contains("1 workload,");
     }
 
     @Test
     void a_bug_that_needs_no_fault_is_seldom_blamed_on_one_even_if_it_is_flaky() {
-        assertThat(new FlakyStore(1, scenario -> 0.9).shrink(THREE_MINUTES, 1).scenario().allFaults()).isEmpty();
-        assertThat(LongStream.rangeClosed(1, 10).mapToObj(seed -> new FlakyStore(seed, scenario -> 0.15)
-                .shrink(Duration.ofMinutes(5), 2))
-                .filter(result -> result.faults().stream().anyMatch(NeededFault::isProved))).hasSizeLessThan(2);
+        assertThat(new FlakyStore(1, scenario -> 0.9)
+                        .shrink(THREE_MINUTES, 1)
+                        .scenario()
+                        .allFaults())
+                .isEmpty();
+        assertThat(LongStream.rangeClosed(1, 10)
+                        .mapToObj(seed -> new FlakyStore(seed, scenario -> 0.15).shrink(Duration.ofMinutes(5), 2))
+                        .filter(result -> result.faults().stream().anyMatch(NeededFault::isProved)))
+                .hasSizeLessThan(2);
     }
 
     @Test
     void each_of_two_needed_kinds_is_confirmed_by_runs_without_it() {
         List<FaultKind> both = List.of(FaultKind.KILL, FaultKind.PAUSE);
-        State<FakeFailure> result = new FlakyStore(1, scenario -> scenario.faultKinds().containsAll(both) ? 0.5 : 0)
+        State<FakeFailure> result = new FlakyStore(
+                        1, scenario -> scenario.faultKinds().containsAll(both) ? 0.5 : 0)
                 .shrink(Duration.ofMinutes(15), 2);
 
         assertThat(result.scenario().hasStorm()).isFalse();
-        assertThat(result.faults()).allMatch(NeededFault::isProved).map(NeededFault::kind)
+        assertThat(result.faults())
+                .allMatch(NeededFault::isProved)
+                .map(NeededFault::kind)
                 .containsExactlyInAnyOrderElementsOf(both);
     }
 
     @Test
     void a_bug_that_only_a_storm_repeats_gets_a_storm() {
-        State<FakeFailure> result = new FlakyStore(1, scenario ->
-                scenario.hasStorm() && scenario.faultKinds().contains(FaultKind.PAUSE) ? 0.3 : 0).shrink(THREE_MINUTES, 2);
+        State<FakeFailure> result = new FlakyStore(
+                        1,
+                        scenario -> scenario.hasStorm() && scenario.faultKinds().contains(FaultKind.PAUSE) ? 0.3 : 0)
+                .shrink(THREE_MINUTES, 2);
 
         assertThat(result.repeated()).isTrue();
         assertThat(result.scenario().hasStorm()).isTrue();
@@ -276,9 +345,17 @@ class ShrinkSearchTest {
 
     @Test
     void a_cut_that_makes_the_bug_much_rarer_is_not_kept() {
-        assertThat(LongStream.rangeClosed(1, 10).mapToObj(seed -> new FlakyStore(seed, scenario ->
-                        ofLeader(FaultKind.PARTITION, scenario.concurrency() < 12 ? 0.03 : 0.6, scenario))
-                .shrink(Duration.ofMinutes(6), 2).scenario().concurrency())).allMatch(clients -> clients >= 12);
+        assertThat(LongStream.rangeClosed(1, 10)
+                        .mapToObj(seed -> new FlakyStore(
+                                        seed,
+                                        scenario -> ofLeader(
+                                                FaultKind.PARTITION,
+                                                scenario.concurrency() < 12 ? 0.03 : 0.6,
+                                                scenario))
+                                .shrink(Duration.ofMinutes(6), 2)
+                                .scenario()
+                                .concurrency()))
+                .allMatch(clients -> clients >= 12);
     }
 
     @Test
@@ -288,8 +365,11 @@ class ShrinkSearchTest {
 
         assertThat(result.repeated()).isFalse();
         assertThat(result.scenario()).isEqualTo(STORM);
-        assertThat(result.rate().runs()).isPositive()
-                .isEqualTo(store.performed.stream().filter(run -> run.job().scenario().equals(STORM)).count());
+        assertThat(result.rate().runs())
+                .isPositive()
+                .isEqualTo(store.performed.stream()
+                        .filter(run -> run.job().scenario().equals(STORM))
+                        .count());
     }
 
     @Test
@@ -306,9 +386,16 @@ class ShrinkSearchTest {
         var store = new FlakyStore(1, ShrinkSearchTest::partitionOfLeader) {
             @Override
             Attempt<FakeFailure> run(Job<FakeFailure> job) {
-                return !job.failFast() ? super.run(job) : new Attempt<>(Outcome.DISPLACED, Optional.empty(),
-                        job.trials().stream().map(trial -> new Stint(0, trial == job.trials().get(0) ? 1 : 0, PLAY))
-                                .toList(), OVERHEAD);
+                return !job.failFast()
+                        ? super.run(job)
+                        : new Attempt<>(
+                                Outcome.DISPLACED,
+                                Optional.empty(),
+                                job.trials().stream()
+                                        .map(trial -> new Stint(
+                                                0, trial == job.trials().get(0) ? 1 : 0, PLAY))
+                                        .toList(),
+                                OVERHEAD);
             }
         };
         State<FakeFailure> result = store.shrink(Duration.ofMinutes(10), 1);

@@ -39,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ShrinkingTest {
     @TempDir
     private Path temporary;
+
     private final AtomicLong nanos = new AtomicLong();
 
     private Path original(String value, String scenario) throws IOException {
@@ -49,10 +50,12 @@ class ShrinkingTest {
     }
 
     private ShrinkResult shrink(Path run, Duration budget, ScenarioRunner runner) {
-        return Shrinking.ofFinding(run, "lost-write").within(budget)
-                .withClock(nanos::get).into(temporary.resolve("out"),
-                (file, directory, failFast) -> {
-                    nanos.addAndGet(ScenarioFile.read(file).duration().plusSeconds(3).toNanos());
+        return Shrinking.ofFinding(run, "lost-write")
+                .within(budget)
+                .withClock(nanos::get)
+                .into(temporary.resolve("out"), (file, directory, failFast) -> {
+                    nanos.addAndGet(
+                            ScenarioFile.read(file).duration().plusSeconds(3).toNanos());
                     return runner.run(file, directory, failFast);
                 });
     }
@@ -63,8 +66,12 @@ class ShrinkingTest {
 
     private static Judgement losesUnderPartitions(Path file, Path directory, boolean failFast) {
         Scenario scenario = ScenarioFile.read(file);
-        return LostWriteRun.write(directory, scenario.faultKinds().contains(FaultKind.PARTITION)
-                && scenario.workloads(SetWorkload.class).findAny().isPresent(), "e1", "");
+        return LostWriteRun.write(
+                directory,
+                scenario.faultKinds().contains(FaultKind.PARTITION)
+                        && scenario.workloads(SetWorkload.class).findAny().isPresent(),
+                "e1",
+                "");
     }
 
     private String draft(String value, String scenario) throws IOException {
@@ -75,9 +82,15 @@ class ShrinkingTest {
     @Test
     void a_run_shows_its_faults_on_the_clock_of_the_scenario_and_the_workloads_involved() throws IOException {
         Path run = original("e1", LostWriteRun.SCENARIO);
-        Observation observed = FailingRun.of(run, ScenarioFile.read(run.resolve(ScenarioCopy.FILE)),
-                Shrinking.judgement(run), LostWriteRun.LOST).orElseThrow().observation();
-        assertThat(observed.injections()).extracting(each -> each.kind() + " " + each.at() + " " + each.end())
+        Observation observed = FailingRun.of(
+                        run,
+                        ScenarioFile.read(run.resolve(ScenarioCopy.FILE)),
+                        Shrinking.judgement(run),
+                        LostWriteRun.LOST)
+                .orElseThrow()
+                .observation();
+        assertThat(observed.injections())
+                .extracting(each -> each.kind() + " " + each.at() + " " + each.end())
                 .containsExactly("PAUSE PT1S PT2S", "PARTITION PT10S PT14S");
         assertThat(observed.seen()).contains(Duration.ofMillis(13_100));
         assertThat(observed.workloads()).containsExactly("set");
@@ -90,19 +103,27 @@ class ShrinkingTest {
         assertThat(small.allFaults()).map(FaultSpec::kind).containsExactly(FaultKind.PARTITION);
         assertThat(small.workloads()).extracting(WorkloadDefinition::kind).containsExactly("set");
         assertThat(result.after()).isEqualTo(ScenarioSize.of(small));
-        assertThat(result.repeatRate().failed()).isEqualTo(result.repeatRate().runs()).isGreaterThanOrEqualTo(5);
+        assertThat(result.repeatRate().failed())
+                .isEqualTo(result.repeatRate().runs())
+                .isGreaterThanOrEqualTo(5);
         assertThat(result.report()).hasContent("the report of " + result.failingRun());
         try (Stream<Path> runs = Files.list(result.directory().resolve("runs"))) {
             assertThat(runs.filter(Files::isDirectory)).containsExactly(result.failingRun());
         }
-        JsonNode json = new ObjectMapper().readTree(result.directory().resolve(ShrinkResult.FILE).toFile());
-        assertThat(json.at("/repeatRate/runs").asInt()).isEqualTo(result.repeatRate().runs());
+        JsonNode json = new ObjectMapper()
+                .readTree(result.directory().resolve(ShrinkResult.FILE).toFile());
+        assertThat(json.at("/repeatRate/runs").asInt())
+                .isEqualTo(result.repeatRate().runs());
         assertThat(json.at("/before/faults").asInt()).isEqualTo(3);
         assertThat(json.path("attempts")).hasSize(result.runs());
         assertThat(json.path("neededFamilies")).hasToString("[\"isolation\"]");
-        assertThat(Files.readString(result.issue())).contains("recurred in **" + result.repeatRate().text() + "**",
-                "is lost after the leader is partitioned", "It needs a partition of the leader: ",
-                "It is not the run that first showed the bug").doesNotContain("not established");
+        assertThat(Files.readString(result.issue()))
+                .contains(
+                        "recurred in **" + result.repeatRate().text() + "**",
+                        "is lost after the leader is partitioned",
+                        "It needs a partition of the leader: ",
+                        "It is not the run that first showed the bug")
+                .doesNotContain("not established");
     }
 
     @Test
@@ -150,18 +171,25 @@ class ShrinkingTest {
 
     @Test
     void the_draft_tells_the_events_in_the_words_of_the_store() throws IOException {
-        assertThat(draft("e1", LostWriteRun.SCENARIO)).startsWith("# etcd 3.6.1: an acknowledged write is lost\n")
+        assertThat(draft("e1", LostWriteRun.SCENARIO))
+                .startsWith("# etcd 3.6.1: an acknowledged write is lost\n")
                 .contains("""
                         1. **14.000 s** n1 (the leader) is cut off from the other nodes; clients still reach it.
                         2. **14.500 s** Client 0 sends `write s/0/1=e1` (Put) to n1. It succeeds at 14.600 s, \
                         header revision 2.
                         3. **16.000 s** n2 is first seen as the new leader.
                         4. **17.000 s** Client 1 sends `range s/0/*` (Range) to n2.""")
-                .contains("`snapshot-count=200`", "etcd \\\n  --name=n1", "n1 is `8e9e`",
+                .contains(
+                        "`snapshot-count=200`",
+                        "etcd \\\n  --name=n1",
+                        "n1 is `8e9e`",
                         "15.500 s  2026-01-01 10:00:15.500 I | raft: 8e9e became follower at term 2",
-                        "5. **18.000 s** The partition of n1 ends.", "omits 1 earlier fault", "the run that showed the bug",
+                        "5. **18.000 s** The partition of n1 ends.",
+                        "omits 1 earlier fault",
+                        "the run that showed the bug",
                         "minos run scenario.yaml")
-                .containsOnlyOnce("failed to reach").doesNotContain("before the load", "SIGKILL")
+                .containsOnlyOnce("failed to reach")
+                .doesNotContain("before the load", "SIGKILL")
                 .doesNotContainPattern("#\\d");
     }
 
@@ -169,8 +197,10 @@ class ShrinkingTest {
     void the_draft_of_a_watch_has_the_responses_before_the_wrong_one() throws IOException {
         Path run = Files.createDirectory(temporary.resolve("watch"));
         String kv = "{\"key\":\"r/1\",\"value\":\"v\",\"create\":2,\"mod\":2,\"version\":1}";
-        String response = "\"process\":\"0\",\"node\":\"n1\",\"type\":\"info\",\"f\":\"watch-response\",\"value\":{\"watch\":\"w0\",";
-        Judgement judgement = LostWriteRun.judged(run, """
+        String response =
+                "\"process\":\"0\",\"node\":\"n1\",\"type\":\"info\",\"f\":\"watch-response\",\"value\":{\"watch\":\"w0\",";
+        Judgement judgement =
+                LostWriteRun.judged(run, """
                 0 "process":"runner","type":"info","f":"run","value":{"historyVersion":1,"target":"etcd"}
                 10 "process":"0","node":"n1","type":"invoke","f":"watch","value":{"watch":"w0","prefix":"r/","startRevision":0,"prevKv":false}
                 20 RESPONSE"revision":1,"created":true,"events":[]}
@@ -179,16 +209,26 @@ class ShrinkingTest {
                 50 RESPONSE"revision":2,"progress":true,"events":[]}
                 60 RESPONSE"revision":2,"events":[{"type":"put","kv":KV}]}
                 """.replace("RESPONSE", response).replace("KV", kv));
-        FailingRun failing = FailingRun.of(run, ScenarioFile.parse("f", LostWriteRun.SCENARIO), judgement,
-                new Symptom(Fingerprint.of("watch/watch/progress-out-of-step"), "")).orElseThrow();
-        assertThat(new EventSequence(failing).markdown()).containsSubsequence("`watch r/*", "its confirmation",
-                "a progress notification from n1, header revision 2", "`put r/1=v (mod 2)`", "shows the violation");
+        FailingRun failing = FailingRun.of(
+                        run,
+                        ScenarioFile.parse("f", LostWriteRun.SCENARIO),
+                        judgement,
+                        new Symptom(Fingerprint.of("watch/watch/progress-out-of-step"), ""))
+                .orElseThrow();
+        assertThat(new EventSequence(failing).markdown())
+                .containsSubsequence(
+                        "`watch r/*",
+                        "its confirmation",
+                        "a progress notification from n1, header revision 2",
+                        "`put r/1=v (mod 2)`",
+                        "shows the violation");
     }
 
     @Test
     void the_draft_of_a_crash_at_a_system_call_has_the_crash_and_the_restart() throws IOException {
         Path run = Files.createDirectory(temporary.resolve("crash"));
-        Judgement judgement = LostWriteRun.judged(run, """
+        Judgement judgement =
+                LostWriteRun.judged(run, """
                 0 "process":"runner","type":"info","f":"run","value":{"historyVersion":1,"target":"etcd"}
                 10 NEMESIS"fault-inject","value":{"id":"f1","kind":"io-point","target":["n1"],"parameters":{"call":"ftruncate"}}
                 20 "process":"0","node":"n1","type":"invoke","f":"add","value":{"key":"s/0/1","value":"e"}
@@ -200,23 +240,35 @@ class ShrinkingTest {
                 80 "process":"1","node":"n1","type":"invoke","f":"members","value":{"prefix":"s/0/"}
                 90 "process":"1","node":"n1","type":"ok","f":"members","value":{"prefix":"s/0/","kvs":[],"count":0}
                 """.replace("NEMESIS", "\"process\":\"nemesis\",\"type\":\"info\",\"f\":"));
-        FailingRun failing = FailingRun.of(run, ScenarioFile.parse("f", LostWriteRun.SCENARIO), judgement, LostWriteRun.LOST).orElseThrow();
+        FailingRun failing = FailingRun.of(
+                        run, ScenarioFile.parse("f", LostWriteRun.SCENARIO), judgement, LostWriteRun.LOST)
+                .orElseThrow();
 
-        assertThat(new EventSequence(failing).markdown()).containsSubsequence("are traced.", "`write s/0/1=e`",
-                "**0.040 s** n1 crashes: `n1: killed before ftruncate on log`", "n1 is started again", "`range s/0/*`");
-        assertThat(new FaultWords(failing.events().index()).brief(failing.injected().get(0), "the leader"))
+        assertThat(new EventSequence(failing).markdown())
+                .containsSubsequence(
+                        "are traced.",
+                        "`write s/0/1=e`",
+                        "**0.040 s** n1 crashes: `n1: killed before ftruncate on log`",
+                        "n1 is started again",
+                        "`range s/0/*`");
+        assertThat(new FaultWords(failing.events().index())
+                        .brief(failing.injected().get(0), "the leader"))
                 .isEqualTo("a crash of the leader at ftruncate");
     }
 
     @Test
     void a_fault_of_the_learning_run_is_described_by_what_it_does_to_the_node() throws IOException {
         Path run = Files.createDirectory(temporary.resolve("learning"));
-        Judgement.FaultRecord fault = LostWriteRun.judged(run, """
+        Judgement.FaultRecord fault = LostWriteRun.judged(
+                        run, """
                 0 "process":"runner","type":"info","f":"run","value":{"historyVersion":1,"target":"mine"}
                 10 NEMESIS"fault-inject","value":{"id":"f1","kind":"io-point","target":["n1"],"parameters":{"action":"record","during":"start"}}
                 20 NEMESIS"fault-healed","value":{"id":"f1","evidence":[{"what":"system-call","detail":"n1: calls were only recorded"}]}
-                """.replace("NEMESIS", "\"process\":\"nemesis\",\"type\":\"info\",\"f\":")).faults().get(0);
-        var words = new FaultWords(RunEvents.read(run.resolve("history.jsonl"), Set.of()).index());
+                """.replace("NEMESIS", "\"process\":\"nemesis\",\"type\":\"info\",\"f\":"))
+                .faults()
+                .get(0);
+        var words = new FaultWords(
+                RunEvents.read(run.resolve("history.jsonl"), Set.of()).index());
 
         assertThat(words.injected(fault, "n1")).isEqualTo("From now on the system calls of n1 are traced.");
         assertThat(words.brief(fault, "the only node")).isEqualTo("the only node is killed");
@@ -225,7 +277,8 @@ class ShrinkingTest {
     @Test
     void steps_count_from_the_start_of_the_run_and_show_the_restart_that_heals_a_fault() throws IOException {
         Path run = Files.createDirectory(temporary.resolve("slow"));
-        Judgement judgement = LostWriteRun.judged(run, """
+        Judgement judgement =
+                LostWriteRun.judged(run, """
                 0 "process":"runner","type":"info","f":"run","value":{"historyVersion":1,"target":"mine"}
                 1000 "process":"runner","type":"info","f":"phase","value":{"name":"load"}
                 12000 "process":"0","node":"n1","type":"invoke","f":"add","value":{"key":"s/0/1","value":"e"}
@@ -239,11 +292,19 @@ class ShrinkingTest {
                 16000 "process":"1","node":"n1","type":"invoke","f":"members","value":{"prefix":"s/0/"}
                 16100 "process":"1","node":"n1","type":"ok","f":"members","value":{"prefix":"s/0/","kvs":[],"count":0}
                 """.replace("NEMESIS", "\"process\":\"nemesis\",\"type\":\"info\",\"f\":"));
-        FailingRun failing = FailingRun.of(run, ScenarioFile.parse("f", LostWriteRun.SCENARIO), judgement, LostWriteRun.LOST).orElseThrow();
+        FailingRun failing = FailingRun.of(
+                        run, ScenarioFile.parse("f", LostWriteRun.SCENARIO), judgement, LostWriteRun.LOST)
+                .orElseThrow();
 
-        assertThat(failing.observation().injections()).extracting(each -> each.at().toString()).containsExactly("PT2S");
-        assertThat(new EventSequence(failing).markdown()).containsSubsequence("**12.000 s** Client 0", "**14.000 s** The fault",
-                "**15.100 s** n1 is killed with SIGKILL.", "**15.200 s** n1 is started.");
+        assertThat(failing.observation().injections())
+                .extracting(each -> each.at().toString())
+                .containsExactly("PT2S");
+        assertThat(new EventSequence(failing).markdown())
+                .containsSubsequence(
+                        "**12.000 s** Client 0",
+                        "**14.000 s** The fault",
+                        "**15.100 s** n1 is killed with SIGKILL.",
+                        "**15.200 s** n1 is started.");
     }
 
     @Test
@@ -251,37 +312,47 @@ class ShrinkingTest {
         Path run = temporary.resolve("run");
         LostWriteRun.crashing(run, "lease 7 is missing", "open " + run + "/wal/12.log: no such file");
         Files.writeString(run.resolve(ScenarioCopy.FILE), LostWriteRun.SCENARIO);
-        Symptom symptom = Symptom.of(Fingerprint.of("node-logs/none/panic"), "n1 logged: panic: open /any/wal/3.log: no such file");
+        Symptom symptom = Symptom.of(
+                Fingerprint.of("node-logs/none/panic"), "n1 logged: panic: open /any/wal/3.log: no such file");
 
         // Every run has the first panic, and only a kill causes the second.
-        ShrinkResult result = Shrinking.of(run, symptom).within(Duration.ofMinutes(20)).withClock(nanos::get)
+        ShrinkResult result = Shrinking.of(run, symptom)
+                .within(Duration.ofMinutes(20))
+                .withClock(nanos::get)
                 .into(temporary.resolve("out"), (file, directory, failFast) -> {
                     Scenario scenario = ScenarioFile.read(file);
                     nanos.addAndGet(scenario.duration().plusSeconds(3).toNanos());
                     return scenario.faultKinds().contains(FaultKind.KILL)
-                            ? LostWriteRun.crashing(directory, "lease 8 is missing", "open " + directory + "/wal/5.log: no such file")
+                            ? LostWriteRun.crashing(
+                                    directory, "lease 8 is missing", "open " + directory + "/wal/5.log: no such file")
                             : LostWriteRun.crashing(directory, "lease 9 is missing");
                 });
 
         assertThat(result.repeated()).isTrue();
         assertThat(ScenarioFile.read(result.scenario()).faultKinds()).containsExactly(FaultKind.KILL);
-        assertThat(Files.readString(result.issue()).lines().findFirst().orElseThrow()).contains("panic: open")
+        assertThat(Files.readString(result.issue()).lines().findFirst().orElseThrow())
+                .contains("panic: open")
                 .doesNotContain("#.log");
-        assertThat(result.directory().resolve(ShrinkResult.FILE)).content().contains("\"instead\" : \"n1 logged: panic: lease 9");
+        assertThat(result.directory().resolve(ShrinkResult.FILE))
+                .content()
+                .contains("\"instead\" : \"n1 logged: panic: lease 9");
     }
 
     @Test
     void an_error_has_the_message_of_its_own_store() {
         assertThat(OlderProfiles.of("etcd").terms("etcd").error("compacted"))
                 .isEqualTo("etcdserver: mvcc: required revision has been compacted");
-        assertThat(OlderProfiles.of("redis").terms("redis").error("key-not-found")).isEqualTo("key-not-found");
+        assertThat(OlderProfiles.of("redis").terms("redis").error("key-not-found"))
+                .isEqualTo("key-not-found");
     }
 
     @Test
     void the_text_of_a_store_stays_text_and_passwords_stay_out() throws IOException {
-        String draft = draft("`<b>@all</b>\n# x",
+        String draft = draft(
+                "`<b>@all</b>\n# x",
                 LostWriteRun.SCENARIO.replace("target: etcd", "target: redis, flags: {requirepass: hunter2}"));
-        assertThat(draft).contains("`` write s/0/1=`<b>@all</b>", "````text\n", "requirepass: MINOS_SECRET_")
+        assertThat(draft)
+                .contains("`` write s/0/1=`<b>@all</b>", "````text\n", "requirepass: MINOS_SECRET_")
                 .doesNotContain("hunter2", "\n# x");
         assertThat(DraftText.prose("ask @all about #12")).isEqualTo("`ask @all about #12`");
         assertThat(DraftText.prose("[a](b) <i>")).isEqualTo("\\[a\\](b) \\<i\\>");
@@ -289,18 +360,26 @@ class ShrinkingTest {
 
     @Test
     void a_scenario_is_saved_without_its_password_and_gets_it_back_when_it_is_read() throws IOException {
-        ScenarioCopy.write(temporary,
-                ScenarioFile.parse("f", LostWriteRun.SCENARIO.replace("etcd", "redis, flags: {requirepass: tiger}")), 1);
+        ScenarioCopy.write(
+                temporary,
+                ScenarioFile.parse("f", LostWriteRun.SCENARIO.replace("etcd", "redis, flags: {requirepass: tiger}")),
+                1);
 
         assertThat(temporary.resolve(ScenarioCopy.FILE)).content().doesNotContain("tiger");
-        assertThat(ScenarioFile.read(temporary.resolve(ScenarioCopy.FILE)).cluster().flags()).containsValue("tiger");
-        assertThat(ScenarioFile.read(temporary.resolve(ScenarioCopy.FILE)).seed()).hasValue(1);
+        assertThat(ScenarioFile.read(temporary.resolve(ScenarioCopy.FILE))
+                        .cluster()
+                        .flags())
+                .containsValue("tiger");
+        assertThat(ScenarioFile.read(temporary.resolve(ScenarioCopy.FILE)).seed())
+                .hasValue(1);
     }
 
     @Test
     void a_run_that_outlasts_the_time_limit_is_abandoned_and_the_result_says_so() throws IOException {
         Path run = original("e1", LostWriteRun.SCENARIO);
-        ShrinkResult result = Shrinking.ofFinding(run, "lost-write").within(Duration.ofMinutes(3)).withClock(nanos::get)
+        ShrinkResult result = Shrinking.ofFinding(run, "lost-write")
+                .within(Duration.ofMinutes(3))
+                .withClock(nanos::get)
                 .into(temporary.resolve("out"), (file, directory, failFast) -> {
                     nanos.addAndGet(Duration.ofMinutes(3).toNanos());
                     try {
@@ -321,7 +400,9 @@ class ShrinkingTest {
     void runs_are_performed_side_by_side_if_there_is_room() throws IOException {
         var both = new CountDownLatch(2);
         ShrinkResult result = Shrinking.ofFinding(original("e1", LostWriteRun.SCENARIO), "lost-write")
-                .within(Duration.ofMinutes(3)).withClock(nanos::get).sideBySide(running -> running < 2)
+                .within(Duration.ofMinutes(3))
+                .withClock(nanos::get)
+                .sideBySide(running -> running < 2)
                 .into(temporary.resolve("out"), (file, directory, failFast) -> {
                     both.countDown();
                     await().until(() -> both.getCount() == 0);
@@ -335,12 +416,16 @@ class ShrinkingTest {
 
     @Test
     void a_wrong_compare_and_set_does_not_recur_as_a_wrong_read() {
-        Function<String, RunFinding> shownBy = operation -> RunFinding.ofFingerprint("mine",
-                Fingerprint.of("linearizable-register/" + operation + "/nonlinearizable"), "no order explains it");
+        Function<String, RunFinding> shownBy = operation -> RunFinding.ofFingerprint(
+                "mine",
+                Fingerprint.of("linearizable-register/" + operation + "/nonlinearizable"),
+                "no order explains it");
 
         assertThat(shownBy.apply("cas").recursAs(shownBy.apply("read"))).isTrue();
-        assertThat(FailingRun.isSameKind(shownBy.apply("cas"), shownBy.apply("read"))).isFalse();
-        assertThat(FailingRun.isSameKind(shownBy.apply("cas"), shownBy.apply("cas"))).isTrue();
+        assertThat(FailingRun.isSameKind(shownBy.apply("cas"), shownBy.apply("read")))
+                .isFalse();
+        assertThat(FailingRun.isSameKind(shownBy.apply("cas"), shownBy.apply("cas")))
+                .isTrue();
     }
 
     @Test
@@ -353,8 +438,10 @@ class ShrinkingTest {
                 40 "process":"0","node":"n1","type":"ok","f":"write","value":{"key":"r/1","value":"b"}
                 50 "process":"0","node":"n1","type":"invoke","f":"read","value":{"key":"r/1"}
                 60 "process":"0","node":"n1","type":"ok","f":"read","value":{"key":"r/1","kv":{"key":"r/1","value":"a"}}
-                """)).get(0);
-        RunFinding lost = RunFindings.of(LostWriteRun.write(temporary.resolve("lost"), true, "e1", "")).get(0);
+                """))
+                .get(0);
+        RunFinding lost = RunFindings.of(LostWriteRun.write(temporary.resolve("lost"), true, "e1", ""))
+                .get(0);
 
         assertThat(stale.recursAs(lost)).isFalse();
         assertThat(FailingRun.isSameKind(stale, lost)).isTrue();
@@ -367,22 +454,27 @@ class ShrinkingTest {
         Path run = original("e1", LostWriteRun.SCENARIO);
         String at = "2026-01-01 10:00:15.000 ";
         String everywhere = at + "INFO election of 7 begins\n";
-        String underPartitions = IntStream.range(0, 26).mapToObj(i -> at + "INFO step x" + (char) ('a' + i) + "\n")
+        String underPartitions = IntStream.range(0, 26)
+                .mapToObj(i -> at + "INFO step x" + (char) ('a' + i) + "\n")
                 .collect(Collectors.joining());
-        Files.writeString(run.resolve("nodes/n1.log"),
-                everywhere + (at + "WARN retrying\n").repeat(50) + underPartitions
-                + at + "INFO skipping the journal\njava.io.IOException: torn\n\tat a.B.c(B.java:1)\n");
+        Files.writeString(
+                run.resolve("nodes/n1.log"),
+                everywhere + (at + "WARN retrying\n").repeat(50) + underPartitions + at
+                        + "INFO skipping the journal\njava.io.IOException: torn\n\tat a.B.c(B.java:1)\n");
         Files.writeString(run.resolve("nodes/n2.log"), everywhere.replace("7", "0x1f"));
         LostWriteRun.write(temporary.resolve("passed"), false, "e1", "");
         Files.writeString(temporary.resolve("passed/nodes/n1.log"), underPartitions);
-        var logs = new LogExcerpt(FailingRun.ofFinding(run, ScenarioFile.parse("f", LostWriteRun.SCENARIO),
-                Shrinking.judgement(run), "lost-write").orElseThrow());
+        var logs = new LogExcerpt(FailingRun.ofFinding(
+                        run, ScenarioFile.parse("f", LostWriteRun.SCENARIO), Shrinking.judgement(run), "lost-write")
+                .orElseThrow());
         var passing = new PassingLogs();
 
-        assertThat(logs.entries(passing).toString()).contains("step xa")
+        assertThat(logs.entries(passing).toString())
+                .contains("step xa")
                 .doesNotContain("election", "retrying", "skipping");
         passing.add(temporary.resolve("passed"));
-        assertThat(logs.entries(passing).get("n1")).map(LogEntry::quoted)
+        assertThat(logs.entries(passing).get("n1"))
+                .map(LogEntry::quoted)
                 .endsWith("15.000 s  " + at + "INFO skipping the journal\njava.io.IOException: torn");
     }
 
@@ -403,17 +495,21 @@ class ShrinkingTest {
                 .replace("FINAL", "\"f\":\"final-read\",\"value\":{\"prefix\":\"s/\",\"serializable\":true"));
 
         ShrinkResult result = Shrinking.ofFinding(run, "divergence", ScenarioFile.parse("f", LostWriteRun.SCENARIO))
-                .within(Duration.ZERO).into(temporary.resolve("out"), ShrinkingTest::losesUnderPartitions);
+                .within(Duration.ZERO)
+                .into(temporary.resolve("out"), ShrinkingTest::losesUnderPartitions);
 
-        assertThat(result.issue()).content().startsWith("# mine: members ")
+        assertThat(result.issue())
+                .content()
+                .startsWith("# mine: members ")
                 .containsSubsequence("`write s/0/1=e`", "shows the violation", "The damage remains.", "## Expected");
     }
 
     @Test
     void a_loss_is_documented_only_if_a_fault_before_it_is_outside_the_guarantees() throws IOException {
         Path run = original("e1", LostWriteRun.SCENARIO);
-        FailingRun failing = FailingRun.ofFinding(run, ScenarioFile.parse("f", LostWriteRun.SCENARIO),
-                Shrinking.judgement(run), "lost-write").orElseThrow();
+        FailingRun failing = FailingRun.ofFinding(
+                        run, ScenarioFile.parse("f", LostWriteRun.SCENARIO), Shrinking.judgement(run), "lost-write")
+                .orElseThrow();
 
         assertThat(failing.beyond(Guarantees.UNSTATED.without("partition"))).isPresent();
         assertThat(failing.beyond(Guarantees.UNSTATED.without("kill"))).isEmpty();

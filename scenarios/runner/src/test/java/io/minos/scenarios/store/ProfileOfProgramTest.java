@@ -29,7 +29,8 @@ class ProfileOfProgramTest {
 
     @Test
     void store_program_has_stopped_growing() {
-        assertThat(StoreProgram.class.getMethods()).as("state a new fact about stores as a field of the profile")
+        assertThat(StoreProgram.class.getMethods())
+                .as("state a new fact about stores as a field of the profile")
                 .hasSizeLessThanOrEqualTo(48);
     }
 
@@ -38,7 +39,8 @@ class ProfileOfProgramTest {
         String page = Files.readString(Path.of("..", "..", "docs", "reference", "profile.md"));
         StoreProgram program = program(page.split("```(yaml)?", -1)[1]);
         assertThat(program.documentedPromises().covers("power-cut")).isFalse();
-        assertThat(ProgramProfile.of(program.profile()).whole().knownBugs(program.name())).hasSize(1);
+        assertThat(ProgramProfile.of(program.profile()).whole().knownBugs(program.name()))
+                .hasSize(1);
     }
 
     @Test
@@ -51,7 +53,8 @@ class ProfileOfProgramTest {
                 knownBugs: [{name: issue 1, what: a gap, symptoms: [watch], triggers: [watch.future, register.keys]}]
                 """);
         assertThat(program.log()).isEqualTo("journal/*");
-        assertThat(program.documentedPromises(Map.of("sync", "never")).durable()).isFalse();
+        assertThat(program.documentedPromises(Map.of("sync", "never")).durable())
+                .isFalse();
         assertThat(program.documentedPromises(Map.of("sync", "always"))).isEqualTo(Guarantees.UNSTATED);
         assertThat(program.notJudged()).contains("hash", "revision");
         assertThat(program.detectedDamage()).containsExactly(new Guarantees.Damage("wipe", "*"));
@@ -65,18 +68,21 @@ class ProfileOfProgramTest {
 
     @Test
     void a_store_survives_only_the_faults_that_its_profile_lists() throws IOException {
-        assertThat(ProgramProfile.of(program("guarantees: {survives: [kill]}").profile()).survives())
+        assertThat(ProgramProfile.of(program("guarantees: {survives: [kill]}").profile())
+                        .survives())
                 .containsExactly("kill");
         assertThat(ProgramProfile.of(StoreProfile.EMPTY).survives()).isEmpty();
     }
 
     @Test
     void a_wrong_profile_is_refused_with_its_store() {
-        assertThatThrownBy(() -> program("log: {}")).hasMessageContaining("line 1: log is not a field; there are ")
+        assertThatThrownBy(() -> program("log: {}"))
+                .hasMessageContaining("line 1: log is not a field; there are ")
                 .hasMessageContaining("(did you mean logs?)");
         assertThatThrownBy(() -> program("guarantees: {survives: [kil]}"))
                 .hasMessageContaining("guarantees.survives[0] cannot be \"kil\"");
-        assertThatThrownBy(() -> program("guarantees: {except: [power]}")).isInstanceOf(IOException.class)
+        assertThatThrownBy(() -> program("guarantees: {except: [power]}"))
+                .isInstanceOf(IOException.class)
                 .hasMessageContaining("profile.yaml line 1: guarantees.except[0] cannot be \"power\"; allowed are");
     }
 
@@ -90,7 +96,8 @@ class ProfileOfProgramTest {
 
     @Test
     void a_setting_that_reaches_no_node_is_refused() {
-        assertThatThrownBy(() -> program("settings: {draw: [{a: [1]}]}")).isInstanceOf(ScenarioException.class)
+        assertThatThrownBy(() -> program("settings: {draw: [{a: [1]}]}"))
+                .isInstanceOf(ScenarioException.class)
                 .hasMessageContaining("has the setting a, which reaches no node");
     }
 

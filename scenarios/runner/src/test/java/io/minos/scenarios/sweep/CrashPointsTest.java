@@ -33,15 +33,22 @@ class CrashPointsTest {
     }
 
     private static List<ClusterCrash> crashes(String script, Optional<SweepAim> aim) {
-        var points = new CrashPoints(window(script, List.of()), List.of(CrashState.NOTHING), false, 1,
-                new SweptPoints(List.of()), aim);
-        return Stream.generate(points::next).takeWhile(Optional::isPresent).map(Optional::orElseThrow).toList();
+        var points = new CrashPoints(
+                window(script, List.of()), List.of(CrashState.NOTHING), false, 1, new SweptPoints(List.of()), aim);
+        return Stream.generate(points::next)
+                .takeWhile(Optional::isPresent)
+                .map(Optional::orElseThrow)
+                .toList();
     }
 
     /** The script's calls have the times 4, 5 and so on. */
     private static CrashWindow window(String script, List<Acknowledgements.Write> writes) {
-        return new CrashWindow(List.of(ScriptedJournal.of("n1", "create log; create 7.tmp; sync_all .; " + script)),
-                3, 1_000, new Acknowledgements(writes), Optional.empty());
+        return new CrashWindow(
+                List.of(ScriptedJournal.of("n1", "create log; create 7.tmp; sync_all .; " + script)),
+                3,
+                1_000,
+                new Acknowledgements(writes),
+                Optional.empty());
     }
 
     @ParameterizedTest
@@ -49,12 +56,20 @@ class CrashPointsTest {
     void the_first_crash_follows_an_early_acknowledgement_and_every_point_still_has_its_turn(long seed) {
         // The writes at 4, 6, … 42 are acknowledged after their syncs, except for the one at 24.
         List<Acknowledgements.Write> writes = LongStream.range(2, 22)
-                .mapToObj(i -> new Acknowledgements.Write(2 * i - 1, i == 12 ? 2 * i : 2 * i + 1)).toList();
-        var points = new CrashPoints(window("write log; fsync log; ".repeat(20) + "rename 7.tmp db; fsync .", writes),
-                List.of(CrashState.values()), false, seed, new SweptPoints(List.of()), Optional.empty());
+                .mapToObj(i -> new Acknowledgements.Write(2 * i - 1, i == 12 ? 2 * i : 2 * i + 1))
+                .toList();
+        var points = new CrashPoints(
+                window("write log; fsync log; ".repeat(20) + "rename 7.tmp db; fsync .", writes),
+                List.of(CrashState.values()),
+                false,
+                seed,
+                new SweptPoints(List.of()),
+                Optional.empty());
 
-        List<ClusterCrash> pass =
-                Stream.generate(points::next).limit(points.count() + 1L).map(Optional::orElseThrow).toList();
+        List<ClusterCrash> pass = Stream.generate(points::next)
+                .limit(points.count() + 1L)
+                .map(Optional::orElseThrow)
+                .toList();
 
         assertThat(pass.get(0).nanos()).isEqualTo(25);
         assertThat(pass.get(0).moment()).isEqualTo("after n1's write to log and an acknowledgement");
@@ -65,8 +80,13 @@ class CrashPointsTest {
 
     @Test
     void a_cluster_first_takes_the_points_that_no_other_cluster_has_tried() {
-        var points = new CrashPoints(window("write log; fsync log; rename 7.tmp db; fsync .", List.of()),
-                List.of(CrashState.NOTHING), false, 1, new SweptPoints(List.of()), Optional.empty());
+        var points = new CrashPoints(
+                window("write log; fsync log; rename 7.tmp db; fsync .", List.of()),
+                List.of(CrashState.NOTHING),
+                false,
+                1,
+                new SweptPoints(List.of()),
+                Optional.empty());
         List<String> planned = points.names();
 
         points.postpone(SweptPoints.named(planned.stream().limit(2)));
@@ -77,15 +97,22 @@ class CrashPointsTest {
     @Test
     void an_aimed_sweep_tries_its_point_and_the_end_of_the_window_of_the_lost_change() {
         String script = "rename 7.tmp db; write log; write db; fsync .; write log; remove log";
-        SweepAim aim = crashes(script, Optional.empty()).stream().map(ClusterCrash::kind)
-                .filter(kind -> kind.point().equals("before the write to db")).findFirst().orElseThrow();
+        SweepAim aim = crashes(script, Optional.empty()).stream()
+                .map(ClusterCrash::kind)
+                .filter(kind -> kind.point().equals("before the write to db"))
+                .findFirst()
+                .orElseThrow();
 
         assertThat(aim.unsynced()).containsExactly("rename of *.tmp to db");
-        assertThat(crashes(script, Optional.of(aim))).extracting(ClusterCrash::moment)
+        assertThat(crashes(script, Optional.of(aim)))
+                .extracting(ClusterCrash::moment)
                 .containsExactlyInAnyOrder("before n1's write to db", "before n1's sync of the data directory");
-        assertThat(crashes(script.replace("write db; ", ""), Optional.of(aim))).extracting(ClusterCrash::moment)
+        assertThat(crashes(script.replace("write db; ", ""), Optional.of(aim)))
+                .extracting(ClusterCrash::moment)
                 .containsExactly("before n1's sync of the data directory");
-        assertThat(crashes("write log; remove log", Optional.of(aim))).as("other points stand in").isNotEmpty();
+        assertThat(crashes("write log; remove log", Optional.of(aim)))
+                .as("other points stand in")
+                .isNotEmpty();
     }
 
     @Test

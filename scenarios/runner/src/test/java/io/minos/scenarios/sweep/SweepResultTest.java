@@ -25,16 +25,26 @@ class SweepResultTest {
 
     private static Judgement judged(Verdict verdict) {
         var check = new CheckResult("watch", "In order.", verdict, "a reason", List.of(), 0, Map.of(), 1);
-        return new Judgement(Judgement.FORMAT_VERSION, verdict, "a reason", Map.of(), List.of(check), List.of(),
+        return new Judgement(
+                Judgement.FORMAT_VERSION,
+                verdict,
+                "a reason",
+                Map.of(),
+                List.of(check),
+                List.of(),
                 new Judgement.Availability(List.of(), List.of(), List.of()),
                 new Judgement.Counts(1, 1, 0, 0, Map.of()));
     }
 
     private void add(Verdict verdict) {
-        SweepAim aim = SweepAim.ofRun(Map.of("crashPoint",
-                Map.of("point", "after the sync of wal", "state", "everything"))).orElseThrow();
-        result.add(new ClusterCrash(aim, "after n1's sync of wal", 0, List.of(), Map.of(), Optional.empty()),
-                judged(verdict), Optional.empty(), "states/" + (result.size() + 1));
+        SweepAim aim = SweepAim.ofRun(
+                        Map.of("crashPoint", Map.of("point", "after the sync of wal", "state", "everything")))
+                .orElseThrow();
+        result.add(
+                new ClusterCrash(aim, "after n1's sync of wal", 0, List.of(), Map.of(), Optional.empty()),
+                judged(verdict),
+                Optional.empty(),
+                "states/" + (result.size() + 1));
     }
 
     @Test

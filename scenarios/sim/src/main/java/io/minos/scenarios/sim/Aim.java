@@ -33,7 +33,8 @@ enum Aim {
 
     Target drawn(Dice dice, int members) {
         return switch (this) {
-            case LIVES -> dice.oneOf(ANY, ANY, LEADING, LEADING, new Target.Follower(), several(dice, members), new Target.All());
+            case LIVES ->
+                dice.oneOf(ANY, ANY, LEADING, LEADING, new Target.Follower(), several(dice, members), new Target.All());
             case BELONGINGS -> dice.oneOf(ANY, ANY, LEADING, several(dice, members), new Target.All());
             case LINKS -> dice.oneOf(ANY, LEADING, LEADING, new Target.Follower());
             case ONE -> dice.oneOf(ANY, ANY, ANY, LEADING);

@@ -18,7 +18,9 @@ final class Crashes {
      */
     static boolean isOfNode(Throwable failure) {
         boolean inNode = false;
-        for (String type : Arrays.stream(failure.getStackTrace()).map(StackTraceElement::getClassName).toList()) {
+        for (String type : Arrays.stream(failure.getStackTrace())
+                .map(StackTraceElement::getClassName)
+                .toList()) {
             if (!type.startsWith(OURS) || type.equals(Invariants.class.getName())) {
                 continue;
             }

@@ -16,7 +16,9 @@ final class DrawnLinks {
     static void sides(Map<String, String> parameters, Dice dice, int members) {
         if (members > 2 && dice.chance(NAMED)) {
             List<String> some = Aim.some(dice, members);
-            String others = Aim.names(members).stream().filter(name -> !some.contains(name)).collect(Collectors.joining(","));
+            String others = Aim.names(members).stream()
+                    .filter(name -> !some.contains(name))
+                    .collect(Collectors.joining(","));
             parameters.put("groups", String.join(",", some) + "|" + others);
         } else {
             links(parameters, dice, members);

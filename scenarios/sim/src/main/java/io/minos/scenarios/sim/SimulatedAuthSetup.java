@@ -29,13 +29,16 @@ final class SimulatedAuthSetup {
 
     private void attempt() {
         List<Long> members = system.members();
-        system.perform(members.get(attempts++ % members.size()), timeout, Operation.request(steps.getFirst()), outcome -> {
-            if (outcome.problem().filter(error -> !error.name().endsWith("-exists")).isEmpty()) {
-                steps.removeFirst();
-            }
-            if (!isDone()) {
-                system.agenda().after(REST.toNanos(), this::attempt);
-            }
-        });
+        system.perform(
+                members.get(attempts++ % members.size()), timeout, Operation.request(steps.getFirst()), outcome -> {
+                    if (outcome.problem()
+                            .filter(error -> !error.name().endsWith("-exists"))
+                            .isEmpty()) {
+                        steps.removeFirst();
+                    }
+                    if (!isDone()) {
+                        system.agenda().after(REST.toNanos(), this::attempt);
+                    }
+                });
     }
 }

@@ -10,8 +10,8 @@ record SimulatedInformers(SimulatedSystem system) implements Informers.Driver {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     static Informers start(SimulatedSystem system, int count) {
-        return new Informers(count, new SimulatedInformers(system),
-                system.cluster().randomness().stream("informers", 0));
+        return new Informers(
+                count, new SimulatedInformers(system), system.cluster().randomness().stream("informers", 0));
     }
 
     @Override

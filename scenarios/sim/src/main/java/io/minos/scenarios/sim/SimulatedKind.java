@@ -15,7 +15,13 @@ import java.util.function.BiPredicate;
  * @param drawing of its parameters
  * @param canHit whether it can hit this member now, which is up
  */
-record SimulatedKind(FaultKind kind, Aim aim, Habit habit, Making making, Drawing drawing, BiPredicate<Surroundings, SimulatedMember> canHit) {
+record SimulatedKind(
+        FaultKind kind,
+        Aim aim,
+        Habit habit,
+        Making making,
+        Drawing drawing,
+        BiPredicate<Surroundings, SimulatedMember> canHit) {
     /**
      * How it comes in the schedules that seeds draw.
      *
@@ -36,7 +42,7 @@ record SimulatedKind(FaultKind kind, Aim aim, Habit habit, Making making, Drawin
 
     /** Of no parameters, and for whoever is up. */
     SimulatedKind(FaultKind kind, Aim aim, Habit habit, Making making) {
-        this(kind, aim, habit, making, (parameters, dice, members) -> { }, (world, member) -> true);
+        this(kind, aim, habit, making, (parameters, dice, members) -> {}, (world, member) -> true);
     }
 
     SimulatedKind with(Drawing parameters) {

@@ -30,7 +30,10 @@ final class SimulatedKinds {
     private SimulatedKinds() {}
 
     static SimulatedKind of(FaultKind kind) {
-        return ALL.stream().filter(one -> one.kind() == kind).findFirst()
-                .orElseThrow(() -> new IllegalStateException("the simulator has no " + kind.text() + ": give it a line in SimulatedKinds"));
+        return ALL.stream()
+                .filter(one -> one.kind() == kind)
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException(
+                        "the simulator has no " + kind.text() + ": give it a line in SimulatedKinds"));
     }
 }

@@ -32,15 +32,20 @@ final class SimulatedState implements ClusterState {
             electedAfterNanos = lookedNanos;
         }
         lookedNanos = cluster.now();
-        return leader.map(leads -> new Reign(SimulatedSystem.name(leads.id()), term, Duration.ofNanos(cluster.now() - electedAfterNanos)));
+        return leader.map(leads ->
+                new Reign(SimulatedSystem.name(leads.id()), term, Duration.ofNanos(cluster.now() - electedAfterNanos)));
     }
 
     @Override
     public Map<String, Long> lags() {
         Map<String, Long> lags = new TreeMap<>();
-        cluster.leader().map(SimulatedMember::status).ifPresent(leader -> cluster.members().values().stream()
-                .filter(member -> member.isUp() && member.id() != leader.id())
-                .forEach(member -> lags.put(SimulatedSystem.name(member.id()), Math.max(0, leader.commit() - member.status().applied()))));
+        cluster.leader()
+                .map(SimulatedMember::status)
+                .ifPresent(leader -> cluster.members().values().stream()
+                        .filter(member -> member.isUp() && member.id() != leader.id())
+                        .forEach(member -> lags.put(
+                                SimulatedSystem.name(member.id()),
+                                Math.max(0, leader.commit() - member.status().applied()))));
         return lags;
     }
 
@@ -51,7 +56,11 @@ final class SimulatedState implements ClusterState {
 
     @Override
     public List<String> snapshotReceivers() {
-        return cluster.leader().stream().flatMap(leader -> leader.published().snapshotReceivers().stream().filter(id -> hears(id, leader.id()))).map(SimulatedSystem::name).toList();
+        return cluster.leader().stream()
+                .flatMap(leader ->
+                        leader.published().snapshotReceivers().stream().filter(id -> hears(id, leader.id())))
+                .map(SimulatedSystem::name)
+                .toList();
     }
 
     private boolean hears(long id, long leader) {

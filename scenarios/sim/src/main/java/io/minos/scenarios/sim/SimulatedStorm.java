@@ -21,14 +21,18 @@ final class SimulatedStorm {
         var storm = new StormTable(scenario.faults());
         List<FaultSpec> faults = new ArrayList<>(scenario.faults());
         faults.removeAll(storm.entries());
-        Duration at = faults.stream().map(fault -> fault.trigger().first().plus(fault.duration()))
-                .max(Comparator.naturalOrder()).orElse(Duration.ZERO).plusSeconds(1);
+        Duration at = faults.stream()
+                .map(fault -> fault.trigger().first().plus(fault.duration()))
+                .max(Comparator.naturalOrder())
+                .orElse(Duration.ZERO)
+                .plusSeconds(1);
         Duration roundBegan = at;
         for (long number = 0; number == 0 || at.compareTo(scenario.duration()) < 0; number++) {
             FaultSpec drawn = storm.draw(number, random);
-            faults.add(new FaultSpec(drawn.kind(), drawn.target(), drawn.parameters(), new Trigger.After(at),
-                    drawn.duration(), true));
-            at = at.plus(storm.gap(random)).plusNanos(random.nextLong(drawn.duration().toNanos()));
+            faults.add(new FaultSpec(
+                    drawn.kind(), drawn.target(), drawn.parameters(), new Trigger.After(at), drawn.duration(), true));
+            at = at.plus(storm.gap(random))
+                    .plusNanos(random.nextLong(drawn.duration().toNanos()));
             if (at.minus(roundBegan).compareTo(storm.settings().round()) > 0) {
                 at = at.plus(drawn.duration()).plus(CALM);
                 roundBegan = at;

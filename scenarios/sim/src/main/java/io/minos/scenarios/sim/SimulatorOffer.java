@@ -38,8 +38,9 @@ public record SimulatorOffer(String source) implements Offer {
 
     @Override
     public Optional<Lack> lacks(FaultKind kind) {
-        return SimulatedKinds.ALL.stream().anyMatch(modelled -> modelled.kind() == kind) ? Optional.empty()
-                : Lack.withRemedy("needs real processes, since the simulator has no model of it: use 'minos run "
-                        + source + "'");
+        return SimulatedKinds.ALL.stream().anyMatch(modelled -> modelled.kind() == kind)
+                ? Optional.empty()
+                : Lack.withRemedy(
+                        "needs real processes, since the simulator has no model of it: use 'minos run " + source + "'");
     }
 }

@@ -26,6 +26,7 @@ final class SpaceKeeper {
     private final String probePrefix;
     /** The members that were seen to refuse a write. */
     private final Set<Long> refusing = new TreeSet<>();
+
     private int probes;
     private boolean working;
     private boolean owesWrite;
@@ -39,7 +40,9 @@ final class SpaceKeeper {
 
     /** Returns whether the alarm is raised, or no probe was written since it was disarmed. */
     boolean hasWork() {
-        return working || owesWrite || system.cluster().leader().filter(SpaceKeeper::hasNoSpace).isPresent();
+        return working
+                || owesWrite
+                || system.cluster().leader().filter(SpaceKeeper::hasNoSpace).isPresent();
     }
 
     private void look() {
@@ -47,7 +50,10 @@ final class SpaceKeeper {
             if (hasNoSpace(leader)) {
                 listAlarms(leader);
             } else if (owesWrite) {
-                system.perform(leader.id(), TIMEOUT, Operation.request(newWrite()),
+                system.perform(
+                        leader.id(),
+                        TIMEOUT,
+                        Operation.request(newWrite()),
                         outcome -> owesWrite &= outcome.success().isEmpty());
             }
         });
@@ -62,7 +68,8 @@ final class SpaceKeeper {
         working = true;
         system.perform(leader.id(), TIMEOUT, Operation.request(new Administration.Alarms()), outcome -> {
             List<Action.Alarm> alarms = outcome.success()
-                    .map(answer -> ((Administration.Alarms) answer.told()).alarms()).orElse(List.of());
+                    .map(answer -> ((Administration.Alarms) answer.told()).alarms())
+                    .orElse(List.of());
             if (alarms.isEmpty()) {
                 working = false;
             } else {
@@ -72,7 +79,9 @@ final class SpaceKeeper {
     }
 
     private void probeAll(List<Action.Alarm> alarms, int round) {
-        List<Long> due = system.members().stream().filter(member -> round == 1 || !refusing.contains(member)).toList();
+        List<Long> due = system.members().stream()
+                .filter(member -> round == 1 || !refusing.contains(member))
+                .toList();
         if (due.isEmpty() || round > PROBE_ROUNDS_MAX) {
             nextAtLeader(leader -> compact(leader, alarms));
         } else {
@@ -85,7 +94,9 @@ final class SpaceKeeper {
     private void probe(long member) {
         Action.Write write = newWrite();
         system.perform(member, TIMEOUT, Operation.request(write), outcome -> {
-            if (outcome.problem().filter(error -> error.name().equals(Settling.NO_SPACE)).isPresent()) {
+            if (outcome.problem()
+                    .filter(error -> error.name().equals(Settling.NO_SPACE))
+                    .isPresent()) {
                 refusing.add(member);
                 send(member, new Action.Read(write.key()));
                 send(member, new Action.Delete(write.key()));
@@ -113,11 +124,11 @@ final class SpaceKeeper {
     }
 
     private void nextAtLeader(Consumer<SimulatedMember> step) {
-        system.agenda().after(STEP_NANOS,
-                () -> system.cluster().leader().ifPresentOrElse(step, () -> nextAtLeader(step)));
+        system.agenda()
+                .after(STEP_NANOS, () -> system.cluster().leader().ifPresentOrElse(step, () -> nextAtLeader(step)));
     }
 
     private void send(long member, Action request) {
-        system.perform(member, TIMEOUT, Operation.request(request), outcome -> { });
+        system.perform(member, TIMEOUT, Operation.request(request), outcome -> {});
     }
 }

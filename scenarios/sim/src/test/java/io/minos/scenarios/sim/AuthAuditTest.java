@@ -26,8 +26,16 @@ class AuthAuditTest {
 
     @Test
     void every_survivor_is_asked_anonymously_and_by_every_user_about_every_key_and_nothing_changes() {
-        Played played = SimulatedRun.play(new SimulatedScenario(USERS, WorldOptions.quiet(3), Duration.ofSeconds(30), 0, 0,
-                Duration.ZERO, SimulatedScenario.WITHOUT_END), 1);
+        Played played = SimulatedRun.play(
+                new SimulatedScenario(
+                        USERS,
+                        WorldOptions.quiet(3),
+                        Duration.ofSeconds(30),
+                        0,
+                        0,
+                        Duration.ZERO,
+                        SimulatedScenario.WITHOUT_END),
+                1);
         assertThat(played.violation()).isEmpty();
         History history = History.of(played.history());
         long from = history.phaseIndex("recovery").orElseThrow();
@@ -39,11 +47,17 @@ class AuthAuditTest {
 
         assertThat(audits).as("the surviving majority").hasSizeGreaterThan(1).allSatisfy((node, requests) -> {
             assertThat(requests.get(0).error()).isEqualTo("user-name-empty");
-            assertThat(requests).filteredOn(request -> request.f().equals(AuthCall.GET)).hasSize(2 + 3 + 3);
-            assertThat(requests).filteredOn(AuthAuditTest::isByUser).hasSize(3 * 4 * 2)
-                    .anyMatch(Operation::ok).anyMatch(request -> "permission-denied".equals(request.error()));
-            assertThat(requests).noneMatch(request -> request.f().equals(AuthCall.CHANGE)
-                    || request.action() instanceof ApiCall call && call.madeRevision());
+            assertThat(requests)
+                    .filteredOn(request -> request.f().equals(AuthCall.GET))
+                    .hasSize(2 + 3 + 3);
+            assertThat(requests)
+                    .filteredOn(AuthAuditTest::isByUser)
+                    .hasSize(3 * 4 * 2)
+                    .anyMatch(Operation::ok)
+                    .anyMatch(request -> "permission-denied".equals(request.error()));
+            assertThat(requests)
+                    .noneMatch(request -> request.f().equals(AuthCall.CHANGE)
+                            || request.action() instanceof ApiCall call && call.madeRevision());
         });
     }
 

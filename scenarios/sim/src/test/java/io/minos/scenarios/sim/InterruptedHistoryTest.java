@@ -30,7 +30,8 @@ class InterruptedHistoryTest {
     @MethodSource("seeds")
     @Tag("long")
     void no_prefix_of_a_correct_history_has_a_violation(long seed) {
-        SimulatedScenario scenario = Swarm.draw(seed, RunOptions.NONE.with(RunOption.TIME_LIMIT, Duration.ofSeconds(15)));
+        SimulatedScenario scenario =
+                Swarm.draw(seed, RunOptions.NONE.with(RunOption.TIME_LIMIT, Duration.ofSeconds(15)));
         Played played = SimulatedRun.play(scenario, seed);
         assertThat(played.violation()).isEmpty();
         History whole = History.of(played.history());
@@ -40,10 +41,16 @@ class InterruptedHistoryTest {
 
         for (int cut = 0; cut < CUTS; cut++) {
             // Every other cut lies after the load, which is a small part of the history.
-            int end = cut % 2 == 0 ? random.nextInt(load, heal) + 1 : random.nextInt(heal, whole.events().size());
-            var ruling = HistoryChecks.judge(whole.events().subList(0, end), scenario.scenario().checks(),
+            int end = cut % 2 == 0
+                    ? random.nextInt(load, heal) + 1
+                    : random.nextInt(heal, whole.events().size());
+            var ruling = HistoryChecks.judge(
+                    whole.events().subList(0, end),
+                    scenario.scenario().checks(),
                     scenario.world().clocks().driftMax());
-            assertThat(ruling.violation()).as("the first %d events, with the heal at %d", end, heal).isEmpty();
+            assertThat(ruling.violation())
+                    .as("the first %d events, with the heal at %d", end, heal)
+                    .isEmpty();
         }
     }
 }

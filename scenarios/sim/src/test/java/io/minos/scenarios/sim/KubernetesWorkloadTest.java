@@ -37,15 +37,30 @@ class KubernetesWorkloadTest {
     private static final History HISTORY = History.of(PLAYED.history());
 
     private static SimulatedScenario scenario() {
-        Scenario scenario = Scenario.plain("k8s", "", new Scenario.Cluster(StoreTarget.parse("reference"), 3, Map.of(), 1 << 20),
-                List.of(new KubernetesWorkload(1, 12, 4, 100)), List.of(), Duration.ofSeconds(12), 200, 10,
-                Duration.ofSeconds(2), Duration.ZERO);
-        return new SimulatedScenario(scenario, WorldOptions.quiet(3), Duration.ofSeconds(30), 0, 0, Duration.ZERO,
+        Scenario scenario = Scenario.plain(
+                "k8s",
+                "",
+                new Scenario.Cluster(StoreTarget.parse("reference"), 3, Map.of(), 1 << 20),
+                List.of(new KubernetesWorkload(1, 12, 4, 100)),
+                List.of(),
+                Duration.ofSeconds(12),
+                200,
+                10,
+                Duration.ofSeconds(2),
+                Duration.ZERO);
+        return new SimulatedScenario(
+                scenario,
+                WorldOptions.quiet(3),
+                Duration.ofSeconds(30),
+                0,
+                0,
+                Duration.ZERO,
                 SimulatedScenario.WITHOUT_END);
     }
 
     private static Stream<Operation> answered(String f) {
-        return HISTORY.operations(ApiCall.class).stream().filter(call -> call.ok() && call.f().equals(f));
+        return HISTORY.operations(ApiCall.class).stream()
+                .filter(call -> call.ok() && call.f().equals(f));
     }
 
     private static ApiCall call(Operation operation) {
@@ -61,19 +76,26 @@ class KubernetesWorkloadTest {
 
     @Test
     void a_later_page_begins_after_the_last_key_at_the_revision_of_the_first() {
-        Set<String> continuations = answered(ApiCall.RANGE).filter(page -> call(page).response().has("more"))
+        Set<String> continuations = answered(ApiCall.RANGE)
+                .filter(page -> call(page).response().has("more"))
                 .map(page -> {
-            JsonNode kvs = call(page).response().path("kvs");
-            return kvs.get(kvs.size() - 1).path("key").asText() + "\0@"
-                    + call(page).request().path("revision").asLong(page.revision());
-        }).collect(Collectors.toSet());
+                    JsonNode kvs = call(page).response().path("kvs");
+                    return kvs.get(kvs.size() - 1).path("key").asText() + "\0@"
+                            + call(page).request().path("revision").asLong(page.revision());
+                })
+                .collect(Collectors.toSet());
         List<Operation> later = answered(ApiCall.RANGE)
-                .filter(page -> call(page).request().path("key").asText().endsWith("\0")).toList();
+                .filter(page -> call(page).request().path("key").asText().endsWith("\0"))
+                .toList();
 
-        assertThat(later).extracting(page -> call(page).request().path("key").asText() + "@" + call(page).request()
-                .path("revision"))
-                .hasSizeGreaterThan(50).isSubsetOf(continuations);
-        assertThat(later).anyMatch(page -> page.revision() > call(page).request().path("revision").asLong());
+        assertThat(later)
+                .extracting(page -> call(page).request().path("key").asText() + "@"
+                        + call(page).request().path("revision"))
+                .hasSizeGreaterThan(50)
+                .isSubsetOf(continuations);
+        assertThat(later)
+                .anyMatch(page ->
+                        page.revision() > call(page).request().path("revision").asLong());
     }
 
     @Test
@@ -93,50 +115,73 @@ class KubernetesWorkloadTest {
 
     @Test
     void writes_meet_conflicts_and_only_events_have_leases() {
-        List<ApiCall> txns = answered(ApiCall.TXN).map(KubernetesWorkloadTest::call).toList();
+        List<ApiCall> txns =
+                answered(ApiCall.TXN).map(KubernetesWorkloadTest::call).toList();
 
-        assertThat(txns).filteredOn(txn -> txn.space().equals("/k8s/")).extracting(ApiCall::madeRevision)
+        assertThat(txns)
+                .filteredOn(txn -> txn.space().equals("/k8s/"))
+                .extracting(ApiCall::madeRevision)
                 .contains(true, false);
-        assertThat(txns).filteredOn(txn -> txn.request().at("/success/0/request_put").has("lease")).isNotEmpty()
+        assertThat(txns)
+                .filteredOn(txn -> txn.request().at("/success/0/request_put").has("lease"))
+                .isNotEmpty()
                 .allMatch(txn -> txn.request().at("/compare/0/key").asText().startsWith("/k8s/events/"));
     }
 
     @Test
     void each_compaction_follows_a_claim_of_its_revision_and_some_claims_are_lost() {
-        List<ApiCall> claims = answered(ApiCall.TXN).map(KubernetesWorkloadTest::call)
-                .filter(txn -> txn.space().equals("compact_rev_key")).toList();
-        List<Long> won = claims.stream().filter(ApiCall::madeRevision)
-                .map(claim -> claim.request().at("/success/0/request_put/value").asLong()).toList();
+        List<ApiCall> claims = answered(ApiCall.TXN)
+                .map(KubernetesWorkloadTest::call)
+                .filter(txn -> txn.space().equals("compact_rev_key"))
+                .toList();
+        List<Long> won = claims.stream()
+                .filter(ApiCall::madeRevision)
+                .map(claim -> claim.request().at("/success/0/request_put/value").asLong())
+                .toList();
 
         assertThat(won).hasSizeLessThan(claims.size());
         assertThat(HISTORY.operations(Action.Compact.class))
                 .extracting(compact -> ((Action.Compact) compact.action()).revision())
-                .hasSizeGreaterThan(10).isSubsetOf(won).doesNotContain(0L);
+                .hasSizeGreaterThan(10)
+                .isSubsetOf(won)
+                .doesNotContain(0L);
     }
 
     @Test
     void an_informer_whose_revision_was_compacted_lists_again_and_watches_from_there() {
         WatchStream cancelled = HISTORY.watches().stream()
                 .filter(stream -> stream.responses().stream().anyMatch(response -> response.compactRevision() > 0))
-                .findFirst().orElseThrow();
-        List<Long> afterLists = answered(ApiCall.RANGE).filter(list -> list.index() > cancelled.request().completed()
-                && call(list).request().path("key").asText().equals(cancelled.watch().prefix()))
-                .map(list -> list.revision() + 1).toList();
+                .findFirst()
+                .orElseThrow();
+        List<Long> afterLists = answered(ApiCall.RANGE)
+                .filter(list -> list.index() > cancelled.request().completed()
+                        && call(list)
+                                .request()
+                                .path("key")
+                                .asText()
+                                .equals(cancelled.watch().prefix()))
+                .map(list -> list.revision() + 1)
+                .toList();
 
-        assertThat(HISTORY.watches()).filteredOn(stream -> stream.request().index() > cancelled.request().completed()
-                && stream.watch().prefix().equals(cancelled.watch().prefix())).first()
+        assertThat(HISTORY.watches())
+                .filteredOn(stream -> stream.request().index()
+                                > cancelled.request().completed()
+                        && stream.watch().prefix().equals(cancelled.watch().prefix()))
+                .first()
                 .matches(stream -> afterLists.contains(stream.watch().startRevision()));
     }
 
     @Test
     void responses_without_versions_pass_only_if_the_run_says_that_the_store_omits_them() {
         assertThat(judged("", kv -> kv.remove("version")).verdict()).isEqualTo(Verdict.INVALID);
-        assertThat(judged(OmittedFields.VERSION, kv -> kv.remove("version")).verdict()).isEqualTo(Verdict.VALID);
+        assertThat(judged(OmittedFields.VERSION, kv -> kv.remove("version")).verdict())
+                .isEqualTo(Verdict.VALID);
     }
 
     @Test
     void a_store_that_omits_versions_is_still_held_to_the_other_fields() {
-        CheckResult result = judged(OmittedFields.VERSION, kv -> kv.put("create_revision", 1).remove("version"));
+        CheckResult result =
+                judged(OmittedFields.VERSION, kv -> kv.put("create_revision", 1).remove("version"));
 
         assertThat(result.verdict()).isEqualTo(Verdict.INVALID);
         assertThat(result.reason()).contains("create 1,");
@@ -145,7 +190,8 @@ class KubernetesWorkloadTest {
     @Test
     void a_claim_without_its_details_passes_only_if_the_run_says_that_the_store_omits_them() {
         Consumer<JsonNode> asKine = call -> {
-            if (call.path("space").asText().equals("compact_rev_key") && call.path("response").has("responses")) {
+            if (call.path("space").asText().equals("compact_rev_key")
+                    && call.path("response").has("responses")) {
                 if (call.at("/response/responses/0/response_range") instanceof ObjectNode read) {
                     ((ObjectNode) read.without("header").at("/kvs/0"))
                             .remove(List.of("create_revision", "mod_revision"));
@@ -156,7 +202,8 @@ class KubernetesWorkloadTest {
         };
 
         assertThat(judged(new ApiCheck(), "", asKine).verdict()).isEqualTo(Verdict.INVALID);
-        assertThat(judged(new ApiCheck(), OmittedFields.CLAIM_DETAILS, asKine).verdict()).isEqualTo(Verdict.VALID);
+        assertThat(judged(new ApiCheck(), OmittedFields.CLAIM_DETAILS, asKine).verdict())
+                .isEqualTo(Verdict.VALID);
     }
 
     @Test
@@ -164,14 +211,17 @@ class KubernetesWorkloadTest {
         Consumer<JsonNode> withoutLease = previous(kv -> kv.remove("lease"));
 
         assertThat(judged(new WatchCheck(), "", withoutLease).verdict()).isEqualTo(Verdict.INVALID);
-        assertThat(judged(new WatchCheck(), OmittedFields.EVENT_DETAILS, withoutLease).verdict())
+        assertThat(judged(new WatchCheck(), OmittedFields.EVENT_DETAILS, withoutLease)
+                        .verdict())
                 .isEqualTo(Verdict.VALID);
-        assertThat(judged(new WatchCheck(), OmittedFields.EVENT_DETAILS, previous(kv -> kv.put("value", ""))).verdict())
+        assertThat(judged(new WatchCheck(), OmittedFields.EVENT_DETAILS, previous(kv -> kv.put("value", "")))
+                        .verdict())
                 .isEqualTo(Verdict.INVALID);
     }
 
     private static Consumer<JsonNode> previous(Consumer<ObjectNode> change) {
-        return message -> message.path("events").findValues("prev").stream().filter(JsonNode::isObject)
+        return message -> message.path("events").findValues("prev").stream()
+                .filter(JsonNode::isObject)
                 .forEach(kv -> change.accept((ObjectNode) kv));
     }
 
@@ -186,17 +236,27 @@ class KubernetesWorkloadTest {
 
     /** Judges the history after a change to the value of every event. */
     private static CheckResult judged(Check check, String omitted, Consumer<JsonNode> change) {
-        List<Event> events = PLAYED.history().stream().map(event -> {
-            JsonNode value = event.value() == null ? null : event.value().deepCopy();
-            if (event.f().equals(F.RUN)) {
-                ((ObjectNode) value).put(OmittedFields.FACT, omitted);
-            } else if (value != null) {
-                change.accept(value);
-            }
-            return new Event(event.index(), event.timeNanos(), event.process(), event.node(), event.type(), event.f(),
-                    value,
-                    event.error(), event.facts());
-        }).toList();
+        List<Event> events = PLAYED.history().stream()
+                .map(event -> {
+                    JsonNode value =
+                            event.value() == null ? null : event.value().deepCopy();
+                    if (event.f().equals(F.RUN)) {
+                        ((ObjectNode) value).put(OmittedFields.FACT, omitted);
+                    } else if (value != null) {
+                        change.accept(value);
+                    }
+                    return new Event(
+                            event.index(),
+                            event.timeNanos(),
+                            event.process(),
+                            event.node(),
+                            event.type(),
+                            event.f(),
+                            value,
+                            event.error(),
+                            event.facts());
+                })
+                .toList();
         return check.check(History.of(events), Budget.unlimited());
     }
 }

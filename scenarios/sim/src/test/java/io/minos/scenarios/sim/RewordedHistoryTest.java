@@ -49,16 +49,24 @@ class RewordedHistoryTest {
     private static final Judge JUDGE = new Judge(Runnable::run, Duration.ofMinutes(1));
 
     /** A label and a sentence for all evidence and notes. All but the first meant something to earlier versions. */
-    private static final List<List<String>> WORDINGS = List.of(List.of("seen", "It is put in other words."),
-            List.of("heal-failed", "unexpected, exit status 139"), List.of("not-injected", "wanted, exit status 0"),
-            List.of("damage-stays", "n1: a network namespace, 10.0.0.1"), List.of("heal-unconfirmed", "It may show."),
-            List.of("system-call", "n1: fsync failed with EIO (call 1)"), List.of("backup-differs", "It differs."));
+    private static final List<List<String>> WORDINGS = List.of(
+            List.of("seen", "It is put in other words."),
+            List.of("heal-failed", "unexpected, exit status 139"),
+            List.of("not-injected", "wanted, exit status 0"),
+            List.of("damage-stays", "n1: a network namespace, 10.0.0.1"),
+            List.of("heal-unconfirmed", "It may show."),
+            List.of("system-call", "n1: fsync failed with EIO (call 1)"),
+            List.of("backup-differs", "It differs."));
 
     static Stream<Arguments> runs() {
         FaultSpec eio = spec(FaultKind.IO_POINT).with("action", "eio");
         FaultSpec stays = spec(FaultKind.BIT_FLIP).with("stays", "true");
-        FaultSpec command = new FaultSpec(FaultKind.COMMAND, new Target.Leader(), Map.of("inject", "true",
-                "heal", "false", "evidence", "true"), new Trigger.After(Duration.ZERO), Duration.ofSeconds(1));
+        FaultSpec command = new FaultSpec(
+                FaultKind.COMMAND,
+                new Target.Leader(),
+                Map.of("inject", "true", "heal", "false", "evidence", "true"),
+                new Trigger.After(Duration.ZERO),
+                Duration.ofSeconds(1));
         Evidence failedCall = Evidence.proof("system-call", "n1: fsync on wal failed with EIO (call 1 of fsync)")
                 .stating(EvidenceFacts.of(EvidenceKind.SYSTEM_CALL, "n1", FaultTrait.FAILS_DISK));
         Evidence damage = Evidence.note("damage-stays", "n1 stays a member, with its damaged files")
@@ -72,28 +80,71 @@ class RewordedHistoryTest {
         return Stream.of(
                 row("a segmentation fault", "node-logs", Verdict.INVALID, run -> run.exit(false, 139)),
                 row("an exit without a cause", "node-logs", Verdict.INVALID, run -> run.exit(false, 1)),
-                row("a crash at a failed call", "node-logs", Verdict.VALID,
+                row(
+                        "a crash at a failed call",
+                        "node-logs",
+                        Verdict.VALID,
                         run -> run.inject(eio).crash("input/output error").heal(failedCall)),
-                row("a late crash on lasting damage", "node-logs", Verdict.VALID,
+                row(
+                        "a late crash on lasting damage",
+                        "node-logs",
+                        Verdict.VALID,
                         run -> run.inject(stays).heal(damage).pass(60).crash("crc mismatch")),
-                row("a crash by another machine's clock", "node-logs", Verdict.UNKNOWN, run -> run.hosts(true)
-                        .inject(spec(FaultKind.DISK_FULL)).log("no space left on device").heal().pass(60)
-                        .exit(true, 137)),
-                row("a crash in a network namespace", "node-logs", Verdict.VALID, run -> run.hosts(false)
-                        .inject(spec(FaultKind.DISK_FULL)).log("no space left on device").heal()),
-                row("a crash loop", "recovery", Verdict.INVALID, run -> run.write(false).exit(false, 1).pass(10)
-                        .exit(false, 1).pass(10).exit(false, 1).write(false)),
-                row("an outage after a failed heal", "recovery", Verdict.UNKNOWN,
+                row(
+                        "a crash by another machine's clock",
+                        "node-logs",
+                        Verdict.UNKNOWN,
+                        run -> run.hosts(true)
+                                .inject(spec(FaultKind.DISK_FULL))
+                                .log("no space left on device")
+                                .heal()
+                                .pass(60)
+                                .exit(true, 137)),
+                row(
+                        "a crash in a network namespace",
+                        "node-logs",
+                        Verdict.VALID,
+                        run -> run.hosts(false)
+                                .inject(spec(FaultKind.DISK_FULL))
+                                .log("no space left on device")
+                                .heal()),
+                row(
+                        "a crash loop",
+                        "recovery",
+                        Verdict.INVALID,
+                        run -> run.write(false)
+                                .exit(false, 1)
+                                .pass(10)
+                                .exit(false, 1)
+                                .pass(10)
+                                .exit(false, 1)
+                                .write(false)),
+                row(
+                        "an outage after a failed heal",
+                        "recovery",
+                        Verdict.UNKNOWN,
                         run -> run.inject(command).heal(failedHeal).outage()),
-                row("an outage after an unconfirmed heal", "recovery", Verdict.UNKNOWN,
+                row(
+                        "an outage after an unconfirmed heal",
+                        "recovery",
+                        Verdict.UNKNOWN,
                         run -> run.inject(command).heal(unconfirmed).outage()),
-                row("an outage before a fault that never came", "recovery", Verdict.INVALID,
+                row(
+                        "an outage before a fault that never came",
+                        "recovery",
+                        Verdict.INVALID,
                         run -> run.outage().journal.missed(spec(FaultKind.KILL))),
-                row("a backup", "backup", Verdict.VALID, run -> run.inject(spec(FaultKind.RESTORE)).heal(restored)),
+                row(
+                        "a backup",
+                        "backup",
+                        Verdict.VALID,
+                        run -> run.inject(spec(FaultKind.RESTORE)).heal(restored)),
                 row("a loss outside the guarantees", "linearizable-register", Verdict.VALID, run -> {
                     Guarantees.UNSTATED.without("power-cut").writeTo(run.header);
-                    run.inject(spec(FaultKind.IO_POINT).with("action", "power-cut")).exit(true, 137)
-                            .heal(Evidence.proof("process", "n1 has ended")).readNothing();
+                    run.inject(spec(FaultKind.IO_POINT).with("action", "power-cut"))
+                            .exit(true, 137)
+                            .heal(Evidence.proof("process", "n1 has ended"))
+                            .readNothing();
                 }));
     }
 
@@ -102,10 +153,14 @@ class RewordedHistoryTest {
     void no_wording_changes_a_verdict(String name, String check, Verdict expected, Script run) {
         Judgement judgement = run.judge(run.events);
 
-        assertThat(judgement.checks()).filteredOn(result -> result.check().equals(check)).singleElement()
-                .satisfies(result -> assertThat(result.verdict()).as(result.reason()).isEqualTo(expected));
+        assertThat(judgement.checks())
+                .filteredOn(result -> result.check().equals(check))
+                .singleElement()
+                .satisfies(result ->
+                        assertThat(result.verdict()).as(result.reason()).isEqualTo(expected));
         for (List<String> wording : WORDINGS) {
-            assertThat(verdicts(run.judge(reworded(run.events, wording)))).as("%s", wording)
+            assertThat(verdicts(run.judge(reworded(run.events, wording))))
+                    .as("%s", wording)
                     .isEqualTo(verdicts(judgement));
         }
     }
@@ -122,12 +177,15 @@ class RewordedHistoryTest {
         List<String> typed = verdicts(run.judge(run.events));
 
         assertThat(verdicts(run.judge(older))).isEqualTo(typed);
-        assertThat(WORDINGS).anyMatch(wording -> !verdicts(run.judge(reworded(older, wording))).equals(typed));
+        assertThat(WORDINGS)
+                .anyMatch(wording ->
+                        !verdicts(run.judge(reworded(older, wording))).equals(typed));
     }
 
     @Test
     void no_wording_changes_the_verdict_or_the_exits_of_a_simulation() {
-        List<Event> events = SimulatedRun.play(SimulatedScenarioFile.parse("test", """
+        List<Event> events =
+                SimulatedRun.play(SimulatedScenarioFile.parse("test", """
                 name: reworded
                 duration: 4s
                 workloads: [{kind: register}]
@@ -141,21 +199,40 @@ class RewordedHistoryTest {
         assertThat(exits).isNotEmpty();
         for (List<String> wording : WORDINGS) {
             History history = History.of(reworded(events, wording));
-            assertThat(verdicts(JUDGE.judgeRun(history, CheckContext.ofSimulation(0)))).isEqualTo(expected);
+            assertThat(verdicts(JUDGE.judgeRun(history, CheckContext.ofSimulation(0))))
+                    .isEqualTo(expected);
             assertThat(EventIndex.of(history).exits()).isEqualTo(exits);
         }
     }
 
     @Test
     void a_kind_that_the_checker_does_not_know_excuses_a_crash_by_its_traits() {
-        Script run = new Script().inject(spec(FaultKind.DISK_FULL)).crash("no space left on device").heal();
+        Script run = new Script()
+                .inject(spec(FaultKind.DISK_FULL))
+                .crash("no space left on device")
+                .heal();
         List<Event> renamed = edited(run.events, value -> {
             if (value.has("traits")) value.put("kind", "no-inodes");
         });
 
-        assertThat(excuses(run.judge(renamed))).containsExactly(List.of(Map.of("subject", "crash", "node", "n1",
-                "what", run.log.get(1), "nanos", 4 * SECOND, "fault", "f1", "fromNanos", 3 * SECOND,
-                "toNanos", 11 * SECOND, "because", "it could not write to its full disk")));
+        assertThat(excuses(run.judge(renamed)))
+                .containsExactly(List.of(Map.of(
+                        "subject",
+                        "crash",
+                        "node",
+                        "n1",
+                        "what",
+                        run.log.get(1),
+                        "nanos",
+                        4 * SECOND,
+                        "fault",
+                        "f1",
+                        "fromNanos",
+                        3 * SECOND,
+                        "toNanos",
+                        11 * SECOND,
+                        "because",
+                        "it could not write to its full disk")));
     }
 
     @Test
@@ -164,14 +241,33 @@ class RewordedHistoryTest {
         Guarantees.UNSTATED.without("power-cut").writeTo(run.header);
         run.inject(spec(FaultKind.POWER_CUT)).heal().readNothing().readFirstWrite();
 
-        assertThat(excuses(run.judge(run.events))).isNotEmpty().allSatisfy(ofCheck -> assertThat((List<?>) ofCheck)
-                .singleElement().usingRecursiveComparison().ignoringFields("what").isEqualTo(Map.of(
-                        "subject", "violation", "what", "", "nanos", 9 * SECOND, "fault", "f1", "fromNanos", 3 * SECOND,
-                        "toNanos", 15 * SECOND, "because", "the guarantees do not cover the fault")));
+        assertThat(excuses(run.judge(run.events)))
+                .isNotEmpty()
+                .allSatisfy(ofCheck -> assertThat((List<?>) ofCheck)
+                        .singleElement()
+                        .usingRecursiveComparison()
+                        .ignoringFields("what")
+                        .isEqualTo(Map.of(
+                                "subject",
+                                "violation",
+                                "what",
+                                "",
+                                "nanos",
+                                9 * SECOND,
+                                "fault",
+                                "f1",
+                                "fromNanos",
+                                3 * SECOND,
+                                "toNanos",
+                                15 * SECOND,
+                                "because",
+                                "the guarantees do not cover the fault")));
     }
 
     private static List<Object> excuses(Judgement judgement) {
-        return judgement.checks().stream().flatMap(check -> Stream.ofNullable(check.facts().get(Excuse.FACT))).toList();
+        return judgement.checks().stream()
+                .flatMap(check -> Stream.ofNullable(check.facts().get(Excuse.FACT)))
+                .toList();
     }
 
     private static Arguments row(String name, String check, Verdict expected, Consumer<Script> story) {
@@ -185,12 +281,17 @@ class RewordedHistoryTest {
     }
 
     private static List<String> verdicts(Judgement judgement) {
-        return Stream.of(Stream.of(judgement.verdict() + ", exit code " + judgement.exitCode()),
-                judgement.checks().stream().map(check -> check.check() + " " + check.verdict() + " "
-                        + check.anomalyCount() + " " + check.facts().containsKey(Excuse.FACT)),
-                judgement.skipped().stream().map(skipped -> skipped.check() + " skipped"),
-                judgement.faults().stream().map(fault -> fault.id() + " " + fault.effective() + " " + fault.missed()
-                        + " " + fault.healedNanos())).flatMap(lines -> lines).toList();
+        return Stream.of(
+                        Stream.of(judgement.verdict() + ", exit code " + judgement.exitCode()),
+                        judgement.checks().stream()
+                                .map(check -> check.check() + " " + check.verdict() + " " + check.anomalyCount() + " "
+                                        + check.facts().containsKey(Excuse.FACT)),
+                        judgement.skipped().stream().map(skipped -> skipped.check() + " skipped"),
+                        judgement.faults().stream()
+                                .map(fault -> fault.id() + " " + fault.effective() + " " + fault.missed() + " "
+                                        + fault.healedNanos()))
+                .flatMap(lines -> lines)
+                .toList();
     }
 
     /** Replaces each label of evidence, and every text of more than one word in the notes and the header. */
@@ -203,21 +304,33 @@ class RewordedHistoryTest {
         for (Map.Entry<String, JsonNode> field : value.properties()) {
             if (field.getKey().equals("what")) {
                 field.setValue(JsonNodeFactory.instance.textNode(wording.get(0)));
-            } else if (field.getKey().equals("detail") || field.getValue().asText().contains(" ")) {
+            } else if (field.getKey().equals("detail")
+                    || field.getValue().asText().contains(" ")) {
                 field.setValue(JsonNodeFactory.instance.textNode(wording.get(1)));
             }
         }
     }
 
     private static List<Event> edited(List<Event> events, Consumer<ObjectNode> edit) {
-        return events.stream().map(event -> {
-            boolean isNote = event.process().equals(Event.NEMESIS) || event.process().equals(Event.RUNNER);
-            if (!isNote || !(event.value() instanceof ObjectNode value)) return event;
-            ObjectNode copy = value.deepCopy();
-            edit.accept(copy);
-            return new Event(event.index(), event.timeNanos(), event.process(), event.node(), event.type(), event.f(),
-                    copy, null, null);
-        }).toList();
+        return events.stream()
+                .map(event -> {
+                    boolean isNote = event.process().equals(Event.NEMESIS)
+                            || event.process().equals(Event.RUNNER);
+                    if (!isNote || !(event.value() instanceof ObjectNode value)) return event;
+                    ObjectNode copy = value.deepCopy();
+                    edit.accept(copy);
+                    return new Event(
+                            event.index(),
+                            event.timeNanos(),
+                            event.process(),
+                            event.node(),
+                            event.type(),
+                            event.f(),
+                            copy,
+                            null,
+                            null);
+                })
+                .toList();
     }
 
     /** A run of one node with an event each second, which the nemesis's journal and the runner's writers record. */
@@ -242,8 +355,14 @@ class RewordedHistoryTest {
         }
 
         @Override
-        public Event record(String process, @Nullable String node, Event.Type type, String f, @Nullable Value value,
-                @Nullable String error, Event.@Nullable Facts facts) {
+        public Event record(
+                String process,
+                @Nullable String node,
+                Event.Type type,
+                String f,
+                @Nullable Value value,
+                @Nullable String error,
+                Event.@Nullable Facts facts) {
             var event = new Event(events.size(), seconds++ * SECOND, process, node, type, f, value, error, facts);
             events.add(event);
             return event;
@@ -272,14 +391,20 @@ class RewordedHistoryTest {
         }
 
         Script exit(boolean requested, int status) {
-            record(Event.RUNNER, null, Event.Type.INFO, F.NODE_STATE,
-                    ExitFacts.of(requested, status).writeTo(object().put("node", "n1")), null, null);
+            record(
+                    Event.RUNNER,
+                    null,
+                    Event.Type.INFO,
+                    F.NODE_STATE,
+                    ExitFacts.of(requested, status).writeTo(object().put("node", "n1")),
+                    null,
+                    null);
             return this;
         }
 
         Script log(String error) {
-            log.add("{\"level\":\"fatal\",\"ts\":\"" + STARTED.plusSeconds(seconds)
-                    + "\",\"error\":\"" + error + "\"}");
+            log.add("{\"level\":\"fatal\",\"ts\":\"" + STARTED.plusSeconds(seconds) + "\",\"error\":\"" + error
+                    + "\"}");
             return this;
         }
 
@@ -290,14 +415,28 @@ class RewordedHistoryTest {
         Script write(boolean succeeds) {
             ObjectNode value = object().put("key", "r/1").put("value", "v" + events.size());
             record("0", "n1", Event.Type.INVOKE, F.WRITE, value, null, null);
-            record("0", "n1", succeeds ? Event.Type.OK : Event.Type.FAIL, F.WRITE, value,
-                    succeeds ? null : "connection-refused", null);
+            record(
+                    "0",
+                    "n1",
+                    succeeds ? Event.Type.OK : Event.Type.FAIL,
+                    F.WRITE,
+                    value,
+                    succeeds ? null : "connection-refused",
+                    null);
             return this;
         }
 
         Script readFirstWrite() {
             record("0", "n1", Event.Type.INVOKE, F.READ, object().put("key", "r/1"), null, null);
-            record("0", "n1", Event.Type.OK, F.READ, object().put("key", "r/1").<ObjectNode>set("kv", events.get(1).value()), null, null);
+            record(
+                    "0",
+                    "n1",
+                    Event.Type.OK,
+                    F.READ,
+                    object().put("key", "r/1")
+                            .<ObjectNode>set("kv", events.get(1).value()),
+                    null,
+                    null);
             return this;
         }
 

@@ -25,7 +25,9 @@ class SimulatedStormTest {
 
         assertThat(played.violation()).isEmpty();
         assertThat(played.doubts()).isEmpty();
-        assertThat(played.history()).filteredOn(event -> event.f().equals(F.FAULT_INJECT)).hasSizeGreaterThan(12);
+        assertThat(played.history())
+                .filteredOn(event -> event.f().equals(F.FAULT_INJECT))
+                .hasSizeGreaterThan(12);
         assertThat(again).isEqualTo(log);
     }
 }

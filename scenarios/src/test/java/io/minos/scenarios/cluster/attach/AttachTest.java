@@ -74,14 +74,18 @@ class AttachTest {
         for (ProcessHandle member : ProcessHandle.current().descendants().toList()) {
             for (String word : member.info().arguments().orElse(new String[0])) {
                 if (word.startsWith("--name=")) {
-                    Files.writeString(directory.resolve(word.substring("--name=".length()) + ".pid"), Long.toString(member.pid()));
+                    Files.writeString(
+                            directory.resolve(word.substring("--name=".length()) + ".pid"),
+                            Long.toString(member.pid()));
                 }
             }
         }
         for (int i = 0; i < FOREIGN_KEYS; i += KEYS_PER_TXN) {
             TxnRequest.Builder txn = TxnRequest.newBuilder();
             for (int j = i; j < i + KEYS_PER_TXN; j++) {
-                txn.addSuccess(RequestOp.newBuilder().setRequestPut(PutRequest.newBuilder().setKey(bytes("r/" + j)).setValue(bytes("theirs"))));
+                txn.addSuccess(RequestOp.newBuilder()
+                        .setRequestPut(
+                                PutRequest.newBuilder().setKey(bytes("r/" + j)).setValue(bytes("theirs"))));
             }
             client().await(Rpc.TXN, txn.build()).orElseThrow();
         }
@@ -106,7 +110,14 @@ class AttachTest {
     }
 
     private static List<KeyValue> keys(String prefix) {
-        return client().await(Rpc.RANGE, RangeRequest.newBuilder().setKey(bytes(prefix)).setRangeEnd(EtcdStore.prefixEnd(bytes(prefix))).build()).orElseThrow().getKvsList();
+        return client().await(
+                        Rpc.RANGE,
+                        RangeRequest.newBuilder()
+                                .setKey(bytes(prefix))
+                                .setRangeEnd(EtcdStore.prefixEnd(bytes(prefix)))
+                                .build())
+                .orElseThrow()
+                .getKvsList();
     }
 
     private static String urls() {
@@ -123,7 +134,8 @@ class AttachTest {
                 duration: %ds
                 compactEvery: 1s
                 faults: [%s]
-                """.formatted(name, watch, seconds, faults)).toString();
+                """.formatted(name, watch, seconds, faults))
+                .toString();
     }
 
     /** To the member that a fault is for. */
@@ -139,19 +151,36 @@ class AttachTest {
     void a_running_cluster_is_judged_under_commands_and_others_find_it_as_it_was() throws Exception {
         List<KeyValue> before = keys("r/");
         assertThat(before).hasSize(FOREIGN_KEYS);
-        String pause = "{kind: command, target: leader, at: 300ms, for: 1s, inject: '" + signal("STOP") + "', heal: '" + signal("CONT") + "'}, {kind: kill, at: 1s, optional: true}";
+        String pause = "{kind: command, target: leader, at: 300ms, for: 1s, inject: '" + signal("STOP") + "', heal: '"
+                + signal("CONT") + "'}, {kind: kill, at: 1s, optional: true}";
         Path run = directory.resolve("paused");
 
-        int exit = execute("run", scenario("paused", 3, pause), "--attach", urls(), "--yes", "--seed", "3", "--out", run.toString());
+        int exit = execute(
+                "run",
+                scenario("paused", 3, pause),
+                "--attach",
+                urls(),
+                "--yes",
+                "--seed",
+                "3",
+                "--out",
+                run.toString());
 
         assertThat(exit).as(out + "" + err).isZero();
-        assertThat(out.toString()).contains("paused breaks the cluster at " + urls() + ", which Minos has not started:", "command of leader for ", "  inject: kill -STOP ",
-                "Skipped faults: kill (needs nodes that Minos has started).");
+        assertThat(out.toString())
+                .contains(
+                        "paused breaks the cluster at " + urls() + ", which Minos has not started:",
+                        "command of leader for ",
+                        "  inject: kill -STOP ",
+                        "Skipped faults: kill (needs nodes that Minos has started).");
         Judgement judgement = JudgementFile.read(run.resolve("result.json"));
-        assertThat(judgement.faults()).singleElement().satisfies(fault -> assertThat(fault.effective()).isTrue());
+        assertThat(judgement.faults())
+                .singleElement()
+                .satisfies(fault -> assertThat(fault.effective()).isTrue());
         assertThat(judgement.run()).containsEntry("attached", urls()).containsEntry("faultsLeftOut", "kill");
         // On the wire, every key of a guest is attached to its lease.
-        assertThat(judgement.coverage().row("Put.lease").answered()).isPositive()
+        assertThat(judgement.coverage().row("Put.lease").answered())
+                .isPositive()
                 .isEqualTo(judgement.coverage().row("Put").answered());
         assertThat(run.resolve("commands")).isDirectoryContaining("glob:**/f1-n*.txt");
         assertThat(run.resolve("nodes")).doesNotExist();
@@ -161,7 +190,13 @@ class AttachTest {
 
     @Test
     void a_scenario_whose_faults_are_all_skipped_is_no_pass() throws Exception {
-        int exit = execute("run", scenario("skipped", 1, "{kind: kill, at: 300ms}"), "--attach", urls(), "--out", directory.resolve("skipped").toString());
+        int exit = execute(
+                "run",
+                scenario("skipped", 1, "{kind: kill, at: 300ms}"),
+                "--attach",
+                urls(),
+                "--out",
+                directory.resolve("skipped").toString());
 
         assertThat(exit).as(out + "" + err).isEqualTo(2);
         assertThat(out.toString()).contains("no fault was injected, because this cluster cannot have kill");
@@ -170,27 +205,56 @@ class AttachTest {
     /** The fault only marks a file, so that the other tests keep their cluster. */
     private static String marking(String name, String heal, String lasts) throws Exception {
         Path mark = directory.resolve(name + ".mark");
-        return scenario(name, 60, "{kind: command, target: n2, at: 300ms, for: %s, inject: 'touch %s', evidence: 'test -e %s', heal: '%s %s'}"
-                .formatted(lasts, mark, mark, heal, mark));
+        return scenario(
+                name,
+                60,
+                "{kind: command, target: n2, at: 300ms, for: %s, inject: 'touch %s', evidence: 'test -e %s', heal: '%s %s'}"
+                        .formatted(lasts, mark, mark, heal, mark));
     }
 
     @Test
     void a_heal_that_fails_is_told_at_once_and_at_the_end_and_ends_the_series_as_a_failure_of_minos() throws Exception {
-        int exit = execute("run", marking("typo", "rmm", "300ms"), "--attach", urls(), "--yes", "--seeds", "1..2", "--out", directory.resolve("typo").toString());
+        int exit = execute(
+                "run",
+                marking("typo", "rmm", "300ms"),
+                "--attach",
+                urls(),
+                "--yes",
+                "--seeds",
+                "1..2",
+                "--out",
+                directory.resolve("typo").toString());
 
         assertThat(exit).as(out + "" + err).isEqualTo(Cli.HARNESS_FAILED);
-        String warning = "Fault f1 \\(command of n2\\) is NOT HEALED: n2: exit status 127: .*rmm: .*not found\\. Its heal is `rmm .*typo\\.mark`.*";
+        String warning =
+                "Fault f1 \\(command of n2\\) is NOT HEALED: n2: exit status 127: .*rmm: .*not found\\. Its heal is `rmm .*typo\\.mark`.*";
         assertThat(out.toString().lines().filter(line -> line.matches(warning))).hasSize(2);
-        assertThat(out.toString()).containsPattern("UNKNOWN: Minos itself failed, so the run says nothing about the store\\. " + warning)
-                .contains("1 skipped because the existing cluster may still have a fault").doesNotContain("s  recovery");
-        assertThat(execute("recheck", directory.resolve("typo/typo-1").toString())).isEqualTo(Cli.HARNESS_FAILED);
+        assertThat(out.toString())
+                .containsPattern("UNKNOWN: Minos itself failed, so the run says nothing about the store\\. " + warning)
+                .contains("1 skipped because the existing cluster may still have a fault")
+                .doesNotContain("s  recovery");
+        assertThat(execute("recheck", directory.resolve("typo/typo-1").toString()))
+                .isEqualTo(Cli.HARNESS_FAILED);
     }
 
     @ParameterizedTest
     @CsvSource({"rm, Healed: f1 (command of n2).", "rmm, Fault f1 (command of n2) is NOT HEALED: n2: exit status 127"})
-    void an_interrupted_experiment_ends_with_the_state_of_its_fault_and_a_report(String heal, String state) throws Exception {
-        Process minos = new ProcessBuilder(JavaCommand.of("-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), Main.class.getName(), "run",
-                marking(heal, heal, "50s"), "--attach", urls(), "--yes", "--out", directory.resolve(heal).toString())).redirectErrorStream(true).start();
+    void an_interrupted_experiment_ends_with_the_state_of_its_fault_and_a_report(String heal, String state)
+            throws Exception {
+        Process minos = new ProcessBuilder(JavaCommand.of(
+                        "-XX:TieredStopAtLevel=1",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        Main.class.getName(),
+                        "run",
+                        marking(heal, heal, "50s"),
+                        "--attach",
+                        urls(),
+                        "--yes",
+                        "--out",
+                        directory.resolve(heal).toString()))
+                .redirectErrorStream(true)
+                .start();
         try (var said = minos.inputReader()) {
             await().atMost(Duration.ofSeconds(60)).until(() -> Files.exists(directory.resolve(heal + ".mark")));
             minos.toHandle().destroy();
@@ -207,8 +271,14 @@ class AttachTest {
     @ParameterizedTest
     @CsvSource({"etcd_watch_start.py", "etcd_watch_prev_kv.py"})
     void a_script_for_a_rare_bug_says_when_its_sample_is_too_small(String script) throws Exception {
-        Exec.Result ended = Exec.ask(List.of("/usr/bin/python3", "-B", Manual.ROOT.resolve("docs/findings").resolve(script).toString(),
-                cluster.endpoints().get(0).replace("http://", ""), "0"), Duration.ofMinutes(1));
+        Exec.Result ended = Exec.ask(
+                List.of(
+                        "/usr/bin/python3",
+                        "-B",
+                        Manual.ROOT.resolve("docs/findings").resolve(script).toString(),
+                        cluster.endpoints().get(0).replace("http://", ""),
+                        "0"),
+                Duration.ofMinutes(1));
 
         assertThat(ended.status()).as(ended.text()).hasValue(2);
         assertThat(ended.text()).contains("too few to tell");
@@ -216,11 +286,17 @@ class AttachTest {
 
     @ParameterizedTest
     @CsvSource({"127.0.0.11, confirm these faults with --yes", "192.0.2.1, does not have the address 192.0.2.1"})
-    void hosts_are_checked_before_the_confirmation_and_may_be_on_loopback(String address, String line) throws Exception {
+    void hosts_are_checked_before_the_confirmation_and_may_be_on_loopback(String address, String line)
+            throws Exception {
         String fault = "{kind: command, inject: 'true', heal: 'true', parameters: {where: host}}";
 
-        execute("run", scenario("hosts", 2, fault), "--attach", urls(),
-                "--hosts", "{n1: {run: env, address: " + address + "}, n2: env, n3: env}");
+        execute(
+                "run",
+                scenario("hosts", 2, fault),
+                "--attach",
+                urls(),
+                "--hosts",
+                "{n1: {run: env, address: " + address + "}, n2: env, n3: env}");
 
         assertThat(err.toString()).contains(line);
     }
@@ -230,7 +306,13 @@ class AttachTest {
         long revision = client().status().orElseThrow().getHeader().getRevision();
         Path run = directory.resolve("refused");
 
-        int exit = execute("run", scenario("refused", 2, "{kind: command, inject: 'false', heal: 'true', for: 1s}"), "--attach", urls(), "--out", run.toString());
+        int exit = execute(
+                "run",
+                scenario("refused", 2, "{kind: command, inject: 'false', heal: 'true', for: 1s}"),
+                "--attach",
+                urls(),
+                "--out",
+                run.toString());
 
         assertThat(exit).isEqualTo(Cli.USAGE);
         assertThat(err.toString().strip()).isEqualTo("minos: nothing was run: confirm these faults with --yes");
@@ -241,8 +323,19 @@ class AttachTest {
     @Test
     void an_interrupted_run_leaves_nothing_and_what_a_killed_one_leaves_hangs_on_its_lease() throws Exception {
         List<KeyValue> before = keys("r/");
-        Process minos = new ProcessBuilder(JavaCommand.of("-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), Main.class.getName(), "run",
-                scenario("interrupted", 60, ""), "--attach", urls(), "--out", directory.resolve("interrupted").toString())).redirectErrorStream(true).start();
+        Process minos = new ProcessBuilder(JavaCommand.of(
+                        "-XX:TieredStopAtLevel=1",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        Main.class.getName(),
+                        "run",
+                        scenario("interrupted", 60, ""),
+                        "--attach",
+                        urls(),
+                        "--out",
+                        directory.resolve("interrupted").toString()))
+                .redirectErrorStream(true)
+                .start();
         try (var said = minos.inputReader()) {
             while (keys("minos/").size() < 50) {
                 assertThat(minos.isAlive()).isTrue();
@@ -253,10 +346,13 @@ class AttachTest {
             minos.toHandle().destroy(); // its last words can still be read
 
             assertThat(minos.waitFor(60, TimeUnit.SECONDS)).isTrue();
-            assertThat(said.lines()).anyMatch(line -> line.startsWith("interrupted; healing"))
+            assertThat(said.lines())
+                    .anyMatch(line -> line.startsWith("interrupted; healing"))
                     .anyMatch(line -> line.startsWith("Removed: the run's leases and its keys under minos/run-"));
-            assertThat(client().await(Rpc.LEASES, LeaseLeasesRequest.getDefaultInstance()).orElseThrow()
-                    .getLeasesList()).isEmpty();
+            assertThat(client().await(Rpc.LEASES, LeaseLeasesRequest.getDefaultInstance())
+                            .orElseThrow()
+                            .getLeasesList())
+                    .isEmpty();
         } finally {
             minos.destroyForcibly();
         }
@@ -268,16 +364,46 @@ class AttachTest {
     void certificates_and_users_are_those_of_etcdctl_and_no_password_is_written_down() throws Exception {
         Path secured = directory.resolve("secured");
         String cacert = secured.resolve("n1.data/fixtures/client/cert.pem").toString();
-        try (var member = PlainCluster.start(Stores.program("etcd"), 1, secured, true, url -> Files.exists(Path.of(cacert)) && requireUsers(url, cacert))) {
+        try (var member = PlainCluster.start(
+                Stores.program("etcd"),
+                1,
+                secured,
+                true,
+                url -> Files.exists(Path.of(cacert)) && requireUsers(url, cacert))) {
             Path run = directory.resolve("secret");
-            int exit = execute("run", scenario("secret", 2, ""), "--workload", "register,watch", "--attach", member.endpoints().get(0),
-                    "--cacert", cacert, "--user", "root:hush", "--out", run.toString());
+            int exit = execute(
+                    "run",
+                    scenario("secret", 2, ""),
+                    "--workload",
+                    "register,watch",
+                    "--attach",
+                    member.endpoints().get(0),
+                    "--cacert",
+                    cacert,
+                    "--user",
+                    "root:hush",
+                    "--out",
+                    run.toString());
 
             assertThat(exit).as(out + "" + err).isZero();
-            assertThat(Files.readString(run.resolve("history.jsonl"))).contains("--user root ").doesNotContain("hush");
-            assertThat(execute("run", "smoke", "--attach", member.endpoints().get(0), "--insecure-skip-tls-verify", "--user", "root", "--password", "hash",
-                    "--out", directory.resolve("wrong").toString())).isEqualTo(Cli.HARNESS_FAILED);
-            assertThat(err.toString()).startsWith("minos: the harness failed: the cluster does not let root in: login-failed");
+            assertThat(Files.readString(run.resolve("history.jsonl")))
+                    .contains("--user root ")
+                    .doesNotContain("hush");
+            assertThat(execute(
+                            "run",
+                            "smoke",
+                            "--attach",
+                            member.endpoints().get(0),
+                            "--insecure-skip-tls-verify",
+                            "--user",
+                            "root",
+                            "--password",
+                            "hash",
+                            "--out",
+                            directory.resolve("wrong").toString()))
+                    .isEqualTo(Cli.HARNESS_FAILED);
+            assertThat(err.toString())
+                    .startsWith("minos: the harness failed: the cluster does not let root in: login-failed");
         }
     }
 
@@ -285,14 +411,29 @@ class AttachTest {
         try (var trusting = HttpTransport.start("trusting", Access.tls(cacert, "", "", true), () -> "")) {
             var client = new EtcdClient(trusting, url, Duration.ofSeconds(5));
             return client.put("ready", "") instanceof Outcome.Ok
-                    && done(client, "user/add", AuthUserAddRequest.newBuilder().setName("root").setPassword("hush").build())
-                    && done(client, "user/grant", AuthUserGrantRoleRequest.newBuilder().setUser("root").setRole("root").build())
+                    && done(
+                            client,
+                            "user/add",
+                            AuthUserAddRequest.newBuilder()
+                                    .setName("root")
+                                    .setPassword("hush")
+                                    .build())
+                    && done(
+                            client,
+                            "user/grant",
+                            AuthUserGrantRoleRequest.newBuilder()
+                                    .setUser("root")
+                                    .setRole("root")
+                                    .build())
                     && done(client, "enable", AuthEnableRequest.getDefaultInstance());
         }
     }
 
     private static boolean done(EtcdClient client, String what, Message request) {
-        client.await(new Rpc<>("/v3/auth/" + what, AuthEnableResponse.getDefaultInstance(), any -> false, false), request).orElseThrow();
+        client.await(
+                        new Rpc<>("/v3/auth/" + what, AuthEnableResponse.getDefaultInstance(), any -> false, false),
+                        request)
+                .orElseThrow();
         return true;
     }
 
@@ -302,14 +443,31 @@ class AttachTest {
         other.start();
         try {
             String url = "http://127.0.0.1:" + other.getAddress().getPort();
-            assertThat(execute("run", "smoke", "--attach", url, "--out", directory.resolve("other").toString())).isEqualTo(Cli.HARNESS_FAILED);
-            assertThat(err.toString().strip()).hasLineCount(1).startsWith("minos: the harness failed: n1 (" + url + ") serves neither etcd's gRPC API (");
+            assertThat(execute(
+                            "run",
+                            "smoke",
+                            "--attach",
+                            url,
+                            "--out",
+                            directory.resolve("other").toString()))
+                    .isEqualTo(Cli.HARNESS_FAILED);
+            assertThat(err.toString().strip())
+                    .hasLineCount(1)
+                    .startsWith("minos: the harness failed: n1 (" + url + ") serves neither etcd's gRPC API (");
         } finally {
             other.stop(0);
         }
         err.getBuffer().setLength(0);
-        String twice = cluster.endpoints().get(0) + "," + cluster.endpoints().get(0).replace("127.0.0.1", "localhost");
-        assertThat(execute("run", "smoke", "--attach", twice, "--out", directory.resolve("twice").toString())).isEqualTo(Cli.HARNESS_FAILED);
+        String twice =
+                cluster.endpoints().get(0) + "," + cluster.endpoints().get(0).replace("127.0.0.1", "localhost");
+        assertThat(execute(
+                        "run",
+                        "smoke",
+                        "--attach",
+                        twice,
+                        "--out",
+                        directory.resolve("twice").toString()))
+                .isEqualTo(Cli.HARNESS_FAILED);
         assertThat(err.toString().strip()).hasLineCount(1).contains("are the same member");
     }
 }

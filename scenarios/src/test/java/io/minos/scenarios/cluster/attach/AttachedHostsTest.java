@@ -38,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 class AttachedHostsTest {
     @TempDir
     static Path directory;
+
     private static Namespaces hosts;
     private static final List<Process> MEMBERS = new ArrayList<>();
 
@@ -50,14 +51,28 @@ class AttachedHostsTest {
         hosts = Namespaces.withNames(3);
         FaultKind.REORDER.missing(hosts.host(0)).ifPresent(Assumptions::abort);
         for (int i = 0; i < 3; i++) {
-            List<String> etcd = List.of("etcd", "--name=m" + i, "--data-dir=" + directory.resolve("m" + i), "--listen-client-urls=" + url(i), "--advertise-client-urls=" + url(i),
-                    "--listen-peer-urls=http://0.0.0.0:2380", "--initial-advertise-peer-urls=" + peerUrl(i), "--initial-cluster=" + ofEach(member -> "m" + member + "=" + peerUrl(member)));
-            MEMBERS.add(new ProcessBuilder(hosts.host(i).words(etcd)).redirectErrorStream(true).redirectOutput(directory.resolve(i + ".log").toFile()).start());
+            List<String> etcd = List.of(
+                    "etcd",
+                    "--name=m" + i,
+                    "--data-dir=" + directory.resolve("m" + i),
+                    "--listen-client-urls=" + url(i),
+                    "--advertise-client-urls=" + url(i),
+                    "--listen-peer-urls=http://0.0.0.0:2380",
+                    "--initial-advertise-peer-urls=" + peerUrl(i),
+                    "--initial-cluster=" + ofEach(member -> "m" + member + "=" + peerUrl(member)));
+            MEMBERS.add(new ProcessBuilder(hosts.host(i).words(etcd))
+                    .redirectErrorStream(true)
+                    .redirectOutput(directory.resolve(i + ".log").toFile())
+                    .start());
         }
         try (var http = HttpTransport.start("test")) {
             long deadline = System.nanoTime() + Duration.ofSeconds(60).toNanos();
-            while (!IntStream.range(0, 3).allMatch(i -> new EtcdClient(http, url(i), Duration.ofSeconds(2)).put("ready", "") instanceof Outcome.Ok)) {
-                assertThat(deadline - System.nanoTime()).as("time left for the members to serve").isPositive();
+            while (!IntStream.range(0, 3)
+                    .allMatch(i -> new EtcdClient(http, url(i), Duration.ofSeconds(2)).put("ready", "")
+                            instanceof Outcome.Ok)) {
+                assertThat(deadline - System.nanoTime())
+                        .as("time left for the members to serve")
+                        .isPositive();
                 Waits.sleepBriefly();
             }
         }
@@ -91,8 +106,20 @@ class AttachedHostsTest {
                 workloads: [{kind: set}]
                 duration: 5s
                 faults: [{kind: reorder, target: leader, at: 1s, for: 2s}, {kind: partition, target: follower, at: 3500ms, for: 500ms}, {kind: kill, optional: true}]
-                """.formatted(ofEach(AttachedHostsTest::url), ofEach(i -> " n" + (i + 1) + ": " + String.join(" ", hosts.host((i + shift) % 3).prefix()))));
-        return Cli.execute(new String[] {"run", scenario.toString(), "--yes", "--out", directory.resolve(name).toString()}, new PrintWriter(out, true), new PrintWriter(out, true));
+                """.formatted(
+                        ofEach(AttachedHostsTest::url),
+                        ofEach(i -> " n" + (i + 1) + ": "
+                                + String.join(" ", hosts.host((i + shift) % 3).prefix()))));
+        return Cli.execute(
+                new String[] {
+                    "run",
+                    scenario.toString(),
+                    "--yes",
+                    "--out",
+                    directory.resolve(name).toString()
+                },
+                new PrintWriter(out, true),
+                new PrintWriter(out, true));
     }
 
     @Test
@@ -101,9 +128,12 @@ class AttachedHostsTest {
 
         assertThat(run("right", 0)).as(out::toString).isZero();
 
-        assertThat(out.toString()).contains("its hosts are reached through: nsenter", "Skipped faults: kill")
+        assertThat(out.toString())
+                .contains("its hosts are reached through: nsenter", "Skipped faults: kill")
                 .containsPattern("Removed: .* the hosts' nftables tables minos-");
-        assertThat(JudgementFile.read(directory.resolve("right/result.json")).faults()).hasSize(2).allMatch(Judgement.FaultRecord::effective);
+        assertThat(JudgementFile.read(directory.resolve("right/result.json")).faults())
+                .hasSize(2)
+                .allMatch(Judgement.FaultRecord::effective);
         for (int i = 0; i < 3; i++) {
             assertThat(hosts.host(i).run("nft list tables; tc qdisc")).doesNotContain("minos", "htb");
         }

@@ -154,29 +154,45 @@ public class ClientFaultsTest {
                     faults: [{kind: %s, at: 300ms, for: 1s}]
                     """.formatted(fault));
             var out = new StringWriter();
-            String[] line = {"run", file.toString(), "--seed", "1", "--out", directory + "/run", "--yes",
-                "--target", Client.class.getName() + ":" + client, "--attach", "127.0.0.1:" + listener.getLocalPort()};
-            assertThat(Cli.execute(line, new PrintWriter(out), new PrintWriter(out))).as(out::toString)
+            String[] line = {
+                "run",
+                file.toString(),
+                "--seed",
+                "1",
+                "--out",
+                directory + "/run",
+                "--yes",
+                "--target",
+                Client.class.getName() + ":" + client,
+                "--attach",
+                "127.0.0.1:" + listener.getLocalPort()
+            };
+            assertThat(Cli.execute(line, new PrintWriter(out), new PrintWriter(out)))
+                    .as(out::toString)
                     .isEqualTo(expected.exitCode());
             return JudgementFile.read(directory.resolve("run/result.json"));
         }
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {"response-loss", "client-latency, parameters: {latency: 0.5s}"})
+    @CsvSource(
+            delimiter = '|',
+            value = {"response-loss", "client-latency, parameters: {latency: 0.5s}"})
     void a_write_without_a_response_is_indeterminate_and_no_violation(String fault) throws IOException {
         Judgement judgement = run("sound", Verdict.VALID, fault);
 
         assertThat(judgement.effectiveFaults()).hasSize(1);
         List<Operation> writes =
                 HistoryReader.read(directory.resolve("run/history.jsonl")).operations(Action.Write.class);
-        assertThat(writes).anyMatch(write ->
-                write.indefinite() && applied.contains(((Action.Write) write.action()).value()));
+        assertThat(writes)
+                .anyMatch(write -> write.indefinite() && applied.contains(((Action.Write) write.action()).value()));
         assertThat(data).isEmpty();
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {"response-loss", "client-latency, parameters: {latency: 0.2s}"})
+    @CsvSource(
+            delimiter = '|',
+            value = {"response-loss", "client-latency, parameters: {latency: 0.2s}"})
     void a_client_that_takes_a_missing_response_for_a_failure_is_caught(String fault) throws IOException {
         Judgement judgement = run("careless", Verdict.INVALID, fault);
 

@@ -21,7 +21,8 @@ class OperatedEtcdTest {
     private final StringWriter out = new StringWriter();
 
     @Test
-    void a_backup_is_restored_and_a_learner_comes_and_goes_while_clients_write(@TempDir Path directory) throws IOException {
+    void a_backup_is_restored_and_a_learner_comes_and_goes_while_clients_write(@TempDir Path directory)
+            throws IOException {
         StoreRuns.assumeInstalled("etcd");
         StoreRuns.assumeInstalled("etcdctl");
         Path scenario = Files.writeString(directory.resolve("operated.yaml"), """
@@ -33,7 +34,10 @@ class OperatedEtcdTest {
                 """);
         Path run = directory.resolve("run");
 
-        int exit = Cli.execute(new String[] {"run", scenario.toString(), "--out", run.toString()}, new PrintWriter(out, true), new PrintWriter(out, true));
+        int exit = Cli.execute(
+                new String[] {"run", scenario.toString(), "--out", run.toString()},
+                new PrintWriter(out, true),
+                new PrintWriter(out, true));
 
         assertThat(exit).as(out.toString()).isZero();
         assertThat(out.toString()).contains("1 backup restored", "2 faults, each with evidence");

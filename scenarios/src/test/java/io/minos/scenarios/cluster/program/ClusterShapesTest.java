@@ -81,7 +81,8 @@ public class ClusterShapesTest {
 
         @Override
         public synchronized List<Map.Entry<Long, String>> poll(String connection, String log, long offset) {
-            return IntStream.range((int) offset, of(log).size()).mapToObj(i -> Map.entry((long) i, of(log).get(i)))
+            return IntStream.range((int) offset, of(log).size())
+                    .mapToObj(i -> Map.entry((long) i, of(log).get(i)))
                     .toList();
         }
 
@@ -102,12 +103,16 @@ public class ClusterShapesTest {
     }
 
     private String run(int exit, String yaml, String... options) throws IOException {
-        Path file = Files.writeString(directory.resolve("own.yaml"),
+        Path file = Files.writeString(
+                directory.resolve("own.yaml"),
                 "name: own\nconcurrency: 2\nduration: 1s\n" + yaml.replace("EXAMPLES", EXAMPLES.toString()));
         var out = new StringWriter();
-        String[] line = Stream.concat(Stream.of("run", file.toString(), "--out", directory + "/run"), Stream.of(options))
+        String[] line = Stream.concat(
+                        Stream.of("run", file.toString(), "--out", directory + "/run"), Stream.of(options))
                 .toArray(String[]::new);
-        assertThat(Cli.execute(line, new PrintWriter(out), new PrintWriter(out))).as(out::toString).isEqualTo(exit);
+        assertThat(Cli.execute(line, new PrintWriter(out), new PrintWriter(out)))
+                .as(out::toString)
+                .isEqualTo(exit);
         return out.toString();
     }
 
@@ -125,9 +130,15 @@ public class ClusterShapesTest {
     void the_queues_and_logs_of_a_class_are_judged_in_an_existing_cluster(String broker, Verdict verdict)
             throws IOException {
         try (ServerSocket node = listener()) {
-            assertThat(run(verdict.exitCode(), "workloads: [{kind: total-queue}, {kind: kafka}]",
-                    "--target", Broker.class.getName() + ":" + broker, "--attach", "127.0.0.1:" + node.getLocalPort()))
-                    .containsPattern(" " + verdict + " +\\S*kafka").containsPattern(" " + verdict + " +\\S*total-queue")
+            assertThat(run(
+                            verdict.exitCode(),
+                            "workloads: [{kind: total-queue}, {kind: kafka}]",
+                            "--target",
+                            Broker.class.getName() + ":" + broker,
+                            "--attach",
+                            "127.0.0.1:" + node.getLocalPort()))
+                    .containsPattern(" " + verdict + " +\\S*kafka")
+                    .containsPattern(" " + verdict + " +\\S*total-queue")
                     .contains("Removed: the run's keys under minos/run-");
         }
     }
@@ -140,11 +151,15 @@ public class ClusterShapesTest {
                 import sqlite3, sys
                 print(sqlite3.connect(sys.path[0] + "/db", isolation_level=None).execute(sys.argv[1]).fetchall())
                 """);
-        UnaryOperator<String> query = text -> Exec.ask(List.of("python3", sql.toString(), text), Duration.ofSeconds(60)).text();
+        UnaryOperator<String> query = text -> Exec.ask(List.of("python3", sql.toString(), text), Duration.ofSeconds(60))
+                .text();
         assertThat(query.apply("CREATE TABLE kv (k PRIMARY KEY, v)")).isEqualToIgnoringNewLines("[]");
         assertThat(query.apply("INSERT INTO kv VALUES ('r/0', 'theirs')")).isEqualToIgnoringNewLines("[]");
-        try (ServerSocket one = listener(); ServerSocket other = listener()) {
-            assertThat(run(0, """
+        try (ServerSocket one = listener();
+                ServerSocket other = listener()) {
+            assertThat(run(
+                            0,
+                            """
                     cluster:
                       start: "false"
                       setup: "false"
@@ -161,8 +176,10 @@ public class ClusterShapesTest {
                         heal: rm -f DIR/{container}
                         evidence: test -e DIR/kv-1
                         parameters: {containers: kv-0 kv-1}
-                    """.replace("DIR", directory.toString()), "--yes",
-                    "--attach", "127.0.0.1:" + one.getLocalPort() + ",127.0.0.1:" + other.getLocalPort()))
+                    """.replace("DIR", directory.toString()),
+                            "--yes",
+                            "--attach",
+                            "127.0.0.1:" + one.getLocalPort() + ",127.0.0.1:" + other.getLocalPort()))
                     .contains("Skipped workloads: set", "Removed: ");
         }
         assertThat(directory.resolve("run/result.json")).content().contains("own copies were not compared");
@@ -176,8 +193,12 @@ public class ClusterShapesTest {
             adapter: cat, teardown: "x {prefix}"           | needs the parameter containers
             """)
     void an_unsafe_attachment_is_refused(String fields, String reason) throws IOException {
-        assertThat(run(Cli.USAGE, "workloads: [{kind: register}]\ncluster: {attach: 'kv.invalid:1', " + fields + "}\n"
-                + "faults: [{kind: command, inject: 'echo {container}', heal: echo}]", "--dry-run")).contains(reason);
+        assertThat(run(
+                        Cli.USAGE,
+                        "workloads: [{kind: register}]\ncluster: {attach: 'kv.invalid:1', " + fields + "}\n"
+                                + "faults: [{kind: command, inject: 'echo {container}', heal: echo}]",
+                        "--dry-run"))
+                .contains(reason);
     }
 
     @ParameterizedTest
@@ -198,6 +219,7 @@ public class ClusterShapesTest {
         Path file = EXAMPLES.resolve(name).resolve(name + ".yaml");
 
         assertThat(ScenarioFile.read(file).cluster().nodes()).isEqualTo(nodes);
-        assertThat(ScenarioFile.programs(ConfiguredFile.parse(file.toString())).backends()).hasSize(backends);
+        assertThat(ScenarioFile.programs(ConfiguredFile.parse(file.toString())).backends())
+                .hasSize(backends);
     }
 }

@@ -35,8 +35,17 @@ class HttpStoreTest {
         assumeTrue(Exec.answer(List.of("python3"), "--version").startsWith("Python 3"), "no python3 here");
         var out = new StringWriter();
 
-        int exit = Cli.execute(new String[] {"run", Manual.ROOT.resolve("examples/http-store").resolve(scenario).toString(), "--time-limit", time,
-            "--out", directory.resolve("run").toString()}, new PrintWriter(out), new PrintWriter(out));
+        int exit = Cli.execute(
+                new String[] {
+                    "run",
+                    Manual.ROOT.resolve("examples/http-store").resolve(scenario).toString(),
+                    "--time-limit",
+                    time,
+                    "--out",
+                    directory.resolve("run").toString()
+                },
+                new PrintWriter(out),
+                new PrintWriter(out));
 
         assertThat(exit).as(out.toString()).isEqualTo(verdict.exitCode());
     }
@@ -60,19 +69,31 @@ class HttpStoreTest {
 
         assertThat(directory.resolve("run/history.jsonl")).content().contains("redirected to the leader");
         List<Operation> answered = HistoryReader.read(directory.resolve("run/history.jsonl")).operations().stream()
-                .filter(operation -> operation.ok() && operation.ofLoad()).toList();
+                .filter(operation -> operation.ok() && operation.ofLoad())
+                .toList();
         assertThat(answered).extracting(Operation::node).contains("n1", "n3");
         assertThat(answered).extracting(Operation::answeredBy).containsOnly("n2");
     }
 
     private String run(Verdict expected, String yaml) throws IOException {
         assumeTrue(Exec.answer(List.of("python3"), "--version").startsWith("Python 3"), "no python3 here");
-        String example = Manual.ROOT.resolve("examples/http-store").toAbsolutePath().toString();
-        Path scenario = Files.writeString(directory.resolve("store.yaml"),
-                "name: store\nworkloads: [{kind: register}]\nconcurrency: 3\nrate: 50\nduration: 2s\n" + yaml.replace("EXAMPLE", example));
+        String example =
+                Manual.ROOT.resolve("examples/http-store").toAbsolutePath().toString();
+        Path scenario = Files.writeString(
+                directory.resolve("store.yaml"),
+                "name: store\nworkloads: [{kind: register}]\nconcurrency: 3\nrate: 50\nduration: 2s\n"
+                        + yaml.replace("EXAMPLE", example));
         var out = new StringWriter();
 
-        int exit = Cli.execute(new String[] {"run", scenario.toString(), "--out", directory.resolve("run").toString()}, new PrintWriter(out), new PrintWriter(out));
+        int exit = Cli.execute(
+                new String[] {
+                    "run",
+                    scenario.toString(),
+                    "--out",
+                    directory.resolve("run").toString()
+                },
+                new PrintWriter(out),
+                new PrintWriter(out));
 
         assertThat(exit).as(out.toString()).isEqualTo(expected.exitCode());
         return out.toString();

@@ -39,11 +39,17 @@ class BuiltInStoresDoctorTest {
             StoreRuns.assumeInstalled(needed);
         }
         // The machine may be overloaded.
-        Path scenario = Files.writeString(directory.resolve("store.yaml"),
-                "{name: store, timeout: 20s, workloads: [{kind: register}],"
-                        + " cluster: {nodes: 1, target: " + target + "}}");
+        Path scenario = Files.writeString(
+                directory.resolve("store.yaml"),
+                "{name: store, timeout: 20s, workloads: [{kind: register}]," + " cluster: {nodes: 1, target: " + target
+                        + "}}");
 
-        assertThat(StoreRuns.output("doctor", scenario.toString(), "--out", directory.resolve("out").toString()))
-                .containsPattern("ok +" + step + " ").containsPattern("ok +kill ");
+        assertThat(StoreRuns.output(
+                        "doctor",
+                        scenario.toString(),
+                        "--out",
+                        directory.resolve("out").toString()))
+                .containsPattern("ok +" + step + " ")
+                .containsPattern("ok +kill ");
     }
 }

@@ -24,16 +24,27 @@ class ContainerCanariesTest {
 
     @BeforeAll
     static void assumeRoot() {
-        assumeTrue(System.getProperty("os.arch").equals("amd64") && Exec.ask(List.of("sh", "-c",
-                "for p in perl strace ip setpriv; do command -v $p || exit; done; unshare --pid --net --mount true"),
-                Duration.ofSeconds(60)).succeeded(), "it needs root, perl, strace, ip and setpriv on x86-64");
+        assumeTrue(
+                System.getProperty("os.arch").equals("amd64")
+                        && Exec.ask(
+                                        List.of(
+                                                "sh",
+                                                "-c",
+                                                "for p in perl strace ip setpriv; do command -v $p || exit; done; unshare --pid --net --mount true"),
+                                        Duration.ofSeconds(60))
+                                .succeeded(),
+                "it needs root, perl, strace, ip and setpriv on x86-64");
     }
 
     private static String minos(List<String> options, String... arguments) {
         List<String> command = new ArrayList<>(List.of(CONTAINER.toString()));
         command.addAll(options);
-        command.addAll(JavaCommand.of("-XX:TieredStopAtLevel=1", "-Dminos.home=" + System.getProperty("minos.home"),
-                "-cp", System.getProperty("java.class.path"), Main.class.getName()));
+        command.addAll(JavaCommand.of(
+                "-XX:TieredStopAtLevel=1",
+                "-Dminos.home=" + System.getProperty("minos.home"),
+                "-cp",
+                System.getProperty("java.class.path"),
+                Main.class.getName()));
         command.addAll(List.of(arguments));
         return Exec.ask(command, Duration.ofSeconds(180)).text().replaceAll(" +", " ");
     }
@@ -60,8 +71,9 @@ class ContainerCanariesTest {
                   - {kind: slow-disk, at: 3s, for: 200ms}
                 """);
 
-        assertThat(minos(List.of(), "run", scenario.toString(), "--dry-run")).contains(
-                "the fault disk-error fails its canary on this machine: a failed sync loses no pages",
-                "--cap-add SYS_PTRACE");
+        assertThat(minos(List.of(), "run", scenario.toString(), "--dry-run"))
+                .contains(
+                        "the fault disk-error fails its canary on this machine: a failed sync loses no pages",
+                        "--cap-add SYS_PTRACE");
     }
 }

@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class InitAndDoctorTest {
     @TempDir
     Path directory;
+
     private String said = "";
 
     private int minos(String... words) {
@@ -41,7 +42,9 @@ class InitAndDoctorTest {
     }
 
     private void init(String language) {
-        assertThat(minos("init", file("").toString(), "--language", language)).as(said).isZero();
+        assertThat(minos("init", file("").toString(), "--language", language))
+                .as(said)
+                .isZero();
     }
 
     private void edit(String name, String from, String to) throws IOException {
@@ -50,15 +53,25 @@ class InitAndDoctorTest {
     }
 
     private int doctor() throws IOException {
-        assumeTrue(Exec.ask(List.of("python3", "--version"), Duration.ofSeconds(60)).succeeded(), "there is no python3 here");
+        assumeTrue(
+                Exec.ask(List.of("python3", "--version"), Duration.ofSeconds(60))
+                        .succeeded(),
+                "there is no python3 here");
         // The machine may be overloaded.
         edit("kv.yaml", "cluster:\n", "timeout: 30s\ncluster:\n  timeouts: {leader: 30s, version: 30s}\n");
-        return minos("doctor", file("kv.yaml").toString(), "--out", directory.resolve("doctor").toString());
+        return minos(
+                "doctor",
+                file("kv.yaml").toString(),
+                "--out",
+                directory.resolve("doctor").toString());
     }
 
     private List<String> lines(String status) {
-        return said.lines().map(line -> line.strip().replaceAll(" +", " ")).filter(line -> line.startsWith(status + " "))
-                .map(line -> line.substring(status.length() + 1)).toList();
+        return said.lines()
+                .map(line -> line.strip().replaceAll(" +", " "))
+                .filter(line -> line.startsWith(status + " "))
+                .map(line -> line.substring(status.length() + 1))
+                .toList();
     }
 
     @ParameterizedTest
@@ -66,14 +79,18 @@ class InitAndDoctorTest {
     void the_scenario_of_each_language_can_be_planned(String language) {
         init(language);
 
-        assertThat(minos("run", "--dry-run", file("kv.yaml").toString())).as(said).isZero();
+        assertThat(minos("run", "--dry-run", file("kv.yaml").toString()))
+                .as(said)
+                .isZero();
     }
 
     @Test
     void the_scenario_points_to_its_schema_and_an_existing_schema_stays() throws IOException {
         init("python");
 
-        assertThat(file("kv.yaml")).content().startsWith("# yaml-language-server: $schema=minos-scenario.schema.json\n");
+        assertThat(file("kv.yaml"))
+                .content()
+                .startsWith("# yaml-language-server: $schema=minos-scenario.schema.json\n");
         assertThat(Files.readString(file("minos-scenario.schema.json"))).isEqualTo(FileFormat.SCENARIO.schema());
 
         Files.delete(file("kv.yaml"));
@@ -119,8 +136,19 @@ class InitAndDoctorTest {
 
         assertThat(doctor()).as(said).isZero();
 
-        assertThat(lines("ok")).map(line -> line.split(" ")[0])
-                .contains("version", "start", "write", "read", "cas", "register", "leader", "kill", "partition", "shapes");
+        assertThat(lines("ok"))
+                .map(line -> line.split(" ")[0])
+                .contains(
+                        "version",
+                        "start",
+                        "write",
+                        "read",
+                        "cas",
+                        "register",
+                        "leader",
+                        "kill",
+                        "partition",
+                        "shapes");
     }
 
     @Test
@@ -132,8 +160,13 @@ class InitAndDoctorTest {
         assertThat(said).contains("text: a read of", "[damaged ", "remove it from accepts");
 
         edit("kv.yaml", "accepts:", "# accepts:");
-        assertThat(minos("doctor", file("kv.yaml").toString(), "--out", directory.resolve("again").toString()))
-                .as(said).isZero();
+        assertThat(minos(
+                        "doctor",
+                        file("kv.yaml").toString(),
+                        "--out",
+                        directory.resolve("again").toString()))
+                .as(said)
+                .isZero();
         assertThat(said).contains("did not work: text;", "accepts: [numbers, wide-numbers, empty, unicode,");
     }
 
@@ -156,11 +189,14 @@ class InitAndDoctorTest {
 
         assertThat(doctor()).as(said).isEqualTo(2);
 
-        assertThat(lines("FAILED")).as(said).filteredOn(line -> !line.startsWith("register")).satisfiesExactly(
-                line -> assertThat(line).startsWith("version").contains("exit status 127"),
-                line -> assertThat(line).startsWith("read").endsWith("Answer error 20 for a missing key."),
-                line -> assertThat(line).startsWith("cas a compare with another value returned"),
-                line -> assertThat(line).startsWith("partition").contains("during the cut"));
+        assertThat(lines("FAILED"))
+                .as(said)
+                .filteredOn(line -> !line.startsWith("register"))
+                .satisfiesExactly(
+                        line -> assertThat(line).startsWith("version").contains("exit status 127"),
+                        line -> assertThat(line).startsWith("read").endsWith("Answer error 20 for a missing key."),
+                        line -> assertThat(line).startsWith("cas a compare with another value returned"),
+                        line -> assertThat(line).startsWith("partition").contains("during the cut"));
     }
 
     @Test
@@ -181,7 +217,11 @@ class InitAndDoctorTest {
 
         assertThat(doctor()).as(said).isEqualTo(2);
 
-        assertThat(lines("FAILED")).singleElement().asString().startsWith("start").contains("unknown flag --raft");
+        assertThat(lines("FAILED"))
+                .singleElement()
+                .asString()
+                .startsWith("start")
+                .contains("unknown flag --raft");
     }
 
     @Test
@@ -191,8 +231,12 @@ class InitAndDoctorTest {
 
         assertThat(doctor()).as(said).isEqualTo(2);
 
-        assertThat(lines("FAILED")).singleElement().asString().startsWith("adapter")
-                .contains("connecting", "log to stderr").doesNotContain("foreground");
+        assertThat(lines("FAILED"))
+                .singleElement()
+                .asString()
+                .startsWith("adapter")
+                .contains("connecting", "log to stderr")
+                .doesNotContain("foreground");
     }
 
     @Test
@@ -208,7 +252,8 @@ class InitAndDoctorTest {
                 import json""");
 
         assertThat(doctor()).as(said).isEqualTo(2);
-        assertThat(said).containsSubsequence("FAILED   read", "adapters/n1.log:", "| Traceback", "| KeyError: 'no such")
+        assertThat(said)
+                .containsSubsequence("FAILED   read", "adapters/n1.log:", "| Traceback", "| KeyError: 'no such")
                 .doesNotContain("an earlier line")
                 .containsPattern("adapter +it takes \\d{3,} ms to start.*a faster start");
     }
@@ -230,7 +275,10 @@ class InitAndDoctorTest {
         edit("adapter.py", "in_reply_to", "inReplyTo");
 
         assertThat(doctor()).as(said).isEqualTo(2);
-        assertThat(lines("FAILED")).singleElement().asString().startsWith("adapter")
+        assertThat(lines("FAILED"))
+                .singleElement()
+                .asString()
+                .startsWith("adapter")
                 .contains("must have \"in_reply_to\": 1");
         assertThat(said).doesNotContain("namespaces");
     }

@@ -22,8 +22,12 @@ import org.junit.jupiter.api.io.TempDir;
 class KernelDoctorTest {
     @Test
     void it_names_the_one_option_that_the_kernel_lacks(@TempDir Path programs) throws IOException {
-        assumeTrue(Exec.ask(List.of("sh", "-c", "command -v nft tc && unshare --net nft list tables"), Duration.ofSeconds(60))
-                .succeeded(), "it needs root, nft and tc");
+        assumeTrue(
+                Exec.ask(
+                                List.of("sh", "-c", "command -v nft tc && unshare --net nft list tables"),
+                                Duration.ofSeconds(60))
+                        .succeeded(),
+                "it needs root, nft and tc");
         // This is how nft fails on a kernel without the option.
         Files.writeString(programs.resolve("nft"), """
                 #!/bin/sh
@@ -33,16 +37,28 @@ class KernelDoctorTest {
 
         String said = doctor(programs + ":" + System.getenv("PATH"));
 
-        assertThat(said).contains("ok veth", "ok nft nat", "ok nft dup", "ok htb", "status 2",
-                "FAILED nft socket needs a kernel with CONFIG_NFT_SOCKET (Error: Could not process rule",
-                "\n for --hosts namespaces and Compose files").containsOnlyOnce("CONFIG_");
+        assertThat(said)
+                .contains(
+                        "ok veth",
+                        "ok nft nat",
+                        "ok nft dup",
+                        "ok htb",
+                        "status 2",
+                        "FAILED nft socket needs a kernel with CONFIG_NFT_SOCKET (Error: Could not process rule",
+                        "\n for --hosts namespaces and Compose files")
+                .containsOnlyOnce("CONFIG_");
     }
 
     @Test
     void without_perl_it_asks_for_perl_and_for_no_other_kernel(@TempDir Path programs) throws IOException {
-        assumeTrue(Exec.ask(List.of("unshare", "--net", "true"), Duration.ofSeconds(60)).succeeded(), "it needs root");
+        assumeTrue(
+                Exec.ask(List.of("unshare", "--net", "true"), Duration.ofSeconds(60))
+                        .succeeded(),
+                "it needs root");
         for (String directory : System.getenv("PATH").split(":", -1)) {
-            for (File program : Stream.ofNullable(new File(directory).listFiles()).flatMap(Stream::of).toList()) {
+            for (File program : Stream.ofNullable(new File(directory).listFiles())
+                    .flatMap(Stream::of)
+                    .toList()) {
                 Path link = programs.resolve(program.getName());
                 if (program.isFile() && !program.getName().equals("perl") && !Files.isSymbolicLink(link)) {
                     Files.createSymbolicLink(link, program.toPath().toAbsolutePath());
@@ -55,16 +71,31 @@ class KernelDoctorTest {
             Files.delete(link.toPath());
         }
 
-        assertThat(said).contains("status 2", "FAILED seccomp needs perl: apt install perl-base\n")
+        assertThat(said)
+                .contains("status 2", "FAILED seccomp needs perl: apt install perl-base\n")
                 .doesNotContain("Linux 5.19", "as root");
         boolean lacksMore = said.lines().anyMatch(line -> line.contains("FAILED") && !line.contains("needs perl"));
         assertThat(said.contains("Only Perl is missing")).as(said).isNotEqualTo(lacksMore);
     }
 
     private static String doctor(String path) {
-        return Exec.ask(List.of("sh", "-c", "\"$@\"; echo status $?", "test", "env", "PATH=" + path,
-                JavaCommand.PROGRAM, "-XX:-UsePerfData", "-XX:TieredStopAtLevel=1", "-cp",
-                System.getProperty("java.class.path"), Main.class.getName(), "doctor"), Duration.ofSeconds(120)).text()
+        return Exec.ask(
+                        List.of(
+                                "sh",
+                                "-c",
+                                "\"$@\"; echo status $?",
+                                "test",
+                                "env",
+                                "PATH=" + path,
+                                JavaCommand.PROGRAM,
+                                "-XX:-UsePerfData",
+                                "-XX:TieredStopAtLevel=1",
+                                "-cp",
+                                System.getProperty("java.class.path"),
+                                Main.class.getName(),
+                                "doctor"),
+                        Duration.ofSeconds(120))
+                .text()
                 .replaceAll(" +", " ");
     }
 }

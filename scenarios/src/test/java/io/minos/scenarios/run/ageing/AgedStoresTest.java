@@ -40,18 +40,22 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("programs")
 @Timeout(400)
 class AgedStoresTest {
-    private static final Path EXAMPLE = Path.of("..", "examples", "mistakes").toAbsolutePath().normalize();
+    private static final Path EXAMPLE =
+            Path.of("..", "examples", "mistakes").toAbsolutePath().normalize();
     private static final String KILL = "faults: [{kind: kill, at: 200ms, for: 50ms}]\n";
 
     @TempDir
     Path directory;
+
     private Optional<StateCollection> states = Optional.empty();
     private String printed = "";
 
     /** @param prelude a line of shell that runs before each start, with the data directory in {@code $3} */
     private void store(String mistake, boolean correct, String prelude) throws IOException {
-        Files.writeString(directory.resolve("start.sh"), prelude + "\nexec python3 " + EXAMPLE.resolve("store.py")
-                + " \"$@\" " + mistake + " " + correct + "\n");
+        Files.writeString(
+                directory.resolve("start.sh"),
+                prelude + "\nexec python3 " + EXAMPLE.resolve("store.py") + " \"$@\" " + mistake + " " + correct
+                        + "\n");
         Files.writeString(directory.resolve("store.yaml"), """
                 name: store
                 cluster:
@@ -65,29 +69,45 @@ class AgedStoresTest {
 
     private Judgement run(String name, String more) throws IOException {
         Path file = Files.createDirectories(directory.resolve(name)).resolve(ScenarioCopy.FILE);
-        Files.writeString(file, "name: aged\ncluster: {target: 'program:" + directory.resolve("store.yaml")
-                + "', nodes: 1}\nworkloads: [{kind: register}]\nconcurrency: 2\nduration: 600ms\n" + more);
+        Files.writeString(
+                file,
+                "name: aged\ncluster: {target: 'program:" + directory.resolve("store.yaml")
+                        + "', nodes: 1}\nworkloads: [{kind: register}]\nconcurrency: 2\nduration: 600ms\n" + more);
         return replay(file, directory.resolve(name));
     }
 
     private Judgement replay(Path file, Path out) throws IOException {
         var console = new StringWriter();
         try {
-            return new RunPlanner(new RunEnvironment() {}, RunOptions.NONE).unsegmented(file.toString(), 1).perform(
-                    Files.createDirectories(out), new PrintWriter(console), new RunControl(() -> { }, () -> false,
-                            id -> false, Optional.empty(), Optional.empty(), new RunActivity(System::nanoTime),
-                            states));
+            return new RunPlanner(new RunEnvironment() {}, RunOptions.NONE)
+                    .unsegmented(file.toString(), 1)
+                    .perform(
+                            Files.createDirectories(out),
+                            new PrintWriter(console),
+                            new RunControl(
+                                    () -> {},
+                                    () -> false,
+                                    id -> false,
+                                    Optional.empty(),
+                                    Optional.empty(),
+                                    new RunActivity(System::nanoTime),
+                                    states));
         } finally {
             printed = console.toString();
         }
     }
 
     private JsonNode age(String run) {
-        return HistoryReader.read(directory.resolve(run).resolve(Reports.HISTORY)).notes(F.AGED).get(0).value();
+        return HistoryReader.read(directory.resolve(run).resolve(Reports.HISTORY))
+                .notes(F.AGED)
+                .get(0)
+                .value();
     }
 
     private static List<String> failed(Judgement judgement) {
-        return judgement.checks().stream().filter(check -> check.verdict() == Verdict.INVALID).map(CheckResult::check)
+        return judgement.checks().stream()
+                .filter(check -> check.verdict() == Verdict.INVALID)
+                .map(CheckResult::check)
                 .toList();
     }
 
@@ -123,13 +143,16 @@ class AgedStoresTest {
         Path elsewhere = Files.move(directory.resolve("third"), directory.resolve("elsewhere"));
         FileTrees.delete(directory.resolve(StateCollection.DIRECTORY));
         states = Optional.empty();
-        assertThat(failed(replay(elsewhere.resolve(ScenarioCopy.FILE), directory.resolve("replay")))).as(printed)
+        assertThat(failed(replay(elsewhere.resolve(ScenarioCopy.FILE), directory.resolve("replay"))))
+                .as(printed)
                 .contains("ballast");
         assertThat(age("replay").path("generation").asInt()).isEqualTo(2);
         assertThat(directory.resolve("replay/start.zip")).exists();
 
         store("segments-by-name", true, "");
-        assertThat(replay(elsewhere.resolve(ScenarioCopy.FILE), directory.resolve("fixed")).verdict()).as(printed)
+        assertThat(replay(elsewhere.resolve(ScenarioCopy.FILE), directory.resolve("fixed"))
+                        .verdict())
+                .as(printed)
                 .isEqualTo(Verdict.VALID);
         assertThat(age("fixed").path("from").asText()).isEqualTo("kept-state");
     }
@@ -138,13 +161,16 @@ class AgedStoresTest {
     void a_power_cut_on_ext4_leaves_the_copy_of_a_kept_state() throws IOException {
         assumeTrue(Devices.missing().isEmpty(), "there is no ext4 on a device that can fail");
         // The store syncs its log at each start, so the script adds a file that is synced only once.
-        store("segments-by-name", true, "[ -e $3/identity ] || { echo n1 >$3/identity && sync $3/identity $3; }\n"
-                + "grep -q n1 $3/identity || exit 1");
+        store(
+                "segments-by-name",
+                true,
+                "[ -e $3/identity ] || { echo n1 >$3/identity && sync $3/identity $3; }\n"
+                        + "grep -q n1 $3/identity || exit 1");
         states = Optional.of(new StateCollection(directory));
         run("first", "aged: true\n");
 
-        Judgement cut = run("second",
-                "aged: true\nfaults: [{kind: power-cut, parameters: {state: ext4}, at: 0ms, for: 50ms}]\n");
+        Judgement cut = run(
+                "second", "aged: true\nfaults: [{kind: power-cut, parameters: {state: ext4}, at: 0ms, for: 50ms}]\n");
 
         assertThat(age("second").path("from").asText()).isEqualTo("kept-state");
         assertThat(cut.verdict()).as(printed).isEqualTo(Verdict.VALID);
@@ -161,7 +187,8 @@ class AgedStoresTest {
         assertThat(printed).contains("do not serve a copy of the kept state");
         assertThat(age("second").path("from").asText()).isEqualTo("this-run");
         assertThat(directory.resolve("second/scenario.yaml")).content().contains("aged: true");
-        assertThat(FileTrees.entries(directory.resolve("aged"))).containsExactly(directory.resolve("aged/unmovable.txt"));
+        assertThat(FileTrees.entries(directory.resolve("aged")))
+                .containsExactly(directory.resolve("aged/unmovable.txt"));
     }
 
     @Test
@@ -176,7 +203,8 @@ class AgedStoresTest {
         new Thread(beside).start();
         assertThat(run("second", named).verdict()).as(printed).isEqualTo(Verdict.VALID);
         assertThat(beside.get().verdict()).as(printed).isEqualTo(Verdict.VALID);
-        assertThat(List.of(age("second"), age("beside"))).allMatch(age -> age.path("from").asText().equals("kept-state"));
+        assertThat(List.of(age("second"), age("beside")))
+                .allMatch(age -> age.path("from").asText().equals("kept-state"));
 
         Path store = directory.resolve("store.yaml");
         Files.writeString(store, Files.readString(store).replace("name: store", "name: other"));
@@ -187,8 +215,10 @@ class AgedStoresTest {
     @Test
     void a_slow_exit_on_a_size_that_the_store_has_not_declared_is_no_finding() throws IOException {
         // The store's records must fit into a page. The script reports its exit two seconds late.
-        store("unsynced-delete", true, "python3 " + EXAMPLE.resolve("store.py")
-                + " \"$@\" unsynced-delete true || { sleep 2; exit 1; }");
+        store(
+                "unsynced-delete",
+                true,
+                "python3 " + EXAMPLE.resolve("store.py") + " \"$@\" unsynced-delete true || { sleep 2; exit 1; }");
 
         assertThat(run("run", "aged: true\n").verdict()).as(printed).isEqualTo(Verdict.VALID);
 
@@ -198,23 +228,36 @@ class AgedStoresTest {
     @Test
     void a_long_run_ages_its_store_once() throws IOException {
         store("unsynced-delete", true, "");
-        Path file = Files.writeString(directory.resolve("store.yaml"), "aged: true\nduration: 1s\n" + KILL,
-                StandardOpenOption.APPEND);
+        Path file = Files.writeString(
+                directory.resolve("store.yaml"), "aged: true\nduration: 1s\n" + KILL, StandardOpenOption.APPEND);
         var out = new StringWriter();
 
-        int exitCode = Cli.execute(new String[] {"run", file.toString(), "--time-limit", "2s", "--segment", "1s",
-            "--out", directory.resolve("run").toString()}, new PrintWriter(out), new PrintWriter(out));
+        int exitCode = Cli.execute(
+                new String[] {
+                    "run",
+                    file.toString(),
+                    "--time-limit",
+                    "2s",
+                    "--segment",
+                    "1s",
+                    "--out",
+                    directory.resolve("run").toString()
+                },
+                new PrintWriter(out),
+                new PrintWriter(out));
 
         assertThat(exitCode).as(out.toString()).isZero();
         assertThat(HistoryReader.read(Reports.history(LongRunReports.segment(directory.resolve("run"), 2)))
-                .notes(F.AGED)).isEmpty();
+                        .notes(F.AGED))
+                .isEmpty();
     }
 
     @Test
     void a_file_that_is_no_state_is_refused_in_one_line() throws IOException {
         store("segments-by-name", true, "");
 
-        assertThatThrownBy(() -> run("run", "aged: ../store.yaml\n")).isInstanceOf(ScenarioException.class)
+        assertThatThrownBy(() -> run("run", "aged: ../store.yaml\n"))
+                .isInstanceOf(ScenarioException.class)
                 .hasMessageContaining("store.yaml, which is no kept state");
     }
 }

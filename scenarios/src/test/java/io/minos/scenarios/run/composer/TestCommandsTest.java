@@ -28,7 +28,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs shell scripts as test commands on the store of {@code examples/http-store}, which starts quickly. */
 @Tag("programs")
 class TestCommandsTest {
-    private static final Path EXAMPLES = Path.of("..", "examples").toAbsolutePath().normalize();
+    private static final Path EXAMPLES =
+            Path.of("..", "examples").toAbsolutePath().normalize();
     private static final String HOLDS = "assert always true fine k";
 
     private static final String ASKS = "python3 -c 'import http.client, os; c = http.client.HTTPConnection("
@@ -52,7 +53,9 @@ class TestCommandsTest {
 
     private String scenario(String workloads, String more) throws IOException {
         script("helper_node", "assert sometimes true \"${1##*/} starts\" k; exec python3 \"$@\"");
-        return Files.writeString(directory.resolve("scenario.yaml"), """
+        return Files.writeString(
+                        directory.resolve("scenario.yaml"),
+                        """
                 name: commands
                 cluster:
                   nodes: 1
@@ -61,7 +64,8 @@ class TestCommandsTest {
                   adapter: sh test/helper_node 'STORE/adapter.py' {host} {port}
                 concurrency: 1
                 duration: 1s
-                """.replace("STORE", EXAMPLES + "/http-store") + "workloads: [" + workloads + "]\n" + more).toString();
+                """.replace("STORE", EXAMPLES + "/http-store") + "workloads: [" + workloads + "]\n" + more)
+                .toString();
     }
 
     private int minos(String... arguments) {
@@ -83,33 +87,47 @@ class TestCommandsTest {
     @Test
     void the_commands_run_in_order_under_a_fault_and_minos_writes_nothing_meanwhile() throws IOException {
         script("first_a", "echo \"$URL $MINOS_ENDPOINTS\"; touch prepared");
-        script("singleton_driver_a", "until grep -q fault-healed ../../history.jsonl; do sleep 0.1; done\n"
-                + "until " + ASKS + "; do sleep 0.1; done");
+        script(
+                "singleton_driver_a",
+                "until grep -q fault-healed ../../history.jsonl; do sleep 0.1; done\n" + "until " + ASKS
+                        + "; do sleep 0.1; done");
         script("eventually_a", "sleep 1; test -e prepared");
         script("finally_a", HOLDS);
 
-        assertThat(run(", environment: {URL: 'http://{host}:{port}/$(x)'}",
-                "faults: [{kind: kill, target: n1, at: 300ms, for: 200ms}]")).as(printed).isZero();
+        assertThat(run(
+                        ", environment: {URL: 'http://{host}:{port}/$(x)'}",
+                        "faults: [{kind: kill, target: n1, at: 300ms, for: 200ms}]"))
+                .as(printed)
+                .isZero();
 
         History history = HistoryReader.read(out().resolve("history.jsonl"));
-        assertThat(history.operations()).filteredOn(operation -> !operation.action().readOnly()).map(Operation::f)
-                .containsSequence("test-commands:first_a", "test-commands:singleton_driver_a",
-                        "test-commands:eventually_a", "test-commands:finally_a", "write");
-        assertThat(out().resolve("test-commands/0001-first_a.log")).content()
+        assertThat(history.operations())
+                .filteredOn(operation -> !operation.action().readOnly())
+                .map(Operation::f)
+                .containsSequence(
+                        "test-commands:first_a",
+                        "test-commands:singleton_driver_a",
+                        "test-commands:eventually_a",
+                        "test-commands:finally_a",
+                        "write");
+        assertThat(out().resolve("test-commands/0001-first_a.log"))
+                .content()
                 .matches("http://([\\d.]+:\\d+)/\\$\\(x\\) \\1\n");
         assertThat(out().resolve("report.html")).content().contains("store.py starts", "adapter.py starts");
         assertThat(out().resolve("test-commands/work")).doesNotExist();
         assertThat(ServiceSummary.of(history).availability().windows()).isEmpty();
         Path policy = Files.writeString(directory.resolve("policy.yaml"), "limits: {withoutSuccess: 5s}");
-        assertThat(minos("gate", policy.toString(), out().toString(), "--out", directory + "/gate")).isEqualTo(2);
+        assertThat(minos("gate", policy.toString(), out().toString(), "--out", directory + "/gate"))
+                .isEqualTo(2);
         assertThat(printed).contains("No counted run measured the");
     }
 
     @Test
     void a_driver_that_never_reaches_the_store_is_no_evidence_although_other_commands_do() throws IOException {
         script("first_a", ASKS);
-        script("singleton_driver_a", HOLDS + "; assert sometimes true succeeds k\n"
-                + "until test -e asked; do sleep 0.1; done");
+        script(
+                "singleton_driver_a",
+                HOLDS + "; assert sometimes true succeeds k\n" + "until test -e asked; do sleep 0.1; done");
         script("anytime_a", ASKS + " && touch asked");
         script("finally_a", ASKS);
 
@@ -122,7 +140,9 @@ class TestCommandsTest {
         script("parallel_driver_a", "assert always false '<b>is kept' k7");
         script("finally_a", "echo 'error: lost'; exit 3");
 
-        assertThat(run(", nonzeroExit: invalid}, {kind: register", "")).as(printed).isEqualTo(1);
+        assertThat(run(", nonzeroExit: invalid}, {kind: register", ""))
+                .as(printed)
+                .isEqualTo(1);
         assertThat(minos("recheck", out().toString())).isEqualTo(1);
 
         assertThat(printed).contains("\"<b>is kept\" failed at parallel_driver_a", "k7", "status 3: error: lost");
@@ -153,7 +173,8 @@ class TestCommandsTest {
         var draw = ScenarioDraw.of(example, List.of(3), List.of());
 
         for (long seed = 1; seed <= 32; seed++) {
-            Scenario drawn = ScenarioFile.parse("elsewhere.yaml", draw.draw(seed).text());
+            Scenario drawn =
+                    ScenarioFile.parse("elsewhere.yaml", draw.draw(seed).text());
             assertThat(drawn.workloads()).isEqualTo(example.workloads());
             assertThat(drawn.faultKinds()).doesNotContain(FaultKind.DISK_FULL, FaultKind.WIPE, FaultKind.COMPACT);
             assertThat(draw.draw(seed).text()).doesNotContain("during: compaction", "await: compacting");

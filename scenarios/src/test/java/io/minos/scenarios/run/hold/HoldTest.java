@@ -31,7 +31,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Timeout(120)
 @Tag("programs")
 class HoldTest {
-    private static final Path EXAMPLE = Path.of("..", "examples", "mistakes").toAbsolutePath().normalize();
+    private static final Path EXAMPLE =
+            Path.of("..", "examples", "mistakes").toAbsolutePath().normalize();
     private static final String BREAKS = "{kind: command, target: n1, at: 500ms, for: 50s, inject: touch %1$s/broken,"
             + " heal: rm %1$s/broken, evidence: test -e %1$s/broken}";
 
@@ -42,10 +43,12 @@ class HoldTest {
 
     @BeforeEach
     void writeStore() throws IOException {
-        Files.writeString(directory.resolve("start.sh"),
+        Files.writeString(
+                directory.resolve("start.sh"),
                 "python3 '" + EXAMPLE + "/store.py' \"$@\" atomic-write true\nexit $?\n");
-        Files.writeString(directory.resolve("adapter.py"), "import os\n"
-                + Files.readString(EXAMPLE.resolve("adapter.py")).replace("    print(", """
+        Files.writeString(
+                directory.resolve("adapter.py"),
+                "import os\n" + Files.readString(EXAMPLE.resolve("adapter.py")).replace("    print(", """
                     if request["type"] == "read" and request["key"].startswith("r/") and os.path.exists("broken"):
                         body |= {"type": "read_ok", "value": 424242}
                     print(\
@@ -61,11 +64,13 @@ class HoldTest {
                   adapter: python3 adapter.py {host} {port}
                 workloads: [{kind: register}]
                 concurrency: 2
-                """ + rest.formatted(directory)).toString();
+                """ + rest.formatted(directory))
+                .toString();
     }
 
     private CompletableFuture<Integer> start(String... arguments) {
-        return CompletableFuture.supplyAsync(() -> Cli.execute(arguments, new PrintWriter(out), new PrintWriter(out)),
+        return CompletableFuture.supplyAsync(
+                () -> Cli.execute(arguments, new PrintWriter(out), new PrintWriter(out)),
                 task -> new Thread(task).start());
     }
 
@@ -78,11 +83,18 @@ class HoldTest {
     @Test
     void nodes_and_faults_stay_as_they_are_and_nothing_counts_that_a_person_does_to_them() throws IOException {
         Path run = directory.resolve("run");
-        var code = start("run", scenario("duration: 60s\nfaults: [" + BREAKS + ", {kind: kill, at: 55s, for: 1s}]"),
-                "--hold", "100s", "--out", run.toString());
-        await().atMost(Duration.ofSeconds(60)).until(() -> code.isDone() || out.toString().contains(Hold.FILE));
+        var code = start(
+                "run",
+                scenario("duration: 60s\nfaults: [" + BREAKS + ", {kind: kill, at: 55s, for: 1s}]"),
+                "--hold",
+                "100s",
+                "--out",
+                run.toString());
+        await().atMost(Duration.ofSeconds(60))
+                .until(() -> code.isDone() || out.toString().contains(Hold.FILE));
 
-        ProcessHandle node = ProcessHandle.of(Long.parseLong(shown("n1 +pid (\\d+) \\(python"))).orElseThrow();
+        ProcessHandle node = ProcessHandle.of(Long.parseLong(shown("n1 +pid (\\d+) \\(python")))
+                .orElseThrow();
         assertThat(out.toString()).contains("still in force: f1 (command of n1)");
         assertThat(Host.HERE.run(shown("send +(.*)"))).contains("424242");
         assertThat(run.resolve("report.html")).exists();
@@ -92,7 +104,8 @@ class HoldTest {
         Files.delete(run.resolve(Hold.FILE));
 
         assertThat(code.join()).as(out.toString()).isEqualTo(1);
-        assertThat(out.toString()).contains("Findings: 1 new", "--hold ended the history", "Healed: f1")
+        assertThat(out.toString())
+                .contains("Findings: 1 new", "--hold ended the history", "Healed: f1")
                 .doesNotContain("debugger");
         assertThat(run.resolve("history.jsonl")).hasContent(history);
         assertThat(run.resolve("nodes/n1.log.held")).content().contains("panic: by a debugger");
@@ -105,11 +118,19 @@ class HoldTest {
         String file = scenario("duration: 1s\nfaults: [{kind: command, target: n1, at: 100ms, inject: touch %1$s/in,"
                 + " heal: mv %1$s/in %1$s/broken, evidence: test -e %1$s/in}]");
 
-        int code = start("run", file, "--hold", "200ms", "--out", directory.resolve("run").toString()).join();
+        int code = start(
+                        "run",
+                        file,
+                        "--hold",
+                        "200ms",
+                        "--out",
+                        directory.resolve("run").toString())
+                .join();
 
         assertThat(code).as(out.toString()).isEqualTo(1);
         assertThat(out.toString()).contains("none is in force").doesNotContain("--hold ended the history");
-        assertThat(ProcessHandle.of(Long.parseLong(shown("n1 +pid (\\d+)"))).flatMap(node -> node.info().command()))
+        assertThat(ProcessHandle.of(Long.parseLong(shown("n1 +pid (\\d+)")))
+                        .flatMap(node -> node.info().command()))
                 .isEmpty();
         assertThat(directory.resolve("run").resolve(Hold.FILE)).doesNotExist();
     }
@@ -126,7 +147,8 @@ class HoldTest {
                 faults: [{kind: command, at: 1s, for: 100ms, inject: "echo 'panic: planted' >> '%s'", heal: "true"}]
                 """.formatted(run.resolve("nodes/n1.log")));
 
-        int code = start("run", file.toString(), "--segment", "2s", "--hold", "200ms", "--out", run.toString()).join();
+        int code = start("run", file.toString(), "--segment", "2s", "--hold", "200ms", "--out", run.toString())
+                .join();
 
         assertThat(code).as(out.toString()).isEqualTo(1);
         assertThat(out.toString()).containsOnlyOnce("HELD: ").contains("(etcd)");
@@ -137,10 +159,19 @@ class HoldTest {
     void a_signal_releases_the_nodes_and_the_run_keeps_its_verdict() throws Exception {
         Files.createFile(directory.resolve("broken"));
         Path printed = directory.resolve("printed.txt");
-        Process minos = new ProcessBuilder("../minos", "run", scenario("duration: 60s"), "--hold", "--out",
-                directory.resolve("run").toString()).redirectErrorStream(true).redirectOutput(printed.toFile()).start();
+        Process minos = new ProcessBuilder(
+                        "../minos",
+                        "run",
+                        scenario("duration: 60s"),
+                        "--hold",
+                        "--out",
+                        directory.resolve("run").toString())
+                .redirectErrorStream(true)
+                .redirectOutput(printed.toFile())
+                .start();
         try {
-            await().atMost(Duration.ofSeconds(60)).until(() -> Files.readString(printed).contains(Hold.FILE));
+            await().atMost(Duration.ofSeconds(60))
+                    .until(() -> Files.readString(printed).contains(Hold.FILE));
         } finally {
             minos.destroy();
         }
@@ -152,7 +183,14 @@ class HoldTest {
     void a_hunt_ends_after_its_hold() throws IOException {
         Files.createFile(directory.resolve("broken"));
 
-        int code = start("hunt", scenario(""), "--hold", "200ms", "--out", directory.resolve("hunt").toString()).join();
+        int code = start(
+                        "hunt",
+                        scenario(""),
+                        "--hold",
+                        "200ms",
+                        "--out",
+                        directory.resolve("hunt").toString())
+                .join();
 
         assertThat(code).as(out.toString()).isEqualTo(1);
         assertThat(out.toString()).containsOnlyOnce("HELD: ").contains("The hunt ended after its hold.");
@@ -172,7 +210,10 @@ class HoldTest {
 
     @Test
     void a_word_after_the_option_that_is_no_time_is_a_scenario() throws Exception {
-        assertThat(start("run", "--dry-run", "--hold", scenario("duration: 77s")).join()).as(out.toString()).isZero();
+        assertThat(start("run", "--dry-run", "--hold", scenario("duration: 77s"))
+                        .join())
+                .as(out.toString())
+                .isZero();
         assertThat(out.toString()).contains("77");
     }
 
@@ -181,11 +222,14 @@ class HoldTest {
         String file = scenario("duration: 500ms\nrepeatRate: {failed: 3, runs: 5}\ndescription: '{a} and {b}'\n"
                 + "parameters: {a: usual, b: usual}");
 
-        start("run", file, "--set", "b=other", "--out", directory.resolve("run").toString()).join();
+        start("run", file, "--set", "b=other", "--out", directory.resolve("run").toString())
+                .join();
 
         assertThat(JudgementFile.read(directory.resolve("run/result.json")).run())
                 .containsEntry("repeatRate", Map.of("failed", 3, "runs", 5))
-                .extractingByKey("targetSettings", MAP).extractingByKey("values", MAP)
-                .containsEntry("a", "usual").containsEntry("b", "other");
+                .extractingByKey("targetSettings", MAP)
+                .extractingByKey("values", MAP)
+                .containsEntry("a", "usual")
+                .containsEntry("b", "other");
     }
 }

@@ -71,21 +71,31 @@ class LivenessRunTest {
                 duration: 1500ms
                 %s
                 %s
-                """.formatted(bug.replace(IN_STORM, ""), bug.equals("majority") ? "store-profile.yaml" : "majority.yaml",
-                        bug.endsWith(IN_STORM) ? "storm: {kinds: [pause], for: 50ms, round: 1s}\nheal: majority-first"
+                """.formatted(
+                        bug.replace(IN_STORM, ""),
+                        bug.equals("majority") ? "store-profile.yaml" : "majority.yaml",
+                        bug.endsWith(IN_STORM)
+                                ? "storm: {kinds: [pause], for: 50ms, round: 1s}\nheal: majority-first"
                                 : "faults: [{kind: kill, target: n3, at: 500ms, for: 200ms}]",
                         bug.equals("bounded") ? "blastRadius: {nodes: 1}" : ""));
         return ScenarioRun.of(file.toString()).seed(1).run(directory.resolve("run")).checks().stream()
-                .filter(check -> check.check().equals("recovery")).findFirst().orElseThrow();
+                .filter(check -> check.check().equals("recovery"))
+                .findFirst()
+                .orElseThrow();
     }
 
     @Test
     @Tag("programs")
     void no_trial_pauses_more_nodes_than_the_blast_radius_allows(@TempDir Path directory) throws Exception {
-        assumeTrue(Exec.ask(List.of("python3", "--version"), Duration.ofSeconds(60)).succeeded(), "there is no python3 here");
+        assumeTrue(
+                Exec.ask(List.of("python3", "--version"), Duration.ofSeconds(60))
+                        .succeeded(),
+                "there is no python3 here");
 
         assertThat(recovery("bounded", directory).reason()).endsWith("a bare majority that committed a write");
-        assertThat(directory.resolve("run/history.jsonl")).content().contains("\"paused\":[\"")
+        assertThat(directory.resolve("run/history.jsonl"))
+                .content()
+                .contains("\"paused\":[\"")
                 .doesNotContainPattern("\"paused\":\\[[^]]*,");
     }
 
@@ -93,9 +103,12 @@ class LivenessRunTest {
     @Test
     @Tag("programs")
     void each_member_must_show_that_it_has_recovered(@TempDir Path directory) throws Exception {
-        assumeTrue(Exec.ask(List.of("python3", "--version"), Duration.ofSeconds(60)).succeeded(), "there is no python3 here");
-        List<String> bugs = List.of("none", "majority", "follower", "unreadable", "none" + IN_STORM,
-                "majority" + IN_STORM);
+        assumeTrue(
+                Exec.ask(List.of("python3", "--version"), Duration.ofSeconds(60))
+                        .succeeded(),
+                "there is no python3 here");
+        List<String> bugs =
+                List.of("none", "majority", "follower", "unreadable", "none" + IN_STORM, "majority" + IN_STORM);
         Map<String, String> results = new ConcurrentHashMap<>();
 
         Concurrently.run("runs", bugs.size(), number -> {
@@ -112,11 +125,13 @@ class LivenessRunTest {
         assertThat(results.get("majority")).startsWith("VALID").contains("not shown that n1, n2, n3 caught up");
         assertThat(results.get("none" + IN_STORM)).startsWith("VALID").contains("served without the others");
         assertThat(results.get("majority" + IN_STORM)).startsWith("INVALID").contains("were healed and are a majority");
-        assertThat(directory.resolve("majority" + IN_STORM + "/run/history.jsonl")).content()
+        assertThat(directory.resolve("majority" + IN_STORM + "/run/history.jsonl"))
+                .content()
                 .containsSubsequence("\"f\":\"majority\"", "\"f\":\"round\"");
         assertThat(results.get("follower")).startsWith("INVALID").contains("n3 has not recovered");
-        assertThat(results.get("unreadable")).startsWith("INVALID").contains("n3 served other requests",
-                "but refused to read the keys", "the table is damaged");
+        assertThat(results.get("unreadable"))
+                .startsWith("INVALID")
+                .contains("n3 served other requests", "but refused to read the keys", "the table is damaged");
         assertThat(directory.resolve("unreadable/run/history.jsonl")).content().contains("n3 did not read its data");
         assertThat(directory.resolve("follower/run/report.html")).content().doesNotContain("timeline.html#violation");
     }
@@ -124,9 +139,12 @@ class LivenessRunTest {
     @ParameterizedTest
     @Tag("programs")
     @CsvSource({"unbounded-queue, INVALID, the memory of n1 grew", "bounded-queue, VALID, no node outgrew its bound"})
-    void a_leader_may_queue_only_so_much_for_a_stalled_follower(String bug, Verdict expected, String reason,
-            @TempDir Path directory) throws Exception {
-        assumeTrue(Exec.ask(List.of("python3", "--version"), Duration.ofSeconds(60)).succeeded(), "there is no python3 here");
+    void a_leader_may_queue_only_so_much_for_a_stalled_follower(
+            String bug, Verdict expected, String reason, @TempDir Path directory) throws Exception {
+        assumeTrue(
+                Exec.ask(List.of("python3", "--version"), Duration.ofSeconds(60))
+                        .succeeded(),
+                "there is no python3 here");
         copyStoreTo(directory);
         Files.writeString(directory.resolve("backlog.yaml"), "resources: {backlog: 4MiB}");
         Path file = Files.writeString(directory.resolve("stall.yaml"), """
@@ -144,15 +162,21 @@ class LivenessRunTest {
 
         Judgement judgement = ScenarioRun.of(file.toString()).seed(1).run(directory.resolve("run"));
 
-        assertThat(judgement.checks()).filteredOn(check -> check.check().equals("leaks")).singleElement()
+        assertThat(judgement.checks())
+                .filteredOn(check -> check.check().equals("leaks"))
+                .singleElement()
                 .satisfies(check -> assertThat(check.verdict() + ": " + check.reason())
-                        .startsWith(expected.name()).contains(reason));
+                        .startsWith(expected.name())
+                        .contains(reason));
     }
 
     @Test
     @Tag("programs")
     void a_leak_is_reported_with_the_stacks(@TempDir Path directory) throws Exception {
-        assumeTrue(Exec.ask(List.of("python3", "--version"), Duration.ofSeconds(60)).succeeded(), "there is no python3 here");
+        assumeTrue(
+                Exec.ask(List.of("python3", "--version"), Duration.ofSeconds(60))
+                        .succeeded(),
+                "there is no python3 here");
         copyStoreTo(directory);
         Path file = Files.writeString(directory.resolve("leak.yaml"), """
                 name: leak
@@ -171,9 +195,12 @@ class LivenessRunTest {
 
         Judgement judgement = ScenarioRun.of(file.toString()).seed(1).run(run);
 
-        assertThat(judgement.checks()).flatExtracting(CheckResult::anomalies).extracting(Anomaly::kind)
+        assertThat(judgement.checks())
+                .flatExtracting(CheckResult::anomalies)
+                .extracting(Anomaly::kind)
                 .contains("leak-descriptors", "leak-files", "leak-sessions");
-        assertThat(judgement.checks()).extracting(CheckResult::reason)
+        assertThat(judgement.checks())
+                .extracting(CheckResult::reason)
                 .anyMatch(reason -> reason.contains("n2, n3 served without the others"));
         assertThat(run.resolve("report.html")).content().contains("href=\"stacks/n2-1.txt\"");
         assertThat(run.resolve("stacks/n2-1.txt")).content().contains("in wait_forever", "/dev/null");

@@ -24,16 +24,26 @@ class ShortMemoryRunTest {
     @CsvSource({"rename, VALID", "in-place, INVALID"})
     void a_node_that_the_kernel_kills_must_recover_with_its_data(String mode, Verdict expected, @TempDir Path directory)
             throws Exception {
-        assumeTrue(Exec.ask(List.of("sh", "-c", "command -v python3 && cd /sys/fs/cgroup && { [ -w memory/tasks ]"
-                + " || { [ -w cgroup.procs ] && grep -qw memory cgroup.subtree_control; }; }"), Duration.ofSeconds(60)).succeeded(),
+        assumeTrue(
+                Exec.ask(
+                                List.of(
+                                        "sh",
+                                        "-c",
+                                        "command -v python3 && cd /sys/fs/cgroup && { [ -w memory/tasks ]"
+                                                + " || { [ -w cgroup.procs ] && grep -qw memory cgroup.subtree_control; }; }"),
+                                Duration.ofSeconds(60))
+                        .succeeded(),
                 "it needs python3, and root to make memory cgroups");
         Path file = Manual.ROOT.resolve("scenarios/src/test/testdata/memory/store.yaml");
 
-        Judgement judgement = ScenarioRun.of(file.toString()).set("mode", mode).seed(1).run(directory.resolve("run"));
+        Judgement judgement =
+                ScenarioRun.of(file.toString()).set("mode", mode).seed(1).run(directory.resolve("run"));
 
         assertThat(judgement.verdict()).isEqualTo(expected);
-        assertThat(judgement.checks()).filteredOn(check -> List.of("node-logs", "faults").contains(check.check()))
-                .extracting(CheckResult::verdict).containsExactly(Verdict.VALID, Verdict.VALID);
+        assertThat(judgement.checks())
+                .filteredOn(check -> List.of("node-logs", "faults").contains(check.check()))
+                .extracting(CheckResult::verdict)
+                .containsExactly(Verdict.VALID, Verdict.VALID);
         assertThat(directory.resolve("run/history.jsonl")).content().contains("\"kind\":\"oom-kill\"");
     }
 }

@@ -34,11 +34,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 class LongRunTest {
     @TempDir
     Path directory;
+
     private String printed = "";
 
     private int minos(Object... words) {
         var out = new StringWriter();
-        int code = Cli.execute(Arrays.stream(words).map(String::valueOf).toArray(String[]::new), new PrintWriter(out), new PrintWriter(out));
+        int code = Cli.execute(
+                Arrays.stream(words).map(String::valueOf).toArray(String[]::new),
+                new PrintWriter(out),
+                new PrintWriter(out));
         printed = out.toString();
         return code;
     }
@@ -55,31 +59,50 @@ class LongRunTest {
                 duration: 3s
                 """);
 
-        assertThat(minos("run", scenario, "--segment", "1s", "--seed", 1, "--out", run)).as(() -> printed).isZero();
+        assertThat(minos("run", scenario, "--segment", "1s", "--seed", 1, "--out", run))
+                .as(() -> printed)
+                .isZero();
         assertThat(printed).contains("segment 2 of 3 is VALID (VALID so far)", "2 keys of earlier segments");
-        assertThat(Files.readAllLines(run.resolve("nodes/n1.log"))).filteredOn(line -> line.contains("became leader")).hasSize(1);
+        assertThat(Files.readAllLines(run.resolve("nodes/n1.log")))
+                .filteredOn(line -> line.contains("became leader"))
+                .hasSize(1);
         assertThat(RecordedRuns.in(List.of(directory)).runs()).hasSize(1);
-        assertThat(new ObjectMapper().readTree(run.resolve("segments.json").toFile()).at("/2/nodes/n1/memoryBytes").asLong()).isPositive();
+        assertThat(new ObjectMapper()
+                        .readTree(run.resolve("segments.json").toFile())
+                        .at("/2/nodes/n1/memoryBytes")
+                        .asLong())
+                .isPositive();
         assertThat(minos("shrink", run)).isEqualTo(Cli.USAGE);
         assertThat(printed).contains("one INVALID segment");
 
-        assertThat(RecordedRuns.in(List.of(run.resolve("segments"))).runs()).as("segments without their run").isEmpty();
+        assertThat(RecordedRuns.in(List.of(run.resolve("segments"))).runs())
+                .as("segments without their run")
+                .isEmpty();
         assertThat(run.resolve(".reserve")).doesNotExist();
 
         Path packed = run.resolve("segments/0002/history.jsonl.gz");
         try (InputStream history = SavedText.open(packed)) {
-            Files.writeString(packed, new String(history.readAllBytes(), StandardCharsets.UTF_8)
-                    .replaceFirst("(\"f\":\"read\",\"value\":\\{\"key\":\"r/[^\\n]*\"value\":\")v", "$1never-written-"));
+            Files.writeString(
+                    packed,
+                    new String(history.readAllBytes(), StandardCharsets.UTF_8)
+                            .replaceFirst(
+                                    "(\"f\":\"read\",\"value\":\\{\"key\":\"r/[^\\n]*\"value\":\")v",
+                                    "$1never-written-"));
         }
         assertThat(minos("recheck", packed.getParent())).as(() -> printed).isOne();
-        assertThat(RecordedRuns.in(List.of(run)).runs()).map(found -> found.judgement().verdict()).containsExactly(Verdict.VALID, Verdict.INVALID);
+        assertThat(RecordedRuns.in(List.of(run)).runs())
+                .map(found -> found.judgement().verdict())
+                .containsExactly(Verdict.VALID, Verdict.INVALID);
 
         // As a crash of Minos leaves the last segment, with a panic that only the whole log has.
         FileTrees.delete(run.resolve("segments/0003/nodes"));
         Files.delete(run.resolve("segments/0003/result.json"));
         Files.writeString(run.resolve("nodes/n1.log"), "panic: at the very end\n", StandardOpenOption.APPEND);
-        Path baseline = Files.writeString(run.resolveSibling("baseline.yaml"), "accepted: [{finding: 'crash: at the very end', reason: ours}]");
-        assertThat(minos("recheck", run, "--baseline", baseline)).as(() -> printed).isOne();
+        Path baseline = Files.writeString(
+                run.resolveSibling("baseline.yaml"), "accepted: [{finding: 'crash: at the very end', reason: ours}]");
+        assertThat(minos("recheck", run, "--baseline", baseline))
+                .as(() -> printed)
+                .isOne();
         assertThat(run.resolve("report.html")).content().contains("Known: crash: at the very end");
         assertThat(printed).containsPattern("INVALID +node-logs +In segment 3: .*at the very end");
         assertThat(run.resolve("report.html")).content().contains("segments/0002/report.html");
@@ -99,7 +122,9 @@ class LongRunTest {
         FileTrees.delete(run.resolve("segments/0003"));
         assertThat(minos("recheck", run)).as(() -> printed).isEqualTo(Cli.USAGE);
         assertThat(printed).contains("segments/0002", "are unchanged");
-        assertThat(RecordedRuns.in(List.of(run)).runs()).map(found -> found.judgement().verdict()).containsExactly(Verdict.INVALID);
+        assertThat(RecordedRuns.in(List.of(run)).runs())
+                .map(found -> found.judgement().verdict())
+                .containsExactly(Verdict.INVALID);
     }
 
     @Test
@@ -116,11 +141,15 @@ class LongRunTest {
                   - {kind: command, target: n1, at: 1s, for: 100ms, inject: "echo 'panic: planted' >> '%s'", heal: "true"}
                 """.formatted(run.resolve("nodes/n1.log")));
 
-        assertThat(minos("run", scenario, "--segment", "8s", "--fail-fast", "--seed", 1, "--out", run)).as(() -> printed).isOne();
+        assertThat(minos("run", scenario, "--segment", "8s", "--fail-fast", "--seed", 1, "--out", run))
+                .as(() -> printed)
+                .isOne();
 
         assertThat(printed).contains("--fail-fast ended the run");
-        assertThat(HistoryReader.read(Reports.history(run.resolve("segments/0002"))).notes(F.PHASE))
-                .filteredOn(phase -> phase.value().path("name").asText().equals("heal")).singleElement()
+        assertThat(HistoryReader.read(Reports.history(run.resolve("segments/0002")))
+                        .notes(F.PHASE))
+                .filteredOn(phase -> phase.value().path("name").asText().equals("heal"))
+                .singleElement()
                 .satisfies(heal -> assertThat(heal.timeNanos()).isLessThan(8_000_000_000L));
     }
 

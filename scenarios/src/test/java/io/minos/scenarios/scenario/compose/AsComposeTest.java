@@ -45,9 +45,16 @@ class AsComposeTest {
 
     @BeforeAll
     static void requirePrograms() {
-        assumeTrue(Exec.ask(List.of("sh", "-ec", "PATH=$PATH:/usr/sbin; for each in podman dockerd docker-compose"
-                + " busybox psql python3 redis-server; do command -v $each; done; unshare --net --mount true"), Duration.ofSeconds(60))
-                .succeeded(), "it needs root, podman, Docker, docker-compose, busybox, PostgreSQL, Redis and python3");
+        assumeTrue(
+                Exec.ask(
+                                List.of(
+                                        "sh",
+                                        "-ec",
+                                        "PATH=$PATH:/usr/sbin; for each in podman dockerd docker-compose"
+                                                + " busybox psql python3 redis-server; do command -v $each; done; unshare --net --mount true"),
+                                Duration.ofSeconds(60))
+                        .succeeded(),
+                "it needs root, podman, Docker, docker-compose, busybox, PostgreSQL, Redis and python3");
     }
 
     @AfterAll
@@ -60,7 +67,8 @@ class AsComposeTest {
     private static PrivateEngine engine(String name) throws IOException {
         if (!STARTED.containsKey(name)) {
             STARTED.put(name, new PrivateEngine(Files.createDirectory(directory.resolve(name)), name));
-            STARTED.get(name).run(0, """
+            STARTED.get(name)
+                    .run(0, """
                     cp -r "$ROOT/scenarios/src/test/testdata/as-compose/." .
                     "$ROOT/.ci/containers/image" localhost/shell sh busybox getent
                     "$ROOT/.ci/containers/image" localhost/with-volume --change 'VOLUME /etc/secrets' sh busybox getent
@@ -71,8 +79,8 @@ class AsComposeTest {
     }
 
     static Stream<Arguments> stacks() {
-        List<String> stacks = DEEP ? List.of("spec", "health-race", "health-forms-cluster", "restart-policy")
-                : List.of("spec");
+        List<String> stacks =
+                DEEP ? List.of("spec", "health-race", "health-forms-cluster", "restart-policy") : List.of("spec");
         return ENGINES.stream().flatMap(engine -> stacks.stream().map(stack -> Arguments.of(engine, stack)));
     }
 
@@ -86,11 +94,13 @@ class AsComposeTest {
                 cat run/nodes/*.log $(find run/nodes -name '*.out')
                 """));
 
-        for (String expected : Files.readAllLines(directory.resolve(engine).resolve(stack).resolve("seen"))) {
+        for (String expected :
+                Files.readAllLines(directory.resolve(engine).resolve(stack).resolve("seen"))) {
             assertThat(plain).as("under Compose: " + expected).anyMatch(line -> line.startsWith(expected));
         }
         String table = Files.readAllLines(Manual.ROOT.resolve("docs/reference/compose.md")).stream()
-                .filter(line -> line.startsWith("|")).collect(Collectors.joining());
+                .filter(line -> line.startsWith("|"))
+                .collect(Collectors.joining());
         for (String difference : stack.equals("spec") ? DOCUMENTED.keySet() : Set.<String>of()) {
             assertThat(table).contains(DOCUMENTED.get(difference));
             assertThat(plain).doesNotContain(difference);
@@ -106,12 +116,18 @@ class AsComposeTest {
             // The writes are lost only if the recorder has seen the second volume.
             return Stream.of(Arguments.of("docker", "two-volumes", "--set order=never-sync", 1, "INVALID  set"));
         }
-        return ENGINES.stream().flatMap(engine -> Stream.of(
-                Arguments.of(engine, "two-volumes", "", 0, "var/datalog/log"),
-                Arguments.of(engine, "two-volumes", "--set order=never-sync", 1, "INVALID  set"),
-                Arguments.of(engine, "zookeeper", "", 0, "3 faults, each with evidence"),
-                Arguments.of(engine, "broken-worker", "", 1, "error: the lock file exists"),
-                Arguments.of(engine, "unhealthy", "", 254, "db is unhealthy: its health check last ended with status 3")));
+        return ENGINES.stream()
+                .flatMap(engine -> Stream.of(
+                        Arguments.of(engine, "two-volumes", "", 0, "var/datalog/log"),
+                        Arguments.of(engine, "two-volumes", "--set order=never-sync", 1, "INVALID  set"),
+                        Arguments.of(engine, "zookeeper", "", 0, "3 faults, each with evidence"),
+                        Arguments.of(engine, "broken-worker", "", 1, "error: the lock file exists"),
+                        Arguments.of(
+                                engine,
+                                "unhealthy",
+                                "",
+                                254,
+                                "db is unhealthy: its health check last ended with status 3")));
     }
 
     @ParameterizedTest(name = "{1} {2} on {0}")
@@ -120,8 +136,11 @@ class AsComposeTest {
             throws IOException {
         engine(engine).run(0, "$ENGINE image inspect python:3-slim || \"$ROOT/.ci/containers/example-images\" python");
 
-        assertThat(engine(engine).run(status, "cd " + stack + "; $MINOS run minos.yaml --seed 1 --out run" + status + " "
-                + options)).contains(reason);
+        assertThat(engine(engine)
+                        .run(
+                                status,
+                                "cd " + stack + "; $MINOS run minos.yaml --seed 1 --out run" + status + " " + options))
+                .contains(reason);
     }
 
     private static Set<String> seen(String output) {

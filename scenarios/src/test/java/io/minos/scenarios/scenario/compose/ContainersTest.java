@@ -27,12 +27,20 @@ import org.junit.jupiter.api.io.TempDir;
 class ContainersTest {
     @TempDir
     static Path directory;
+
     private static PrivateEngine engine;
 
     @BeforeAll
     static void startEngine() throws IOException {
-        assumeTrue(Exec.ask(List.of("sh", "-ec", "for each in podman runc docker-compose etcd busybox psql python3;"
-                + " do command -v $each; done; unshare --net --mount true"), Duration.ofSeconds(60)).succeeded(),
+        assumeTrue(
+                Exec.ask(
+                                List.of(
+                                        "sh",
+                                        "-ec",
+                                        "for each in podman runc docker-compose etcd busybox psql python3;"
+                                                + " do command -v $each; done; unshare --net --mount true"),
+                                Duration.ofSeconds(60))
+                        .succeeded(),
                 "it needs root, podman, runc, docker-compose, etcd, busybox, PostgreSQL and python3");
         engine = new PrivateEngine(directory);
         engine.run(0, """
@@ -62,11 +70,18 @@ class ContainersTest {
                 $MINOS run etcd/minos.yaml --out etcd/run
                 """);
 
-        assertThat(output).contains("n1 is etcd1, n2 is etcd2, n3 is etcd3", "3 faults, each with evidence",
-                "Skipped faults: read-only-disk").doesNotContain("GUESS", "has not seen");
-        assertThat(new ObjectMapper().readTree(directory.resolve("etcd/run/result.json").toFile())
-                .at("/run/targetSha256").asText())
-                .isEqualTo(engine.run(0, "podman inspect -f '{{.Id}}' quay.io/coreos/etcd:v3.5.21").strip());
+        assertThat(output)
+                .contains(
+                        "n1 is etcd1, n2 is etcd2, n3 is etcd3",
+                        "3 faults, each with evidence",
+                        "Skipped faults: read-only-disk")
+                .doesNotContain("GUESS", "has not seen");
+        assertThat(new ObjectMapper()
+                        .readTree(directory.resolve("etcd/run/result.json").toFile())
+                        .at("/run/targetSha256")
+                        .asText())
+                .isEqualTo(engine.run(0, "podman inspect -f '{{.Id}}' quay.io/coreos/etcd:v3.5.21")
+                        .strip());
     }
 
     @Test
@@ -115,7 +130,8 @@ class ContainersTest {
                 $ENGINE ps --all --quiet --filter label=io.minos.run | sed 's/^/left: /'
                 """);
 
-        assertThat(output).contains("nodes: [two]", "backends: [one]", "without faults: three", "port: 7002 # for clients")
+        assertThat(output)
+                .contains("nodes: [two]", "backends: [one]", "without faults: three", "port: 7002 # for clients")
                 .doesNotContain("has not seen", "left: ");
     }
 
@@ -144,16 +160,23 @@ class ContainersTest {
                 podman rm base
                 """);
         String scenario = "\"$ROOT/scenarios/src/test/testdata/memory/in-container.yaml\"";
-        String newId = engine.run(0, "podman inspect -f '{{.Id}}' localhost/store:2").strip();
+        String newId =
+                engine.run(0, "podman inspect -f '{{.Id}}' localhost/store:2").strip();
 
-        assertThat(engine.run(0, "$MINOS run " + scenario + " --out upgraded")).contains("2 faults, each with evidence")
+        assertThat(engine.run(0, "$MINOS run " + scenario + " --out upgraded"))
+                .contains("2 faults, each with evidence")
                 .contains("with the image localhost/store:2 (" + newId.substring(0, 12) + ")", "1 OOM kill");
-        JsonNode run = new ObjectMapper().readTree(directory.resolve("upgraded/result.json").toFile()).path("run");
+        JsonNode run = new ObjectMapper()
+                .readTree(directory.resolve("upgraded/result.json").toFile())
+                .path("run");
         assertThat(run.path("images").asText()).startsWith("localhost/store:1 ");
         assertThat(run.at("/upgradeImages/0").asText()).isEqualTo("localhost/store:2 (sha256:" + newId + ")");
-        assertThat(run.path("finalTargetSha256").asText()).hasSize(64).isNotEqualTo(run.path("targetSha256").asText());
+        assertThat(run.path("finalTargetSha256").asText())
+                .hasSize(64)
+                .isNotEqualTo(run.path("targetSha256").asText());
 
-        assertThat(engine.run(1, "$MINOS run " + scenario + " --set to=3 --out moved")).contains("lost-write");
+        assertThat(engine.run(1, "$MINOS run " + scenario + " --set to=3 --out moved"))
+                .contains("lost-write");
 
         List<String> hunts = engine.run(0, """
                 hunt() { ${MINOS% *} 'io.minos.scenarios.scenario.compose.ContainersTest$DescribedHunt' "$@"; }
@@ -161,17 +184,27 @@ class ContainersTest {
                 hunt SCENARIO image:localhost/store:2
                 podman tag localhost/store:3 localhost/store:2
                 hunt SCENARIO image:localhost/store:2
-                """.replace("SCENARIO", scenario)).lines().filter(line -> line.startsWith("upgrades")).toList();
-        assertThat(hunts).doesNotHaveDuplicates().extracting(line -> line.split(" ", -1)[1])
+                """.replace("SCENARIO", scenario))
+                .lines()
+                .filter(line -> line.startsWith("upgrades"))
+                .toList();
+        assertThat(hunts)
+                .doesNotHaveDuplicates()
+                .extracting(line -> line.split(" ", -1)[1])
                 .containsExactly("false", "true", "true");
     }
 
     /** Prints whether a hunt of a file, with other versions, draws upgrades, and the hunt's identity. */
     static final class DescribedHunt {
         public static void main(String[] arguments) {
-            HuntSubject hunt = DrawnRuns.of(new RunEnvironment() {}, Optional.of(arguments[0]),
-                    List.of(arguments).subList(1, arguments.length), RunOptions.NONE).described();
-            boolean upgrades = hunt.possible().stream().anyMatch(feature -> feature.toString().contains("upgrade"));
+            HuntSubject hunt = DrawnRuns.of(
+                            new RunEnvironment() {},
+                            Optional.of(arguments[0]),
+                            List.of(arguments).subList(1, arguments.length),
+                            RunOptions.NONE)
+                    .described();
+            boolean upgrades = hunt.possible().stream()
+                    .anyMatch(feature -> feature.toString().contains("upgrade"));
             System.out.println("upgrades " + upgrades + " " + hunt.sha256());
         }
     }
@@ -251,7 +284,8 @@ class ContainersTest {
                 """);
 
         assertThat(Files.readAllLines(directory.resolve("outbound/run/nodes/n1.log")))
-                .filteredOn(line -> line.startsWith("open ")).map(line -> line.replaceFirst(" 10\\.[\\d.]+", " gateway"))
+                .filteredOn(line -> line.startsWith("open "))
+                .map(line -> line.replaceFirst(" 10\\.[\\d.]+", " gateway"))
                 .containsExactly("open host.containers.internal 8092", "open gateway 8092", "open 192.0.2.2 8091");
     }
 
@@ -278,14 +312,23 @@ class ContainersTest {
                 busybox wget -Y off -qO- http://127.0.0.1:8080/starts
                 """;
         String before = engine.run(0, state);
-        assertThat(engine.run(0, "podman logs web")).contains("token hush$one, key hush-two").doesNotContain("reach");
+        assertThat(engine.run(0, "podman logs web"))
+                .contains("token hush$one, key hush-two")
+                .doesNotContain("reach");
 
         engine.run(0, "$MINOS run stack/minos.yaml --out whole");
 
         assertThat(engine.run(0, state)).isEqualTo(before);
-        assertThat(directory.resolve("whole/nodes/n1.log")).content()
-                .contains("token ********, key ********, conf original", "kept 0", "Read-only", "the machine is out of reach");
-        assertThat(directory.resolve("whole/nodes/web.failed-start.out")).content().contains("panic");
+        assertThat(directory.resolve("whole/nodes/n1.log"))
+                .content()
+                .contains(
+                        "token ********, key ********, conf original",
+                        "kept 0",
+                        "Read-only",
+                        "the machine is out of reach");
+        assertThat(directory.resolve("whole/nodes/web.failed-start.out"))
+                .content()
+                .contains("panic");
         engine.run(1, "grep -r hush whole");
 
         engine.run(0, "sed -i s/pause/power-cut/ stack/minos.yaml");

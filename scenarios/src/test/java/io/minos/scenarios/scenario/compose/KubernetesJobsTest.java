@@ -37,6 +37,7 @@ class KubernetesJobsTest {
 
     @TempDir
     static Path directory;
+
     private static PrivateEngine cluster;
     private static String bystander;
 
@@ -44,7 +45,8 @@ class KubernetesJobsTest {
     static void start() throws IOException {
         assumeTrue(Files.isWritable(Path.of("/sys/fs/cgroup/memory/tasks")), "a kubelet needs root and cgroup v1 here");
         assumeTrue(Files.exists(Path.of("/usr/lib/cni/bridge")), "containernetworking-plugins is not installed");
-        List.of("kubelet", "kubectl", "coredns", "containerd", "catatonit", "etcd").forEach(StoreRuns::assumeInstalled);
+        List.of("kubelet", "kubectl", "coredns", "containerd", "catatonit", "etcd")
+                .forEach(StoreRuns::assumeInstalled);
         writeScenario("durable", "12s", KILL + FREEZE.formatted("6s", "5s"));
         writeScenario("volatile", "6s", KILL);
         writeScenario("killed", "600s", FREEZE.formatted("1s", "590s"));
@@ -52,7 +54,8 @@ class KubernetesJobsTest {
         writeScenario("guarded", "6s", KILL);
         // The teardown fails unless this module arrives whole, which is more than kubectl apply takes in one piece.
         Files.writeString(directory.resolve("large.py"), "assert len('" + "x".repeat(400_000) + "') == 400_000\n");
-        cluster = new PrivateEngine(directory, List.of(Manual.ROOT.resolve(".ci/containers/cluster").toString()));
+        cluster = new PrivateEngine(
+                directory, List.of(Manual.ROOT.resolve(".ci/containers/cluster").toString()));
         cluster.run(0, """
                 cp "$ROOT"/scenarios/src/test/resources/io/minos/scenarios/scenario/compose/kubernetes/* .
                 cp "$ROOT"/examples/{http-store/*.py,statefulset/*} .
@@ -184,11 +187,13 @@ class KubernetesJobsTest {
 
     @Test
     void a_budget_that_allows_no_disruption_prevents_the_fault_and_is_named() throws IOException {
-        assertThat(outputOf("guarded", "guarded", 2)).doesNotContain("INVALID")
+        assertThat(outputOf("guarded", "guarded", 2))
+                .doesNotContain("INVALID")
                 .containsPattern("UNKNOWN.*kv-0 was not hit, because the PodDisruptionBudget last-copy needs 1");
 
         assertThat(cluster.run(0, "kubectl -n guarded get events --field-selector involvedObject.name=kv-0"))
-                .containsOnlyOnce("Scheduled").doesNotContain("Killing");
+                .containsOnlyOnce("Scheduled")
+                .doesNotContain("Killing");
     }
 
     @Test
@@ -200,7 +205,8 @@ class KubernetesJobsTest {
                 kubectl -n guarded get job/minos-unpulled -o jsonpath={.status.conditions[0].reason}
                 kubectl -n guarded get pods -l job-name=minos-unpulled
                 kubectl -n guarded logs job/minos-queued
-                """)).contains("DeadlineExceeded", "No resources found", "This experiment has expired");
+                """))
+                .contains("DeadlineExceeded", "No resources found", "This experiment has expired");
     }
 
     @Test
@@ -219,7 +225,8 @@ class KubernetesJobsTest {
     void etcd_stays_valid_while_its_leaders_pod_is_deleted_and_bystanders_are_unharmed() throws IOException {
         cluster.run(0, "kubectl apply --warnings-as-errors -f experiment-later.yaml");
 
-        assertThat(outputOf("default", "leader-pod", 0)).contains("Healed: f1", "\nVALID: ", "\nRemoved: ")
+        assertThat(outputOf("default", "leader-pod", 0))
+                .contains("Healed: f1", "\nVALID: ", "\nRemoved: ")
                 .containsPattern("evidence: n\\d: the pod etcd-\\d with the UID \\S+ is gone");
 
         assertThat(directory.resolve("leader-pod/history.jsonl")).content().contains("leader-change");
@@ -245,8 +252,12 @@ class KubernetesJobsTest {
     /** This Job also needs a pull secret, and runs under a quota that demands limits. */
     @Test
     void a_store_with_a_volume_survives_a_kill_and_a_chaos_tools_fault_at_its_new_address() throws IOException {
-        assertThat(outputOf("durable", "durable", 0)).contains("the pod kv-0 with the UID", "n1 answered before",
-                "VALID: Every checked guarantee held under 2 faults", "\nRemoved: ");
+        assertThat(outputOf("durable", "durable", 0))
+                .contains(
+                        "the pod kv-0 with the UID",
+                        "n1 answered before",
+                        "VALID: Every checked guarantee held under 2 faults",
+                        "\nRemoved: ");
 
         assertThat(cluster.run(0, "kubectl -n durable get podchaos -o name")).isEmpty();
     }
@@ -299,7 +310,8 @@ class KubernetesJobsTest {
                 kubectl -n hunt cp minos-hunt-files-0:whole whole
                 """);
 
-        assertThat(output).contains("shard-1-of-2/hunt.html", "shard-2-of-2/hunt.html")
+        assertThat(output)
+                .contains("shard-1-of-2/hunt.html", "shard-2-of-2/hunt.html")
                 .containsPattern("The hunts are joined. In \\S+ there were 2 runs");
         assertThat(directory.resolve("whole/hunt.html")).isNotEmptyFile();
     }

@@ -32,14 +32,19 @@ final class PrivateEngine implements AutoCloseable {
     /** @param beside the command that runs its last argument beside an engine or a cluster */
     PrivateEngine(Path directory, List<String> beside) throws IOException {
         this.directory = directory;
-        var builder = new ProcessBuilder(Stream.concat(beside.stream(), Stream.of("bash")).toList())
-                .directory(directory.toFile()).redirectErrorStream(true)
+        var builder = new ProcessBuilder(
+                        Stream.concat(beside.stream(), Stream.of("bash")).toList())
+                .directory(directory.toFile())
+                .redirectErrorStream(true)
                 .redirectOutput(directory.resolve("engine.out").toFile());
         builder.environment().put("ROOT", Manual.ROOT.toString());
         builder.environment().put("CLASSPATH", System.getProperty("java.class.path"));
-        builder.environment().put("MINOS", Path.of(System.getProperty("java.home"), "bin", "java")
-                + " -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData --enable-native-access=ALL-UNNAMED "
-                + "--sun-misc-unsafe-memory-access=allow " + Main.class.getName());
+        builder.environment()
+                .put(
+                        "MINOS",
+                        Path.of(System.getProperty("java.home"), "bin", "java")
+                                + " -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData --enable-native-access=ALL-UNNAMED "
+                                + "--sun-misc-unsafe-memory-access=allow " + Main.class.getName());
         shell = builder.start();
     }
 
@@ -47,11 +52,15 @@ final class PrivateEngine implements AutoCloseable {
     String run(int status, String script) throws IOException {
         String name = "script-" + scripts++;
         Files.writeString(directory.resolve(name), script);
-        shell.getOutputStream().write("bash -e NAME >NAME.out 2>&1 </dev/null; echo $? >NAME.status\n"
-                .replace("NAME", name).getBytes(StandardCharsets.UTF_8));
+        shell.getOutputStream()
+                .write("bash -e NAME >NAME.out 2>&1 </dev/null; echo $? >NAME.status\n"
+                        .replace("NAME", name)
+                        .getBytes(StandardCharsets.UTF_8));
         shell.getOutputStream().flush();
         Path ended = directory.resolve(name + ".status");
-        Awaitility.await().atMost(Duration.ofMinutes(6)).until(() -> ended.toFile().length() > 0 || !shell.isAlive());
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(6))
+                .until(() -> ended.toFile().length() > 0 || !shell.isAlive());
         assertThat(ended).as(Files.readString(directory.resolve("engine.out"))).exists();
         String output = Files.readString(directory.resolve(name + ".out"));
         assertThat(ended).as(script + "\n" + output).hasContent(Integer.toString(status));

@@ -39,6 +39,7 @@ class MaelstromCommandTest {
                     answer(message, {"type": "init_ok"})
                 elif body["type"] in ("read", "write", "cas"):
             """;
+
     private static final String TO_THE_FIRST = """
                     if me != first: hand(dict(message, dest=first)); continue
             """;
@@ -68,8 +69,20 @@ class MaelstromCommandTest {
 
     private String told(String program, String... more) throws Exception {
         Path file = Files.writeString(directory.resolve("node.py"), program);
-        List<String> words = new ArrayList<>(List.of("maelstrom", "lin-kv", "/usr/bin/python3 '" + file + "'", "--time-limit", "2s", "--rate", "100", "--timeout", "500ms", "--seed", "1",
-                "--out", directory.resolve("run").toString()));
+        List<String> words = new ArrayList<>(List.of(
+                "maelstrom",
+                "lin-kv",
+                "/usr/bin/python3 '" + file + "'",
+                "--time-limit",
+                "2s",
+                "--rate",
+                "100",
+                "--timeout",
+                "500ms",
+                "--seed",
+                "1",
+                "--out",
+                directory.resolve("run").toString()));
         words.addAll(List.of(more));
         var out = new StringWriter();
         Cli.execute(words.toArray(String[]::new), new PrintWriter(out), new PrintWriter(out));
@@ -89,23 +102,34 @@ class MaelstromCommandTest {
     void nodes_that_do_not_speak_to_each_other_have_each_a_store_of_its_own() throws Exception {
         Judgement judgement = judged(NODE + DATA);
 
-        assertThat(judgement.checks()).filteredOn(check -> check.verdict() == Verdict.INVALID).extracting(CheckResult::check).containsExactly("cas-register");
-        assertThat(directory.resolve("run/messages.svg")).content().startsWith("<svg ").containsPattern(">n\\d</text>").contains("_ok");
+        assertThat(judgement.checks())
+                .filteredOn(check -> check.verdict() == Verdict.INVALID)
+                .extracting(CheckResult::check)
+                .containsExactly("cas-register");
+        assertThat(directory.resolve("run/messages.svg"))
+                .content()
+                .startsWith("<svg ")
+                .containsPattern(">n\\d</text>")
+                .contains("_ok");
     }
 
     @Test
     void a_response_of_another_type_is_a_violation() throws Exception {
-        assertThat(judged(NODE + DATA.replace("read_ok", "red")).reason()).contains("is malformed: its type is \"red\", not read_ok or error");
+        assertThat(judged(NODE + DATA.replace("read_ok", "red")).reason())
+                .contains("is malformed: its type is \"red\", not read_ok or error");
     }
 
     @Test
     void a_time_without_a_unit_is_in_seconds_and_the_console_says_so() throws Exception {
         assertThat(told("print('x' * (17 << 20), flush=True)", "--latency", "3"))
-                .contains("note: --latency 3 has no unit and is read as 3 s; write 3ms").containsPattern("minos: node n\\d printed a line of more than 16 MiB");
+                .contains("note: --latency 3 has no unit and is read as 3 s; write 3ms")
+                .containsPattern("minos: node n\\d printed a line of more than 16 MiB");
     }
 
     @Test
     void a_program_that_prints_its_log_is_told_so_in_one_line() throws Exception {
-        assertThat(told("print('starting', flush=True)\nimport time; time.sleep(60)")).containsPattern("minos: node n\\d printed \"starting\", which is not a message").doesNotContain("\tat ");
+        assertThat(told("print('starting', flush=True)\nimport time; time.sleep(60)"))
+                .containsPattern("minos: node n\\d printed \"starting\", which is not a message")
+                .doesNotContain("\tat ");
     }
 }

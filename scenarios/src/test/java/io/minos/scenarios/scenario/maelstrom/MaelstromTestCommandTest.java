@@ -69,7 +69,8 @@ class MaelstromTestCommandTest {
 
     private static MaelstromFront session(String options) {
         var command = new MaelstromTestCommand();
-        new CommandLine(command).setCaseInsensitiveEnumValuesAllowed(true)
+        new CommandLine(command)
+                .setCaseInsensitiveEnumValuesAllowed(true)
                 .parseArgs(("--bin /bin/sh " + options).strip().split(" "));
         return command.front();
     }
@@ -81,21 +82,26 @@ class MaelstromTestCommandTest {
         assertThat(session.program().test().name()).isEqualTo("lin-kv");
         assertThat(session.program().names()).containsExactly("n1", "n2", "n3", "n4", "n5");
         assertThat(session)
-                .extracting(MaelstromFront::concurrency, MaelstromFront::rate, MaelstromFront::load,
-                        MaelstromFront::timeout, MaelstromFront::partitions)
+                .extracting(
+                        MaelstromFront::concurrency,
+                        MaelstromFront::rate,
+                        MaelstromFront::load,
+                        MaelstromFront::timeout,
+                        MaelstromFront::partitions)
                 .containsExactly(5, 5.0, Duration.ofSeconds(60), Duration.ofSeconds(1), Optional.empty());
     }
 
     @Test
     void options_have_maelstroms_units() {
-        MaelstromFront session =
-                session("-w txn-rw-register --node-count 3 --concurrency 2n --time-limit 5 --time-limit 20 --rate 1000"
-                + " --latency 100 --latency-dist exponential --consistency-models read-committed,serializable --availability total"
-                + " --nemesis partition --nemesis-interval 2.5 --topology tree --no-ssh --username me argument");
+        MaelstromFront session = session(
+                "-w txn-rw-register --node-count 3 --concurrency 2n --time-limit 5 --time-limit 20 --rate 1000"
+                        + " --latency 100 --latency-dist exponential --consistency-models read-committed,serializable --availability total"
+                        + " --nemesis partition --nemesis-interval 2.5 --topology tree --no-ssh --username me argument");
 
-        assertThat(session).extracting(MaelstromFront::concurrency, MaelstromFront::load, MaelstromFront::partitions)
-                .containsExactly(6, Duration.ofSeconds(20),
-                        Optional.of(new RandomPartitions(Duration.ofMillis(2500), true)));
+        assertThat(session)
+                .extracting(MaelstromFront::concurrency, MaelstromFront::load, MaelstromFront::partitions)
+                .containsExactly(
+                        6, Duration.ofSeconds(20), Optional.of(new RandomPartitions(Duration.ofMillis(2500), true)));
         assertThat(session.program().names()).containsExactly("n0", "n1", "n2");
         assertThat(session.program().command()).containsExactly("/bin/sh", "argument");
         assertThat(session.program().network())
@@ -109,30 +115,37 @@ class MaelstromTestCommandTest {
     @Test
     void the_options_of_transactions_shape_them() {
         Workload.Talk talk = session("-w txn-list-append --key-count 1 --max-txn-length 1 --max-writes-per-key 2")
-                .program().test().workload().get()
+                .program()
+                .test()
+                .workload()
+                .get()
                 .talk(new SplittableRandom(1));
-        List<JsonNode> txns = Stream.generate(() -> talk.next().body().get("txn")).limit(30).toList();
+        List<JsonNode> txns =
+                Stream.generate(() -> talk.next().body().get("txn")).limit(30).toList();
 
         assertThat(txns).allMatch(txn -> txn.size() == 1);
-        assertThat(txns).filteredOn(txn -> txn.at("/0/0").asText().equals("append"))
+        assertThat(txns)
+                .filteredOn(txn -> txn.at("/0/0").asText().equals("append"))
                 .extracting(txn -> txn.at("/0/1").asInt())
                 .startsWith(0, 0, 1, 1, 2, 2);
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {
-        "test -w echo|Missing required option: '--bin=FILE'",
-        "test --bin /no/such/file|--bin /no/such/file is not a file",
-        "test --bin /bin/sh -w brodcast|there is no workload brodcast",
-        "test --bin /bin/sh --concurrency n2|--concurrency must be a number",
-        "test --bin /bin/sh --availability 90|--availability must be total or a number from 0 to 1",
-        "test --bin /bin/sh --nemesis kill|--nemesis cannot be \"kill\"",
-        "test --bin /bin/sh --consistency-models eventual|--consistency-models: there is no consistency model eventual",
-        "test --bin /bin/sh --nodes 3|--nodes takes names here",
-        "test --bin /bin/sh --nodes a,../b|each node needs a name of its own",
-        "test --bin /bin/sh --time-limit 0|--time-limit must be a positive number of seconds",
-        "echo|give a WORKLOAD and the COMMAND",
-    })
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "test -w echo|Missing required option: '--bin=FILE'",
+                "test --bin /no/such/file|--bin /no/such/file is not a file",
+                "test --bin /bin/sh -w brodcast|there is no workload brodcast",
+                "test --bin /bin/sh --concurrency n2|--concurrency must be a number",
+                "test --bin /bin/sh --availability 90|--availability must be total or a number from 0 to 1",
+                "test --bin /bin/sh --nemesis kill|--nemesis cannot be \"kill\"",
+                "test --bin /bin/sh --consistency-models eventual|--consistency-models: there is no consistency model eventual",
+                "test --bin /bin/sh --nodes 3|--nodes takes names here",
+                "test --bin /bin/sh --nodes a,../b|each node needs a name of its own",
+                "test --bin /bin/sh --time-limit 0|--time-limit must be a positive number of seconds",
+                "echo|give a WORKLOAD and the COMMAND",
+            })
     void a_mistake_is_refused_in_one_line(String arguments, String message) {
         assertThat(minos(List.of(("maelstrom " + arguments).split(" ")))).isEqualTo(Cli.USAGE);
         assertThat(out.toString().strip()).startsWith("minos: " + message).hasLineCount(1);
@@ -142,10 +155,23 @@ class MaelstromTestCommandTest {
         assumeTrue(Files.isExecutable(Path.of("/usr/bin/python3")), "there is no python3");
         Path bin = Files.writeString(directory.resolve("a node"), BROADCAST);
         assertThat(bin.toFile().setExecutable(true)).isTrue();
-        List<String> words = new ArrayList<>(
-                List.of("maelstrom", "test", "-w", "broadcast", "--bin", bin.toString(), "--node-count", "2",
-                "--time-limit", "1", "--rate", "100", "--recovery-time", "1", "--out",
-                        directory.resolve("run").toString()));
+        List<String> words = new ArrayList<>(List.of(
+                "maelstrom",
+                "test",
+                "-w",
+                "broadcast",
+                "--bin",
+                bin.toString(),
+                "--node-count",
+                "2",
+                "--time-limit",
+                "1",
+                "--rate",
+                "100",
+                "--recovery-time",
+                "1",
+                "--out",
+                directory.resolve("run").toString()));
         words.addAll(List.of(more));
         return minos(words);
     }
@@ -159,22 +185,27 @@ class MaelstromTestCommandTest {
         assertThat(broadcast("--", "-relay", "-die")).as(out.toString()).isEqualTo(1);
 
         assertThat(judgement("run").counts().info()).isPositive();
-        assertThat(judgement("run").checks()).filteredOn(check -> check.check().equals("node-logs")).singleElement()
+        assertThat(judgement("run").checks())
+                .filteredOn(check -> check.check().equals("node-logs"))
+                .singleElement()
                 .satisfies(check -> assertThat(check.reason()).contains("n1", "out of luck"));
     }
 
     @Test
     void a_run_can_be_judged_again_and_its_command_runs_it_again() throws IOException {
         assertThat(broadcast("--password", "secret", "--log-stderr", "--log-net-send", "--", "-relay"))
-                .as(out.toString()).isZero();
-        assertThat(out.toString()).containsPattern("(?m)^n1: message \\d+$")
+                .as(out.toString())
+                .isZero();
+        assertThat(out.toString())
+                .containsPattern("(?m)^n1: message \\d+$")
                 .contains("send {\"id\":0,", "stable latency: median");
         String run = directory.resolve("run").toString();
         String reason = judgement("run").checks().get(0).reason();
 
         for (String command : List.of("check", "recheck", "check --consistency-model serializable")) {
             out.getBuffer().setLength(0);
-            int code = minos(Stream.concat(Stream.of(command.split(" ")), Stream.of(run)).toList());
+            int code = minos(
+                    Stream.concat(Stream.of(command.split(" ")), Stream.of(run)).toList());
             assertThat(code).isEqualTo(command.contains("--") ? Cli.USAGE : 0);
             assertThat(out.toString()).contains(code == 0 ? reason : "not for broadcast");
         }
@@ -200,18 +231,37 @@ class MaelstromTestCommandTest {
                 """);
         assertThat(bin.toFile().setExecutable(true)).isTrue();
 
-        assertThat(minos(List.of("maelstrom", "test", "-w", "echo", "--bin", bin.toString(), "--node-count", "2", "--time-limit", "1",
-                "--rate", "100", "--nemesis", "partition", "--out", directory.resolve("run").toString()))).as(out.toString()).isZero();
+        assertThat(minos(List.of(
+                        "maelstrom",
+                        "test",
+                        "-w",
+                        "echo",
+                        "--bin",
+                        bin.toString(),
+                        "--node-count",
+                        "2",
+                        "--time-limit",
+                        "1",
+                        "--rate",
+                        "100",
+                        "--nemesis",
+                        "partition",
+                        "--out",
+                        directory.resolve("run").toString())))
+                .as(out.toString())
+                .isZero();
         assertThat(out.toString()).contains("no node sent a message to another");
     }
 
     @Test
     void the_nemesis_drops_messages_and_the_final_read_of_each_node_shows_it() throws IOException {
         assertThat(broadcast("--nemesis", "partition", "--nemesis-interval", "100", "--seed", "1", "--", "-relay"))
-                .as(out.toString()).isOne();
+                .as(out.toString())
+                .isOne();
 
         assertThat(judgement("run").faults()).isNotEmpty().allMatch(Judgement.FaultRecord::effective);
         assertThat(judgement("run").reason()).containsPattern("the final read of n[01], #\\d+, does not have it");
-        assertThat(minos(List.of("recheck", directory.resolve("run").toString()))).isOne();
+        assertThat(minos(List.of("recheck", directory.resolve("run").toString())))
+                .isOne();
     }
 }

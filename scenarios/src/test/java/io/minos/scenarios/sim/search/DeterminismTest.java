@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 class DeterminismTest {
     /** Drawn with several members, faults and workloads. */
     private static final long SEED = 11;
+
     private static final String SECONDS = "10";
     private static final int NODES = 5;
 
@@ -51,7 +52,8 @@ class DeterminismTest {
     void to_be_watched_changes_nothing() {
         List<String> events = new ArrayList<>();
 
-        assertThat(SimulatedRun.play(scenario(SEED), SEED, events::add)).isEqualTo(SimulatedRun.play(scenario(SEED), SEED));
+        assertThat(SimulatedRun.play(scenario(SEED), SEED, events::add))
+                .isEqualTo(SimulatedRun.play(scenario(SEED), SEED));
         assertThat(events).hasSizeGreaterThan(1_000);
     }
 
@@ -65,7 +67,9 @@ class DeterminismTest {
     @Tag("programs")
     void a_newer_jdk_gives_the_same() throws Exception {
         Optional<Path> newer = newerJdk();
-        assumeTrue(newer.isPresent(), "a JDK newer than " + Runtime.version().feature() + " beside " + System.getProperty("java.home"));
+        assumeTrue(
+                newer.isPresent(),
+                "a JDK newer than " + Runtime.version().feature() + " beside " + System.getProperty("java.home"));
         assertSame(java(newer.orElseThrow()));
     }
 
@@ -74,11 +78,27 @@ class DeterminismTest {
         SimulatedRun.play(scenario(SEED), SEED, events::add);
         Path log = directory.resolve("events.log");
 
-        Process child = new ProcessBuilder(java.toString(), "-XX:-UsePerfData", "-XX:TieredStopAtLevel=1",
-                "-cp", System.getProperty("java.class.path"),
-                "io.minos.scenarios.cli.Main", "sim", "--seed", "" + SEED, "--seconds-simulated", SECONDS, "--nodes", "" + NODES,
-                "--log", log.toString(), "--out", directory.toString())
-                .redirectErrorStream(true).redirectOutput(directory.resolve("out").toFile()).start();
+        Process child = new ProcessBuilder(
+                        java.toString(),
+                        "-XX:-UsePerfData",
+                        "-XX:TieredStopAtLevel=1",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        "io.minos.scenarios.cli.Main",
+                        "sim",
+                        "--seed",
+                        "" + SEED,
+                        "--seconds-simulated",
+                        SECONDS,
+                        "--nodes",
+                        "" + NODES,
+                        "--log",
+                        log.toString(),
+                        "--out",
+                        directory.toString())
+                .redirectErrorStream(true)
+                .redirectOutput(directory.resolve("out").toFile())
+                .start();
         try {
             assertThat(child.waitFor(100, TimeUnit.SECONDS)).isTrue();
         } finally {
@@ -89,7 +109,11 @@ class DeterminismTest {
     }
 
     private static SimulatedScenario scenario(long seed) {
-        return Swarm.draw(seed, RunOptions.NONE.with(RunOption.NODES, NODES).with(RunOption.TIME_LIMIT, Duration.ofSeconds(Long.parseLong(SECONDS))));
+        return Swarm.draw(
+                seed,
+                RunOptions.NONE
+                        .with(RunOption.NODES, NODES)
+                        .with(RunOption.TIME_LIMIT, Duration.ofSeconds(Long.parseLong(SECONDS))));
     }
 
     private static Path java(Path home) {
@@ -100,7 +124,8 @@ class DeterminismTest {
     private static Optional<Path> newerJdk() throws IOException {
         Path beside = Path.of(System.getProperty("java.home")).toRealPath().getParent();
         try (Stream<Path> homes = Files.list(beside)) {
-            return homes.filter(home -> Files.isExecutable(java(home)) && feature(home) > Runtime.version().feature())
+            return homes.filter(home -> Files.isExecutable(java(home))
+                            && feature(home) > Runtime.version().feature())
                     .max((one, other) -> Integer.compare(feature(one), feature(other)));
         }
     }
@@ -110,7 +135,9 @@ class DeterminismTest {
         Properties release = new Properties();
         try (InputStream in = Files.newInputStream(home.resolve("release"))) {
             release.load(new InputStreamReader(in, StandardCharsets.UTF_8));
-            return Runtime.Version.parse(release.getProperty("JAVA_VERSION", "0").replace("\"", "")).feature();
+            return Runtime.Version.parse(
+                            release.getProperty("JAVA_VERSION", "0").replace("\"", ""))
+                    .feature();
         } catch (IOException | IllegalArgumentException e) {
             return 0;
         }

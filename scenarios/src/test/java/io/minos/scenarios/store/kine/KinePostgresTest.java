@@ -26,15 +26,17 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("programs")
 class KinePostgresTest {
     private static final StoreProgram SQLITE = new KineProgram(Path.of("/opt/kine"), ApiSupport.FULL);
-    private static final StoreProgram POSTGRES = new KineProgram(Path.of("/opt/kine"), ApiSupport.FULL,
-            Optional.of(new PostgresServer(Path.of("/opt/postgres"))));
+    private static final StoreProgram POSTGRES = new KineProgram(
+            Path.of("/opt/kine"), ApiSupport.FULL, Optional.of(new PostgresServer(Path.of("/opt/postgres"))));
 
     @Test
     void the_guarantees_follow_the_settings_of_the_database() {
         assertThat(SQLITE.documentedPromises(Map.of())).isEqualTo(Guarantees.UNSTATED.without("power-cut"));
-        assertThat(SQLITE.documentedPromises(Map.of("sqlite.synchronous", "full"))).isEqualTo(Guarantees.UNSTATED);
+        assertThat(SQLITE.documentedPromises(Map.of("sqlite.synchronous", "full")))
+                .isEqualTo(Guarantees.UNSTATED);
         assertThat(POSTGRES.documentedPromises(Map.of())).isEqualTo(Guarantees.UNSTATED);
-        assertThat(POSTGRES.documentedPromises(Map.of("backend.synchronous_commit", "off"))).isNotEqualTo(Guarantees.UNSTATED);
+        assertThat(POSTGRES.documentedPromises(Map.of("backend.synchronous_commit", "off")))
+                .isNotEqualTo(Guarantees.UNSTATED);
         assertThat(POSTGRES.refusal(Map.of("sqlite.synchronous", "full"))).isPresent();
         assertThat(SQLITE.refusal(Map.of("backend.fsync", "off"))).isPresent();
         assertThat(POSTGRES.refusal(Map.of("backend.fsync", "off"))).isEmpty();

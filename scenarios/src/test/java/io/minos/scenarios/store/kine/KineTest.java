@@ -33,11 +33,14 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("programs")
 class KineTest {
-    private static final StoreProgram KINE = new KineProgram(Path.of("/opt/kine"), new ApiSupport(
-            List.of(F.READ, F.WRITE, F.WATCH, ApiCall.RANGE, ApiCall.TXN),
+    private static final StoreProgram KINE = new KineProgram(
+            Path.of("/opt/kine"),
+            new ApiSupport(
+                    List.of(F.READ, F.WRITE, F.WATCH, ApiCall.RANGE, ApiCall.TXN),
                     List.of(F.TXN, ApiSupport.SERIALIZABLE_READS),
-            List.of(OmittedFields.VERSION)));
-    private static final Scenario THREE_NODES = ScenarioFile.parse("f.yaml",
+                    List.of(OmittedFields.VERSION)));
+    private static final Scenario THREE_NODES = ScenarioFile.parse(
+            "f.yaml",
             "name: s\nworkloads: [{kind: txn}, {kind: kubernetes}]\nfaults: [{kind: kill, target: follower}]\n");
 
     @Test
@@ -45,14 +48,18 @@ class KineTest {
         Plan plan = Plan.of(THREE_NODES, KINE, false);
 
         assertThat(plan.scenario().cluster().nodes()).isEqualTo(1);
-        assertThat(plan.scenario().workloads()).extracting(WorkloadDefinition::kind).containsExactly("kubernetes");
-        assertThat(plan.skippedChecks()).containsKeys("convergence", "serializable-reads")
+        assertThat(plan.scenario().workloads())
+                .extracting(WorkloadDefinition::kind)
+                .containsExactly("kubernetes");
+        assertThat(plan.skippedChecks())
+                .containsKeys("convergence", "serializable-reads")
                 .doesNotContainKeys("api", "watch");
-        assertThat(plan.differences()).startsWith(
-                "The store supports only a part of etcd's API: it refuses txn, serializable reads,"
-                        + " and its responses omit version.",
-                "The store forms no cluster, so it runs on one node and not on 3.",
-                "Skipped workloads: txn (needs txn, which the store does not support).");
+        assertThat(plan.differences())
+                .startsWith(
+                        "The store supports only a part of etcd's API: it refuses txn, serializable reads,"
+                                + " and its responses omit version.",
+                        "The store forms no cluster, so it runs on one node and not on 3.",
+                        "Skipped workloads: txn (needs txn, which the store does not support).");
     }
 
     @Test
@@ -64,8 +71,13 @@ class KineTest {
 
     @Test
     void kine_listens_only_where_its_clients_come_and_takes_no_flag_from_the_environment() {
-        NodePlace place = new NodePlace("n1", Path.of("/data"), List.of(), new InetSocketAddress("127.0.0.1", 12345),
-                Map.of(), OptionalLong.empty());
+        NodePlace place = new NodePlace(
+                "n1",
+                Path.of("/data"),
+                List.of(),
+                new InetSocketAddress("127.0.0.1", 12345),
+                Map.of(),
+                OptionalLong.empty());
 
         assertThat(KINE.command(place, Map.of("listen-address", "elsewhere")))
                 .endsWith("/data", "/opt/kine", "--listen-address=127.0.0.1:12345", "--metrics-bind-address=0");
@@ -73,21 +85,22 @@ class KineTest {
     }
 
     @Test
-    void a_kine_that_does_not_start_is_refused_with_the_last_line_of_its_log(
-            @TempDir Path directory) throws IOException {
-        Path script = Files.writeString(directory.resolve("kine"),
-                "#!/bin/sh\necho starting\necho no sqlite\nexit 3\n");
+    void a_kine_that_does_not_start_is_refused_with_the_last_line_of_its_log(@TempDir Path directory)
+            throws IOException {
+        Path script =
+                Files.writeString(directory.resolve("kine"), "#!/bin/sh\necho starting\necho no sqlite\nexit 3\n");
         Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
 
-        assertThatThrownBy(() -> Stores.program("kine:" + script)).isInstanceOf(IOException.class).hasMessage(
-                "cannot probe " + script
+        assertThatThrownBy(() -> Stores.program("kine:" + script))
+                .isInstanceOf(IOException.class)
+                .hasMessage("cannot probe " + script
                         + ": it ended with status 3 (no sqlite); name a kine that was built with SQLite");
     }
 
     @Test
     void a_real_kine_has_what_kubernetes_needs_and_no_general_transactions() throws IOException {
-        assumeTrue(Executables.missing("kine", List.of("kine"), Path.of(".")).isEmpty(),
-                "there is no kine on the PATH");
+        assumeTrue(
+                Executables.missing("kine", List.of("kine"), Path.of(".")).isEmpty(), "there is no kine on the PATH");
         StoreProgram kine = Stores.program("kine");
 
         assertThat(new KubernetesWorkload().missing(kine::answers)).isEmpty();

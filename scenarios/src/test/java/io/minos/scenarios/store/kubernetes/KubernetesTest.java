@@ -45,7 +45,8 @@ class KubernetesTest {
                 faults: [{kind: partition, target: n1, at: 3s, for: 1s}, {kind: kill, target: b1, at: 6s, for: 500ms}]
                 """);
 
-        assertThat(StoreRuns.checks(judgement, Verdict.VALID)).contains("linearizable-register", "set", "watch", "versions", "durability");
+        assertThat(StoreRuns.checks(judgement, Verdict.VALID))
+                .contains("linearizable-register", "set", "watch", "versions", "durability");
         assertThat(judgement.faults()).hasSize(2).allMatch(FaultRecord::effective);
     }
 
@@ -54,8 +55,12 @@ class KubernetesTest {
         Path server = StoreRuns.printing(directory, "Kubernetes v1.34.3");
         Path store = StoreRuns.printing(directory, "cannot open the database");
 
-        assertThat(StoreRuns.console(directory, 255, "workloads: [{kind: set}]\ncluster: {nodes: 1, target: \"kubernetes:"
-                + server + "+reference:" + store + "\"}")).contains("b1 ended instead of serving", "cannot open the database");
+        assertThat(StoreRuns.console(
+                        directory,
+                        255,
+                        "workloads: [{kind: set}]\ncluster: {nodes: 1, target: \"kubernetes:" + server + "+reference:"
+                                + store + "\"}"))
+                .contains("b1 ended instead of serving", "cannot open the database");
     }
 
     private StoreProgram program() throws IOException {
@@ -63,14 +68,19 @@ class KubernetesTest {
     }
 
     private static Scenario scenario(int nodes, String fault) {
-        return ScenarioFile.parse("f.yaml", "name: s\ncluster: {nodes: " + nodes + "}\nworkloads: [{kind: set}]\nfaults: [" + fault + "]");
+        return ScenarioFile.parse(
+                "f.yaml",
+                "name: s\ncluster: {nodes: " + nodes + "}\nworkloads: [{kind: set}]\nfaults: [" + fault + "]");
     }
 
     @Test
     void a_fault_can_name_only_the_backends_that_there_are() throws IOException {
         StoreProgram program = program();
 
-        assertThat(Plan.of(scenario(2, "{kind: kill, target: b3}"), program, false).scenario().faults()).hasSize(1);
+        assertThat(Plan.of(scenario(2, "{kind: kill, target: b3}"), program, false)
+                        .scenario()
+                        .faults())
+                .hasSize(1);
         assertThatThrownBy(() -> Plan.of(scenario(1, "{kind: kill, target: b3}"), program, false))
                 .hasMessageEndingWith("a fault names b3, and the cluster has the backends b1");
         assertThatThrownBy(() -> Plan.of(scenario(3, "{kind: kill, target: b1}"), Stores.program("reference"), false))
@@ -79,7 +89,8 @@ class KubernetesTest {
 
     @Test
     void one_server_can_be_cut_off_and_its_clients_do_not_belong_to_the_leader() throws IOException {
-        Plan plan = Plan.of(scenario(1, "{kind: partition}, {kind: client-partition, target: leader}"), program(), false);
+        Plan plan =
+                Plan.of(scenario(1, "{kind: partition}, {kind: client-partition, target: leader}"), program(), false);
 
         assertThat(plan.skippedFaults()).isEmpty();
         assertThat(plan.scenario().faults().get(1).target()).isInstanceOf(Target.Any.class);
@@ -88,20 +99,30 @@ class KubernetesTest {
     @Test
     void a_server_listens_on_its_own_address_and_gets_neither_secrets_nor_flags_of_others() throws IOException {
         var own = new InetSocketAddress("127.0.0.1", 12345);
-        var place = new NodePlace("n1", Path.of("/data"), List.of(own), own,
-                Map.of("n1", List.of(own), "b1", List.of(new InetSocketAddress("127.0.0.1", 23456))), OptionalLong.empty());
+        var place = new NodePlace(
+                "n1",
+                Path.of("/data"),
+                List.of(own),
+                own,
+                Map.of("n1", List.of(own), "b1", List.of(new InetSocketAddress("127.0.0.1", 23456))),
+                OptionalLong.empty());
         StoreProgram program = program();
 
-        assertThat(program.command(place, Map.of("bind-address", "0.0.0.0", "backend.snapshot-count", "7", "client.stale-reads", "true")))
+        assertThat(program.command(
+                        place,
+                        Map.of("bind-address", "0.0.0.0", "backend.snapshot-count", "7", "client.stale-reads", "true")))
                 .contains("--bind-address=127.0.0.1", "--etcd-servers=http://127.0.0.1:23456")
-                .noneMatch(word -> word.contains("snapshot-count") || word.contains("stale-reads")
+                .noneMatch(word -> word.contains("snapshot-count")
+                        || word.contains("stale-reads")
                         || word.contains(program.environment(place, Map.of()).get("MINOS_TOKEN")));
     }
 
     @ParameterizedTest
     @CsvSource({"409, true", "429, true", "500, false", "504, false", "0, false"})
     void a_write_has_failed_only_if_the_server_says_that_it_did_nothing(int status, boolean definite) {
-        assertThat(ApiServer.error(new KubernetesClientException("failure", status, null), true).definite()).isEqualTo(definite);
+        assertThat(ApiServer.error(new KubernetesClientException("failure", status, null), true)
+                        .definite())
+                .isEqualTo(definite);
     }
 
     @ParameterizedTest
@@ -109,6 +130,7 @@ class KubernetesTest {
     void an_expired_continue_token_is_not_the_error_of_a_compacted_revision(int status, String name) {
         var failure = new KubernetesClientException("failure", status, null);
 
-        assertThat(ConfigMapStore.ofLaterPage(ApiServer.error(failure, false)).name()).isEqualTo(name);
+        assertThat(ConfigMapStore.ofLaterPage(ApiServer.error(failure, false)).name())
+                .isEqualTo(name);
     }
 }

@@ -84,27 +84,36 @@ class NatsTest {
                 faults: [{kind: latency, target: follower, parameters: {latency: 60ms}, at: 500ms, for: 4s}]
                 """);
 
-        assertThat(StoreRuns.checks(judgement, Verdict.INVALID)).contains("linearizable-register").doesNotContain("durability");
+        assertThat(StoreRuns.checks(judgement, Verdict.INVALID))
+                .contains("linearizable-register")
+                .doesNotContain("durability");
     }
 
     @Test
     void a_hunt_cuts_the_power_only_where_every_write_is_synced() throws IOException {
         Path server = StoreRuns.printing(directory, "nats-server: v2.15.3");
-        ScenarioDraw draw = ScenarioDraw.of(ScenarioFile.parse("f.yaml",
-                "name: s\nworkloads: [{kind: register}]\ncluster: {target: \"nats:" + server + "\"}"),
-                List.of(), List.of());
+        ScenarioDraw draw = ScenarioDraw.of(
+                ScenarioFile.parse(
+                        "f.yaml", "name: s\nworkloads: [{kind: register}]\ncluster: {target: \"nats:" + server + "\"}"),
+                List.of(),
+                List.of());
 
-        assertThat(LongStream.rangeClosed(1, 200).mapToObj(seed -> draw.draw(seed).scenario())
-                .filter(scenario -> scenario.allFaults().stream().anyMatch(fault -> fault.kind() == FaultKind.POWER_CUT
-                        || fault.parameters().containsValue("power-cut"))))
-                .isNotEmpty().allMatch(scenario -> "always".equals(scenario.cluster().flags().get(NatsSettings.SYNC)));
+        assertThat(LongStream.rangeClosed(1, 200)
+                        .mapToObj(seed -> draw.draw(seed).scenario())
+                        .filter(scenario -> scenario.allFaults().stream()
+                                .anyMatch(fault -> fault.kind() == FaultKind.POWER_CUT
+                                        || fault.parameters().containsValue("power-cut"))))
+                .isNotEmpty()
+                .allMatch(scenario -> "always".equals(scenario.cluster().flags().get(NatsSettings.SYNC)));
     }
 
     @Test
     void a_server_without_several_filters_for_a_consumer_is_refused() throws IOException {
         Path server = StoreRuns.printing(directory, "nats-server: v2.9.10");
 
-        assertThatThrownBy(() -> Stores.program("nats:" + server)).hasMessageContaining("2.9.10").hasMessageContaining("too old");
+        assertThatThrownBy(() -> Stores.program("nats:" + server))
+                .hasMessageContaining("2.9.10")
+                .hasMessageContaining("too old");
     }
 
     @ParameterizedTest
@@ -114,16 +123,25 @@ class NatsTest {
             bucket.ttl;     1s;   there is no bucket.ttl
             """)
     void a_wrong_flag_is_named(String flag, String value, String message) {
-        assertThat(new NatsSettings(Map.of(flag, value)).refusal().orElseThrow()).startsWith(message);
+        assertThat(new NatsSettings(Map.of(flag, value)).refusal().orElseThrow())
+                .startsWith(message);
     }
 
     @Test
     void flags_can_neither_move_a_server_nor_end_their_field() throws IOException {
         var port = new InetSocketAddress("127.0.0.1", 12345);
-        var place = new NodePlace("n1", Path.of("/data"), List.of(port, port), port, Map.of("n1", List.of(port, port)), OptionalLong.empty());
+        var place = new NodePlace(
+                "n1",
+                Path.of("/data"),
+                List.of(port, port),
+                port,
+                Map.of("n1", List.of(port, port)),
+                OptionalLong.empty());
 
-        JsonNode configuration = new ObjectMapper().readTree(new NatsSettings(
-                Map.of("listen", "0.0.0.0:4222", "sync_interval", "a\"\nb", "bucket.history", "5")).configuration(place));
+        JsonNode configuration = new ObjectMapper()
+                .readTree(new NatsSettings(
+                                Map.of("listen", "0.0.0.0:4222", "sync_interval", "a\"\nb", "bucket.history", "5"))
+                        .configuration(place));
 
         assertThat(configuration.path("listen").asText()).isEqualTo("127.0.0.1:12345");
         assertThat(configuration.at("/jetstream/sync_interval").asText()).isEqualTo("a\"\nb");
@@ -139,17 +157,25 @@ class NatsTest {
 
     @Test
     void a_write_without_a_response_is_indeterminate_unless_nobody_got_it() {
-        assertThat(Bucket.error("Timeout or no response waiting for NATS JetStream server", true).definite()).isFalse();
+        assertThat(Bucket.error("Timeout or no response waiting for NATS JetStream server", true)
+                        .definite())
+                .isFalse();
         assertThat(Bucket.error("Connection is Closed", true).definite()).isFalse();
-        assertThat(Bucket.error("Error Publishing: 503 No Responders Available For Request", true).definite()).isTrue();
+        assertThat(Bucket.error("Error Publishing: 503 No Responders Available For Request", true)
+                        .definite())
+                .isTrue();
     }
 
     @Test
     void a_scan_proves_nothing_before_the_entries_that_the_bucket_still_keeps() {
-        assertThat(NatsStore.covers(List.of(2491L, 2600L), 1, 2571)).as("2535 may have been removed").isFalse();
+        assertThat(NatsStore.covers(List.of(2491L, 2600L), 1, 2571))
+                .as("2535 may have been removed")
+                .isFalse();
         assertThat(NatsStore.covers(List.of(2491L, 2600L), 1, 2600)).isTrue();
         assertThat(NatsStore.covers(List.of(2491L, 2600L), 2, 2571)).isTrue();
         assertThat(NatsStore.covers(List.of(2491L, 2600L), 2, 2400)).isFalse();
-        assertThat(NatsStore.covers(List.of(2491L, 2600L), 3, 2400)).as("the key did not exist yet").isTrue();
+        assertThat(NatsStore.covers(List.of(2491L, 2600L), 3, 2400))
+                .as("the key did not exist yet")
+                .isTrue();
     }
 }

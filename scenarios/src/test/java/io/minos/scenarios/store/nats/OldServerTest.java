@@ -48,6 +48,7 @@ class OldServerTest {
 
     @TempDir
     static Path directory;
+
     private static Process server;
     private static int port;
 
@@ -56,10 +57,17 @@ class OldServerTest {
         StoreRuns.assumeInstalled("nats-server");
         Path log = directory.resolve("log");
         server = new ProcessBuilder("nats-server", "--js", "--addr=127.0.0.1", "--port=-1", "--store_dir=" + directory)
-                .redirectErrorStream(true).redirectOutput(log.toFile()).start();
-        Awaitility.await().atMost(Duration.ofMinutes(1))
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile())
+                .start();
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
                 .until(() -> Files.readString(log).contains("Server is ready"));
-        port = Integer.parseInt(LISTENS.matcher(Files.readString(log)).results().findFirst().orElseThrow().group(1));
+        port = Integer.parseInt(LISTENS.matcher(Files.readString(log))
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group(1));
     }
 
     @AfterAll
@@ -86,7 +94,8 @@ class OldServerTest {
 
     private static void copy(Socket from, Socket to, UnaryOperator<String> change) {
         THREADS.execute(new FutureTask<Void>(() -> {
-            try (from; to) {
+            try (from;
+                    to) {
                 byte[] bytes = new byte[1 << 16];
                 for (int count; (count = from.getInputStream().read(bytes)) > 0; ) {
                     String sent = new String(bytes, 0, count, ISO_8859_1);
@@ -99,13 +108,16 @@ class OldServerTest {
 
     private static NatsNodes nodes(InetSocketAddress address) {
         List<InetSocketAddress> peers = List.of(address, address);
-        return new NatsNodes(List.of(new NodePlace("n1", directory, peers, address, Map.of("n1", peers),
-                OptionalLong.empty())), node -> true);
+        return new NatsNodes(
+                List.of(new NodePlace("n1", directory, peers, address, Map.of("n1", peers), OptionalLong.empty())),
+                node -> true);
     }
 
     private static Action answer(Store store, Action request) {
         var outcome = store.perform(Operation.request(request)).join();
-        return outcome.success().orElseThrow(() -> new AssertionError(request.says() + ": " + outcome)).told();
+        return outcome.success()
+                .orElseThrow(() -> new AssertionError(request.says() + ": " + outcome))
+                .told();
     }
 
     @ParameterizedTest
@@ -114,15 +126,21 @@ class OldServerTest {
         try (ServerSocket proxy = proxy(version)) {
             var address = (InetSocketAddress) proxy.getLocalSocketAddress();
             NatsNodes nodes = nodes(address);
-            Awaitility.await().atMost(Duration.ofMinutes(1))
-                .until(() -> nodes.serves("n1"));
+            Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> nodes.serves("n1"));
             Store store = nodes.connect("n1", Map.of("n1", address), TIMEOUT);
             String key = "k" + version.replace(".", "");
 
-            assertThat(((Action.Read) answer(store, new Action.Read(key))).seen().missing()).isTrue();
+            assertThat(((Action.Read) answer(store, new Action.Read(key)))
+                            .seen()
+                            .missing())
+                    .isTrue();
             answer(store, new Action.Write(key, "a"));
-            assertThat(((Action.Read) answer(store, new Action.Read(key))).seen().value()).isEqualTo("a");
-            assertThat(((Action.Cas) answer(store, new Action.Cas(key, "b", "c"))).succeeded()).isFalse();
+            assertThat(((Action.Read) answer(store, new Action.Read(key)))
+                            .seen()
+                            .value())
+                    .isEqualTo("a");
+            assertThat(((Action.Cas) answer(store, new Action.Cas(key, "b", "c"))).succeeded())
+                    .isFalse();
             store.disconnect();
 
             try (var bucket = new Bucket(address, TIMEOUT, () -> {})) {
@@ -141,8 +159,9 @@ class OldServerTest {
     void a_server_that_reports_a_version_before_2_10_is_refused() throws IOException {
         try (ServerSocket proxy = proxy("2.9.10")) {
             NatsNodes nodes = nodes((InetSocketAddress) proxy.getLocalSocketAddress());
-            Awaitility.await().atMost(Duration.ofMinutes(1))
-                .until(() -> nodes.serves("n1") || nodes.diagnose("n1").isPresent());
+            Awaitility.await()
+                    .atMost(Duration.ofMinutes(1))
+                    .until(() -> nodes.serves("n1") || nodes.diagnose("n1").isPresent());
 
             assertThat(nodes.serves("n1")).isFalse();
             assertThat(nodes.diagnose("n1").orElseThrow()).contains("2.9.10", "too old");
@@ -151,7 +170,8 @@ class OldServerTest {
 
     @Test
     void operator_actions_that_need_2_11_are_skipped_before_it() {
-        assertThat(ReplicatedProgram.actionsOf(new NatsKind().clients("2.10.29"))).contains(OperatorAction.COMPACT)
+        assertThat(ReplicatedProgram.actionsOf(new NatsKind().clients("2.10.29")))
+                .contains(OperatorAction.COMPACT)
                 .doesNotContain(OperatorAction.EXPIRE, OperatorAction.TRANSFER_LEADER);
     }
 
@@ -159,7 +179,8 @@ class OldServerTest {
     @ValueSource(strings = {"2.11.0", "2.11.1"})
     void expiry_is_skipped_if_an_existing_stream_cannot_allow_ttls(String version) {
         assertThat(ReplicatedProgram.actionsOf(new NatsKind().clients(version)))
-                .contains(OperatorAction.TRANSFER_LEADER).doesNotContain(OperatorAction.EXPIRE);
+                .contains(OperatorAction.TRANSFER_LEADER)
+                .doesNotContain(OperatorAction.EXPIRE);
     }
 
     @ParameterizedTest

@@ -44,12 +44,26 @@ class RedisTest {
                 """);
         var out = new StringWriter();
 
-        Cli.execute(new String[] {"run", scenario.toString(), "--out", directory.resolve("run").toString()}, new PrintWriter(out), new PrintWriter(out));
+        Cli.execute(
+                new String[] {
+                    "run",
+                    scenario.toString(),
+                    "--out",
+                    directory.resolve("run").toString()
+                },
+                new PrintWriter(out),
+                new PrintWriter(out));
 
         Judgement judgement = JudgementFile.read(directory.resolve("run/result.json"));
         assertThat(judgement.faults()).as(out.toString()).isNotEmpty().allMatch(FaultRecord::effective);
-        assertThat(judgement.checks()).filteredOn(check -> check.verdict() == Verdict.INVALID).extracting(CheckResult::check).contains("set");
-        assertThat(judgement.checks()).filteredOn(check -> check.check().equals("convergence")).extracting(CheckResult::verdict).containsExactly(Verdict.VALID);
+        assertThat(judgement.checks())
+                .filteredOn(check -> check.verdict() == Verdict.INVALID)
+                .extracting(CheckResult::check)
+                .contains("set");
+        assertThat(judgement.checks())
+                .filteredOn(check -> check.check().equals("convergence"))
+                .extracting(CheckResult::verdict)
+                .containsExactly(Verdict.VALID);
         assertThat(out.toString()).contains("appendonly=yes", "sentinel down-after-milliseconds=1000");
     }
 }

@@ -20,7 +20,9 @@ class ValkeyTest {
     @Test
     void a_node_keeps_its_configuration_in_a_power_cut(@TempDir Path directory) throws IOException {
         StoreRuns.assumeInstalled("valkey-server");
-        assumeTrue(FaultKind.POWER_CUT.missing().isEmpty(), () -> FaultKind.POWER_CUT.missing().orElseThrow());
+        assumeTrue(
+                FaultKind.POWER_CUT.missing().isEmpty(),
+                () -> FaultKind.POWER_CUT.missing().orElseThrow());
 
         StoreRuns.run(directory, Verdict.VALID, """
                 cluster: {target: valkey, nodes: 1, flags: {appendfsync: always}}

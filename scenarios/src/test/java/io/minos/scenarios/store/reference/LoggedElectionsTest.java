@@ -39,8 +39,10 @@ class LoggedElectionsTest {
         candidate.step(new Message.VoteReply(VOTER, SELF, 1, false, true));
         start(recovered, log).step(new Message.RequestVote(RIVAL, SELF, 1, false, 0, 0, false));
 
-        return new RaftLog(Map.of("n1", log::stream)).check(History.of(List.of()), Budget.unlimited())
-                .anomalies().stream().map(Anomaly::kind).toList();
+        return new RaftLog(Map.of("n1", log::stream))
+                .check(History.of(List.of()), Budget.unlimited()).anomalies().stream()
+                        .map(Anomaly::kind)
+                        .toList();
     }
 
     private static Raft start(HardState state, List<String> log) {

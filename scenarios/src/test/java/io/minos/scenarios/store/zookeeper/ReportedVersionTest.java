@@ -28,11 +28,18 @@ class ReportedVersionTest {
         try (var listener = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
             new Thread(new FutureTask<>(() -> answer(listener))).start();
             var address = (InetSocketAddress) listener.getLocalSocketAddress();
-            var place = new NodePlace("n1", Path.of("/data"), List.of(address), address,
-                    Map.of("n1", List.of(address)), OptionalLong.empty());
+            var place = new NodePlace(
+                    "n1",
+                    Path.of("/data"),
+                    List.of(address),
+                    address,
+                    Map.of("n1", List.of(address)),
+                    OptionalLong.empty());
             try (var nodes = new ZooKeeperNodes(List.of(place), node -> true)) {
-                assertThat(Awaitility.await().atMost(Duration.ofSeconds(30))
-                        .until(() -> nodes.diagnose("n1"), Optional::isPresent).orElseThrow())
+                assertThat(Awaitility.await()
+                                .atMost(Duration.ofSeconds(30))
+                                .until(() -> nodes.diagnose("n1"), Optional::isPresent)
+                                .orElseThrow())
                         .contains("3.5.10", "too old");
 
                 version = "3.6.1--104dcb3, built on 04/21/2020 15:01 GMT";

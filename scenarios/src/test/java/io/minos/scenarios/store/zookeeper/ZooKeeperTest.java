@@ -46,12 +46,30 @@ class ZooKeeperTest {
                 """);
         var out = new StringWriter();
 
-        int exit = Cli.execute(new String[] {"run", scenario.toString(), "--out", directory.resolve("run").toString()}, new PrintWriter(out), new PrintWriter(out));
+        int exit = Cli.execute(
+                new String[] {
+                    "run",
+                    scenario.toString(),
+                    "--out",
+                    directory.resolve("run").toString()
+                },
+                new PrintWriter(out),
+                new PrintWriter(out));
 
         assertThat(exit).as(out.toString()).isEqualTo(Verdict.VALID.exitCode());
         Judgement judgement = JudgementFile.read(directory.resolve("run/result.json"));
-        assertThat(judgement.checks()).extracting(CheckResult::check)
-                .contains("linearizable-register", "linearizable-txn", "set", "serializable-reads", "durability", "convergence", "revision", "versions", "node-logs");
+        assertThat(judgement.checks())
+                .extracting(CheckResult::check)
+                .contains(
+                        "linearizable-register",
+                        "linearizable-txn",
+                        "set",
+                        "serializable-reads",
+                        "durability",
+                        "convergence",
+                        "revision",
+                        "versions",
+                        "node-logs");
         assertThat(judgement.availability().leaderChanges()).hasSizeGreaterThan(1);
         assertThat(out.toString()).contains("tickTime=200").doesNotContain("forceSnapshotSync");
     }

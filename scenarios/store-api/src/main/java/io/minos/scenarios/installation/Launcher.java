@@ -19,6 +19,7 @@ public final class Launcher {
 
     /** The beginning of a command line: {@code ./minos run}. */
     public static String command(String verb) {
-        return NextCommands.launcher() + " " + mutant().map(id -> "--mutant " + id + " ").orElse("") + verb;
+        return NextCommands.launcher() + " "
+                + mutant().map(id -> "--mutant " + id + " ").orElse("") + verb;
     }
 }

@@ -15,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 public final class GracePeriod implements AutoCloseable {
     /** This outlasts a wait for recovery that has just begun. */
     private static final long SECONDS_MAX = 90;
+
     private static final Set<GracePeriod> OPEN = new HashSet<>();
     private static final CompletableFuture<Boolean> ALL_CLOSED = new CompletableFuture<>();
     private static Optional<Runnable> owner = Optional.empty();
@@ -44,7 +45,7 @@ public final class GracePeriod implements AutoCloseable {
 
     /** Opens a period for work that watches {@link #hasBegun}. */
     public static GracePeriod open() {
-        return open(() -> { });
+        return open(() -> {});
     }
 
     /**

@@ -8,12 +8,14 @@ public final class ShutdownHook {
     private final AtomicBoolean pending = new AtomicBoolean(true);
 
     public ShutdownHook(String name, Runnable task) {
-        thread = new Thread(() -> {
-            GracePeriod.awaitEnd();
-            if (pending.getAndSet(false)) {
-                task.run();
-            }
-        }, name);
+        thread = new Thread(
+                () -> {
+                    GracePeriod.awaitEnd();
+                    if (pending.getAndSet(false)) {
+                        task.run();
+                    }
+                },
+                name);
         // Work that goes on in a grace period cleans up after itself, and the JVM takes no further hook.
         if (!GracePeriod.hasBegun()) Runtime.getRuntime().addShutdownHook(thread);
     }

@@ -18,6 +18,7 @@ import java.util.stream.Collectors;
 public record ApiSupport(List<String> accepted, List<String> refused, List<String> omittedFields) {
     /** A store that was not probed, or that refused nothing, is held to the whole API. */
     public static final ApiSupport FULL = new ApiSupport(List.of(), List.of(), List.of());
+
     public static final String SERIALIZABLE_READS = "serializable reads";
 
     public ApiSupport {
@@ -33,16 +34,19 @@ public record ApiSupport(List<String> accepted, List<String> refused, List<Strin
 
     /** Returns whether the store has this operation with these options. */
     public boolean supports(Operation operation) {
-        return supports(operation.f()) && !(refused.contains(SERIALIZABLE_READS) && operation.asked().serializable());
+        return supports(operation.f())
+                && !(refused.contains(SERIALIZABLE_READS) && operation.asked().serializable());
     }
 
     /** Returns these capabilities without those that need an RPC which the store refuses. */
     public Set<Capability> restrict(Set<Capability> capabilities) {
-        return capabilities.stream().filter(capability -> switch (capability) {
-            case MEMBERS -> supports(F.MEMBER_ADD) && supports(F.MEMBER_REMOVE);
-            case OPERATORS, BACKUPS -> supports(F.DEFRAGMENT) && supports(F.COMPACT);
-            default -> true;
-        }).collect(Collectors.toSet());
+        return capabilities.stream()
+                .filter(capability -> switch (capability) {
+                    case MEMBERS -> supports(F.MEMBER_ADD) && supports(F.MEMBER_REMOVE);
+                    case OPERATORS, BACKUPS -> supports(F.DEFRAGMENT) && supports(F.COMPACT);
+                    default -> true;
+                })
+                .collect(Collectors.toSet());
     }
 
     /** Returns the checks that have no basis in this store. Both judge what a node has in its own state. */
@@ -56,7 +60,7 @@ public record ApiSupport(List<String> accepted, List<String> refused, List<Strin
             return Optional.empty();
         }
         String omits = omittedFields.isEmpty() ? "" : ", and its responses omit " + String.join(", ", omittedFields);
-        return Optional.of("The store supports only a part of etcd's API: it refuses " + String.join(", ", refused)
-                + omits + ".");
+        return Optional.of(
+                "The store supports only a part of etcd's API: it refuses " + String.join(", ", refused) + omits + ".");
     }
 }

@@ -30,7 +30,10 @@ public final class Backends {
 
     /** Returns the addresses at which this node is a client of the backends. */
     public static List<InetSocketAddress> seenFrom(NodePlace node) {
-        return node.peers().entrySet().stream().filter(peer -> includes(peer.getKey())).map(Map.Entry::getValue).toList();
+        return node.peers().entrySet().stream()
+                .filter(peer -> includes(peer.getKey()))
+                .map(Map.Entry::getValue)
+                .toList();
     }
 
     /** Returns a backend's place as its own store expects it: among backends alone, and without the port for clients. */
@@ -41,8 +44,13 @@ public final class Backends {
                 reached.put(name, ports.subList(1, ports.size()));
             }
         });
-        return new NodePlace(backend.name(), backend.data(), backend.peerPorts().subList(1, backend.peerPorts().size()),
-                backend.client(), reached, backend.bytesMax());
+        return new NodePlace(
+                backend.name(),
+                backend.data(),
+                backend.peerPorts().subList(1, backend.peerPorts().size()),
+                backend.client(),
+                reached,
+                backend.bytesMax());
     }
 
     /** Returns the flags for the backends, by their own names. */

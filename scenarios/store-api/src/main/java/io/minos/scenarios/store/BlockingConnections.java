@@ -47,6 +47,7 @@ final class BlockingConnections<C> implements AutoCloseable {
     private final Set<Connection> open = ConcurrentHashMap.newKeySet();
     /** The kinds of exceptions whose stack traces are in the log. */
     private final Set<Class<?>> logged = ConcurrentHashMap.newKeySet();
+
     private final List<NodePlace> cluster;
     private volatile Map<String, String> flags = Map.of();
     private volatile boolean resolves;
@@ -72,7 +73,8 @@ final class BlockingConnections<C> implements AutoCloseable {
 
     private InetSocketAddress current(InetSocketAddress address) throws UnknownHostException {
         return resolves && address.isUnresolved()
-                ? new InetSocketAddress(InetAddress.getByName(address.getHostString()), address.getPort()) : address;
+                ? new InetSocketAddress(InetAddress.getByName(address.getHostString()), address.getPort())
+                : address;
     }
 
     /** Returns a client that connects when it is first used, and again after it has lost its connection. */
@@ -109,27 +111,36 @@ final class BlockingConnections<C> implements AutoCloseable {
             });
             Deadline deadline = Deadline.after(timeout);
             // Callers may block in what follows, and the JDK has only one thread for all timeouts.
-            return response.orTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS).handleAsync((value, thrown) -> {
-                if (thrown == null || thrown instanceof RefusedException) {
-                    idle.add(connection);
-                    return thrown == null ? Outcome.ok(value)
-                            : Outcome.of(new CallError(LeaderRedirect.REFUSED, true, message(thrown)));
-                } else if (thrown instanceof RequestException failed && !failed.connectionLost()) {
-                    idle.add(connection);
-                    return Outcome.of(failed.error());
-                }
-                boolean wasOpen = connection.close();
-                if (wasOpen) {
-                    running.cancel(true);
-                    lost = true;
-                } else {
-                    CompletableFuture.delayedExecutor(LATE_LOGIN_SECONDS_MAX, TimeUnit.SECONDS, Runnable::run)
-                            .execute(() -> running.cancel(true));
-                }
-                return Outcome.of(deadline.hasPassed() && thrown instanceof TimeoutException
-                        ? new CallError(TIMEOUT, !wasOpen, "no response within " + timeout.toMillis() + " ms")
-                        : error(thrown, !wasOpen));
-            }, BlockingConnections.this::inBackground);
+            return response.orTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS)
+                    .handleAsync(
+                            (value, thrown) -> {
+                                if (thrown == null || thrown instanceof RefusedException) {
+                                    idle.add(connection);
+                                    return thrown == null
+                                            ? Outcome.ok(value)
+                                            : Outcome.of(new CallError(LeaderRedirect.REFUSED, true, message(thrown)));
+                                } else if (thrown instanceof RequestException failed && !failed.connectionLost()) {
+                                    idle.add(connection);
+                                    return Outcome.of(failed.error());
+                                }
+                                boolean wasOpen = connection.close();
+                                if (wasOpen) {
+                                    running.cancel(true);
+                                    lost = true;
+                                } else {
+                                    CompletableFuture.delayedExecutor(
+                                                    LATE_LOGIN_SECONDS_MAX, TimeUnit.SECONDS, Runnable::run)
+                                            .execute(() -> running.cancel(true));
+                                }
+                                return Outcome.of(
+                                        deadline.hasPassed() && thrown instanceof TimeoutException
+                                                ? new CallError(
+                                                        TIMEOUT,
+                                                        !wasOpen,
+                                                        "no response within " + timeout.toMillis() + " ms")
+                                                : error(thrown, !wasOpen));
+                            },
+                            BlockingConnections.this::inBackground);
         }
 
         /** Ends the call under way as its timeout would, and returns whether there was one. */

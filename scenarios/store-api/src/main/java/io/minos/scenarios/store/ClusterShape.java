@@ -27,16 +27,18 @@ public interface ClusterShape {
 
     /** Returns a program's shape. A program that states none is stateless if it has backends. */
     static ClusterShape of(StoreProgram program) {
-        return program instanceof ClusterShape own ? own : new ClusterShape() {
-            @Override
-            public boolean isStateless() {
-                return program.backends(1) > 0;
-            }
+        return program instanceof ClusterShape own
+                ? own
+                : new ClusterShape() {
+                    @Override
+                    public boolean isStateless() {
+                        return program.backends(1) > 0;
+                    }
 
-            @Override
-            public boolean readsOwnCopies() {
-                return !(program instanceof SimpleStore);
-            }
-        };
+                    @Override
+                    public boolean readsOwnCopies() {
+                        return !(program instanceof SimpleStore);
+                    }
+                };
     }
 }

@@ -19,7 +19,11 @@ public final class DateHeader {
     /** @param tls for a server that speaks HTTPS */
     public static OptionalLong seconds(InetSocketAddress server, Optional<SSLContext> tls) {
         try {
-            var url = new URL(tls.isPresent() ? "https" : "http", server.getAddress().getHostAddress(), server.getPort(), "/version");
+            var url = new URL(
+                    tls.isPresent() ? "https" : "http",
+                    server.getAddress().getHostAddress(),
+                    server.getPort(),
+                    "/version");
             var asked = (HttpURLConnection) url.openConnection(Proxy.NO_PROXY);
             tls.ifPresent(context -> ((HttpsURLConnection) asked).setSSLSocketFactory(context.getSocketFactory()));
             asked.setConnectTimeout(MILLIS_MAX);

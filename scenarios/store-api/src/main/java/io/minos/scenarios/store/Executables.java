@@ -22,7 +22,8 @@ public final class Executables {
      * @throws IOException there is none; with {@code missing} if it is the usual one
      */
     public static Path find(String usual, String given, String missing) throws IOException {
-        return find(given.isEmpty() ? usual : given).orElseThrow(() -> new IOException(given.isEmpty() ? missing : given + " is not an executable file"));
+        return find(given.isEmpty() ? usual : given)
+                .orElseThrow(() -> new IOException(given.isEmpty() ? missing : given + " is not an executable file"));
     }
 
     /** Returns what a program prints within 5 s for one argument, such as {@code --version}; empty if it is missing. */
@@ -37,8 +38,10 @@ public final class Executables {
      * @param resource the script's name in the owner's package
      */
     public static List<String> startScript(Class<?> owner, String resource, List<String> arguments) {
-        return Stream.concat(Stream.of("sh", "-c", IoTracer.START_SCRIPT + ShellScripts.read(owner, resource), resource),
-                arguments.stream()).toList();
+        return Stream.concat(
+                        Stream.of("sh", "-c", IoTracer.START_SCRIPT + ShellScripts.read(owner, resource), resource),
+                        arguments.stream())
+                .toList();
     }
 
     /** Returns whether a word is neither a path nor the name of a program, so that its user meant something else. */
@@ -54,7 +57,8 @@ public final class Executables {
     public static List<Path> filesOf(List<String> command, Path directory) {
         String program = command.get(0);
         Optional<Path> executable = program.contains(File.separator) ? file(program, directory) : find(program);
-        Stream<Path> named = command.stream().skip(1)
+        Stream<Path> named = command.stream()
+                .skip(1)
                 .flatMap(word -> file(word.substring(word.indexOf('=') + 1), directory).stream());
         return Stream.concat(executable.stream(), named).distinct().toList();
     }
@@ -67,11 +71,16 @@ public final class Executables {
      */
     public static Optional<String> missing(String field, List<String> command, Path directory) {
         String program = command.get(0);
-        boolean found = program.contains("{") || (program.contains(File.separator)
-                ? file(program, directory).filter(Files::isExecutable) : find(program)).isPresent();
-        return found ? Optional.empty() : Optional.of(field + " runs " + program + ", which is "
-                + (program.contains(File.separator) ? "not an executable file" : "not on the PATH")
-                + "; install it, or correct the command");
+        boolean found = program.contains("{")
+                || (program.contains(File.separator)
+                                ? file(program, directory).filter(Files::isExecutable)
+                                : find(program))
+                        .isPresent();
+        return found
+                ? Optional.empty()
+                : Optional.of(field + " runs " + program + ", which is "
+                        + (program.contains(File.separator) ? "not an executable file" : "not on the PATH")
+                        + "; install it, or correct the command");
     }
 
     /** Unlike a {@link Path}, a {@link File} can be made of any word. */

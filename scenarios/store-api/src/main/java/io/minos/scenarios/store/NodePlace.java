@@ -19,11 +19,22 @@ import java.util.OptionalLong;
  * @param bytesMax how much it may keep, where its disk does not set the bound
  * @param tls what it needs for TLS with clients and peers; empty if it serves in plaintext
  */
-public record NodePlace(String name, Path data, List<InetSocketAddress> peerPorts, InetSocketAddress client, Map<String, List<InetSocketAddress>> reached, OptionalLong bytesMax,
+public record NodePlace(
+        String name,
+        Path data,
+        List<InetSocketAddress> peerPorts,
+        InetSocketAddress client,
+        Map<String, List<InetSocketAddress>> reached,
+        OptionalLong bytesMax,
         Optional<NodeTls> tls) {
     /** Creates the place of a node that serves in plaintext. */
-    public NodePlace(String name, Path data, List<InetSocketAddress> peerPorts, InetSocketAddress client,
-            Map<String, List<InetSocketAddress>> reached, OptionalLong bytesMax) {
+    public NodePlace(
+            String name,
+            Path data,
+            List<InetSocketAddress> peerPorts,
+            InetSocketAddress client,
+            Map<String, List<InetSocketAddress>> reached,
+            OptionalLong bytesMax) {
         this(name, data, peerPorts, client, reached, bytesMax, Optional.empty());
     }
 

@@ -63,7 +63,10 @@ public final class PrefixWatch implements WatchedStream {
 
     /** @param events at least one, in the order in which they arrived */
     public void events(List<WatchStream.WatchEvent> events) {
-        long revision = events.stream().mapToLong(WatchStream.WatchEvent::revision).max().orElseThrow();
+        long revision = events.stream()
+                .mapToLong(WatchStream.WatchEvent::revision)
+                .max()
+                .orElseThrow();
         send(new WatchStream.Message(name, revision, false, false, 0, "", false, events));
     }
 

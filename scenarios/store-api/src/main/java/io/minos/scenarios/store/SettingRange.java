@@ -24,6 +24,7 @@ public record SettingRange(List<Map<String, String>> choices) {
     /** Returns the range of a single flag. */
     public static SettingRange of(String flag, String... values) {
         return new SettingRange(Stream.of(values)
-                .map(value -> value.equals(DEFAULT) ? Map.<String, String>of() : Map.of(flag, value)).toList());
+                .map(value -> value.equals(DEFAULT) ? Map.<String, String>of() : Map.of(flag, value))
+                .toList());
     }
 }

@@ -46,11 +46,13 @@ final class SimpleNodes<C> implements StoreNodes, RunKeys.Clients {
     private final Map<String, NodePlace> places = new LinkedHashMap<>();
     /** Minos's own sessions, which go past the faults. */
     private final Map<String, BlockingConnections<C>.Session> direct = new HashMap<>();
+
     private final Set<String> written = ConcurrentHashMap.newKeySet();
     private final Map<String, String> reasons = new ConcurrentHashMap<>();
     private final Map<String, Long> listeningSinceNanos = new ConcurrentHashMap<>();
     /** The nodes that claim to lead, each with the number of its claim. A deposed leader's claim is the older one. */
     private final Map<String, Long> claims = new ConcurrentHashMap<>();
+
     private final AtomicLong claimsSeen = new AtomicLong();
     private final AtomicLong puts = new AtomicLong();
     private volatile Supplier<List<Operation>> probes = List::of;
@@ -88,7 +90,10 @@ final class SimpleNodes<C> implements StoreNodes, RunKeys.Clients {
     public synchronized void resume(List<Action> earlier, Optional<RunKeys> keys) {
         runKeys = keys;
         isSetUp = true;
-        earlier.stream().filter(Action.Write.class::isInstance).map(Action::firstKey).forEach(written::add);
+        earlier.stream()
+                .filter(Action.Write.class::isInstance)
+                .map(Action::firstKey)
+                .forEach(written::add);
     }
 
     @Override
@@ -99,7 +104,9 @@ final class SimpleNodes<C> implements StoreNodes, RunKeys.Clients {
     @Override
     public boolean serves(String node) {
         if (!listens(node, STATUS_WITHIN)) {
-            reasons.put(node, "nothing listens at " + SimpleStore.word(places.get(node).client()));
+            reasons.put(
+                    node,
+                    "nothing listens at " + SimpleStore.word(places.get(node).client()));
             return false;
         }
         listeningSinceNanos.putIfAbsent(node, System.nanoTime());
@@ -109,24 +116,32 @@ final class SimpleNodes<C> implements StoreNodes, RunKeys.Clients {
             return false;
         }
         Optional<CallError> error = probe(node, REQUEST_WITHIN);
-        boolean follows = error.filter(seen -> seen.name().equals(LeaderRedirect.REFUSED)).isPresent()
-                && running().stream().anyMatch(other -> probe(other, REQUEST_WITHIN).isEmpty());
+        boolean follows =
+                error.filter(seen -> seen.name().equals(LeaderRedirect.REFUSED)).isPresent()
+                        && running().stream()
+                                .anyMatch(other -> probe(other, REQUEST_WITHIN).isEmpty());
         if (error.isEmpty() || (follows && store.leaderOnly())) {
             reasons.remove(node);
             return true;
         }
-        reasons.put(node, "a request fails with " + error.get()
-                + (follows ? "; if only the leader serves, override leaderOnly" : ""));
+        reasons.put(
+                node,
+                "a request fails with " + error.get()
+                        + (follows ? "; if only the leader serves, override leaderOnly" : ""));
         return false;
     }
 
     /** A second setup would hide that a fault has destroyed what the first one created. */
     private synchronized Optional<CallError> setUp(String node) {
-        Optional<CallError> error = isSetUp || !store.overrides("setUp") ? Optional.empty()
-                : direct.get(node).call(SET_UP_WITHIN, connection -> {
-                    store.setUp(connection);
-                    return node;
-                }).join().problem();
+        Optional<CallError> error = isSetUp || !store.overrides("setUp")
+                ? Optional.empty()
+                : direct.get(node)
+                        .call(SET_UP_WITHIN, connection -> {
+                            store.setUp(connection);
+                            return node;
+                        })
+                        .join()
+                        .problem();
         isSetUp = error.isEmpty();
         return error;
     }
@@ -134,16 +149,26 @@ final class SimpleNodes<C> implements StoreNodes, RunKeys.Clients {
     @Override
     public synchronized Optional<String> tearDown(String node) {
         if (runKeys.isPresent()) {
-            return runKeys.get().remove(prefix -> direct.get(node).call(SET_UP_WITHIN, connection -> {
-                store.removeRunData(connection, prefix);
-                return node;
-            }).join().problem().map(CallError::toString),
-                    new SimpleClient<>(store, direct.get(node), written, REQUEST_WITHIN));
+            return runKeys.get()
+                    .remove(
+                            prefix -> direct.get(node)
+                                    .call(SET_UP_WITHIN, connection -> {
+                                        store.removeRunData(connection, prefix);
+                                        return node;
+                                    })
+                                    .join()
+                                    .problem()
+                                    .map(CallError::toString),
+                            new SimpleClient<>(store, direct.get(node), written, REQUEST_WITHIN));
         }
-        return direct.get(node).call(SET_UP_WITHIN, connection -> {
-            store.tearDown(connection);
-            return node;
-        }).join().problem().map(CallError::toString);
+        return direct.get(node)
+                .call(SET_UP_WITHIN, connection -> {
+                    store.tearDown(connection);
+                    return node;
+                })
+                .join()
+                .problem()
+                .map(CallError::toString);
     }
 
     @Override
@@ -163,12 +188,16 @@ final class SimpleNodes<C> implements StoreNodes, RunKeys.Clients {
 
     /** Sends a read, or for a store without keys the last of the workloads' probes, and returns its error. */
     private Optional<CallError> probe(String node, Duration within) {
-        return store.answers(F.READ) ? send(node, new Action.Read(Anomaly.PROBE_PREFIX + "ready"), within)
+        return store.answers(F.READ)
+                ? send(node, new Action.Read(Anomaly.PROBE_PREFIX + "ready"), within)
                 : probes.get().stream().reduce((write, read) -> read).flatMap(last -> send(node, last.asked(), within));
     }
 
     private Optional<CallError> send(String node, Action request, Duration within) {
-        return client(direct.get(node), within).perform(Operation.request(request)).join().problem();
+        return client(direct.get(node), within)
+                .perform(Operation.request(request))
+                .join()
+                .problem();
     }
 
     private List<String> running() {
@@ -192,9 +221,11 @@ final class SimpleNodes<C> implements StoreNodes, RunKeys.Clients {
         // The kernel accepts connections for a paused process, so only a response or an error shows that it runs.
         Predicate<CallError> isTimeout = error -> error.name().equals(BlockingConnections.TIMEOUT);
         // The first error may be that of a connection to an earlier process.
-        return listens(node, within) && status(node, within)
-                .flatMap(error -> isTimeout.test(error) ? Optional.of(error) : status(node, within))
-                .filter(isTimeout).isEmpty();
+        return listens(node, within)
+                && status(node, within)
+                        .flatMap(error -> isTimeout.test(error) ? Optional.of(error) : status(node, within))
+                        .filter(isTimeout)
+                        .isEmpty();
     }
 
     @Override
@@ -204,7 +235,8 @@ final class SimpleNodes<C> implements StoreNodes, RunKeys.Clients {
 
     private Optional<CallError> status(String node, Duration within) {
         Optional<CallError> error = store.tellsLeader()
-                ? direct.get(node).call(within, store::isLeader).join().problem() : probe(node, within);
+                ? direct.get(node).call(within, store::isLeader).join().problem()
+                : probe(node, within);
         error.filter(seen -> !seen.name().equals(BlockingConnections.TIMEOUT))
                 .ifPresent(stale -> direct.get(node).disconnect());
         return error;
@@ -228,12 +260,17 @@ final class SimpleNodes<C> implements StoreNodes, RunKeys.Clients {
             return OptionalLong.empty();
         }
         return direct.get(node).call(STATUS_WITHIN, store::wallClock).join().success().stream()
-                .mapToLong(Instant::getEpochSecond).findFirst();
+                .mapToLong(Instant::getEpochSecond)
+                .findFirst();
     }
 
     @Override
     public String version(String node) {
-        return direct.get(node).call(REQUEST_WITHIN, store::version).join().success().orElse("");
+        return direct.get(node)
+                .call(REQUEST_WITHIN, store::version)
+                .join()
+                .success()
+                .orElse("");
     }
 
     @Override
@@ -247,13 +284,15 @@ final class SimpleNodes<C> implements StoreNodes, RunKeys.Clients {
 
     @Override
     public Optional<Leader> leader() {
-        return ClusterShape.of(store).isSharded() ? Optional.empty()
+        return ClusterShape.of(store).isSharded()
+                ? Optional.empty()
                 : claimants().max(Map.Entry.comparingByValue()).map(latest -> new Leader(latest.getKey(), 0));
     }
 
     @Override
     public List<String> leaders() {
-        return ClusterShape.of(store).isSharded() ? claimants().map(Map.Entry::getKey).toList()
+        return ClusterShape.of(store).isSharded()
+                ? claimants().map(Map.Entry::getKey).toList()
                 : StoreNodes.super.leaders();
     }
 
@@ -264,23 +303,31 @@ final class SimpleNodes<C> implements StoreNodes, RunKeys.Clients {
     }
 
     private CompletableFuture<Optional<Map.Entry<String, Long>>> claimOf(String node) {
-        return direct.get(node).call(STATUS_WITHIN, store::isLeader).thenApply(outcome -> outcome.success()
-                .map(leads -> claims.compute(node, (same, claim) ->
-                        leads ? Objects.requireNonNullElseGet(claim, claimsSeen::incrementAndGet) : null))
-                .map(claim -> Map.entry(node, claim)));
+        return direct.get(node)
+                .call(STATUS_WITHIN, store::isLeader)
+                .thenApply(outcome -> outcome.success()
+                        .map(leads -> claims.compute(
+                                node,
+                                (same, claim) -> leads
+                                        ? Objects.requireNonNullElseGet(claim, claimsSeen::incrementAndGet)
+                                        : null))
+                        .map(claim -> Map.entry(node, claim)));
     }
 
     @Override
     public Optional<OperatorActions> operatorActions() {
-        return store.operatorActions().isEmpty() ? Optional.empty()
+        return store.operatorActions().isEmpty()
+                ? Optional.empty()
                 : Optional.of(new SimpleOperatorActions<>(store, places, connections));
     }
 
     @Override
     public Optional<String> put(String node, String key, byte[] value) {
         // A value that repeats or compresses well may need no space.
-        String letters = new SplittableRandom(puts.incrementAndGet()).ints(value.length, 'a', 'z' + 1)
-                .mapToObj(Character::toString).collect(Collectors.joining());
+        String letters = new SplittableRandom(puts.incrementAndGet())
+                .ints(value.length, 'a', 'z' + 1)
+                .mapToObj(Character::toString)
+                .collect(Collectors.joining());
         return send(node, new Action.Write(key, letters), REQUEST_WITHIN).map(CallError::toString);
     }
 

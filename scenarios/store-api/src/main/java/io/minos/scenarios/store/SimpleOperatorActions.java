@@ -34,14 +34,19 @@ record SimpleOperatorActions<C>(SimpleStore<C> store, Map<String, NodePlace> pla
     }
 
     private String nameOf(String member) {
-        return places.values().stream().flatMap(place -> place.peers().entrySet().stream())
-                .filter(peer -> SimpleStore.word(peer.getValue()).equals(member)).map(Map.Entry::getKey)
-                .findFirst().orElse(member);
+        return places.values().stream()
+                .flatMap(place -> place.peers().entrySet().stream())
+                .filter(peer -> SimpleStore.word(peer.getValue()).equals(member))
+                .map(Map.Entry::getKey)
+                .findFirst()
+                .orElse(member);
     }
 
     @Override
     public Optional<String> evidence(OperatorActions.Request request) throws IOException {
-        return call(request.node(), QUERY_WITHIN,
+        return call(
+                request.node(),
+                QUERY_WITHIN,
                 connection -> store.evidence(connection, request.action(), request.data()));
     }
 
@@ -54,6 +59,8 @@ record SimpleOperatorActions<C>(SimpleStore<C> store, Map<String, NodePlace> pla
         var session = connections.to(node, places.get(node).client());
         Outcome<T> outcome = session.call(timeout, request).join();
         session.disconnect();
-        return outcome.success().orElseThrow(() -> new IOException(node + ": " + outcome.problem().orElseThrow()));
+        return outcome.success()
+                .orElseThrow(
+                        () -> new IOException(node + ": " + outcome.problem().orElseThrow()));
     }
 }

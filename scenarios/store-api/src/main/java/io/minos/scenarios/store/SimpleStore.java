@@ -42,7 +42,9 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract class SimpleStore<C> implements StoreKind, ReplicatedProgram, RunKeys.Confinable {
     private final Set<String> overridden = Stream.of(SimpleStore.class.getDeclaredMethods())
-            .filter(this::isOverridden).map(Method::getName).collect(Collectors.toSet());
+            .filter(this::isOverridden)
+            .map(Method::getName)
+            .collect(Collectors.toSet());
 
     /**
      * A node as a client sees it.
@@ -51,8 +53,8 @@ public abstract class SimpleStore<C> implements StoreKind, ReplicatedProgram, Ru
      * @param flags those of the run, with the imposed ones
      * @param cluster all nodes, with their own addresses
      */
-    public record Endpoint(String node, InetSocketAddress address, Map<String, String> flags,
-            List<NodePlace> cluster) {}
+    public record Endpoint(
+            String node, InetSocketAddress address, Map<String, String> flags, List<NodePlace> cluster) {}
 
     /** Opens a connection to the node at this address, and to no other node. */
     public abstract C connect(InetSocketAddress address) throws Exception;
@@ -212,19 +214,23 @@ public abstract class SimpleStore<C> implements StoreKind, ReplicatedProgram, Ru
 
     /** Returns the same with options for the JVM, such as {@code -Xmx1g}, which take precedence over Minos's. */
     protected static List<String> javaCommand(List<String> options, Class<?> main, Object... arguments) {
-        String classPath = ClassPaths.of(main.getClassLoader()).stream().map(Path::toString)
+        String classPath = ClassPaths.of(main.getClassLoader()).stream()
+                .map(Path::toString)
                 .collect(Collectors.joining(File.pathSeparator));
-        List<String> java = words(Path.of(System.getProperty("java.home"), "bin", "java"), "-XX:TieredStopAtLevel=1",
-                "-XX:-UsePerfData");
+        List<String> java = words(
+                Path.of(System.getProperty("java.home"), "bin", "java"), "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData");
         return Stream.of(java, options, words("-cp", classPath, main.getName()), words(arguments))
-                .flatMap(List::stream).toList();
+                .flatMap(List::stream)
+                .toList();
     }
 
     static String word(Object argument) {
         if (argument instanceof InetSocketAddress address) {
             return address.getHostString() + ":" + address.getPort();
         } else if (argument instanceof Map<?, ?> map) {
-            return word(map.entrySet().stream().map(entry -> entry.getKey() + "=" + word(entry.getValue())).toList());
+            return word(map.entrySet().stream()
+                    .map(entry -> entry.getKey() + "=" + word(entry.getValue()))
+                    .toList());
         }
         return argument instanceof Collection<?> all ? String.join(",", words(all.toArray())) : argument.toString();
     }
@@ -232,7 +238,10 @@ public abstract class SimpleStore<C> implements StoreKind, ReplicatedProgram, Ru
     /** Returns the name of the class in small letters with hyphens, such as {@code my-store}. */
     @Override
     public String name() {
-        return getClass().getSimpleName().replaceAll("(?<=[a-z0-9])(?=[A-Z])", "-").toLowerCase(Locale.ROOT);
+        return getClass()
+                .getSimpleName()
+                .replaceAll("(?<=[a-z0-9])(?=[A-Z])", "-")
+                .toLowerCase(Locale.ROOT);
     }
 
     @Override
@@ -272,8 +281,11 @@ public abstract class SimpleStore<C> implements StoreKind, ReplicatedProgram, Ru
 
     @Override
     public List<String> notJudged() {
-        return Stream.concat(Stream.of("revision", "serializable-reads", "durability"),
-                ReplicatedProgram.super.notJudged().stream()).distinct().toList();
+        return Stream.concat(
+                        Stream.of("revision", "serializable-reads", "durability"),
+                        ReplicatedProgram.super.notJudged().stream())
+                .distinct()
+                .toList();
     }
 
     @Override
@@ -314,7 +326,9 @@ public abstract class SimpleStore<C> implements StoreKind, ReplicatedProgram, Ru
 
     private boolean isOverridden(Method method) {
         try {
-            return getClass().getMethod(method.getName(), method.getParameterTypes()).getDeclaringClass()
+            return getClass()
+                            .getMethod(method.getName(), method.getParameterTypes())
+                            .getDeclaringClass()
                     != SimpleStore.class;
         } catch (NoSuchMethodException notPublic) {
             return false;

@@ -230,7 +230,9 @@ public interface StoreProgram {
      * of the workloads then, which know the final reads too.
      */
     default List<String> notJudged() {
-        return Stream.concat(support().notJudged().stream(), stated().notJudged().stream()).distinct().toList();
+        return Stream.concat(support().notJudged().stream(), stated().notJudged().stream())
+                .distinct()
+                .toList();
     }
 
     /** Whether it raises an alarm when its data reach {@link NodePlace#bytesMax}, as etcd does at its quota. */
@@ -290,17 +292,23 @@ public interface StoreProgram {
      */
     default List<Guarantees.Damage> detectedDamage() {
         // A store that overrides log() has its log elsewhere than the profile that it inherits says.
-        return stated().detectedDamage().stream().map(damage -> damage.files().equals(stated().wal())
-                && !damage.files().equals("*") ? new Guarantees.Damage(damage.kind(), log()) : damage).toList();
+        return stated().detectedDamage().stream()
+                .map(damage ->
+                        damage.files().equals(stated().wal()) && !damage.files().equals("*")
+                                ? new Guarantees.Damage(damage.kind(), log())
+                                : damage)
+                .toList();
     }
 
     /** Whether it can be seen that this moment has come, for which a fault waits. */
     default boolean tells(Moment moment) {
         if (moment instanceof Moment.OnEvent) {
-            return moment instanceof Moment.During during ? does(during.work())
+            return moment instanceof Moment.During during
+                    ? does(during.work())
                     : !(moment instanceof Moment.After after) || does(after.work());
         }
-        return moment instanceof Moment.LeaderElected ? tellsLeader() && !ClusterShape.of(this).isSharded()
+        return moment instanceof Moment.LeaderElected
+                ? tellsLeader() && !ClusterShape.of(this).isSharded()
                 : moment instanceof Moment.LeaseEnds && answers(F.LEASE_GRANT);
     }
 
@@ -332,7 +340,8 @@ public interface StoreProgram {
      *
      * @param directory beside the nodes' logs, which are the files in it whose names end in {@code .log}
      */
-    default StoreNodes nodes(List<NodePlace> places, Predicate<String> runs, Journal journal, Path directory) throws IOException {
+    default StoreNodes nodes(List<NodePlace> places, Predicate<String> runs, Journal journal, Path directory)
+            throws IOException {
         return nodes(places, runs, journal);
     }
 }

@@ -19,7 +19,8 @@ public final class Stores {
     public static final String DEFAULT_TARGET = "reference";
 
     /** The class of a {@link StoreKind}, with its package, and after a colon what else is said of it. */
-    private static final Pattern CLASS = Pattern.compile("((?:[\\p{Alpha}_$][\\w$]*+\\.)++[\\p{Alpha}_$][\\w$]*)(?::(.*))?", Pattern.DOTALL);
+    private static final Pattern CLASS =
+            Pattern.compile("((?:[\\p{Alpha}_$][\\w$]*+\\.)++[\\p{Alpha}_$][\\w$]*)(?::(.*))?", Pattern.DOTALL);
 
     private Stores() {}
 
@@ -30,9 +31,11 @@ public final class Stores {
 
     private static Stream<StoreKind> kinds() {
         // The default comes first and stores that need an argument last, in whatever order the jars are.
-        return ServiceLoader.load(StoreKind.class).stream().map(ServiceLoader.Provider::get)
+        return ServiceLoader.load(StoreKind.class).stream()
+                .map(ServiceLoader.Provider::get)
                 .sorted(Comparator.comparing((StoreKind kind) -> !kind.targets().contains(kind.name()))
-                        .thenComparing(kind -> !kind.name().equals(DEFAULT_TARGET)).thenComparing(StoreKind::name));
+                        .thenComparing(kind -> !kind.name().equals(DEFAULT_TARGET))
+                        .thenComparing(StoreKind::name));
     }
 
     /** All that {@code --target} may say, for help and complaints. */
@@ -63,35 +66,54 @@ public final class Stores {
     private static StoreProgram find(String target) throws IOException {
         Optional<StoreKind> named = kind(target);
         if (named.isPresent()) {
-            return named.get().program(target.length() > named.get().name().length() ? target.substring(named.get().name().length() + 1) : "");
+            return named.get()
+                    .program(
+                            target.length() > named.get().name().length()
+                                    ? target.substring(named.get().name().length() + 1)
+                                    : "");
         }
         Matcher ofClass = CLASS.matcher(target);
         if (ofClass.matches()) {
             return ofClass(ofClass.group(1)).program(ofClass.group(2) == null ? "" : ofClass.group(2));
         }
-        throw new IllegalArgumentException("there is no store \"" + target + "\"; there are " + String.join(", ", targets()));
+        throw new IllegalArgumentException(
+                "there is no store \"" + target + "\"; there are " + String.join(", ", targets()));
     }
 
     private static Optional<StoreKind> kind(String target) {
-        return kinds().filter(kind -> kind.targets().stream().anyMatch(form -> fits(target, form))).findFirst();
+        return kinds().filter(kind -> kind.targets().stream().anyMatch(form -> fits(target, form)))
+                .findFirst();
     }
 
     /** @param form {@code etcd}, or {@code etcd:PATH}, where any text but the rest of a URL may stand after the colon */
     private static boolean fits(String target, String form) {
         int colon = form.indexOf(':');
-        return colon < 0 ? target.equals(form) : target.startsWith(form.substring(0, colon + 1)) && target.length() > colon + 1 && !target.startsWith("://", colon);
+        return colon < 0
+                ? target.equals(form)
+                : target.startsWith(form.substring(0, colon + 1))
+                        && target.length() > colon + 1
+                        && !target.startsWith("://", colon);
     }
 
     private static StoreKind ofClass(String name) throws IOException {
         try {
-            return Class.forName(name, true, Thread.currentThread().getContextClassLoader()).asSubclass(StoreKind.class).getConstructor().newInstance();
+            return Class.forName(name, true, Thread.currentThread().getContextClassLoader())
+                    .asSubclass(StoreKind.class)
+                    .getConstructor()
+                    .newInstance();
         } catch (ClassNotFoundException e) {
-            throw new IOException("there is no class " + name + "; name the jar or the directory that has it with --classpath, or from Java put it on the class path", e);
+            throw new IOException(
+                    "there is no class " + name
+                            + "; name the jar or the directory that has it with --classpath, or from Java put it on the class path",
+                    e);
         } catch (InvocationTargetException | LinkageError e) {
-            throw new IOException("the store " + name + " cannot be created: "
-                    + Objects.requireNonNullElse(e.getCause(), e), e);
+            throw new IOException(
+                    "the store " + name + " cannot be created: " + Objects.requireNonNullElse(e.getCause(), e), e);
         } catch (ReflectiveOperationException | ClassCastException e) {
-            throw new IOException(name + " is not a store for --target: it must be a public class that extends SimpleStore or implements StoreKind, and has a public constructor without arguments", e);
+            throw new IOException(
+                    name
+                            + " is not a store for --target: it must be a public class that extends SimpleStore or implements StoreKind, and has a public constructor without arguments",
+                    e);
         }
     }
 }

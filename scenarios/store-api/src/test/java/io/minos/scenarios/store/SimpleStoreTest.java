@@ -90,10 +90,14 @@ class SimpleStoreTest {
     }
 
     private final FakeStore store = new FakeStore();
-    private final StoreNodes nodes = store.nodes(ADDRESSES.keySet().stream().sorted().map(node ->
-            new NodePlace(node, Path.of(node), List.of(), ADDRESSES.get(node), Map.of(), OptionalLong.empty()))
+    private final StoreNodes nodes = store.nodes(
+            ADDRESSES.keySet().stream()
+                    .sorted()
+                    .map(node -> new NodePlace(
+                            node, Path.of(node), List.of(), ADDRESSES.get(node), Map.of(), OptionalLong.empty()))
                     .toList(),
-            node -> true, (node, client, operation) -> client.perform(operation));
+            node -> true,
+            (node, client, operation) -> client.perform(operation));
 
     @AfterEach
     void close() {
@@ -146,8 +150,10 @@ class SimpleStoreTest {
         store.onRequest = node -> store.closed.acquireUninterruptibly();
 
         // On a busy machine the time may be over before the connection is open.
-        Awaitility.await().atMost(AMPLE).untilAsserted(() -> assertThat(send(WRITE, SHORT).problem())
-                .contains(new CallError("timeout", false, "no response within 100 ms")));
+        Awaitility.await()
+                .atMost(AMPLE)
+                .untilAsserted(() -> assertThat(send(WRITE, SHORT).problem())
+                        .contains(new CallError("timeout", false, "no response within 100 ms")));
         Awaitility.await().atMost(AMPLE).until(() -> store.values.containsKey("r/k"));
     }
 
@@ -174,7 +180,10 @@ class SimpleStoreTest {
 
         Awaitility.await().atMost(AMPLE).until(() -> {
             connected.release(connected.getQueueLength());
-            return client.perform(Operation.request(new Action.Read("r/k"))).join().success().isPresent();
+            return client.perform(Operation.request(new Action.Read("r/k")))
+                    .join()
+                    .success()
+                    .isPresent();
         });
 
         assertThat(store.values).isEmpty();
@@ -195,9 +204,16 @@ class SimpleStoreTest {
     @Test
     void a_paused_node_accepts_connections_but_does_not_answer() throws IOException {
         try (var kernel = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
-                StoreNodes one = store.nodes(List.of(new NodePlace("n1", Path.of("n1"), List.of(),
-                        (InetSocketAddress) kernel.getLocalSocketAddress(), Map.of(), OptionalLong.empty())),
-                        node -> true, (node, client, operation) -> client.perform(operation))) {
+                StoreNodes one = store.nodes(
+                        List.of(new NodePlace(
+                                "n1",
+                                Path.of("n1"),
+                                List.of(),
+                                (InetSocketAddress) kernel.getLocalSocketAddress(),
+                                Map.of(),
+                                OptionalLong.empty())),
+                        node -> true,
+                        (node, client, operation) -> client.perform(operation))) {
             store.onConnect = node -> new Semaphore(0).acquire();
             assertThat(one.answers("n1", SHORT)).isFalse();
             store.onConnect = node -> {};
@@ -209,7 +225,9 @@ class SimpleStoreTest {
     void a_final_read_finds_the_written_keys_of_a_store_that_cannot_list_them() {
         send(WRITE, AMPLE);
 
-        assertThat(send(new Operation.FinalRead("r/", false), AMPLE).orElseThrow().told())
+        assertThat(send(new Operation.FinalRead("r/", false), AMPLE)
+                        .orElseThrow()
+                        .told())
                 .isEqualTo(new Action.Range("r/", false, List.of(new Kv("r/k", "1")), 1));
     }
 
@@ -217,15 +235,22 @@ class SimpleStoreTest {
     void of_two_leaders_the_newer_one_counts() {
         for (String node : List.of("n2", "n1", "n3")) {
             store.leaders.add(node);
-            Awaitility.await().atMost(AMPLE)
-                    .untilAsserted(() -> assertThat(nodes.leader().map(Leader::node)).contains(node));
+            Awaitility.await()
+                    .atMost(AMPLE)
+                    .untilAsserted(
+                            () -> assertThat(nodes.leader().map(Leader::node)).contains(node));
         }
     }
 
     @Test
     void a_refused_request_goes_to_the_leader_and_an_indeterminate_one_is_not_repeated() {
-        Map<String, Behavior> roles = Map.of("n1", throwing(new RefusedException("follower")),
-                "n2", throwing(new IOException("reset")), "n3", node -> {});
+        Map<String, Behavior> roles = Map.of(
+                "n1",
+                throwing(new RefusedException("follower")),
+                "n2",
+                throwing(new IOException("reset")),
+                "n3",
+                node -> {});
         store.onRequest = node -> roles.get(node).at(node);
         Store client = new LeaderRedirect(List.of("n1", "n2", "n3"), LeaderRedirect.REFUSED)
                 .client("n1", node -> nodes.connect(node, ADDRESSES, AMPLE));

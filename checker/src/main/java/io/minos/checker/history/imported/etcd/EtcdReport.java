@@ -24,6 +24,7 @@ public final class EtcdReport {
     public static final String MODEL = "etcd";
     /** The operation that stands for one response of a watch. */
     public static final String WATCH_RESPONSE = "watch-events";
+
     public static final String OPERATIONS = "operations.json";
     private static final Pattern BEGINNING = Pattern.compile("[\\s\\[]*\\{\\s*\"(ClientI[dD]|Input)\"\\s*:");
 
@@ -66,8 +67,11 @@ public final class EtcdReport {
 
     private static List<Path> ofClients(Path report, String name) {
         try (Stream<Path> entries = Files.list(report)) {
-            return entries.filter(EtcdReport::isClient).map(client -> client.resolve(name)).filter(Files::isRegularFile)
-                    .sorted().toList();
+            return entries.filter(EtcdReport::isClient)
+                    .map(client -> client.resolve(name))
+                    .filter(Files::isRegularFile)
+                    .sorted()
+                    .toList();
         } catch (IOException e) {
             throw new HarnessFailure(report + " cannot be read: " + e.getMessage(), e);
         }
@@ -84,8 +88,9 @@ public final class EtcdReport {
     public static Content read(Path file, JsonSource source) {
         Path client = file.toAbsolutePath().normalize().getParent();
         boolean inReport = isClient(client) && file.endsWith(OPERATIONS);
-        Path directory = !inReport ? file : file.getNameCount() > 2 ? file.resolve("../..").normalize()
-                : client.getParent();
+        Path directory = !inReport
+                ? file
+                : file.getNameCount() > 2 ? file.resolve("../..").normalize() : client.getParent();
         List<Path> files = inReport ? files(client.getParent()) : List.of(file);
         EtcdReport report = new EtcdReport();
         List<String> remarks = new ArrayList<>();
@@ -93,9 +98,11 @@ public final class EtcdReport {
             source.read(each, report::add).forEach(remark -> remarks.add(inReport ? each + ": " + remark : remark));
         }
         List<Path> watches = inReport ? ofClients(client.getParent(), "watch.json") : List.of();
-        watches.forEach(each -> source.read(each, (watch, line) -> report.marksCreations |= ReportedWatch.marksCreations(watch)));
+        watches.forEach(each ->
+                source.read(each, (watch, line) -> report.marksCreations |= ReportedWatch.marksCreations(watch)));
         watches.forEach(each -> source.read(each, (watch, line) -> report.addWatch(each, watch, line)));
-        report.events.sort(Comparator.comparingLong(Step::nanos).thenComparing(step -> !step.type().equals("invoke")));
+        report.events.sort(Comparator.comparingLong(Step::nanos)
+                .thenComparing(step -> !step.type().equals("invoke")));
         if (files.size() > 1) {
             remarks.add("the operations of all " + files.size() + " clients of the report are checked together");
         }
@@ -107,8 +114,10 @@ public final class EtcdReport {
             Datum input = operation.field("Input");
             if (input.field("Type").equals(Datum.of("defragment"))) return;
             EtcdReportOperation converted = EtcdReportOperation.of(input, operation.field("Output"));
-            String client = (operation.field("ClientId").equals(Datum.NIL) ? operation.field("ClientID")
-                    : operation.field("ClientId")).toString();
+            String client = (operation.field("ClientId").equals(Datum.NIL)
+                            ? operation.field("ClientID")
+                            : operation.field("ClientId"))
+                    .toString();
             int retired = indeterminate.getOrDefault(client, 0);
             String process = retired == 0 ? client : client + "." + retired;
             long call = operation.field("Call").number(-1);
@@ -123,7 +132,8 @@ public final class EtcdReport {
             if (converted.type().equals("info")) indeterminate.put(client, retired + 1);
             endNanos = Math.max(endNanos, returned);
             events.add(new Step(line, process, "invoke", converted.f(), converted.request(), Datum.NIL, call));
-            events.add(new Step(line, process, converted.type(), converted.f(), converted.response(), converted.error(), returned));
+            events.add(new Step(
+                    line, process, converted.type(), converted.f(), converted.response(), converted.error(), returned));
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException("this is not an operation of an etcd report: " + e.getMessage(), e);
         }

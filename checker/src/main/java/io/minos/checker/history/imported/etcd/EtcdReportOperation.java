@@ -19,6 +19,7 @@ record EtcdReportOperation(String f, Datum request, String type, Datum response,
     private static final Datum TRUE = Datum.of("true");
     /** Values of this many bytes and more are recorded as their FNV-1a hash (model/types.go, ToValueOrHash). */
     private static final int HASHED_BYTES_MIN = 20;
+
     private static final int FNV_OFFSET = 0x811c9dc5;
     private static final int FNV_PRIME = 0x01000193;
 
@@ -34,71 +35,109 @@ record EtcdReportOperation(String f, Datum request, String type, Datum response,
             default -> throw new IllegalArgumentException("there is no request of type " + kind);
         };
         String f = kind.replace("leaseGrant", "lease-grant").replace("leaseRevoke", "lease-revoke");
-        if (isSet(output.field("Error")) || isSet(output.field("Persisted"))
+        if (isSet(output.field("Error"))
+                || isSet(output.field("Persisted"))
                 || isSet(output.field("PartialResponse"))) {
-            return new EtcdReportOperation(f, request, kind.equals("range") ? "fail"
-                    : "info", Datum.NIL, output.field("Error"));
+            return new EtcdReportOperation(
+                    f, request, kind.equals("range") ? "fail" : "info", Datum.NIL, output.field("Error"));
         }
         Map<String, Datum> response = new TreeMap<>();
         if (isSet(output.field("ClientError"))) {
-            response.put("error", Datum.of("etcdserver: " + output.field("ClientError").someText()
-                    .replace("etcdserver: ", "")));
+            response.put(
+                    "error",
+                    Datum.of("etcdserver: "
+                            + output.field("ClientError").someText().replace("etcdserver: ", "")));
         } else {
             // The revision of a compaction is recorded as -1, since it is not linearizable.
             if (output.field("Revision").number(0) > 0) {
                 response.put("header", map("revision", output.field("Revision")));
             }
-            if (kind.equals("range")) response.putAll(kvs(input.field("Range"), output.field("Range")).fieldsOrNone());
-            if (kind.equals("txn")) response.putAll(results(input.field("Txn"), output.field("Txn")).fieldsOrNone());
+            if (kind.equals("range")) {
+                response.putAll(kvs(input.field("Range"), output.field("Range")).fieldsOrNone());
+            }
+            if (kind.equals("txn")) {
+                response.putAll(results(input.field("Txn"), output.field("Txn")).fieldsOrNone());
+            }
             if (kind.equals("leaseGrant")) response.put("ID", request.field("ID"));
         }
         return new EtcdReportOperation(f, request, "ok", new Datum.Fields(response), Datum.NIL);
     }
 
     private static Datum range(Datum range) {
-        return map("key", range.field("Start"), "range_end", range.field("End"), "limit", range.field("Limit"),
-                "keys_only", range.field("KeysOnly"), "revision", range.field("Revision"));
+        return map(
+                "key",
+                range.field("Start"),
+                "range_end",
+                range.field("End"),
+                "limit",
+                range.field("Limit"),
+                "keys_only",
+                range.field("KeysOnly"),
+                "revision",
+                range.field("Revision"));
     }
 
     private static Datum txn(Datum txn) {
-        return map("compare", each(txn.field("Conditions"), EtcdReportOperation::compare),
-                "success", each(txn.field("OperationsOnSuccess"), EtcdReportOperation::operation),
-                "failure", each(txn.field("OperationsOnFailure"), EtcdReportOperation::operation));
+        return map(
+                "compare",
+                each(txn.field("Conditions"), EtcdReportOperation::compare),
+                "success",
+                each(txn.field("OperationsOnSuccess"), EtcdReportOperation::operation),
+                "failure",
+                each(txn.field("OperationsOnFailure"), EtcdReportOperation::operation));
     }
 
     private static Datum compare(Datum condition) {
         return isSet(condition.field("ExpectedVersion"))
-                ? map("key", condition.field("Key"), "target", Datum.of("version"), "version",
-                condition.field("ExpectedVersion"))
-                : map("key", condition.field("Key"), "target", Datum.of("mod"), "mod_revision",
-                condition.field("ExpectedRevision"));
+                ? map(
+                        "key",
+                        condition.field("Key"),
+                        "target",
+                        Datum.of("version"),
+                        "version",
+                        condition.field("ExpectedVersion"))
+                : map(
+                        "key",
+                        condition.field("Key"),
+                        "target",
+                        Datum.of("mod"),
+                        "mod_revision",
+                        condition.field("ExpectedRevision"));
     }
 
     private static Datum operation(Datum operation) {
         Datum put = operation.field("Put");
         return switch (operation.field("Type").someText()) {
             case "range-operation" -> map("request_range", range(operation.field("Range")));
-            case "put-operation" -> map("request_put",
-                    map("key", put.field("Key"), "value", value(put), "lease", put.field("LeaseID")));
-            case "delete-operation" -> map("request_delete_range", map("key", operation.field("Delete").field("Key")));
-            default -> throw new IllegalArgumentException("a transaction has no operation of type "
-                    + operation.field("Type"));
+            case "put-operation" ->
+                map("request_put", map("key", put.field("Key"), "value", value(put), "lease", put.field("LeaseID")));
+            case "delete-operation" ->
+                map("request_delete_range", map("key", operation.field("Delete").field("Key")));
+            default ->
+                throw new IllegalArgumentException("a transaction has no operation of type " + operation.field("Type"));
         };
     }
 
     private static Datum results(Datum request, Datum response) {
         if (response.equals(Datum.NIL)) return map();
         boolean failure = isSet(response.field("Failure"));
-        List<Datum> operations = request.field(failure ? "OperationsOnFailure" : "OperationsOnSuccess").itemsOrNone();
+        List<Datum> operations = request.field(failure ? "OperationsOnFailure" : "OperationsOnSuccess")
+                .itemsOrNone();
         List<Datum> responses = new ArrayList<>();
         for (Datum result : response.field("Results").itemsOrNone()) {
             String type = responses.size() < operations.size()
-                    ? operations.get(responses.size()).field("Type").someText() : "";
-            responses.add(switch (type) {
-                case "range-operation" -> map("response_range", kvs(operations.get(responses.size()).field("Range"), result));
-                case "delete-operation" -> map("response_delete_range", map("deleted", result.field("Deleted")));
-                default -> map("response_put", map());
-            });
+                    ? operations.get(responses.size()).field("Type").someText()
+                    : "";
+            responses.add(
+                    switch (type) {
+                        case "range-operation" ->
+                            map(
+                                    "response_range",
+                                    kvs(operations.get(responses.size()).field("Range"), result));
+                        case "delete-operation" ->
+                            map("response_delete_range", map("deleted", result.field("Deleted")));
+                        default -> map("response_put", map());
+                    });
         }
         return map("succeeded", failure ? Datum.NIL : TRUE, "responses", new Datum.Items(responses));
     }
@@ -108,8 +147,23 @@ record EtcdReportOperation(String f, Datum request, String type, Datum response,
         if (range.equals(Datum.NIL)) return map();
         long limit = request.field("Limit").number(0);
         Datum more = limit > 0 && range.field("Count").number(0) > limit ? TRUE : Datum.NIL;
-        return map("count", range.field("Count"), "more", more, "kvs", each(range.field("KVs"), kv -> map("key", kv.field("Key"),
-                "value", value(kv), "mod_revision", kv.field("ModRevision"), "version", kv.field("Version"))));
+        return map(
+                "count",
+                range.field("Count"),
+                "more",
+                more,
+                "kvs",
+                each(
+                        range.field("KVs"),
+                        kv -> map(
+                                "key",
+                                kv.field("Key"),
+                                "value",
+                                value(kv),
+                                "mod_revision",
+                                kv.field("ModRevision"),
+                                "version",
+                                kv.field("Version"))));
     }
 
     /**
@@ -131,7 +185,9 @@ record EtcdReportOperation(String f, Datum request, String type, Datum response,
     }
 
     private static Datum each(Datum items, UnaryOperator<Datum> converter) {
-        return items.equals(Datum.NIL) ? items : new Datum.Items(items.itemsOrNone().stream().map(converter).toList());
+        return items.equals(Datum.NIL)
+                ? items
+                : new Datum.Items(items.itemsOrNone().stream().map(converter).toList());
     }
 
     /**
@@ -142,8 +198,10 @@ record EtcdReportOperation(String f, Datum request, String type, Datum response,
         for (int i = 0; i < namesAndValues.length; i += 2) {
             String name = (String) namesAndValues[i];
             Datum value = (Datum) namesAndValues[i + 1];
-            boolean isText = name.equals("key") || name.equals("value") || name.equals("prefix") || name.equals("range_end")
-                    && !value.toString().isEmpty();
+            boolean isText = name.equals("key")
+                    || name.equals("value")
+                    || name.equals("prefix")
+                    || name.equals("range_end") && !value.toString().isEmpty();
             if (value instanceof Datum.Scalar ? isText || isSet(value) : !value.equals(Datum.NIL)) {
                 fields.put(name, value);
             }

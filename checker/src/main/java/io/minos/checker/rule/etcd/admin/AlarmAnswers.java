@@ -29,8 +29,11 @@ final class AlarmAnswers {
         this.timeline = timeline;
         this.ruling = ruling;
         members = members(history);
-        answers = Stream.concat(timeline.listings().stream(), timeline.disarmings().stream().filter(Operation::ok))
-                .sorted(Comparator.comparingLong(Operation::index)).toList();
+        answers = Stream.concat(
+                        timeline.listings().stream(),
+                        timeline.disarmings().stream().filter(Operation::ok))
+                .sorted(Comparator.comparingLong(Operation::index))
+                .toList();
     }
 
     /** Returns the ids of all that have ever been members; none if no answer lists them. */
@@ -55,14 +58,22 @@ final class AlarmAnswers {
     void check() {
         for (Operation answer : answers) {
             List<Alarm> shown = AlarmTimeline.shown(answer);
-            Optional<String> nonsense = shown.stream().flatMap(alarm -> nonsense(answer, alarm).stream()).findFirst();
+            Optional<String> nonsense = shown.stream()
+                    .flatMap(alarm -> nonsense(answer, alarm).stream())
+                    .findFirst();
             if (nonsense.isPresent()) {
                 report("alarm-invented", answer, nonsense.get(), answer);
             } else {
                 shown.forEach(alarm -> requireCause(answer, alarm));
-                timeline.standings().stream().filter(standing -> isLost(standing, answer)).findFirst()
-                        .ifPresent(lost -> report("alarm-lost", answer, lost.alarm() + " is gone, although #"
-                                + lost.listed().index() + " listed it and no request disarmed it", lost.listed()));
+                timeline.standings().stream()
+                        .filter(standing -> isLost(standing, answer))
+                        .findFirst()
+                        .ifPresent(lost -> report(
+                                "alarm-lost",
+                                answer,
+                                lost.alarm() + " is gone, although #"
+                                        + lost.listed().index() + " listed it and no request disarmed it",
+                                lost.listed()));
             }
         }
     }
@@ -70,7 +81,8 @@ final class AlarmAnswers {
     private Optional<String> nonsense(Operation answer, Alarm alarm) {
         if (Collections.frequency(AlarmTimeline.shown(answer), alarm) > 1) {
             return Optional.of("it has " + alarm + " twice");
-        } else if (answer.action() instanceof Administration.Disarm disarm && !disarm.alarm().equals(alarm)) {
+        } else if (answer.action() instanceof Administration.Disarm disarm
+                && !disarm.alarm().equals(alarm)) {
             return Optional.of("no request disarmed " + alarm);
         } else if (!AlarmTimeline.isNoSpace(alarm) && !alarm.kind().equals(CORRUPT)) {
             return Optional.of("there is no alarm " + alarm.kind());
@@ -85,7 +97,8 @@ final class AlarmAnswers {
             return false;
         }
         if (answer.action() instanceof Administration.Disarm disarm) {
-            return disarm.disarmed() != null && standing.to() == answer.index()
+            return disarm.disarmed() != null
+                    && standing.to() == answer.index()
                     && timeline.disarmingsAfter(standing.listed(), standing.alarm())
                             .noneMatch(other -> other.index() != answer.index() && other.index() < answer.completed());
         }
@@ -95,28 +108,45 @@ final class AlarmAnswers {
     private void requireCause(Operation answer, Alarm alarm) {
         if (!AlarmTimeline.isNoSpace(alarm)) {
             if (timeline.healedNanos(FaultTrait.DAMAGES_FILES, answer).findAny().isEmpty()) {
-                report("corrupt", answer, "the store finds its data corrupt, and no fault has damaged any file", answer);
+                report(
+                        "corrupt",
+                        answer,
+                        "the store finds its data corrupt, and no fault has damaged any file",
+                        answer);
             }
             return;
         }
-        answers.stream().filter(before -> before.completed() < answer.index() && showsAbsence(before, alarm))
-                .reduce((earlier, later) -> later).filter(absent -> !mayHaveRunOutOfSpace(absent, answer, alarm))
-                .ifPresent(absent -> report("alarm-without-cause", answer, alarm + " was not raised after #"
-                        + absent.index() + ", and since then no disk was full and no write was refused", absent));
+        answers.stream()
+                .filter(before -> before.completed() < answer.index() && showsAbsence(before, alarm))
+                .reduce((earlier, later) -> later)
+                .filter(absent -> !mayHaveRunOutOfSpace(absent, answer, alarm))
+                .ifPresent(absent -> report(
+                        "alarm-without-cause",
+                        answer,
+                        alarm + " was not raised after #" + absent.index()
+                                + ", and since then no disk was full and no write was refused",
+                        absent));
     }
 
     private static boolean showsAbsence(Operation answer, Alarm alarm) {
-        return answer.action() instanceof Administration.Disarm disarm ? disarm.alarm().equals(alarm)
+        return answer.action() instanceof Administration.Disarm disarm
+                ? disarm.alarm().equals(alarm)
                 : !AlarmTimeline.shown(answer).contains(alarm);
     }
 
     /** A store may raise the alarm before it refuses anything, so the refusals until its disarming count too. */
     private boolean mayHaveRunOutOfSpace(Operation absent, Operation answer, Alarm alarm) {
-        long disarmed = timeline.disarmingsAfter(answer, alarm).filter(Operation::ok).mapToLong(Operation::completed)
-                .min().orElse(Long.MAX_VALUE);
-        return timeline.healedNanos(FaultTrait.FILLS_DISK, answer).anyMatch(healed -> !timeline.hasSettled(healed, absent))
-                || history.operations().stream().anyMatch(write -> write.index() < disarmed && mayHaveBeenRefused(write)
-                        && !timeline.hasSettled(write.completedNanos(), absent));
+        long disarmed = timeline.disarmingsAfter(answer, alarm)
+                .filter(Operation::ok)
+                .mapToLong(Operation::completed)
+                .min()
+                .orElse(Long.MAX_VALUE);
+        return timeline.healedNanos(FaultTrait.FILLS_DISK, answer)
+                        .anyMatch(healed -> !timeline.hasSettled(healed, absent))
+                || history.operations().stream()
+                        .anyMatch(write -> write.index() < disarmed
+                                && mayHaveBeenRefused(write)
+                                && !timeline.hasSettled(write.completedNanos(), absent));
     }
 
     private static boolean mayHaveBeenRefused(Operation operation) {

@@ -43,11 +43,18 @@ final class AlarmTimeline {
     AlarmTimeline(History history) {
         calm = Calm.of(history);
         events = EventIndex.of(history);
-        listings = history.operations(Administration.Alarms.class).stream().filter(Operation::ok).toList();
-        disarmings = history.operations(Administration.Disarm.class).stream().filter(one -> !one.failed()).toList();
+        listings = history.operations(Administration.Alarms.class).stream()
+                .filter(Operation::ok)
+                .toList();
+        disarmings = history.operations(Administration.Disarm.class).stream()
+                .filter(one -> !one.failed())
+                .toList();
         for (Operation listing : listings) {
             for (Alarm alarm : shown(listing)) {
-                long to = disarmingsAfter(listing, alarm).mapToLong(Operation::index).min().orElse(Long.MAX_VALUE);
+                long to = disarmingsAfter(listing, alarm)
+                        .mapToLong(Operation::index)
+                        .min()
+                        .orElse(Long.MAX_VALUE);
                 boolean known = standings.stream().anyMatch(one -> one.alarm().equals(alarm) && one.covers(listing));
                 if (to > listing.completed() && !known) {
                     standings.add(new Standing(alarm, listing, to));
@@ -58,7 +65,8 @@ final class AlarmTimeline {
 
     /** Returns the alarms that a listing or a disarming has found raised. */
     static List<Alarm> shown(Operation operation) {
-        List<Alarm> alarms = operation.action() instanceof Administration.Alarms listing ? listing.alarms()
+        List<Alarm> alarms = operation.action() instanceof Administration.Alarms listing
+                ? listing.alarms()
                 : operation.action() instanceof Administration.Disarm disarm ? disarm.disarmed() : null;
         return alarms == null ? List.of() : alarms;
     }
@@ -92,7 +100,8 @@ final class AlarmTimeline {
 
     /** A request with an unknown outcome does not stay possible for ever. */
     boolean mayApplyAfter(Operation request, Operation operation) {
-        return request.indefinite() ? !hasSettled(request.completedNanos(), operation)
+        return request.indefinite()
+                ? !hasSettled(request.completedNanos(), operation)
                 : request.completed() > operation.index();
     }
 
@@ -109,7 +118,8 @@ final class AlarmTimeline {
 
     /** Returns, for each fault with this trait that was injected before the operation ended, when it was healed. */
     LongStream healedNanos(FaultTrait trait, Operation operation) {
-        return events.faults(trait).stream().filter(fault -> fault.injectedNanos() <= operation.completedNanos())
+        return events.faults(trait).stream()
+                .filter(fault -> fault.injectedNanos() <= operation.completedNanos())
                 .mapToLong(RecordedFault::healedNanos);
     }
 }

@@ -40,14 +40,19 @@ public final class ClusterViews {
     public static boolean areComparable(History history) {
         Guarantees guarantees = Guarantees.of(history);
         RunOrigin origin = RunOrigin.of(history);
-        return (origin == RunOrigin.SIMULATION || (origin == RunOrigin.RUN && history.run().has("protocol")))
-                && history.isWhole() && !ForeignWrites.isShared(history.run()) && guarantees.durable()
-                && EventIndex.of(history).faults().stream().allMatch(fault -> !fault.mayHave(FaultTrait.RUNS_COMMAND)
-                        && fault.kinds().stream().allMatch(guarantees::covers));
+        return (origin == RunOrigin.SIMULATION
+                        || (origin == RunOrigin.RUN && history.run().has("protocol")))
+                && history.isWhole()
+                && !ForeignWrites.isShared(history.run())
+                && guarantees.durable()
+                && EventIndex.of(history).faults().stream()
+                        .allMatch(fault -> !fault.mayHave(FaultTrait.RUNS_COMMAND)
+                                && fault.kinds().stream().allMatch(guarantees::covers));
     }
 
     public void check() {
-        List<Operation> statuses = byCompletion(history.operations(Status.class).stream().filter(Operation::ok));
+        List<Operation> statuses =
+                byCompletion(history.operations(Status.class).stream().filter(Operation::ok));
         terms();
         indexes(statuses);
         leaders(statuses);
@@ -64,9 +69,14 @@ public final class ClusterViews {
             if (previous == null || term(write) == 0) continue;
             Map.Entry<Long, Operation> known = highest.lowerEntry(previous.index());
             if (known != null && term(write) < term(known.getValue())) {
-                ruling.anomaly("term-fell", write.node() + " acknowledged writes in term " + term(write) + " after "
-                        + known.getValue().node() + " had done so in term " + term(known.getValue()) + ".", null,
-                        known.getValue(), previous, write);
+                ruling.anomaly(
+                        "term-fell",
+                        write.node() + " acknowledged writes in term " + term(write) + " after "
+                                + known.getValue().node() + " had done so in term " + term(known.getValue()) + ".",
+                        null,
+                        known.getValue(),
+                        previous,
+                        write);
             }
             if (highest.isEmpty() || term(previous) > term(highest.lastEntry().getValue())) {
                 highest.put(write.completed(), previous);
@@ -78,12 +88,21 @@ public final class ClusterViews {
     private void indexes(List<Operation> statuses) {
         NavigableMap<Long, Operation> highest = new TreeMap<>();
         for (Operation operation : statuses) {
-            writes.lastBefore(operation).map(write -> highest.lowerEntry(writes.appliedBefore(write)))
-                    .map(Map.Entry::getValue).filter(earlier -> status(operation).raftAppliedIndex() < index(earlier))
-                    .ifPresent(earlier -> ruling.anomaly("wrong-status", earlier.node() + " reported the index "
-                            + index(earlier) + ". " + operation.node() + " then acknowledged writes, and reported the "
-                            + "applied index " + status(operation).raftAppliedIndex() + ".", null, earlier, operation));
-            if (highest.isEmpty() || index(operation) > index(highest.lastEntry().getValue())) {
+            writes.lastBefore(operation)
+                    .map(write -> highest.lowerEntry(writes.appliedBefore(write)))
+                    .map(Map.Entry::getValue)
+                    .filter(earlier -> status(operation).raftAppliedIndex() < index(earlier))
+                    .ifPresent(earlier -> ruling.anomaly(
+                            "wrong-status",
+                            earlier.node() + " reported the index "
+                                    + index(earlier) + ". " + operation.node()
+                                    + " then acknowledged writes, and reported the "
+                                    + "applied index " + status(operation).raftAppliedIndex() + ".",
+                            null,
+                            earlier,
+                            operation));
+            if (highest.isEmpty()
+                    || index(operation) > index(highest.lastEntry().getValue())) {
                 highest.put(operation.completed(), operation);
             }
         }
@@ -96,8 +115,13 @@ public final class ClusterViews {
             if (term(operation) == 0 || "0".equals(status(operation).leader()) || !staysInTerm(operation)) continue;
             Operation first = byTerm.computeIfAbsent(term(operation), absent -> operation);
             if (!Objects.equals(status(first).leader(), status(operation).leader())) {
-                ruling.anomaly("wrong-status", first.node() + " and " + operation.node() + " name different leaders of "
-                        + "term " + term(operation) + ".", null, first, operation);
+                ruling.anomaly(
+                        "wrong-status",
+                        first.node() + " and " + operation.node() + " name different leaders of " + "term "
+                                + term(operation) + ".",
+                        null,
+                        first,
+                        operation);
             }
         }
     }
@@ -105,9 +129,12 @@ public final class ClusterViews {
     private boolean staysInTerm(Operation status) {
         List<Operation> all = Changes.operations(history);
         return all.subList(Sorted.firstNotBelow(status.completed(), all, Operation::index), all.size()).stream()
-                .filter(write -> Objects.equals(write.node(), status.node()) && Changes.madeRevision(write)
+                .filter(write -> Objects.equals(write.node(), status.node())
+                        && Changes.madeRevision(write)
                         && writes.appliedBefore(write) > status.completed())
-                .findFirst().filter(write -> term(write) == term(status)).isPresent();
+                .findFirst()
+                .filter(write -> term(write) == term(status))
+                .isPresent();
     }
 
     private static List<Operation> byCompletion(Stream<Operation> operations) {

@@ -13,8 +13,16 @@ import java.util.Set;
 
 /** Says what the errors of etcd's client claim. Only runs with that client state a protocol. */
 public final class EtcdRefusals {
-    private static final Set<String> UNAVAILABLE = Set.of("no-leader", "leader-changed", "not-leader",
-            "proposal-dropped", "too-many-requests", "server-stopped", "not-capable", "learner", "unsafe-change",
+    private static final Set<String> UNAVAILABLE = Set.of(
+            "no-leader",
+            "leader-changed",
+            "not-leader",
+            "proposal-dropped",
+            "too-many-requests",
+            "server-stopped",
+            "not-capable",
+            "learner",
+            "unsafe-change",
             "unknown-error");
     private static final long TTL_SECONDS_MAX = 9_000_000_000L;
 
@@ -28,7 +36,9 @@ public final class EtcdRefusals {
 
     /** The workloads promote learners in order to be refused, and the text of a blocking call's error is free. */
     public boolean saysNotNow(Operation operation) {
-        return applies && UNAVAILABLE.contains(String.valueOf(operation.error())) && !operation.effects().blocks()
+        return applies
+                && UNAVAILABLE.contains(String.valueOf(operation.error()))
+                && !operation.effects().blocks()
                 && !(operation.action() instanceof Administration.MemberPromote);
     }
 
@@ -37,12 +47,15 @@ public final class EtcdRefusals {
         if (!applies) return false;
         if (refused.action() instanceof LeaseAction.Grant grant) {
             Leases.Lease lease = Leases.of(history).byId(grant.lease());
-            return "lease-ttl".equals(refused.error()) ? grant.ttl() <= TTL_SECONDS_MAX
-                    : "lease-exists".equals(refused.error()) && (lease == null || lease.grants.stream()
-                            .noneMatch(other -> other.index() < refused.completed()));
+            return "lease-ttl".equals(refused.error())
+                    ? grant.ttl() <= TTL_SECONDS_MAX
+                    : "lease-exists".equals(refused.error())
+                            && (lease == null
+                                    || lease.grants.stream().noneMatch(other -> other.index() < refused.completed()));
         }
         List<Effects.Write> writes = refused.effects().writes();
-        return refused.action() instanceof Action.Txn && "duplicate-key".equals(refused.error())
+        return refused.action() instanceof Action.Txn
+                && "duplicate-key".equals(refused.error())
                 && writes.stream().map(Effects.Write::key).distinct().count() == writes.size();
     }
 
@@ -50,7 +63,8 @@ public final class EtcdRefusals {
     public boolean hasLastingCause(Operation refused) {
         if (!"unsafe-change".equals(refused.error())) return false;
         Set<String> unstarted = ListedAttributes.unstarted(history);
-        return history.operations(Administration.MemberList.class).stream().filter(Operation::ok)
+        return history.operations(Administration.MemberList.class).stream()
+                .filter(Operation::ok)
                 .flatMap(list -> Objects.requireNonNull(((Administration.MemberList) list.action()).members()).stream())
                 .anyMatch(member -> !member.learner() && unstarted.contains(member.id()));
     }

@@ -35,7 +35,8 @@ public final class MaintenanceResponses {
     public void check() {
         history.operations(HashKv.class).forEach(operation -> hash(operation, (HashKv) operation.action()));
         refusalsAsFuture();
-        List<Operation> statuses = history.operations(Status.class).stream().filter(Operation::ok).toList();
+        List<Operation> statuses =
+                history.operations(Status.class).stream().filter(Operation::ok).toList();
         if (statuses.isEmpty()) {
             return;
         }
@@ -46,12 +47,18 @@ public final class MaintenanceResponses {
         for (Operation operation : statuses) {
             Status status = (Status) operation.action();
             problem(operation, status, members, alarms).ifPresent(what -> wrong("wrong-status", operation, what));
-            version.filter(started -> !started.equals(status.version())).ifPresent(started ->
-                    wrong("wrong-status", operation, "has another version than its program, which is " + started));
+            version.filter(started -> !started.equals(status.version()))
+                    .ifPresent(started -> wrong(
+                            "wrong-status", operation, "has another version than its program, which is " + started));
             Operation before = previous.put(NodeLives.of(history).of(operation), operation);
             if (before != null && before.completed() < operation.index()) {
-                regression((Status) before.action(), status).ifPresent(what -> ruling.anomaly("wrong-status",
-                        "The " + what + " of " + operation.node() + " without a restart.", null, before, operation));
+                regression((Status) before.action(), status)
+                        .ifPresent(what -> ruling.anomaly(
+                                "wrong-status",
+                                "The " + what + " of " + operation.node() + " without a restart.",
+                                null,
+                                before,
+                                operation));
             }
         }
     }
@@ -59,7 +66,8 @@ public final class MaintenanceResponses {
     /** Returns the kinds of alarm that a fault explains, or that an alarm list shows; {@link Quota} judges those lists. */
     private Set<String> possibleAlarms() {
         Set<String> kinds = new HashSet<>();
-        history.operations(Administration.Alarms.class).forEach(list -> AlarmTimeline.shown(list).forEach(alarm -> kinds.add(alarm.kind())));
+        history.operations(Administration.Alarms.class)
+                .forEach(list -> AlarmTimeline.shown(list).forEach(alarm -> kinds.add(alarm.kind())));
         if (hasFault(FaultTrait.FILLS_DISK) || new Quota().concerns(history)) {
             kinds.add("NOSPACE");
         }
@@ -71,9 +79,11 @@ public final class MaintenanceResponses {
 
     /** Returns what {@code etcd --version} printed, if all members ran that program all the time. */
     private Optional<String> onlyVersion() {
-        boolean isOneEtcd = history.run().path("target").asText().equals("etcd") && !history.run().has("upgradedTo")
+        boolean isOneEtcd = history.run().path("target").asText().equals("etcd")
+                && !history.run().has("upgradedTo")
                 && !hasFault(FaultTrait.CHANGES_VERSION);
-        return Optional.of(history.run().path("targetVersion").asText()).filter(version -> isOneEtcd && version.matches("\\d\\S*"));
+        return Optional.of(history.run().path("targetVersion").asText())
+                .filter(version -> isOneEtcd && version.matches("\\d\\S*"));
     }
 
     private boolean hasFault(FaultTrait trait) {
@@ -83,20 +93,33 @@ public final class MaintenanceResponses {
     /** A member hashes its own state, which may lag behind the cluster, and starts at an older revision after a restart. */
     private void refusalsAsFuture() {
         NodeLives lives = NodeLives.of(history);
-        long newest = history.operations(HashKv.class).isEmpty() ? 0 : Told.of(history).newestBefore(Long.MAX_VALUE);
+        long newest = history.operations(HashKv.class).isEmpty()
+                ? 0
+                : Told.of(history).newestBefore(Long.MAX_VALUE);
         for (Operation refused : history.operations(HashKv.class)) {
             long revision = ((HashKv) refused.action()).revision();
             if (!"future-revision".equals(refused.error()) || revision > newest) {
                 continue;
             }
             String life = lives.of(refused);
-            history.operations().stream().takeWhile(earlier -> earlier.index() < refused.index())
-                    .filter(earlier -> earlier.ok() && earlier.completed() < refused.index() && earlier.revision() >= revision
+            history.operations().stream()
+                    .takeWhile(earlier -> earlier.index() < refused.index())
+                    .filter(earlier -> earlier.ok()
+                            && earlier.completed() < refused.index()
+                            && earlier.revision() >= revision
                             && (earlier.action() instanceof Action.OfKey || earlier.action() instanceof HashKv)
-                            && !earlier.redirected() && lives.of(earlier).equals(life))
-                    .findFirst().ifPresent(earlier -> ruling.anomaly("wrong-outcome", "#" + refused.index() + " (" + refused.says()
-                            + ") was refused as a future revision, although " + refused.node() + " had already reported revision "
-                            + earlier.revision() + ".", null, earlier, refused));
+                            && !earlier.redirected()
+                            && lives.of(earlier).equals(life))
+                    .findFirst()
+                    .ifPresent(earlier -> ruling.anomaly(
+                            "wrong-outcome",
+                            "#" + refused.index() + " (" + refused.says()
+                                    + ") was refused as a future revision, although " + refused.node()
+                                    + " had already reported revision "
+                                    + earlier.revision() + ".",
+                            null,
+                            earlier,
+                            refused));
         }
     }
 
@@ -109,10 +132,12 @@ public final class MaintenanceResponses {
             wrong("wrong-outcome", operation, "reports a hash of revision " + hash.hashRevision());
         } else if (operation.ok() && hash.compactRevision() > revision) {
             wrong("wrong-outcome", operation, "hashes a revision below its own compact revision");
-        } else if (operation.ok() && hash.compactRevision() > 0
+        } else if (operation.ok()
+                && hash.compactRevision() > 0
                 && !compactions.mayBeAt(hash.compactRevision(), operation.completed())) {
             wrong("wrong-outcome", operation, "reports a compaction that was never requested");
-        } else if ("compacted".equals(operation.error()) && !compactions.areUnrecorded()
+        } else if ("compacted".equals(operation.error())
+                && !compactions.areUnrecorded()
                 && (revision == 0 || !compactions.removed(revision - 1, operation.completed()))) {
             wrong("wrong-outcome", operation, "was refused as compacted, although no compaction reaches that revision");
         }
@@ -126,11 +151,13 @@ public final class MaintenanceResponses {
             return Optional.of("names a leader that has never been a member");
         } else if (leaderless != errors.contains(NO_LEADER)) {
             return Optional.of("has a leader field that contradicts its errors");
-        } else if (errors.stream().anyMatch(error -> !error.equals(NO_LEADER) && alarms.stream().noneMatch(error::contains))) {
+        } else if (errors.stream()
+                .anyMatch(error -> !error.equals(NO_LEADER) && alarms.stream().noneMatch(error::contains))) {
             return Optional.of("has an error without a cause");
         } else if (status.dbSize() <= 0 || status.dbSizeInUse() <= 0) {
             return Optional.of("has a size that is not positive");
-        } else if (operation.facts() != null && status.raftTerm() < operation.facts().raftTerm()) {
+        } else if (operation.facts() != null
+                && status.raftTerm() < operation.facts().raftTerm()) {
             return Optional.of("has a lower term than its own header");
         } else if (status.raftIndex() < operation.revision() - 1) {
             return Optional.of("has fewer committed entries than revisions");
@@ -142,9 +169,11 @@ public final class MaintenanceResponses {
 
     private boolean mayBeLearner(Operation status) {
         String own = status.facts() == null ? null : status.facts().memberId();
-        return history.operations(Administration.MemberAdd.class).stream().anyMatch(operation -> !operation.failed()
-                && operation.action() instanceof Administration.MemberAdd add && add.learner()
-                && (own == null || add.id() == null || add.id().equals(own)));
+        return history.operations(Administration.MemberAdd.class).stream()
+                .anyMatch(operation -> !operation.failed()
+                        && operation.action() instanceof Administration.MemberAdd add
+                        && add.learner()
+                        && (own == null || add.id() == null || add.id().equals(own)));
     }
 
     private static Optional<String> regression(Status before, Status after) {
@@ -155,7 +184,8 @@ public final class MaintenanceResponses {
         } else if (after.raftIndex() < Math.max(before.raftIndex(), before.raftAppliedIndex())) {
             return Optional.of("commit index fell below an earlier commit or applied index in the status");
         }
-        return Optional.of("applied index fell in the status").filter(what -> after.raftAppliedIndex() < before.raftAppliedIndex());
+        return Optional.of("applied index fell in the status")
+                .filter(what -> after.raftAppliedIndex() < before.raftAppliedIndex());
     }
 
     private void wrong(String kind, Operation operation, String what) {

@@ -28,10 +28,14 @@ import java.util.stream.Collectors;
  * refusal are those of etcd's {@code ValidateConfigurationChange}.
  */
 final class PossibleMembers {
-    private static final AnomalyKind GROUNDLESS = new AnomalyKind("groundless-refusal", "Refusal without a cause",
+    private static final AnomalyKind GROUNDLESS = new AnomalyKind(
+            "groundless-refusal",
+            "Refusal without a cause",
             "a change of members is refused for a reason that does not hold",
             "A change of members is refused only because of the members that the cluster has.");
-    private static final AnomalyKind STALE = new AnomalyKind("stale-members", "Stale member list",
+    private static final AnomalyKind STALE = new AnomalyKind(
+            "stale-members",
+            "Stale member list",
             "a member lists members as they were before a change that it has applied",
             "A member's list has every change that precedes a write which it has acknowledged.");
     /** etcd derives an id from the URL and the second, and refuses one that was removed as "not found". */
@@ -43,6 +47,7 @@ final class PossibleMembers {
     private final List<Operation> additions;
     /** By id, the first response that shows the member. */
     private final Map<String, Operation> shown = new LinkedHashMap<>();
+
     private final Set<String> learners = new HashSet<>();
     private final Set<String> added = new HashSet<>();
     /** The removals and promotions that may have taken effect, by their request. */
@@ -52,9 +57,12 @@ final class PossibleMembers {
         this.history = history;
         this.ruling = ruling;
         progress = MemberProgress.of(history);
-        additions = history.operations(MemberAdd.class).stream().filter(add -> !add.failed()).toList();
+        additions = history.operations(MemberAdd.class).stream()
+                .filter(add -> !add.failed())
+                .toList();
         changes = history.operations(MemberRemove.class, MemberPromote.class).stream()
-                .filter(change -> !change.failed()).collect(Collectors.groupingBy(Operation::action));
+                .filter(change -> !change.failed())
+                .collect(Collectors.groupingBy(Operation::action));
         for (Operation operation : history.operations(MemberAdd.class, MemberList.class)) {
             for (Action.Member member : members(operation)) {
                 shown.putIfAbsent(member.id(), operation);
@@ -75,8 +83,12 @@ final class PossibleMembers {
         history.operations(MemberList.class).stream().filter(Operation::ok).forEach(this::list);
         for (Operation refused : history.operations(MemberAdd.class, MemberRemove.class, MemberUpdate.class)) {
             if (refused.failed() && "members".equals(refused.error()) && !hasCause(refused)) {
-                ruling.anomaly(GROUNDLESS, "#" + refused.index() + " (" + refused.says() + ") was refused ("
-                        + refused.errorInWords() + "), which no possible membership explains.", null, refused);
+                ruling.anomaly(
+                        GROUNDLESS,
+                        "#" + refused.index() + " (" + refused.says() + ") was refused (" + refused.errorInWords()
+                                + "), which no possible membership explains.",
+                        null,
+                        refused);
             }
         }
     }
@@ -84,13 +96,20 @@ final class PossibleMembers {
     private void list(Operation list) {
         Set<String> listed = members(list).stream().map(Action.Member::id).collect(Collectors.toSet());
         shown.forEach((id, first) -> {
-            Optional<Operation> missed = listed.contains(id) ? applied(new MemberRemove(id), list)
+            Optional<Operation> missed = listed.contains(id)
+                    ? applied(new MemberRemove(id), list)
                     : Optional.of(first).filter(any -> added.contains(id) && isCertain(id, list));
             missed.or(() -> applied(new MemberPromote(id), list)
                             .filter(any -> members(list).contains(new Action.Member(id, true))))
-                    .ifPresent(change -> ruling.anomaly(STALE, "The list of " + list.node() + " does not reflect #"
-                            + change.index() + " (" + change.says() + "), although that member has acknowledged a "
-                            + "later request.", null, change, list));
+                    .ifPresent(change -> ruling.anomaly(
+                            STALE,
+                            "The list of " + list.node() + " does not reflect #"
+                                    + change.index() + " (" + change.says()
+                                    + "), although that member has acknowledged a "
+                                    + "later request.",
+                            null,
+                            change,
+                            list));
         });
     }
 
@@ -109,15 +128,22 @@ final class PossibleMembers {
         if (refused.action() instanceof MemberRemove remove) return !isCertain(remove.id(), refused);
         if (refused.action() instanceof MemberUpdate update) return !isCertain(update.id(), refused);
         EventIndex events = EventIndex.of(history);
-        boolean oneClock = !events.header().remote() && events.faults(FaultTrait.SKEWS_CLOCK).isEmpty();
-        return additions.stream().anyMatch(add -> add.index() < refused.completed()
-                && (!oneClock || add.indefinite() || refused.invokedNanos() - add.completedNanos() < SAME_ID_NANOS));
+        boolean oneClock = !events.header().remote()
+                && events.faults(FaultTrait.SKEWS_CLOCK).isEmpty();
+        return additions.stream()
+                .anyMatch(add -> add.index() < refused.completed()
+                        && (!oneClock
+                                || add.indefinite()
+                                || refused.invokedNanos() - add.completedNanos() < SAME_ID_NANOS));
     }
 
     /** Minos adds no URL of a first member before it has removed that member, so only later ones can be in the way. */
     private boolean mayHaveNewMember(Operation refused, boolean asLearner) {
-        long unnamed = additions.stream().filter(add -> add.indefinite() && add.index() < refused.completed()
-                && (!asLearner || ((MemberAdd) add.action()).learner())).count();
+        long unnamed = additions.stream()
+                .filter(add -> add.indefinite()
+                        && add.index() < refused.completed()
+                        && (!asLearner || ((MemberAdd) add.action()).learner()))
+                .count();
         for (String id : asLearner ? learners : shown.keySet()) {
             Operation first = Objects.requireNonNull(shown.get(id));
             boolean isGone = applied(new MemberRemove(id), refused).isPresent()
@@ -131,7 +157,8 @@ final class PossibleMembers {
 
     private boolean isCertain(String id, Operation during) {
         Operation first = shown.get(id);
-        return first != null && first.completed() < progress.appliedBefore(during)
+        return first != null
+                && first.completed() < progress.appliedBefore(during)
                 && changes.getOrDefault(new MemberRemove(id), List.of()).stream()
                         .noneMatch(removal -> removal.index() < during.completed());
     }

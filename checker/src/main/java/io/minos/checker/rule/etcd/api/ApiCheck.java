@@ -44,8 +44,11 @@ public final class ApiCheck implements Check {
 
     @Override
     public CheckResult check(History history, Budget budget) {
-        Ruling ruling = new Ruling(NAME, "Every response and every error is the one that a sequential model of etcd gives "
-                + "at a revision between the request and the response.", history);
+        Ruling ruling = new Ruling(
+                NAME,
+                "Every response and every error is the one that a sequential model of etcd gives "
+                        + "at a revision between the request and the response.",
+                history);
         if (CallRules.of(history).anomalies().isEmpty() && CallOrder.isProved(history, OperationFamily.API, budget)) {
             ruling.proved();
         } else {
@@ -64,7 +67,8 @@ public final class ApiCheck implements Check {
         long refused = calls.stream().filter(CallRules::isRefusal).count();
         ruling.fact("responses", answered);
         ruling.fact("refusals", refused);
-        ruling.fact("indeterminate", calls.stream().filter(Operation::indefinite).count());
+        ruling.fact(
+                "indeterminate", calls.stream().filter(Operation::indefinite).count());
         if (answered == 0) {
             ruling.doubt("no call was answered");
         }
@@ -74,25 +78,39 @@ public final class ApiCheck implements Check {
 
     static void finalReads(History history, Ruling ruling) {
         if (!FinalReads.areDue(history) || RunOrigin.of(history) == RunOrigin.TEST) return;
-        ModelledCall.of(history).stream().collect(Collectors.groupingBy(call -> call.call().space(), TreeMap::new, Collectors.toList()))
+        ModelledCall.of(history).stream()
+                .collect(Collectors.groupingBy(call -> call.call().space(), TreeMap::new, Collectors.toList()))
                 .forEach((space, calls) -> {
-                    long lastWrite = calls.stream().filter(call -> call.call().madeRevision())
-                            .mapToLong(call -> call.operation().completed()).max().orElse(0);
-                    Set<String> unread = new TreeSet<>(EventIndex.of(history).header().nodes());
-                    calls.stream().filter(call -> call.operation().index() > lastWrite && call.showsEverything() && !call.call().serializable())
-                            .forEach(call -> unread.remove(String.valueOf(call.operation().node())));
+                    long lastWrite = calls.stream()
+                            .filter(call -> call.call().madeRevision())
+                            .mapToLong(call -> call.operation().completed())
+                            .max()
+                            .orElse(0);
+                    Set<String> unread =
+                            new TreeSet<>(EventIndex.of(history).header().nodes());
+                    calls.stream()
+                            .filter(call -> call.operation().index() > lastWrite
+                                    && call.showsEverything()
+                                    && !call.call().serializable())
+                            .forEach(call -> unread.remove(
+                                    String.valueOf(call.operation().node())));
                     unread.forEach(node -> ruling.doubt("no final read of " + space + "* was answered by " + node));
                 });
     }
 
     /** Before the first fault, an unrecognized error most likely means a request that the store cannot serve. */
     private static void unknownErrors(List<Operation> calls, History history, Ruling ruling) {
-        long firstFault = history.notes(F.FAULT_INJECT).stream().mapToLong(Event::timeNanos).min().orElse(Long.MAX_VALUE);
+        long firstFault = history.notes(F.FAULT_INJECT).stream()
+                .mapToLong(Event::timeNanos)
+                .min()
+                .orElse(Long.MAX_VALUE);
         List<Operation> unexplained = calls.stream()
-                .filter(call -> UNKNOWN_ERROR.equals(call.error()) && call.completedNanos() < firstFault).toList();
+                .filter(call -> UNKNOWN_ERROR.equals(call.error()) && call.completedNanos() < firstFault)
+                .toList();
         if (!unexplained.isEmpty()) {
-            ruling.doubt(Quantity.of(unexplained.size(), "call") + " ended with an error that etcd does not have, without "
-                    + "any fault; the first is #" + unexplained.get(0).index());
+            ruling.doubt(
+                    Quantity.of(unexplained.size(), "call") + " ended with an error that etcd does not have, without "
+                            + "any fault; the first is #" + unexplained.get(0).index());
         }
     }
 }

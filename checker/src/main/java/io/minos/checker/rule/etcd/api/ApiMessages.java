@@ -20,8 +20,11 @@ import java.util.function.Predicate;
  */
 public final class ApiMessages {
     /** The fields of RequestOp and ResponseOp without their first word, and the RPC whose message each holds. */
-    private static final List<Map.Entry<String, String>> KINDS = List.of(Map.entry("range", "Range"),
-            Map.entry("put", "Put"), Map.entry("delete_range", "DeleteRange"), Map.entry("txn", "Txn"));
+    private static final List<Map.Entry<String, String>> KINDS = List.of(
+            Map.entry("range", "Range"),
+            Map.entry("put", "Put"),
+            Map.entry("delete_range", "DeleteRange"),
+            Map.entry("txn", "Txn"));
 
     private ApiMessages() {}
 
@@ -29,11 +32,20 @@ public final class ApiMessages {
     public static Request request(String rpc, JsonNode json) {
         return switch (rpc) {
             case "Range" -> range(json);
-            case "Put" -> new Request.Put(bytes(json, "key"), bytes(json, "value"), number(json, "lease"),
-                    flag(json, "prev_kv"), flag(json, "ignore_value"), flag(json, "ignore_lease"));
+            case "Put" ->
+                new Request.Put(
+                        bytes(json, "key"),
+                        bytes(json, "value"),
+                        number(json, "lease"),
+                        flag(json, "prev_kv"),
+                        flag(json, "ignore_value"),
+                        flag(json, "ignore_lease"));
             case "DeleteRange" -> new Request.DeleteRange(keys(json), flag(json, "prev_kv"));
-            case "Txn" -> new Request.Txn(list(json, "compare", ApiMessages::compare),
-                    list(json, "success", ApiMessages::operation), list(json, "failure", ApiMessages::operation));
+            case "Txn" ->
+                new Request.Txn(
+                        list(json, "compare", ApiMessages::compare),
+                        list(json, "success", ApiMessages::operation),
+                        list(json, "failure", ApiMessages::operation));
             case "LeaseGrant" -> new Request.LeaseGrant(number(json, "ID"), number(json, "TTL"));
             case "LeaseRevoke" -> new Request.LeaseRevoke(number(json, "ID"));
             default -> throw new IllegalArgumentException("the model of etcd has no RPC \"" + rpc + "\"");
@@ -43,12 +55,15 @@ public final class ApiMessages {
     /** @param revision of the response's header, which the JSON does not repeat */
     static Answer response(String rpc, JsonNode json, long revision) {
         return switch (rpc) {
-            case "Range" -> new Answer.Range(revision, list(json, "kvs", ApiMessages::keyValue), flag(json, "more"),
-                    number(json, "count"));
+            case "Range" ->
+                new Answer.Range(
+                        revision, list(json, "kvs", ApiMessages::keyValue), flag(json, "more"), number(json, "count"));
             case "Put" -> new Answer.Put(revision, json.has("prev_kv") ? keyValue(json.get("prev_kv")) : null);
-            case "DeleteRange" -> new Answer.DeleteRange(revision, number(json, "deleted"),
-                    list(json, "prev_kvs", ApiMessages::keyValue));
-            case "Txn" -> new Answer.Txn(revision, flag(json, "succeeded"), list(json, "responses", ApiMessages::result));
+            case "DeleteRange" ->
+                new Answer.DeleteRange(
+                        revision, number(json, "deleted"), list(json, "prev_kvs", ApiMessages::keyValue));
+            case "Txn" ->
+                new Answer.Txn(revision, flag(json, "succeeded"), list(json, "responses", ApiMessages::result));
             case "LeaseGrant" -> new Answer.LeaseGrant(revision, number(json, "ID"), number(json, "TTL"));
             case "LeaseRevoke" -> new Answer.LeaseRevoke(revision);
             default -> throw new IllegalArgumentException("the model of etcd has no RPC \"" + rpc + "\"");
@@ -56,11 +71,20 @@ public final class ApiMessages {
     }
 
     private static Request.Range range(JsonNode json) {
-        var bounds = new Request.Bounds(number(json, "min_mod_revision"), number(json, "max_mod_revision"),
-                number(json, "min_create_revision"), number(json, "max_create_revision"));
-        return new Request.Range(keys(json), number(json, "revision"), number(json, "limit"),
-                constant(json, "sort_order", Request.SortOrder.NONE), constant(json, "sort_target", Request.SortTarget.KEY),
-                flag(json, "keys_only"), flag(json, "count_only"), bounds);
+        var bounds = new Request.Bounds(
+                number(json, "min_mod_revision"),
+                number(json, "max_mod_revision"),
+                number(json, "min_create_revision"),
+                number(json, "max_create_revision"));
+        return new Request.Range(
+                keys(json),
+                number(json, "revision"),
+                number(json, "limit"),
+                constant(json, "sort_order", Request.SortOrder.NONE),
+                constant(json, "sort_target", Request.SortTarget.KEY),
+                flag(json, "keys_only"),
+                flag(json, "count_only"),
+                bounds);
     }
 
     private static Request operation(JsonNode json) {
@@ -93,13 +117,22 @@ public final class ApiMessages {
             case LEASE -> number(json, "lease");
             case VALUE -> 0;
         };
-        return new Compare(keys(json), target, constant(json, "result", Compare.Result.EQUAL), number,
+        return new Compare(
+                keys(json),
+                target,
+                constant(json, "result", Compare.Result.EQUAL),
+                number,
                 target == Compare.Target.VALUE ? bytes(json, "value") : "");
     }
 
     private static KeyValue keyValue(JsonNode json) {
-        return new KeyValue(bytes(json, "key"), bytes(json, "value"), number(json, "create_revision"),
-                number(json, "mod_revision"), number(json, "version"), number(json, "lease"));
+        return new KeyValue(
+                bytes(json, "key"),
+                bytes(json, "value"),
+                number(json, "create_revision"),
+                number(json, "mod_revision"),
+                number(json, "version"),
+                number(json, "lease"));
     }
 
     private static KeyRange keys(JsonNode json) {
@@ -107,7 +140,8 @@ public final class ApiMessages {
     }
 
     private static String bytes(JsonNode json, String field) {
-        return ByteText.expand(typed(json, field, JsonNode::isTextual, "a string").asText());
+        return ByteText.expand(
+                typed(json, field, JsonNode::isTextual, "a string").asText());
     }
 
     private static long number(JsonNode json, String field) {

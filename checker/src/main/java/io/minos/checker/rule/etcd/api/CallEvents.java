@@ -33,16 +33,29 @@ public final class CallEvents {
         rewritten = new RewrittenKeys(calls);
         for (ModelledCall call : calls) {
             if (call.operation().failed()) continue;
-            call.puts().forEach(put -> firstPuts.putIfAbsent(List.of(put.key(), put.value()), call.operation().index()));
+            call.puts()
+                    .forEach(put -> firstPuts.putIfAbsent(
+                            List.of(put.key(), put.value()), call.operation().index()));
             for (ModelledCall.Part part : call.performed()) {
-                if (part.request() instanceof Request.Put put && !put.ignoreValue()) add(call.operation(), put.key(), put.value());
-                if (part.request() instanceof Request.DeleteRange delete && part.response() instanceof Answer.DeleteRange gone && gone.deleted() > 0) {
-                    (delete.range().end().isEmpty() ? Stream.of(delete.range().key()) : gone.prevs().stream().map(KeyValue::key))
+                if (part.request() instanceof Request.Put put && !put.ignoreValue()) {
+                    add(call.operation(), put.key(), put.value());
+                }
+                if (part.request() instanceof Request.DeleteRange delete
+                        && part.response() instanceof Answer.DeleteRange gone
+                        && gone.deleted() > 0) {
+                    (delete.range().end().isEmpty()
+                                    ? Stream.of(delete.range().key())
+                                    : gone.prevs().stream().map(KeyValue::key))
                             .forEach(key -> add(call.operation(), key, null));
                 }
             }
         }
-        timeline = new Timeline(history, known, history.watches().stream().filter(stream -> stream.watch().binary()).toList(),
+        timeline = new Timeline(
+                history,
+                known,
+                history.watches().stream()
+                        .filter(stream -> stream.watch().binary())
+                        .toList(),
                 event -> !isWithinTransaction(event));
     }
 
@@ -53,8 +66,15 @@ public final class CallEvents {
     private void add(Operation maker, String bytes, @Nullable String value) {
         String key = ByteText.abbreviate(bytes);
         if (rewritten.contains(key, maker.revision())) return;
-        known.add(new Timeline.Known(key, maker.revision(), value == null ? null : ByteText.abbreviate(value), null,
-                Timeline.Source.ACKNOWLEDGED, maker.index(), maker.completedNanos(), List.of()));
+        known.add(new Timeline.Known(
+                key,
+                maker.revision(),
+                value == null ? null : ByteText.abbreviate(value),
+                null,
+                Timeline.Source.ACKNOWLEDGED,
+                maker.index(),
+                maker.completedNanos(),
+                List.of()));
     }
 
     public Timeline timeline() {
@@ -68,6 +88,10 @@ public final class CallEvents {
 
     /** Returns whether a call that began before this line may have put the value. */
     public boolean mayBeWritten(@Nullable Kv kv, long line) {
-        return kv == null || firstPuts.getOrDefault(List.of(ByteText.expandOrKeep(kv.key()), ByteText.expandOrKeep(kv.value())), Operation.NEVER) < line;
+        return kv == null
+                || firstPuts.getOrDefault(
+                                List.of(ByteText.expandOrKeep(kv.key()), ByteText.expandOrKeep(kv.value())),
+                                Operation.NEVER)
+                        < line;
     }
 }

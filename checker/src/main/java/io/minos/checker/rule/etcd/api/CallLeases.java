@@ -23,7 +23,8 @@ public final class CallLeases {
 
     public static CallLeases of(List<ModelledCall> calls, History history) {
         List<Event> events = history.events();
-        return new CallLeases(calls, events.isEmpty() ? 0 : events.get(events.size() - 1).timeNanos() / 1_000_000_000);
+        return new CallLeases(
+                calls, events.isEmpty() ? 0 : events.get(events.size() - 1).timeNanos() / 1_000_000_000);
     }
 
     private CallLeases(List<ModelledCall> calls, long runSeconds) {
@@ -36,7 +37,9 @@ public final class CallLeases {
                 long id = call.response() instanceof Answer.LeaseGrant granted ? granted.id() : grant.id();
                 grants.computeIfAbsent(id, absent -> new ArrayList<>()).add(call);
             } else if (call.request() instanceof Request.LeaseRevoke revoke) {
-                revocations.computeIfAbsent(revoke.id(), absent -> new ArrayList<>()).add(call.operation());
+                revocations
+                        .computeIfAbsent(revoke.id(), absent -> new ArrayList<>())
+                        .add(call.operation());
             }
         }
     }
@@ -47,9 +50,13 @@ public final class CallLeases {
 
     /** Returns whether the lease can have been absent during the operation, by the doing of other operations. */
     public boolean mayBeAbsent(long id, Operation during) {
-        return grants.getOrDefault(id, List.of()).stream().noneMatch(grant -> grant.operation().completed() < during.index() && !mayExpire(grant)
-                && revocations(id, during).noneMatch(revocation -> revocation.index() < during.completed()
-                        && revocation.completed() > grant.operation().index()));
+        return grants.getOrDefault(id, List.of()).stream()
+                .noneMatch(grant -> grant.operation().completed() < during.index()
+                        && !mayExpire(grant)
+                        && revocations(id, during)
+                                .noneMatch(revocation -> revocation.index() < during.completed()
+                                        && revocation.completed()
+                                                > grant.operation().index()));
     }
 
     private Stream<Operation> revocations(long id, Operation operation) {

@@ -62,9 +62,13 @@ public final class CallOrder {
         ParsedHistory parsed = parse();
         List<RecordedOperation> operations = new ArrayList<>();
         for (RecordedOperation one : parsed.operations()) {
-            if (one.instruction() instanceof WatchDelivery) deliveries.add(one);
-            else if (!rules.isWrong(one.id()) && !rules.isInvalid(one.id())) operations.add(confined(one));
-            else if (rules.isWrong(one.id()) && one.writes()) operations.add(indeterminate(one, one.instruction().request()));
+            if (one.instruction() instanceof WatchDelivery) {
+                deliveries.add(one);
+            } else if (!rules.isWrong(one.id()) && !rules.isInvalid(one.id())) {
+                operations.add(confined(one));
+            } else if (rules.isWrong(one.id()) && one.writes()) {
+                operations.add(indeterminate(one, one.instruction().request()));
+            }
         }
         mismatches = new Mismatches(history, parsed.with(operations), any -> true, budget);
         Set<Object> causes = new HashSet<>();
@@ -72,7 +76,11 @@ public final class CallOrder {
             if (deadEnd.operation().family() != OperationFamily.API) continue;
             Anomaly anomaly = anomaly(deadEnd);
             // After a lost write, every later response about its key is wrong in the same way.
-            if (causes.add(List.of(anomaly.kind(), deadEnd.operation().f(), deadEnd.mismatch().cell(), String.valueOf(anomaly.shape())))) anomalies.add(anomaly);
+            if (causes.add(List.of(
+                    anomaly.kind(),
+                    deadEnd.operation().f(),
+                    deadEnd.mismatch().cell(),
+                    String.valueOf(anomaly.shape())))) anomalies.add(anomaly);
         }
     }
 
@@ -112,87 +120,134 @@ public final class CallOrder {
         ParsedHistory rest = order.mismatches.rest();
         if (order.doubt().isPresent()) return Optional.of(order.mismatches);
         Stream<RecordedOperation> chosen = order.deliveries.stream()
-                .filter(one -> one.instruction() instanceof WatchDelivery response && watches.contains(response.watch().opened()));
-        return Optional.of(new Mismatches(history, rest.with(Stream.concat(rest.operations().stream(), chosen)
-                .sorted(Comparator.comparingLong(RecordedOperation::id)).toList()),
-                one -> one.family() == OperationFamily.WATCHES, budget));
+                .filter(one -> one.instruction() instanceof WatchDelivery response
+                        && watches.contains(response.watch().opened()));
+        return Optional.of(new Mismatches(
+                history,
+                rest.with(Stream.concat(rest.operations().stream(), chosen)
+                        .sorted(Comparator.comparingLong(RecordedOperation::id))
+                        .toList()),
+                one -> one.family() == OperationFamily.WATCHES,
+                budget));
     }
 
     /** Reads the calls as the whole history of a store in which other clients may make any revision. */
     private ParsedHistory parse() {
         var parser = new HistoryParser();
-        ObjectNode run = JsonNodeFactory.instance.objectNode().put("index", -1).put("time", Long.MIN_VALUE)
-                .put("process", Event.RUNNER).put("f", F.RUN);
-        run.putObject("value").put("target", "").put("concurrency", 1).put("hasRevisions", true).put(RevisionMonotonic.SPARSE, true)
+        ObjectNode run = JsonNodeFactory.instance
+                .objectNode()
+                .put("index", -1)
+                .put("time", Long.MIN_VALUE)
+                .put("process", Event.RUNNER)
+                .put("f", F.RUN);
+        run.putObject("value")
+                .put("target", "")
+                .put("concurrency", 1)
+                .put("hasRevisions", true)
+                .put(RevisionMonotonic.SPARSE, true)
                 .put(Compactions.COMPACTS_ITSELF, CompactionRequests.of(history).areUnrecorded())
-                .put(OmittedFields.FACT, history.run().path(OmittedFields.FACT).asText().isEmpty() ? "" : "some");
+                .put(
+                        OmittedFields.FACT,
+                        history.run().path(OmittedFields.FACT).asText().isEmpty() ? "" : "some");
         parser.add(run);
         Set<Long> lines = new HashSet<>();
-        for (WatchStream stream : history.watches().stream().filter(one -> one.watch().binary()).toList()) {
+        for (WatchStream stream :
+                history.watches().stream().filter(one -> one.watch().binary()).toList()) {
             lines.addAll(List.of(stream.request().index(), stream.request().completed()));
             stream.responses().forEach(response -> lines.add(response.index()));
         }
-        history.operations(ApiCall.class, Action.Compact.class).forEach(one -> lines.addAll(List.of(one.index(), one.completed())));
+        history.operations(ApiCall.class, Action.Compact.class)
+                .forEach(one -> lines.addAll(List.of(one.index(), one.completed())));
         OmittedFields omitted = OmittedFields.of(history);
-        history.events().stream().filter(event -> lines.contains(event.index())).map(HistoryLines::line)
-                .forEach(line -> parser.add(omitted.lacksDetailsOf(line.at("/value/space").asText()) ? withResponsesToPuts(line) : line));
+        history.events().stream()
+                .filter(event -> lines.contains(event.index()))
+                .map(HistoryLines::line)
+                .forEach(line -> parser.add(
+                        omitted.lacksDetailsOf(line.at("/value/space").asText()) ? withResponsesToPuts(line) : line));
         return parser.finish();
     }
 
     private static JsonNode withResponsesToPuts(ObjectNode original) {
         JsonNode line = original.deepCopy();
-        if (line.at("/value/response") instanceof ObjectNode response && response.path("succeeded").asBoolean() && !response.has("responses")) {
-            line.at("/value/request/success").forEach(put -> response.withArray("responses").addObject().putObject("response_put"));
+        if (line.at("/value/response") instanceof ObjectNode response
+                && response.path("succeeded").asBoolean()
+                && !response.has("responses")) {
+            line.at("/value/request/success")
+                    .forEach(put -> response.withArray("responses").addObject().putObject("response_put"));
         }
         return line;
     }
 
     /** Keeps an indeterminate write from the revisions that other operations own, or that were reported before it was sent. */
     private RecordedOperation confined(RecordedOperation recorded) {
-        if (recorded.outcome() != RecordedOperation.Outcome.INDETERMINATE || recorded.family() != OperationFamily.API) return recorded;
+        if (recorded.outcome() != RecordedOperation.Outcome.INDETERMINATE || recorded.family() != OperationFamily.API) {
+            return recorded;
+        }
         Operation operation = history.operation(recorded.id()).orElseThrow();
         RevisionOwners owners = RevisionOwners.of(history);
-        // It is open whether etcd applied a write for which it had no space, but it has decided that before it answered.
+        // It is open whether etcd applied a write for which it had no space, but it has decided that before it
+        // answered.
         int next = Sorted.firstNotBelow(operation.completedNanos() + 1, history.operations(), Operation::invokedNanos);
-        long last = !ranOutOfSpace(operation) || next == history.operations().size() ? Long.MAX_VALUE
+        long last = !ranOutOfSpace(operation) || next == history.operations().size()
+                ? Long.MAX_VALUE
                 : Told.of(history).oldestAfter(history.operations().get(next).index());
         return indeterminate(recorded, Instruction.of(recorded.instruction(), execution -> {
             long made = execution.revision();
             if (made == execution.revisionBefore()) return;
             execution.require(made <= last, Cell.REVISION, () -> "it had ended before revision " + made);
-            execution.require(owners.isFree(made) && owners.inTime(operation, made), Cell.REVISION, Mismatch.Field.GAP,
+            execution.require(
+                    owners.isFree(made) && owners.inTime(operation, made),
+                    Cell.REVISION,
+                    Mismatch.Field.GAP,
                     () -> "it cannot have made revision " + made);
         }));
     }
 
     private static RecordedOperation indeterminate(RecordedOperation one, Instruction instruction) {
-        return new RecordedOperation(one.id(), one.f(), one.family(), RecordedOperation.Outcome.INDETERMINATE, one.invoked(),
-                RecordedOperation.Moment.NEVER, 0, false, null, instruction);
+        return new RecordedOperation(
+                one.id(),
+                one.f(),
+                one.family(),
+                RecordedOperation.Outcome.INDETERMINATE,
+                one.invoked(),
+                RecordedOperation.Moment.NEVER,
+                0,
+                false,
+                null,
+                instruction);
     }
 
     private Anomaly anomaly(DeadEnd deadEnd) {
         String refusal = deadEnd.operation().refusal();
         String reason = reason(deadEnd);
-        String field = refusal != null ? "refusal" : switch (deadEnd.mismatch().field()) {
-            case PRESENCE -> switch (deadEnd.operation().f()) {
-                case ApiCall.PUT -> "prev-kv";
-                case ApiCall.DELETE_RANGE -> "prev-kvs";
-                default -> "kvs";
-            };
-            case MOD -> "mod-revision";
-            case CREATE -> "create-revision";
-            case REVISION, GAP, UNMADE_CHANGE -> "revision";
-            case SUCCESS -> deadEnd.mismatch().cell() instanceof Cell.OfLease || deadEnd.mismatch().cell().equals(Cell.COMPACTION)
-                    ? "success" : "outcome";
-            case VALUE, VERSION, LEASE, COUNT, MORE, DELETED, SUCCEEDED -> deadEnd.mismatch().field().name().toLowerCase(Locale.ROOT);
-            default -> "response";
-        };
+        String field = refusal != null
+                ? "refusal"
+                : switch (deadEnd.mismatch().field()) {
+                    case PRESENCE ->
+                        switch (deadEnd.operation().f()) {
+                            case ApiCall.PUT -> "prev-kv";
+                            case ApiCall.DELETE_RANGE -> "prev-kvs";
+                            default -> "kvs";
+                        };
+                    case MOD -> "mod-revision";
+                    case CREATE -> "create-revision";
+                    case REVISION, GAP, UNMADE_CHANGE -> "revision";
+                    case SUCCESS ->
+                        deadEnd.mismatch().cell() instanceof Cell.OfLease
+                                        || deadEnd.mismatch().cell().equals(Cell.COMPACTION)
+                                ? "success"
+                                : "outcome";
+                    case VALUE, VERSION, LEASE, COUNT, MORE, DELETED, SUCCEEDED ->
+                        deadEnd.mismatch().field().name().toLowerCase(Locale.ROOT);
+                    default -> "response";
+                };
         return deadEnd.anomaly("wrong-" + field, call -> "The response to " + call + " is wrong: " + reason + ".")
                 .shaped(refusal == null ? null : "wrong-" + refusal);
     }
 
     private static String reason(DeadEnd deadEnd) {
-        String escaped = ByteText.escape(Objects.requireNonNull(deadEnd.mismatch().getMessage()));
+        String escaped =
+                ByteText.escape(Objects.requireNonNull(deadEnd.mismatch().getMessage()));
         return escaped.length() <= REASON_LENGTH_MAX ? escaped : escaped.substring(0, REASON_LENGTH_MAX) + "…";
     }
 }

@@ -35,6 +35,7 @@ final class CallRules {
     private static final long TTL_SECONDS_KEPT = 75;
     /** More than the framing of an operation, and of a request with its user's name. */
     private static final int OVERHEAD_BYTES = 256;
+
     private static final Set<String> UNREADABLE_REVISION = Set.of("compacted", "future-revision");
 
     private final History history;
@@ -78,7 +79,8 @@ final class CallRules {
     /** Returns whether the operation failed with an error about its request or the state. */
     static boolean isRefusal(Operation operation) {
         // A gateway says this also of a response that is too large for it.
-        boolean ofResponse = "message-too-large".equals(operation.error()) && operation.action().readOnly();
+        boolean ofResponse = "message-too-large".equals(operation.error())
+                && operation.action().readOnly();
         return operation.failed() && operation.error() != null && ApiErrors.contains(operation.error()) && !ofResponse;
     }
 
@@ -88,47 +90,73 @@ final class CallRules {
         if (due.isPresent()) invalid.add(operation.index());
         if (isRefusal(operation) && !mayBeRefused(call, due)) {
             wrong.add(operation.index());
-            anomalies.add(anomaly("wrong-refusal", call, "was refused with the error " + operation.error() + ", for which there was no cause")
+            anomalies.add(anomaly(
+                            "wrong-refusal",
+                            call,
+                            "was refused with the error " + operation.error() + ", for which there was no cause")
                     .shaped("wrong-" + operation.error()));
         }
         if (!operation.ok()) return;
-        Optional<String> reason = due.map(error -> "etcd refuses it with \"" + error.text() + "\"").or(() -> againstSuccess(call));
+        Optional<String> reason = due.map(error -> "etcd refuses it with \"" + error.text() + "\"")
+                .or(() -> againstSuccess(call));
         reason.ifPresent(any -> wrong.add(operation.index()));
         if (Validation.putsAndDeletesOneKey(call.request())) {
             anomalies.add(putAndDelete(call));
         } else {
             reason.ifPresent(why -> anomalies.add(anomaly("wrong-success", call, "succeeded, but " + why)));
         }
-        omittedField(call).ifPresent(field -> anomalies.add(anomaly("wrong-" + field.replace('_', '-'), call,
-                "shows a key without its " + field).ofVariant(ViolationExcuses.INEXCUSABLE)));
+        omittedField(call)
+                .ifPresent(field -> anomalies.add(
+                        anomaly("wrong-" + field.replace('_', '-'), call, "shows a key without its " + field)
+                                .ofVariant(ViolationExcuses.INEXCUSABLE)));
     }
 
     private static Anomaly anomaly(String kind, ModelledCall call, String what, String... steps) {
         Operation operation = call.operation();
-        return new Anomaly(kind, "#" + operation.index() + " (" + call.call().rpc() + ") " + what + ".", null, List.of(operation.index()),
-                Stream.concat(Stream.of(operation.describe() + "."), Stream.of(steps)).toList());
+        return new Anomaly(
+                kind,
+                "#" + operation.index() + " (" + call.call().rpc() + ") " + what + ".",
+                null,
+                List.of(operation.index()),
+                Stream.concat(Stream.of(operation.describe() + "."), Stream.of(steps))
+                        .toList());
     }
 
     private static Anomaly putAndDelete(ModelledCall call) {
         String what = "succeeded, but a transaction must not put and delete the same key";
-        return (overlapsPlainly(call.request()) ? anomaly("wrong-success", call, what)
-                : anomaly("wrong-success", call, what, "The delete is open-ended or nested.").ofVariant("open-ended-or-nested"))
+        return (overlapsPlainly(call.request())
+                        ? anomaly("wrong-success", call, what)
+                        : anomaly("wrong-success", call, what, "The delete is open-ended or nested.")
+                                .ofVariant("open-ended-or-nested"))
                 .shaped(Shapes.PUT_AND_DELETE_ACCEPTED);
     }
 
     /** Returns whether one branch of a transaction has both a put and a delete of a bounded range with that key. */
     private static boolean overlapsPlainly(Request request) {
-        return request instanceof Request.Txn txn && Stream.of(txn.success(), txn.failure()).anyMatch(branch -> branch.stream()
-                .anyMatch(one -> overlapsPlainly(one) || (one instanceof Request.DeleteRange delete && !delete.range().end().equals("\0")
-                        && branch.stream().anyMatch(other -> other instanceof Request.Put put && delete.range().contains(put.key())))));
+        return request instanceof Request.Txn txn
+                && Stream.of(txn.success(), txn.failure())
+                        .anyMatch(branch -> branch.stream()
+                                .anyMatch(one -> overlapsPlainly(one)
+                                        || (one instanceof Request.DeleteRange delete
+                                                && !delete.range().end().equals("\0")
+                                                && branch.stream()
+                                                        .anyMatch(other -> other instanceof Request.Put put
+                                                                && delete.range()
+                                                                        .contains(put.key())))));
     }
 
     /** To the verifier, a field that is zero is one that the store does not have. */
     private Optional<String> omittedField(ModelledCall call) {
         OmittedFields omitted = OmittedFields.of(history);
-        return call.shown().filter(any -> !omitted.lacksDetailsOf(call.call().space())).flatMap(kv -> Stream.ofNullable(
-                kv.mod() == 0 ? "mod_revision" : kv.create() == 0 ? "create_revision"
-                        : kv.version() == 0 && omitted.hasVersion(kv.key()) ? "version" : null)).findFirst();
+        return call.shown()
+                .filter(any -> !omitted.lacksDetailsOf(call.call().space()))
+                .flatMap(kv -> Stream.ofNullable(
+                        kv.mod() == 0
+                                ? "mod_revision"
+                                : kv.create() == 0
+                                        ? "create_revision"
+                                        : kv.version() == 0 && omitted.hasVersion(kv.key()) ? "version" : null))
+                .findFirst();
     }
 
     private Optional<String> againstSuccess(ModelledCall call) {
@@ -141,27 +169,35 @@ final class CallRules {
         } else if (!call.call().serializable() && Told.isOfKeys(call.call()) && call.revisionBefore() < reached) {
             return Optional.of("it acts on revision " + call.revisionBefore() + ", and the store had reported revision "
                     + reached + " before it was sent");
-        } else if (call.request() instanceof Request.LeaseGrant grant && call.response() instanceof Answer.LeaseGrant granted) {
+        } else if (call.request() instanceof Request.LeaseGrant grant
+                && call.response() instanceof Answer.LeaseGrant granted) {
             return againstGrant(grant, granted, call);
         }
-        return call.performed().stream().map(ModelledCall.Part::request).filter(this::namesUnknownLease).findFirst()
+        return call.performed().stream()
+                .map(ModelledCall.Part::request)
+                .filter(this::namesUnknownLease)
+                .findFirst()
                 .map(any -> "no request has granted its lease");
     }
 
     private boolean namesUnknownLease(Request part) {
-        return part instanceof Request.LeaseRevoke(long id) ? !leases.mayBeGranted(id)
+        return part instanceof Request.LeaseRevoke(long id)
+                ? !leases.mayBeGranted(id)
                 : part instanceof Request.Put put && put.lease() != 0 && !leases.mayBeGranted(put.lease());
     }
 
-    private static Optional<String> againstGrant(Request.LeaseGrant grant, Answer.LeaseGrant granted, ModelledCall call) {
+    private static Optional<String> againstGrant(
+            Request.LeaseGrant grant, Answer.LeaseGrant granted, ModelledCall call) {
         if (grant.ttlSeconds() > TTL_SECONDS_MAX) {
             return Optional.of("etcd refuses a time to live above " + TTL_SECONDS_MAX + " s");
-        } else if (granted.ttlSeconds() < grant.ttlSeconds() || granted.ttlSeconds() > Math.max(grant.ttlSeconds(), TTL_SECONDS_KEPT)) {
+        } else if (granted.ttlSeconds() < grant.ttlSeconds()
+                || granted.ttlSeconds() > Math.max(grant.ttlSeconds(), TTL_SECONDS_KEPT)) {
             return Optional.of("its time to live is not the one requested");
         } else if (granted.id() == 0 || (grant.id() != 0 && grant.id() != granted.id())) {
             return Optional.of("its id is not the one requested");
         }
-        return Optional.of("its response has an error").filter(any -> Objects.requireNonNull(call.call().response()).has("error"));
+        return Optional.of("its response has an error")
+                .filter(any -> Objects.requireNonNull(call.call().response()).has("error"));
     }
 
     /**
@@ -171,19 +207,26 @@ final class CallRules {
     private boolean mayBeRefused(ModelledCall call, Optional<EtcdError> due) {
         Operation operation = call.operation();
         if (ApiErrors.TOO_LARGE.contains(String.valueOf(operation.error()))) {
-            return payloadBytes(call) + OVERHEAD_BYTES * (call.request().leaves().size() + 1L) > requestBytesMax;
+            return payloadBytes(call)
+                            + OVERHEAD_BYTES * (call.request().leaves().size() + 1L)
+                    > requestBytesMax;
         }
         EtcdError error = Objects.requireNonNull(ApiErrors.OF_MODEL.get(operation.error()));
         if (error == EtcdError.DUPLICATE_KEY && Validation.putsAndDeletesOneKey(call.request())) return true;
-        return due.isPresent() ? due.get() == error : call.request().leaves().stream().anyMatch(part -> switch (part) {
-            case Request.Range range when error == EtcdError.FUTURE_REVISION ->
-                    range.revision() > (call.call().serializable() ? 1 : told.newestBefore(operation.index()));
-            case Request.Range range -> error == EtcdError.COMPACTED && mayBeCompacted(range.revision(), call);
-            case Request.LeaseGrant grant -> error == EtcdError.LEASE_EXISTS
-                    || (error == EtcdError.LEASE_TTL_TOO_LARGE && grant.ttlSeconds() > TTL_SECONDS_MAX);
-            case Request.Put _, Request.LeaseRevoke _ -> error == EtcdError.KEY_NOT_FOUND || error == EtcdError.LEASE_NOT_FOUND;
-            default -> false;
-        });
+        return due.isPresent()
+                ? due.get() == error
+                : call.request().leaves().stream().anyMatch(part -> switch (part) {
+                    case Request.Range range
+                    when error == EtcdError.FUTURE_REVISION ->
+                        range.revision() > (call.call().serializable() ? 1 : told.newestBefore(operation.index()));
+                    case Request.Range range -> error == EtcdError.COMPACTED && mayBeCompacted(range.revision(), call);
+                    case Request.LeaseGrant grant ->
+                        error == EtcdError.LEASE_EXISTS
+                                || (error == EtcdError.LEASE_TTL_TOO_LARGE && grant.ttlSeconds() > TTL_SECONDS_MAX);
+                    case Request.Put _, Request.LeaseRevoke _ ->
+                        error == EtcdError.KEY_NOT_FOUND || error == EtcdError.LEASE_NOT_FOUND;
+                    default -> false;
+                });
     }
 
     /**
@@ -193,41 +236,69 @@ final class CallRules {
     private boolean mayBeCompacted(long revision, ModelledCall call) {
         if (revision == 0 || (revision < 0 && !(call.request() instanceof Request.Txn))) return false;
         CompactionRequests compactions = CompactionRequests.of(history);
-        return revision < -1 || compactions.areUnrecorded() || compactions.removed(Math.max(revision, 0), call.operation().completed());
+        return revision < -1
+                || compactions.areUnrecorded()
+                || compactions.removed(Math.max(revision, 0), call.operation().completed());
     }
 
     private static long payloadBytes(ModelledCall call) {
-        return call.puts().mapToLong(put -> put.key().length() + put.value().length()).sum();
+        return call.puts()
+                .mapToLong(put -> put.key().length() + put.value().length())
+                .sum();
     }
 
     /** Finds values that only a request which certainly failed has tried to write. */
     private void refusedWrites(List<ModelledCall> calls) {
         Map<List<String>, ModelledCall> refused = new HashMap<>();
-        calls.stream().filter(call -> call.operation().failed()).forEach(call -> call.puts().filter(put -> !put.value().isEmpty())
-                .forEach(put -> refused.putIfAbsent(List.of(put.key(), put.value()), call)));
-        calls.stream().filter(call -> !call.operation().failed()).flatMap(ModelledCall::puts)
+        calls.stream()
+                .filter(call -> call.operation().failed())
+                .forEach(call -> call.puts()
+                        .filter(put -> !put.value().isEmpty())
+                        .forEach(put -> refused.putIfAbsent(List.of(put.key(), put.value()), call)));
+        calls.stream()
+                .filter(call -> !call.operation().failed())
+                .flatMap(ModelledCall::puts)
                 .forEach(put -> refused.remove(List.of(put.key(), put.value())));
         BiConsumer<Operation, KeyValue> shown = (witness, kv) -> {
             ModelledCall call = refused.get(List.of(kv.key(), kv.value()));
             if (call != null && wrong.add(call.operation().index())) anomalies.add(refusedWrite(call, witness, kv));
         };
         calls.forEach(call -> call.shown().forEach(kv -> shown.accept(call.operation(), kv)));
-        history.watches().stream().filter(stream -> stream.watch().binary()).forEach(stream -> stream.responses().stream()
-                .flatMap(response -> response.events().stream()).flatMap(event -> Stream.of(event.kv(), event.prev())).filter(Objects::nonNull)
-                .forEach(kv -> shown.accept(stream.request(), new KeyValue(ByteText.expandOrKeep(kv.key()), ByteText.expandOrKeep(kv.value()),
-                        kv.create(), kv.mod(), kv.version(), kv.lease()))));
+        history.watches().stream()
+                .filter(stream -> stream.watch().binary())
+                .forEach(stream -> stream.responses().stream()
+                        .flatMap(response -> response.events().stream())
+                        .flatMap(event -> Stream.of(event.kv(), event.prev()))
+                        .filter(Objects::nonNull)
+                        .forEach(kv -> shown.accept(
+                                stream.request(),
+                                new KeyValue(
+                                        ByteText.expandOrKeep(kv.key()),
+                                        ByteText.expandOrKeep(kv.value()),
+                                        kv.create(),
+                                        kv.mod(),
+                                        kv.version(),
+                                        kv.lease()))));
     }
 
     private static Anomaly refusedWrite(ModelledCall call, Operation witness, KeyValue kv) {
         Operation refused = call.operation();
-        boolean readsRevision = call.request() instanceof Request.Txn && (UNREADABLE_REVISION.contains(String.valueOf(refused.error()))
-                || (AuthErrors.DENIED.equals(refused.error()) && call.request().leaves().stream().anyMatch(Request.Range.class::isInstance)));
-        String summary = "#" + refused.index() + " (" + call.call().rpc() + ") was refused" + at(refused) + " with the error "
-                + refused.error() + ", but its write took effect: #" + witness.index() + at(witness) + " shows "
-                + ByteText.escape(kv.toString()) + ".";
-        return new Anomaly("refused-write", summary, null, Stream.of(refused.index(), witness.index()).sorted().toList(),
-                List.of(refused.describe() + ".", witness.describe() + "."))
-                .shaped(readsRevision ? Shapes.REFUSED_TXN_APPLIED : null).with(new Impossible(witness.index(), null, null));
+        boolean readsRevision = call.request() instanceof Request.Txn
+                && (UNREADABLE_REVISION.contains(String.valueOf(refused.error()))
+                        || (AuthErrors.DENIED.equals(refused.error())
+                                && call.request().leaves().stream().anyMatch(Request.Range.class::isInstance)));
+        String summary =
+                "#" + refused.index() + " (" + call.call().rpc() + ") was refused" + at(refused) + " with the error "
+                        + refused.error() + ", but its write took effect: #" + witness.index() + at(witness) + " shows "
+                        + ByteText.escape(kv.toString()) + ".";
+        return new Anomaly(
+                        "refused-write",
+                        summary,
+                        null,
+                        Stream.of(refused.index(), witness.index()).sorted().toList(),
+                        List.of(refused.describe() + ".", witness.describe() + "."))
+                .shaped(readsRevision ? Shapes.REFUSED_TXN_APPLIED : null)
+                .with(new Impossible(witness.index(), null, null));
     }
 
     private static String at(Operation operation) {

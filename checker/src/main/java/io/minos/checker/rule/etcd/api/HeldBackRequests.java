@@ -29,8 +29,13 @@ public final class HeldBackRequests implements Check {
     /** Returns the history without the operations of that phase. */
     public static History without(History history) {
         long start = start(history);
-        return start == Operation.NEVER ? history : History.of(history.events().stream().filter(event -> event.index() < start
-                || event.process().equals(Event.RUNNER) || event.process().equals(Event.NEMESIS)).toList());
+        return start == Operation.NEVER
+                ? history
+                : History.of(history.events().stream()
+                        .filter(event -> event.index() < start
+                                || event.process().equals(Event.RUNNER)
+                                || event.process().equals(Event.NEMESIS))
+                        .toList());
     }
 
     private static long start(History history) {
@@ -49,24 +54,34 @@ public final class HeldBackRequests implements Check {
 
     @Override
     public CheckResult check(History history, Budget budget) {
-        Ruling ruling = new Ruling(NAME, "The requests that are known to corrupt this version, sent after everything else, "
-                + "get the responses of the model of etcd.", history);
+        Ruling ruling = new Ruling(
+                NAME,
+                "The requests that are known to corrupt this version, sent after everything else, "
+                        + "get the responses of the model of etcd.",
+                history);
         long start = start(history);
         Predicate<Anomaly> isHeldBack = anomaly -> anomaly.operations().stream().anyMatch(index -> index > start);
         Predicate<Anomaly> isDivergence = anomaly -> Shapes.REFUSED_TXN_APPLIED.equals(anomaly.shape());
         List<Anomaly> ofRules = CallRules.of(history).anomalies();
-        List<Anomaly> found = (ofRules.stream().anyMatch(isHeldBack.and(isDivergence)) ? ofRules : CallOrder.of(history, budget).anomalies())
+        List<Anomaly> found = (ofRules.stream().anyMatch(isHeldBack.and(isDivergence))
+                        ? ofRules
+                        : CallOrder.of(history, budget).anomalies())
                 .stream().filter(isHeldBack).toList();
         ApiCheck.finalReads(history, ruling);
         // Once members have applied different writes, their further differences say nothing new.
-        Optional<Anomaly> divergence = found.stream().filter(isDivergence).findFirst()
+        Optional<Anomaly> divergence = found.stream()
+                .filter(isDivergence)
+                .findFirst()
                 // The refused write may be overwritten before anybody reads it, and leave only its revision behind.
-                .or(() -> found.stream().findFirst()
+                .or(() -> found.stream()
+                        .findFirst()
                         .filter(first -> HashCheck.refusesWrite(history, start, Collections.max(first.operations())))
                         .map(first -> first.shaped(Shapes.REFUSED_TXN_APPLIED)));
         divergence.map(List::of).orElse(found).forEach(ruling::anomaly);
         if (divergence.isEmpty()) CallOrder.of(history, budget).doubt().ifPresent(ruling::unfinished);
-        long sent = history.operations(ApiCall.class).stream().filter(call -> call.index() > start && !call.indefinite()).count();
+        long sent = history.operations(ApiCall.class).stream()
+                .filter(call -> call.index() > start && !call.indefinite())
+                .count();
         ruling.fact("requests", sent);
         if (sent == 0) {
             ruling.doubt("no request that was held back was answered");

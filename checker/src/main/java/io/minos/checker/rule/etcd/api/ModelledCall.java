@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param response null unless the operation is ok
  */
-public record ModelledCall(Operation operation, Request request, @Nullable Answer response) {
+public record ModelledCall(
+        Operation operation, Request request, @Nullable Answer response) {
     /** A range, put or delete that was performed, with its part of the response. */
     public record Part(Request request, Answer response) {}
 
@@ -26,8 +27,12 @@ public record ModelledCall(Operation operation, Request request, @Nullable Answe
     public static ModelledCall of(Operation operation) {
         ApiCall call = (ApiCall) operation.action();
         try {
-            return new ModelledCall(operation, ApiMessages.request(call.rpc(), call.request()), call.response() == null
-                    ? null : ApiMessages.response(call.rpc(), call.response(), operation.revision()));
+            return new ModelledCall(
+                    operation,
+                    ApiMessages.request(call.rpc(), call.request()),
+                    call.response() == null
+                            ? null
+                            : ApiMessages.response(call.rpc(), call.response(), operation.revision()));
         } catch (IllegalArgumentException e) {
             throw new HarnessFailure("Operation #" + operation.index() + " (" + operation.f() + ") cannot be read: "
                     + e.getMessage() + ".");
@@ -38,7 +43,12 @@ public record ModelledCall(Operation operation, Request request, @Nullable Answe
 
     /** Returns the calls of a history. */
     public static List<ModelledCall> of(History history) {
-        return history.derived(All.class, whole -> new All(whole.operations(ApiCall.class).stream().map(ModelledCall::of).toList())).calls();
+        return history.derived(
+                        All.class,
+                        whole -> new All(whole.operations(ApiCall.class).stream()
+                                .map(ModelledCall::of)
+                                .toList()))
+                .calls();
     }
 
     /** Returns the puts of the request, in both branches and at any depth. */
@@ -88,7 +98,9 @@ public record ModelledCall(Operation operation, Request request, @Nullable Answe
     /** Returns whether the response shows all that the key space held, at the revision of its header. */
     boolean showsEverything() {
         String space = call().space();
-        return request instanceof Request.Range range && response instanceof Answer.Range && !space.isEmpty()
+        return request instanceof Request.Range range
+                && response instanceof Answer.Range
+                && !space.isEmpty()
                 && range.equals(new Request.Range(new KeyRange(space, space.endsWith("/") ? prefixEnd(space) : ""), 0));
     }
 

@@ -21,8 +21,11 @@ final class RewrittenKeys {
     RewrittenKeys(List<ModelledCall> calls) {
         for (ModelledCall call : calls) {
             if (call.call().madeRevision()) {
-                byRevision.put(call.operation().revision(),
-                        rewritten(call.performed().stream().map(ModelledCall.Part::request).toList()));
+                byRevision.put(
+                        call.operation().revision(),
+                        rewritten(call.performed().stream()
+                                .map(ModelledCall.Part::request)
+                                .toList()));
             } else if (call.operation().indefinite()) {
                 ofIndeterminateCalls.addAll(rewritten(call.request().leaves()));
             }
@@ -30,14 +33,21 @@ final class RewrittenKeys {
     }
 
     private static Set<String> rewritten(List<Request> requests) {
-        return requests.stream().filter(Request.Put.class::isInstance).map(put -> ((Request.Put) put).key())
-                .filter(key -> requests.stream().filter(request -> changes(request, key)).count() > 1)
+        return requests.stream()
+                .filter(Request.Put.class::isInstance)
+                .map(put -> ((Request.Put) put).key())
+                .filter(key -> requests.stream()
+                                .filter(request -> changes(request, key))
+                                .count()
+                        > 1)
                 .collect(Collectors.toSet());
     }
 
     private static boolean changes(Request request, String key) {
-        return request instanceof Request.Put put ? put.key().equals(key)
-                : request instanceof Request.DeleteRange delete && delete.range().contains(key);
+        return request instanceof Request.Put put
+                ? put.key().equals(key)
+                : request instanceof Request.DeleteRange delete
+                        && delete.range().contains(key);
     }
 
     /** @param key as a watch shows it */

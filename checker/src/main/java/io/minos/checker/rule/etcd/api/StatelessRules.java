@@ -42,25 +42,34 @@ final class StatelessRules {
     /** A space of one key is left out, because Kubernetes shares it with its own writes. */
     static void check(History history, Ruling ruling) {
         List<ModelledCall> calls = ModelledCall.of(history).stream()
-                .filter(call -> call.call().space().endsWith("/")).toList();
+                .filter(call -> call.call().space().endsWith("/"))
+                .toList();
         var rules = new StatelessRules(ruling);
         calls.forEach(rules::addPuts);
         for (ModelledCall call : calls) {
             Answer response = call.response();
-            (response == null ? refusal(call) : rules.problem(call.request(), response, call.operation().completed()))
+            (response == null
+                            ? refusal(call)
+                            : rules.problem(
+                                    call.request(), response, call.operation().completed()))
                     .ifPresent(what -> rules.report(call.operation(), what));
         }
-        List<String> prefixes = calls.stream().map(call -> call.call().space()).distinct().toList();
-        history.watches().stream().filter(stream -> stream.watch().binary()
-                && prefixes.stream().anyMatch(stream.watch().prefix()::startsWith)).forEach(rules::events);
+        List<String> prefixes =
+                calls.stream().map(call -> call.call().space()).distinct().toList();
+        history.watches().stream()
+                .filter(stream -> stream.watch().binary()
+                        && prefixes.stream().anyMatch(stream.watch().prefix()::startsWith))
+                .forEach(rules::events);
     }
 
     private void addPuts(ModelledCall call) {
         for (Request leaf : call.request().leaves()) {
             if (leaf instanceof Request.Put put) {
-                firstSent.merge(new Sent(put.key(), put.value()), call.operation().index(), Math::min);
+                firstSent.merge(
+                        new Sent(put.key(), put.value()), call.operation().index(), Math::min);
                 firstSent.merge(new Sent(put.key(), 0L), call.operation().index(), Math::min);
-                firstSent.merge(new Sent(put.key(), put.lease()), call.operation().index(), Math::min);
+                firstSent.merge(
+                        new Sent(put.key(), put.lease()), call.operation().index(), Math::min);
             }
         }
     }
@@ -88,14 +97,19 @@ final class StatelessRules {
             List<Request> branch = answer.succeeded() ? txn.success() : txn.failure();
             return when(branch.size() != answer.answers().size(), "does not have one response for each operation")
                     .or(() -> IntStream.range(0, branch.size())
-                            .mapToObj(i -> problem(branch.get(i), answer.answers().get(i), index))
-                            .flatMap(Optional::stream).findFirst());
+                            .mapToObj(
+                                    i -> problem(branch.get(i), answer.answers().get(i), index))
+                            .flatMap(Optional::stream)
+                            .findFirst());
         } else if (request instanceof Request.LeaseGrant grant && response instanceof Answer.LeaseGrant answer) {
-            return when(answer.id() == 0 || (grant.id() != 0 && grant.id() != answer.id())
-                    || answer.ttlSeconds() < Math.max(1, grant.ttlSeconds()),
+            return when(
+                    answer.id() == 0
+                            || (grant.id() != 0 && grant.id() != answer.id())
+                            || answer.ttlSeconds() < Math.max(1, grant.ttlSeconds()),
                     "grants another lease than was requested");
         }
-        return when(!(request instanceof Request.LeaseRevoke || request instanceof Request.Nothing),
+        return when(
+                !(request instanceof Request.LeaseRevoke || request instanceof Request.Nothing),
                 "answers another kind of request");
     }
 
@@ -103,9 +117,18 @@ final class StatelessRules {
         List<KeyValue> kvs = range.kvs();
         int direction = read.order() == Request.SortOrder.DESCEND ? -1 : 1;
         boolean isWhole = !read.countOnly() && !range.more() && read.bounds().equals(Request.Bounds.NONE);
-        if (isWhole ? range.count() != kvs.size() : range.count() < kvs.size()) return Optional.of("has a count that does not fit its keys");
-        return when(read.target() == Request.SortTarget.KEY && IntStream.range(1, kvs.size())
-                .anyMatch(i -> Integer.signum(kvs.get(i - 1).key().compareTo(kvs.get(i).key())) * direction > 0), "is not sorted");
+        if (isWhole ? range.count() != kvs.size() : range.count() < kvs.size()) {
+            return Optional.of("has a count that does not fit its keys");
+        }
+        return when(
+                read.target() == Request.SortTarget.KEY
+                        && IntStream.range(1, kvs.size())
+                                .anyMatch(i -> Integer.signum(kvs.get(i - 1)
+                                                        .key()
+                                                        .compareTo(kvs.get(i).key()))
+                                                * direction
+                                        > 0),
+                "is not sorted");
     }
 
     private Optional<String> keyValues(List<KeyValue> kvs, KeyRange requested, boolean hasValues, long index) {
@@ -116,7 +139,9 @@ final class StatelessRules {
             String key = ByteText.escape(kv.key());
             if (!requested.contains(kv.key())) {
                 return Optional.of("shows " + key + ", which it did not ask for");
-            } else if (kv.create() > kv.mod() || kv.version() - 1 > kv.mod() - kv.create() || (kv.version() == 1 && kv.create() != kv.mod())) {
+            } else if (kv.create() > kv.mod()
+                    || kv.version() - 1 > kv.mod() - kv.create()
+                    || (kv.version() == 1 && kv.create() != kv.mod())) {
                 return Optional.of("shows " + key + " with a version and revisions that contradict each other");
             } else if (!wasSent(kv.key(), kv.lease(), index) || (hasValues && !wasSent(kv.key(), kv.value(), index))) {
                 return Optional.of("shows " + key + " with a value or a lease that no request had sent");
@@ -127,10 +152,15 @@ final class StatelessRules {
 
     private void events(WatchStream stream) {
         for (WatchStream.Response response : stream.responses()) {
-            response.events().stream().flatMap(event -> Stream.of(event.delete() ? null : event.kv(), event.prev()))
-                    .filter(Objects::nonNull).filter(kv -> !wasSent(kv, response.index())).findFirst()
-                    .ifPresent(kv -> report(stream.request(), "shows " + ByteText.escape(kv.key())
-                            + " with a value or a lease that no request had sent"));
+            response.events().stream()
+                    .flatMap(event -> Stream.of(event.delete() ? null : event.kv(), event.prev()))
+                    .filter(Objects::nonNull)
+                    .filter(kv -> !wasSent(kv, response.index()))
+                    .findFirst()
+                    .ifPresent(kv -> report(
+                            stream.request(),
+                            "shows " + ByteText.escape(kv.key())
+                                    + " with a value or a lease that no request had sent"));
         }
     }
 
@@ -148,7 +178,7 @@ final class StatelessRules {
     }
 
     private void report(Operation operation, String what) {
-        ruling.anomaly(ViolationExcuses.inexcusable("wrong-response",
-                "The response to #" + operation.index() + " " + what + ".", operation));
+        ruling.anomaly(ViolationExcuses.inexcusable(
+                "wrong-response", "The response to #" + operation.index() + " " + what + ".", operation));
     }
 }

@@ -21,7 +21,9 @@ final class UnservedRequests {
     private static final int REQUESTS_MIN = 10;
     /** Faults make requests fail by chance, and a field is reported only if that is less likely than this. */
     private static final double CHANCE_MAX = 1e-6;
-    private static final Set<String> NOT_SENT = Set.of("connection-refused", "connect-timeout", "not-sent", "no-free-client");
+
+    private static final Set<String> NOT_SENT =
+            Set.of("connection-refused", "connect-timeout", "not-sent", "no-free-client");
     private static final Set<String> ENUMS = Set.of("sort_order", "sort_target", "target", "result");
 
     private static final class Count {
@@ -46,8 +48,10 @@ final class UnservedRequests {
             }
         }
         byField.forEach((field, count) -> {
-            double othersUnserved = (all.unserved - count.unserved + 1.0) / (all.succeeded + all.unserved - count.unserved + 1);
-            if (count.succeeded == 0 && count.unserved >= Math.max(REQUESTS_MIN, count.refused)
+            double othersUnserved =
+                    (all.unserved - count.unserved + 1.0) / (all.succeeded + all.unserved - count.unserved + 1);
+            if (count.succeeded == 0
+                    && count.unserved >= Math.max(REQUESTS_MIN, count.refused)
                     && Math.pow(othersUnserved, (double) count.unserved) < CHANCE_MAX) {
                 ruling.doubt("none of " + count.unserved + " requests with " + field + " was served (last error: "
                         + count.lastError + ")");

@@ -26,16 +26,21 @@ final class AttachedKeys {
 
     AttachedKeys(History history) {
         List<ModelledCall> calls = history.operations(ApiCall.class).stream()
-                .filter(operation -> !operation.failed() && operation.action().firstKey().equals(AuthCall.SPACE))
-                .map(ModelledCall::of).toList();
+                .filter(operation ->
+                        !operation.failed() && operation.action().firstKey().equals(AuthCall.SPACE))
+                .map(ModelledCall::of)
+                .toList();
         leases = CallLeases.of(calls, history);
         Map<String, Set<Long>> everAttached = new HashMap<>();
         calls.stream().flatMap(call -> call.request().leaves().stream()).forEach(part -> {
             if (part instanceof Request.Put put && put.lease() != NO_LEASE) {
-                everAttached.computeIfAbsent(put.key(), absent -> new HashSet<>()).add(put.lease());
+                everAttached
+                        .computeIfAbsent(put.key(), absent -> new HashSet<>())
+                        .add(put.lease());
             }
         });
-        everAttached.forEach((key, ids) -> leaseOfKey.put(key, new PossibleValues<>(NO_LEASE, writes(key, ids, calls))));
+        everAttached.forEach(
+                (key, ids) -> leaseOfKey.put(key, new PossibleValues<>(NO_LEASE, writes(key, ids, calls))));
     }
 
     /** @param ids the leases that the key was ever attached to */
@@ -43,10 +48,13 @@ final class AttachedKeys {
         List<PossibleValues.Write<Long>> writes = new ArrayList<>();
         for (ModelledCall call : calls) {
             Operation operation = call.operation();
-            for (Request part : operation.ok() ? call.performed().stream().map(ModelledCall.Part::request).toList() : call.request().leaves()) {
+            for (Request part : operation.ok()
+                    ? call.performed().stream().map(ModelledCall.Part::request).toList()
+                    : call.request().leaves()) {
                 if (part instanceof Request.Put put && put.key().equals(key) && !put.ignoreLease()) {
                     writes.add(new PossibleValues.Write<>(operation, put.lease(), operation.ok()));
-                } else if (part instanceof Request.DeleteRange delete && delete.range().contains(key)) {
+                } else if (part instanceof Request.DeleteRange delete
+                        && delete.range().contains(key)) {
                     writes.add(new PossibleValues.Write<>(operation, NO_LEASE, operation.ok()));
                 } else if (part instanceof Request.LeaseRevoke revoke && ids.contains(revoke.id())) {
                     writes.add(new PossibleValues.Write<>(operation, NO_LEASE, false));
@@ -65,7 +73,9 @@ final class AttachedKeys {
         return leaseOfKey.entrySet().stream().flatMap(key -> {
             Set<Long> possible = key.getValue().until(operation, from);
             RequiredRight right = RequiredRight.to(kind, KeyRange.of(key.getKey()));
-            return !possible.contains(lease) ? Stream.empty() : Stream.of(exists && possible.size() == 1 ? right : right.uncertain());
+            return !possible.contains(lease)
+                    ? Stream.empty()
+                    : Stream.of(exists && possible.size() == 1 ? right : right.uncertain());
         });
     }
 }

@@ -26,13 +26,17 @@ final class AuditRequests {
 
     AuditRequests(History history) {
         from = history.phaseIndex("recovery").orElse(Long.MAX_VALUE);
-        until = history.notes(F.PHASE).stream().mapToLong(Event::index).filter(index -> index > from).findFirst()
+        until = history.notes(F.PHASE).stream()
+                .mapToLong(Event::index)
+                .filter(index -> index > from)
+                .findFirst()
                 .orElse(Long.MAX_VALUE);
     }
 
     /** Takes the operations in the order of their invocations, and returns whether this one belongs to the audit. */
     boolean add(Operation operation) {
-        boolean belongs = operation.index() > from && operation.index() < until
+        boolean belongs = operation.index() > from
+                && operation.index() < until
                 && (Credentials.of(operation.action()) != null || operation.action() instanceof AuthCall);
         if (belongs) {
             last.put(String.valueOf(operation.node()), operation);
@@ -48,7 +52,8 @@ final class AuditRequests {
         }
         if (request.ok() || AuthErrors.DENIED.equals(request.error())) {
             acceptingTokens.add(String.valueOf(request.node()));
-        } else if (AuthErrors.INVALID_TOKEN.equals(request.error()) || AuthErrors.OLD_REVISION.equals(request.error())) {
+        } else if (AuthErrors.INVALID_TOKEN.equals(request.error())
+                || AuthErrors.OLD_REVISION.equals(request.error())) {
             refusedTokens.put(String.valueOf(request.node()), request);
         }
     }

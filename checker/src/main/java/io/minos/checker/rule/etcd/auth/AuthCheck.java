@@ -31,7 +31,8 @@ public final class AuthCheck implements Check {
      * new. A refusal of root's token passes, because Minos renews it. A login is refused if authentication is off.
      */
     public static boolean isDecision(Action request, String error) {
-        return Credentials.of(request) == null ? error.endsWith("-not-found")
+        return Credentials.of(request) == null
+                ? error.endsWith("-not-found")
                 : AuthErrors.contains(error) || error.equals("users-and-roles");
     }
 
@@ -42,8 +43,11 @@ public final class AuthCheck implements Check {
 
     @Override
     public CheckResult check(History history, Budget budget) {
-        Ruling ruling = new Ruling(NAME, "A request is allowed only if its user has the permissions that it needs, and is denied "
-                + "only if one is missing. Logins, users and roles are as the administrator's changes leave them.", history);
+        Ruling ruling = new Ruling(
+                NAME,
+                "A request is allowed only if its user has the permissions that it needs, and is denied "
+                        + "only if one is missing. Logins, users and roles are as the administrator's changes leave them.",
+                history);
         List<Operation> calls = history.operations(AuthCall.class);
         AuthStore store = new AuthStore(calls);
         MemberProgress members = MemberProgress.of(history);
@@ -62,21 +66,30 @@ public final class AuthCheck implements Check {
                 responses.check(operation);
             }
             if (caller == null && AuthErrors.DENIED.equals(operation.error())) {
-                ruling.anomaly("wrongly-denied", "#" + operation.index() + " (" + operation.f() + ") was denied to root.", null, operation);
+                ruling.anomaly(
+                        "wrongly-denied",
+                        "#" + operation.index() + " (" + operation.f() + ") was denied to root.",
+                        null,
+                        operation);
             } else if (caller != null && !operation.f().equals(AuthCall.LOGIN)) {
                 tokens.add(operation, caller, ruling);
                 decisions.check(operation, caller, ofLoad);
             }
         }
         tokens.checkRefusals(ruling);
-        audit.undecided().forEach(request -> ruling.doubt("the audit of " + request.node() + " after its recovery is incomplete, "
-                + "because #" + request.index() + " ended with " + request.error()));
+        audit.undecided()
+                .forEach(
+                        request -> ruling.doubt("the audit of " + request.node() + " after its recovery is incomplete, "
+                                + "because #" + request.index() + " ended with " + request.error()));
         ruling.fact("membersAudited", audit.members());
         return conclude(ruling, calls, decisions, tokens);
     }
 
-    private static CheckResult conclude(Ruling ruling, List<Operation> calls, AuthDecisions decisions, AuthTokens tokens) {
-        long changes = calls.stream().filter(call -> call.ok() && call.f().equals(AuthCall.CHANGE)).count();
+    private static CheckResult conclude(
+            Ruling ruling, List<Operation> calls, AuthDecisions decisions, AuthTokens tokens) {
+        long changes = calls.stream()
+                .filter(call -> call.ok() && call.f().equals(AuthCall.CHANGE))
+                .count();
         ruling.fact("allowed", decisions.allowed());
         ruling.fact("denied", decisions.denied());
         ruling.fact("eitherPossible", decisions.undecided());
@@ -86,9 +99,14 @@ public final class AuthCheck implements Check {
             ruling.tooLittleLoad("only " + decisions.allowed() + " allowed and " + decisions.denied()
                     + " denied requests had a single possible outcome, and " + DECISIONS_MIN + " of each are needed");
         }
-        return ruling.result(decisions.allowed() + " requests correctly allowed and " + decisions.denied() + " rightly denied, across "
-                + Quantity.of(changes, "change") + " of users and roles" + (tokens.survivors() == 0 ? "" : "; excused: "
-                + Quantity.of(tokens.survivors(), "request") + " accepted with a revoked token, by a member that may have "
-                + "skipped the revocation in a snapshot"));
+        return ruling.result(decisions.allowed() + " requests correctly allowed and " + decisions.denied()
+                + " rightly denied, across "
+                + Quantity.of(changes, "change") + " of users and roles"
+                + (tokens.survivors() == 0
+                        ? ""
+                        : "; excused: "
+                                + Quantity.of(tokens.survivors(), "request")
+                                + " accepted with a revoked token, by a member that may have "
+                                + "skipped the revocation in a snapshot"));
     }
 }

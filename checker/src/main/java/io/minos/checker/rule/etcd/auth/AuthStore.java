@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 final class AuthStore {
     /** The value of a fact that does not hold. No password and no type of permission is written so. */
     static final String ABSENT = "";
+
     static final String PRESENT = "present";
 
     /** Something about users and roles that has a value at each time. */
@@ -53,18 +54,23 @@ final class AuthStore {
 
     /** @param calls the history's {@link AuthCall}s */
     AuthStore(List<Operation> calls) {
-        List<Operation> changes = calls.stream().filter(operation -> operation.f().equals(AuthCall.CHANGE))
-                .filter(operation -> !operation.failed() || foundNothingToDelete(operation)).toList();
+        List<Operation> changes = calls.stream()
+                .filter(operation -> operation.f().equals(AuthCall.CHANGE))
+                .filter(operation -> !operation.failed() || foundNothingToDelete(operation))
+                .toList();
         changes.forEach(change -> index((AuthCall) change.action()));
         Map<Fact, List<PossibleValues.Write<String>>> writes = new LinkedHashMap<>();
         List<PossibleValues.Write<Long>> effective = new ArrayList<>();
         for (Operation change : changes) {
             AuthCall call = (AuthCall) change.action();
-            if (change.indefinite() && call.as() != null && !isEverRoot(call.as().user())) {
+            if (change.indefinite()
+                    && call.as() != null
+                    && !isEverRoot(call.as().user())) {
                 continue;
             }
-            effects(call).forEach((fact, value) -> writes.computeIfAbsent(fact, absent -> new ArrayList<>())
-                    .add(new PossibleValues.Write<>(change, value, !change.indefinite())));
+            effects(call)
+                    .forEach((fact, value) -> writes.computeIfAbsent(fact, absent -> new ArrayList<>())
+                            .add(new PossibleValues.Write<>(change, value, !change.indefinite())));
             boundaries.addAll(List.of(change.index(), change.completed()));
             effective.add(new PossibleValues.Write<>(change, change.index(), !change.indefinite()));
         }
@@ -75,17 +81,23 @@ final class AuthStore {
     /** A deletion that finds nothing leaves the same state as one that succeeds. */
     private static boolean foundNothingToDelete(Operation operation) {
         AuthCall call = (AuthCall) operation.action();
-        return call.as() == null && (call.rpc().equals("UserDelete") && "user-not-found".equals(operation.error())
-                || call.rpc().equals("RoleDelete") && "role-not-found".equals(operation.error()));
+        return call.as() == null
+                && (call.rpc().equals("UserDelete") && "user-not-found".equals(operation.error())
+                        || call.rpc().equals("RoleDelete") && "role-not-found".equals(operation.error()));
     }
 
     private void index(AuthCall call) {
         if (call.rpc().equals("UserGrantRole")) {
             Membership membership = new Membership(call.user(), call.role());
-            membershipsOfUser.computeIfAbsent(call.user(), absent -> new LinkedHashSet<>()).add(membership);
-            membershipsOfRole.computeIfAbsent(call.role(), absent -> new LinkedHashSet<>()).add(membership);
+            membershipsOfUser
+                    .computeIfAbsent(call.user(), absent -> new LinkedHashSet<>())
+                    .add(membership);
+            membershipsOfRole
+                    .computeIfAbsent(call.role(), absent -> new LinkedHashSet<>())
+                    .add(membership);
         } else if (call.rpc().equals("RoleGrantPermission")) {
-            permissionsOfRole.computeIfAbsent(call.role(), absent -> new LinkedHashSet<>())
+            permissionsOfRole
+                    .computeIfAbsent(call.role(), absent -> new LinkedHashSet<>())
                     .add(new Permission(call.role(), range(call.request().path("perm"))));
         }
     }
@@ -100,14 +112,19 @@ final class AuthStore {
             case "AuthEnable" -> Map.of(new Enabled(), PRESENT);
             case "AuthDisable" -> Map.of(new Enabled(), ABSENT);
             case "UserAdd", "UserChangePassword" -> Map.of(new User(call.user()), password(request));
-            case "UserDelete" -> removing(Stream.concat(Stream.of(new User(call.user())), memberships(call.user()).stream()));
+            case "UserDelete" ->
+                removing(Stream.concat(Stream.of(new User(call.user())), memberships(call.user()).stream()));
             case "UserGrantRole" -> Map.of(new Membership(call.user(), call.role()), PRESENT);
             case "UserRevokeRole" -> Map.of(new Membership(call.user(), call.role()), ABSENT);
             case "RoleAdd" -> Map.of(new Role(call.role()), PRESENT);
-            case "RoleDelete" -> removing(Stream.of(Set.of(new Role(call.role())), permissions(call.role()),
-                    membershipsOfRole.getOrDefault(call.role(), Set.of())).flatMap(Set::stream));
+            case "RoleDelete" ->
+                removing(Stream.of(
+                                Set.of(new Role(call.role())),
+                                permissions(call.role()),
+                                membershipsOfRole.getOrDefault(call.role(), Set.of()))
+                        .flatMap(Set::stream));
             case "RoleGrantPermission" ->
-                    Map.of(new Permission(call.role(), range(request.path("perm"))), type(request.path("perm")));
+                Map.of(new Permission(call.role(), range(request.path("perm"))), type(request.path("perm")));
             case "RoleRevokePermission" -> Map.of(new Permission(call.role(), range(request)), ABSENT);
             default -> Map.of();
         };
@@ -121,11 +138,15 @@ final class AuthStore {
 
     /** Returns the value that a user has for the password in this request. */
     static String password(JsonNode request) {
-        return request.path("options").path("no_password").asBoolean() ? PRESENT : "password " + request.path("password").asText();
+        return request.path("options").path("no_password").asBoolean()
+                ? PRESENT
+                : "password " + request.path("password").asText();
     }
 
     static KeyRange range(JsonNode message) {
-        return new KeyRange(ByteText.expand(message.path("key").asText()), ByteText.expand(message.path("range_end").asText()));
+        return new KeyRange(
+                ByteText.expand(message.path("key").asText()),
+                ByteText.expand(message.path("range_end").asText()));
     }
 
     static String type(JsonNode permission) {
@@ -153,7 +174,9 @@ final class AuthStore {
 
     /** Returns an index for each state from an index until an operation completes, the newest first. */
     NavigableSet<Long> states(long from, Operation until) {
-        return boundaries.subSet(boundaries.floor(from), true, until.completed(), false).descendingSet();
+        return boundaries
+                .subSet(boundaries.floor(from), true, until.completed(), false)
+                .descendingSet();
     }
 
     /** Returns whether a change can have taken effect between an index and an operation's completion. */
@@ -163,9 +186,15 @@ final class AuthStore {
 
     /** Returns the changes that decide the rights of a user at an index, the newest first. */
     List<Operation> changesBehind(String user, long index) {
-        Stream<Fact> ofRoles = memberships(user).stream().flatMap(membership -> of(membership).at(index, PossibleValues.NONE).contains(PRESENT)
-                ? Stream.concat(Stream.of(membership), permissions(membership.role()).stream()) : Stream.of(membership));
-        return Stream.concat(Stream.of(new User(user)), ofRoles).flatMap(fact -> of(fact).writersAt(index)).distinct()
-                .sorted(Comparator.comparingLong(Operation::index).reversed()).toList();
+        Stream<Fact> ofRoles = memberships(user).stream()
+                .flatMap(membership ->
+                        of(membership).at(index, PossibleValues.NONE).contains(PRESENT)
+                                ? Stream.concat(Stream.of(membership), permissions(membership.role()).stream())
+                                : Stream.of(membership));
+        return Stream.concat(Stream.of(new User(user)), ofRoles)
+                .flatMap(fact -> of(fact).writersAt(index))
+                .distinct()
+                .sorted(Comparator.comparingLong(Operation::index).reversed())
+                .toList();
     }
 }

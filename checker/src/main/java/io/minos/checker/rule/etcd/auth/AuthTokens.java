@@ -29,6 +29,7 @@ final class AuthTokens {
     private final Map<String, List<Operation>> revocations = new HashMap<>();
     /** The requests with each token at each member. */
     private final Map<List<String>, List<Operation>> uses = new LinkedHashMap<>();
+
     private long survivors;
 
     /** @param calls the history's {@link AuthCall}s */
@@ -39,7 +40,9 @@ final class AuthTokens {
             if (call.response() != null && operation.f().equals(AuthCall.LOGIN)) {
                 logins.putIfAbsent(call.response().path("token").asText(), operation);
             } else if (operation.ok() && REVOKING.contains(call.rpc())) {
-                revocations.computeIfAbsent(call.user(), absent -> new ArrayList<>()).add(operation);
+                revocations
+                        .computeIfAbsent(call.user(), absent -> new ArrayList<>())
+                        .add(operation);
             }
         }
     }
@@ -53,14 +56,23 @@ final class AuthTokens {
     void add(Operation request, Credentials credentials, Ruling ruling) {
         if (credentials.token().isEmpty()) {
             if (AuthErrors.INVALID_TOKEN.equals(request.error())) {
-                ruling.anomaly("token-refused", "#" + request.index() + " had no token, and was refused for an invalid one.", null, request);
+                ruling.anomaly(
+                        "token-refused",
+                        "#" + request.index() + " had no token, and was refused for an invalid one.",
+                        null,
+                        request);
             }
             return;
         }
-        uses.computeIfAbsent(List.of(credentials.token(), String.valueOf(request.node())), absent -> new ArrayList<>()).add(request);
+        uses.computeIfAbsent(List.of(credentials.token(), String.valueOf(request.node())), absent -> new ArrayList<>())
+                .add(request);
         Optional<Operation> login = login(credentials);
         if (accepted(request) && login.isEmpty()) {
-            ruling.anomaly("unknown-token", "#" + request.index() + " was accepted with a token that no login issued.", null, request);
+            ruling.anomaly(
+                    "unknown-token",
+                    "#" + request.index() + " was accepted with a token that no login issued.",
+                    null,
+                    request);
         } else if (accepted(request) && !credentials.isSigned()) {
             revoked(request, credentials, login.get(), ruling);
         }
@@ -74,12 +86,22 @@ final class AuthTokens {
 
     private void revoked(Operation request, Credentials credentials, Operation login, Ruling ruling) {
         List<Operation> since = revocations.getOrDefault(credentials.user(), List.of()).stream()
-                .filter(change -> change.index() > login.completed() && change.completed() < request.index()).toList();
-        Optional<Operation> applied = since.stream().filter(change -> Objects.equals(change.node(), request.node())
-                && !members.mayRestart(change.index(), request)).findFirst();
+                .filter(change -> change.index() > login.completed() && change.completed() < request.index())
+                .toList();
+        Optional<Operation> applied = since.stream()
+                .filter(change ->
+                        Objects.equals(change.node(), request.node()) && !members.mayRestart(change.index(), request))
+                .findFirst();
         if (applied.isPresent()) {
-            ruling.anomaly("revoked-token", request.node() + " accepted a token of " + credentials.user() + " in #" + request.index()
-                    + ", after it had revoked the user's tokens in #" + applied.get().index() + ".", null, login, applied.get(), request);
+            ruling.anomaly(
+                    "revoked-token",
+                    request.node() + " accepted a token of " + credentials.user() + " in #" + request.index()
+                            + ", after it had revoked the user's tokens in #"
+                            + applied.get().index() + ".",
+                    null,
+                    login,
+                    applied.get(),
+                    request);
         } else if (since.stream().anyMatch(change -> change.completed() < members.appliedBefore(request))) {
             survivors++;
         }
@@ -93,14 +115,26 @@ final class AuthTokens {
     /** Reports each token that a member refused between two requests in which it accepted it. */
     void checkRefusals(Ruling ruling) {
         for (List<Operation> requests : uses.values()) {
-            for (Operation refused : requests.stream().filter(request -> AuthErrors.INVALID_TOKEN.equals(request.error())).toList()) {
-                Optional<Operation> before = requests.stream().filter(request -> accepted(request) && request.completed() < refused.index())
+            for (Operation refused : requests.stream()
+                    .filter(request -> AuthErrors.INVALID_TOKEN.equals(request.error()))
+                    .toList()) {
+                Optional<Operation> before = requests.stream()
+                        .filter(request -> accepted(request) && request.completed() < refused.index())
                         .reduce((earlier, later) -> later);
-                Optional<Operation> after = requests.stream().filter(request -> accepted(request) && request.index() > refused.completed())
+                Optional<Operation> after = requests.stream()
+                        .filter(request -> accepted(request) && request.index() > refused.completed())
                         .findFirst();
-                if (before.isPresent() && after.isPresent() && !members.mayRestart(before.get().index(), after.get())) {
-                    ruling.anomaly("token-refused", refused.node() + " refused a token in #" + refused.index()
-                            + " that it accepted before and afterwards.", null, before.get(), refused, after.get());
+                if (before.isPresent()
+                        && after.isPresent()
+                        && !members.mayRestart(before.get().index(), after.get())) {
+                    ruling.anomaly(
+                            "token-refused",
+                            refused.node() + " refused a token in #" + refused.index()
+                                    + " that it accepted before and afterwards.",
+                            null,
+                            before.get(),
+                            refused,
+                            after.get());
                 }
             }
         }

@@ -44,8 +44,15 @@ final class PossibleValues<V> {
         for (Step<V> step : steps) {
             long invoked = step.write().operation().index();
             state = step.index() == invoked
-                    ? new State<>(state.mayBeInitial(), Stream.concat(state.writes().stream(), Stream.of(step.write())).toList())
-                    : new State<>(false, state.writes().stream().filter(old -> old.operation().completed() > invoked).toList());
+                    ? new State<>(
+                            state.mayBeInitial(),
+                            Stream.concat(state.writes().stream(), Stream.of(step.write()))
+                                    .toList())
+                    : new State<>(
+                            false,
+                            state.writes().stream()
+                                    .filter(old -> old.operation().completed() > invoked)
+                                    .toList());
             since.put(step.index(), state);
         }
     }
@@ -66,7 +73,8 @@ final class PossibleValues<V> {
             if (state.mayBeInitial()) {
                 values.add(initial);
             }
-            state.writes().stream().filter(write -> write.operation().index() != ignoredOperation)
+            state.writes().stream()
+                    .filter(write -> write.operation().index() != ignoredOperation)
                     .forEach(write -> values.add(write.value()));
         });
         return values;

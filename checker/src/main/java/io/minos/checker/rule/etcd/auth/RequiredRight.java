@@ -13,8 +13,19 @@ import org.jspecify.annotations.Nullable;
  * @param certain false if the store may or may not demand it: lacking it explains a denial, and does not forbid a success
  * @param shape the part of the request that needs it, if some version of etcd overlooks that part
  */
-record RequiredRight(Kind kind, KeyRange range, String name, boolean certain, @Nullable String shape) {
-    enum Kind { READ, WRITE, BE_USER, HAVE_ROLE, EXIST }
+record RequiredRight(
+        Kind kind,
+        KeyRange range,
+        String name,
+        boolean certain,
+        @Nullable String shape) {
+    enum Kind {
+        READ,
+        WRITE,
+        BE_USER,
+        HAVE_ROLE,
+        EXIST
+    }
 
     static final RequiredRight ROOT = named(Kind.HAVE_ROLE, AuthCall.ROOT);
     /** Only etcd's newer versions refuse an unknown caller's request that touches no key. */

@@ -33,17 +33,21 @@ final class RequiredRights {
         Stream<RequiredRight> rights = operation.action() instanceof ApiCall
                 ? of(ModelledCall.of(operation).request(), operation, 0)
                 : of((AuthCall) operation.action(), operation, from);
-        return Stream.concat(rights, Stream.of(RequiredRight.KNOWN_USER)).distinct().toList();
+        return Stream.concat(rights, Stream.of(RequiredRight.KNOWN_USER))
+                .distinct()
+                .toList();
     }
 
     private Stream<RequiredRight> of(AuthCall call, Operation operation, long from) {
         KeyRange range = AuthStore.range(call.request());
         return switch (call.rpc()) {
             case "Range" -> Stream.of(RequiredRight.to(Kind.READ, range));
-            case "Watch" -> range.end().equals("\0")
-                    ? Stream.of(RequiredRight.to(Kind.READ, KeyRange.of(range.key())),
-                            RequiredRight.to(Kind.READ, range).shaped(Shapes.OPEN_ENDED_WATCH))
-                    : Stream.of(RequiredRight.to(Kind.READ, range));
+            case "Watch" ->
+                range.end().equals("\0")
+                        ? Stream.of(
+                                RequiredRight.to(Kind.READ, KeyRange.of(range.key())),
+                                RequiredRight.to(Kind.READ, range).shaped(Shapes.OPEN_ENDED_WATCH))
+                        : Stream.of(RequiredRight.to(Kind.READ, range));
             case "LeaseTimeToLive" -> ofLeaseKeys(call, operation, from);
             case "UserGet" -> Stream.of(RequiredRight.named(Kind.BE_USER, call.user()));
             case "RoleGet" -> Stream.of(RequiredRight.named(Kind.HAVE_ROLE, call.role()));
@@ -70,22 +74,30 @@ final class RequiredRights {
         if (request instanceof Request.Range range) {
             return Stream.of(RequiredRight.to(Kind.READ, range.range()));
         } else if (request instanceof Request.DeleteRange delete) {
-            return Stream.of(Kind.WRITE, Kind.READ).limit(delete.prevKv() ? 2 : 1).map(kind -> RequiredRight.to(kind, delete.range()));
+            return Stream.of(Kind.WRITE, Kind.READ)
+                    .limit(delete.prevKv() ? 2 : 1)
+                    .map(kind -> RequiredRight.to(kind, delete.range()));
         } else if (request instanceof Request.Put put) {
-            return Stream.concat(Stream.of(RequiredRight.to(Kind.WRITE, KeyRange.of(put.key()))),
-                    ofOptions(put, operation).map(right -> depth > 0 ? right.shaped(Shapes.PUT_OPTIONS_IN_TXN) : right));
+            return Stream.concat(
+                    Stream.of(RequiredRight.to(Kind.WRITE, KeyRange.of(put.key()))),
+                    ofOptions(put, operation)
+                            .map(right -> depth > 0 ? right.shaped(Shapes.PUT_OPTIONS_IN_TXN) : right));
         } else if (request instanceof Request.LeaseRevoke revoke) {
             return attached.rights(Kind.WRITE, revoke.id(), operation.index(), operation);
         } else if (request instanceof Request.Txn txn) {
-            return Stream.concat(txn.compares().stream().map(compare -> RequiredRight.to(Kind.READ, compare.range())),
-                    Stream.concat(txn.success().stream(), txn.failure().stream()).flatMap(part -> of(part, operation, depth + 1)))
+            return Stream.concat(
+                            txn.compares().stream().map(compare -> RequiredRight.to(Kind.READ, compare.range())),
+                            Stream.concat(txn.success().stream(), txn.failure().stream())
+                                    .flatMap(part -> of(part, operation, depth + 1)))
                     .map(right -> depth > 0 ? right.shaped(Shapes.NESTED_TXN) : right);
         }
         return Stream.empty();
     }
 
     private Stream<RequiredRight> ofOptions(Request.Put put, Operation operation) {
-        List<RequiredRight> rights = new ArrayList<>(attached.rights(Kind.WRITE, put.lease(), operation.index(), operation).toList());
+        List<RequiredRight> rights =
+                new ArrayList<>(attached.rights(Kind.WRITE, put.lease(), operation.index(), operation)
+                        .toList());
         if (put.prevKv()) {
             rights.add(RequiredRight.to(Kind.READ, KeyRange.of(put.key())));
         }

@@ -15,7 +15,12 @@ import java.util.function.Predicate;
  * @param unrestricted whether the user has that role, or authentication is off
  * @param readable sorted by their first key, as {@code writable} is
  */
-record UserRights(String user, boolean exists, boolean unrestricted, List<String> roles, List<KeyRange> readable,
+record UserRights(
+        String user,
+        boolean exists,
+        boolean unrestricted,
+        List<String> roles,
+        List<KeyRange> readable,
         List<KeyRange> writable) {
     private static final String ZERO = "\0";
 
@@ -24,11 +29,14 @@ record UserRights(String user, boolean exists, boolean unrestricted, List<String
         boolean exists = bound.holds(new AuthStore.User(user), value -> !value.equals(AuthStore.ABSENT));
         List<String> roles = store.memberships(user).stream()
                 .filter(membership -> exists && bound.holds(membership, AuthStore.PRESENT::equals))
-                .map(AuthStore.Membership::role).toList();
+                .map(AuthStore.Membership::role)
+                .toList();
         List<KeyRange> readable = new ArrayList<>();
         List<KeyRange> writable = new ArrayList<>();
-        roles.stream().flatMap(role -> store.permissions(role).stream())
-                .sorted(Comparator.comparing(permission -> permission.range().key())).forEach(permission -> {
+        roles.stream()
+                .flatMap(role -> store.permissions(role).stream())
+                .sorted(Comparator.comparing(permission -> permission.range().key()))
+                .forEach(permission -> {
                     if (bound.holds(permission, type -> type.contains("READ"))) {
                         readable.add(permission.range());
                     }
@@ -54,13 +62,14 @@ record UserRights(String user, boolean exists, boolean unrestricted, List<String
     }
 
     boolean permit(RequiredRight right) {
-        return unrestricted || switch (right.kind()) {
-            case READ -> cover(readable, right.range());
-            case WRITE -> cover(writable, right.range());
-            case BE_USER -> user.equals(right.name());
-            case HAVE_ROLE -> roles.contains(right.name());
-            case EXIST -> exists;
-        };
+        return unrestricted
+                || switch (right.kind()) {
+                    case READ -> cover(readable, right.range());
+                    case WRITE -> cover(writable, right.range());
+                    case BE_USER -> user.equals(right.name());
+                    case HAVE_ROLE -> roles.contains(right.name());
+                    case EXIST -> exists;
+                };
     }
 
     /** Returns whether the ranges together hold every key of another, whether it exists or not. */
@@ -86,6 +95,9 @@ record UserRights(String user, boolean exists, boolean unrestricted, List<String
     }
 
     private static String words(List<KeyRange> ranges) {
-        return ranges.isEmpty() ? "nothing" : String.join(", ", ranges.stream().map(KeyRange::toString).distinct().toList());
+        return ranges.isEmpty()
+                ? "nothing"
+                : String.join(
+                        ", ", ranges.stream().map(KeyRange::toString).distinct().toList());
     }
 }

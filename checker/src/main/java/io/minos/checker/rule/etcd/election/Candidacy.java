@@ -24,6 +24,7 @@ final class Candidacy {
 
     /** The unlocks, resignations and revocations that delete the key if they take effect. */
     private final List<Operation> releases = new ArrayList<>();
+
     private final long coveredUntilNanos;
 
     /** The create revision; 0 until a response has shown it. */
@@ -36,7 +37,8 @@ final class Candidacy {
         key = ElectionAction.keyOf(acquire.name(), leaseId);
         lease = leases.byId(leaseId);
         create = acquire instanceof ElectionAction.Campaign campaign ? campaign.rev() : 0;
-        coveredUntilNanos = lease == null ? 0 : lease.cover(drift).map(Cover::untilNanos).orElse(0L);
+        coveredUntilNanos =
+                lease == null ? 0 : lease.cover(drift).map(Cover::untilNanos).orElse(0L);
         if (lease != null) {
             releases.addAll(lease.revokes);
         }
@@ -59,20 +61,25 @@ final class Candidacy {
 
     /** Returns whether the key, once created, cannot have been deleted before the operation completed. */
     boolean lastsThrough(Operation operation) {
-        return call.ok() && operation.completedNanos() < coveredUntilNanos
+        return call.ok()
+                && operation.completedNanos() < coveredUntilNanos
                 && releases.stream().allMatch(release -> release.index() > operation.completed());
     }
 
     /** Returns an acknowledged request after which the key cannot exist at this revision. */
     Optional<Operation> releasedBy(long revision, Operation operation) {
-        return releases.stream().filter(release -> release.ok()
-                && (release.action() instanceof LeaseAction || call.completed() < release.index())
-                && (release.completed() < operation.index() || release.revision() > 0 && release.revision() <= revision)).findFirst();
+        return releases.stream()
+                .filter(release -> release.ok()
+                        && (release.action() instanceof LeaseAction || call.completed() < release.index())
+                        && (release.completed() < operation.index()
+                                || release.revision() > 0 && release.revision() <= revision))
+                .findFirst();
     }
 
     /** Returns whether a renewal found the lease gone while an earlier one covered it. */
     boolean lostItsLeaseEarly() {
-        return lease != null && lease.keepAlives.stream().anyMatch(renewal -> Leases.toldGone(renewal) && lastsThrough(renewal));
+        return lease != null
+                && lease.keepAlives.stream().anyMatch(renewal -> Leases.toldGone(renewal) && lastsThrough(renewal));
     }
 
     /** Returns the value that the call gave the key. */

@@ -42,6 +42,7 @@ final class CandidateQueue {
 
     /** In the order of their responses. */
     private final List<Candidacy> acquired = new ArrayList<>();
+
     private final List<Sighting> sightings = new ArrayList<>();
 
     /** @param operations all calls for one name */
@@ -56,7 +57,8 @@ final class CandidateQueue {
             if (operation.action() instanceof ElectionAction.Acquire) {
                 Candidacy candidacy = new Candidacy(operation, Leases.of(history), drift);
                 if (byKey.putIfAbsent(candidacy.key, candidacy) != null) {
-                    ruling.doubt("lease " + candidacy.leaseId + " was used for two calls, which this check cannot tell apart");
+                    ruling.doubt("lease " + candidacy.leaseId
+                            + " was used for two calls, which this check cannot tell apart");
                     byKey.clear();
                     return;
                 }
@@ -64,8 +66,10 @@ final class CandidateQueue {
                 named(operation).ifPresent(candidacy -> candidacy.add(operation));
             }
         }
-        byKey.values().stream().filter(candidacy -> candidacy.call.ok())
-                .sorted(Comparator.comparingLong(candidacy -> candidacy.call.completed())).forEach(acquired::add);
+        byKey.values().stream()
+                .filter(candidacy -> candidacy.call.ok())
+                .sorted(Comparator.comparingLong(candidacy -> candidacy.call.completed()))
+                .forEach(acquired::add);
     }
 
     /** Returns how many calls acquired the lock or the leadership. */
@@ -91,9 +95,13 @@ final class CandidateQueue {
 
     private Optional<Candidacy> named(Operation operation) {
         Action action = operation.action();
-        return Optional.ofNullable(action instanceof ElectionAction.Unlock unlock ? unlock.key()
-                : action instanceof ElectionAction.Resign resign ? resign.key()
-                : action instanceof ElectionAction.Proclaim proclaim ? proclaim.key() : null).map(byKey::get);
+        return Optional.ofNullable(
+                        action instanceof ElectionAction.Unlock unlock
+                                ? unlock.key()
+                                : action instanceof ElectionAction.Resign resign
+                                        ? resign.key()
+                                        : action instanceof ElectionAction.Proclaim proclaim ? proclaim.key() : null)
+                .map(byKey::get);
     }
 
     /** etcd's Campaign does not look at its own key again, so only a lock proves that the key still exists. */
@@ -116,7 +124,8 @@ final class CandidateQueue {
      */
     private void observed(Operation stream, List<ElectionAction.Observed> responses) {
         // A fault may excuse the order of a stream, so the first disorder must not hide what no fault excuses.
-        if (responses.stream().anyMatch(response -> requester(stream, response.seen().kv()) == null)) return;
+        if (responses.stream()
+                .anyMatch(response -> requester(stream, response.seen().kv()) == null)) return;
         Kv previous = null;
         long reached = Told.of(history).newestBefore(stream.index());
         for (ElectionAction.Observed response : responses) {
@@ -129,9 +138,14 @@ final class CandidateQueue {
             } else if (previous != null) {
                 skips = wasReplaced(previous);
             }
-            if (skips || revision < reached || revision > response.revision()
+            if (skips
+                    || revision < reached
+                    || revision > response.revision()
                     || response.revision() > Told.of(history).oldestAfter(stream.completed())) {
-                wrong("out-of-order", stream, "skips or repeats a value, or has a revision out of order, at " + response);
+                wrong(
+                        "out-of-order",
+                        stream,
+                        "skips or repeats a value, or has a revision out of order, at " + response);
                 return;
             }
             leader(at(stream, revision), kv);
@@ -143,12 +157,23 @@ final class CandidateQueue {
     /** A stream turns to the next leader only when it has delivered all events of the last one's key. */
     private boolean wasReplaced(Kv value) {
         Candidacy leader = byKey.get(value.key());
-        return leader != null && leader.proclamations.stream().anyMatch(later -> later.ok() && later.revision() > value.mod());
+        return leader != null
+                && leader.proclamations.stream().anyMatch(later -> later.ok() && later.revision() > value.mod());
     }
 
     private static Operation at(Operation stream, long revision) {
-        return new Operation(stream.index(), stream.completed(), stream.invokedNanos(), stream.completedNanos(), stream.process(),
-                stream.node(), stream.f(), stream.outcome(), stream.action(), null, new Event.Facts(revision, 0, null));
+        return new Operation(
+                stream.index(),
+                stream.completed(),
+                stream.invokedNanos(),
+                stream.completedNanos(),
+                stream.process(),
+                stream.node(),
+                stream.f(),
+                stream.outcome(),
+                stream.action(),
+                null,
+                new Event.Facts(revision, 0, null));
     }
 
     /** Returns the candidate who has requested the key, its lease and its value; null after reporting that none has. */
@@ -158,8 +183,11 @@ final class CandidateQueue {
             inexcusable(read, "shows no key that a candidate has requested");
             return null;
         }
-        if (kv.lease() != first.leaseId || (!kv.value().equals(first.firstValue())
-                && first.proclamations.stream().map(CandidateQueue::value).noneMatch(kv.value()::equals))) {
+        if (kv.lease() != first.leaseId
+                || (!kv.value().equals(first.firstValue())
+                        && first.proclamations.stream()
+                                .map(CandidateQueue::value)
+                                .noneMatch(kv.value()::equals))) {
             inexcusable(read, "shows a lease or a value that no request of the candidate has", first.call);
             return null;
         }
@@ -170,46 +198,68 @@ final class CandidateQueue {
         Candidacy first = requester(read, kv);
         if (kv == null || first == null) return;
         if (!isCreatedAt(first, kv.create()) || !isCurrent(first, kv, read)) {
-            wrong("wrong-key", read, "shows a value, version or revision that the candidate's requests do not explain",
+            wrong(
+                    "wrong-key",
+                    read,
+                    "shows a value, version or revision that the candidate's requests do not explain",
                     first.call);
             return;
         }
         first.create = kv.create();
         exists(read, first);
         requireNoOtherHolder(read, first);
-        long renewedNanos = first.lease == null || first.lease.ttlSeconds() == 0 ? Long.MAX_VALUE : first.lease.lastRenewedNanos();
+        long renewedNanos =
+                first.lease == null || first.lease.ttlSeconds() == 0 ? Long.MAX_VALUE : first.lease.lastRenewedNanos();
         // The service renews the lease once, when the call begins.
-        long overdueNanos = renewedNanos == Long.MAX_VALUE ? -1 : Calm.of(history).overdueNanos(
-                Math.max(renewedNanos, lastCallNanos(first)), first.lease.ttlSeconds(), read.invokedNanos());
+        long overdueNanos = renewedNanos == Long.MAX_VALUE
+                ? -1
+                : Calm.of(history)
+                        .overdueNanos(
+                                Math.max(renewedNanos, lastCallNanos(first)),
+                                first.lease.ttlSeconds(),
+                                read.invokedNanos());
         if (overdueNanos > LeaseCheck.END_BOUND.toNanos()) {
-            wrong("outlives", read, "shows a key " + overdueNanos / 1_000_000 + " ms after its lease must have expired", first.call);
+            wrong(
+                    "outlives",
+                    read,
+                    "shows a key " + overdueNanos / 1_000_000 + " ms after its lease must have expired",
+                    first.call);
         }
     }
 
     private static long lastCallNanos(Candidacy candidacy) {
-        return candidacy.proclamations.stream().mapToLong(Operation::completedNanos).reduce(candidacy.call.completedNanos(), Math::max);
+        return candidacy.proclamations.stream()
+                .mapToLong(Operation::completedNanos)
+                .reduce(candidacy.call.completedNanos(), Math::max);
     }
 
     private boolean isCreatedAt(Candidacy candidacy, long revision) {
         Operation call = candidacy.call;
-        return candidacy.mayHaveCreate(revision) && revision > Told.of(history).newestBefore(call.index())
+        return candidacy.mayHaveCreate(revision)
+                && revision > Told.of(history).newestBefore(call.index())
                 && (!call.ok() || revision <= call.revision())
-                && RevisionOwners.of(history).of(revision).filter(owner -> owner.operation().index() != call.index()).isEmpty();
+                && RevisionOwners.of(history)
+                        .of(revision)
+                        .filter(owner -> owner.operation().index() != call.index())
+                        .isEmpty();
     }
 
     /** Returns whether the value, the mod revision and the version are those of the last change up to the read's revision. */
     private static boolean isCurrent(Candidacy candidacy, Kv kv, Operation read) {
         List<Operation> certain = candidacy.proclamations.stream()
-                .filter(proclamation -> proclamation.ok() && proclamation.revision() <= read.revision()).toList();
+                .filter(proclamation -> proclamation.ok() && proclamation.revision() <= read.revision())
+                .toList();
         List<Operation> possible = candidacy.proclamations.stream()
-                .filter(proclamation -> proclamation.indefinite() && proclamation.index() < read.completed()).toList();
+                .filter(proclamation -> proclamation.indefinite() && proclamation.index() < read.completed())
+                .toList();
         Optional<Operation> last = certain.stream().max(Comparator.comparingLong(Operation::revision));
         long mod = last.map(Operation::revision).orElse(kv.create());
         long unknown = kv.version() - 1 - certain.size();
         if (unknown < 0 || unknown > possible.size() || kv.mod() < mod || kv.mod() > read.revision()) {
             return false;
         }
-        return kv.mod() == mod ? kv.value().equals(last.map(CandidateQueue::value).orElseGet(candidacy::firstValue))
+        return kv.mod() == mod
+                ? kv.value().equals(last.map(CandidateQueue::value).orElseGet(candidacy::firstValue))
                 : unknown > 0 && possible.stream().map(CandidateQueue::value).anyMatch(kv.value()::equals);
     }
 
@@ -222,27 +272,38 @@ final class CandidateQueue {
         if (operation.ok() && (candidacy == null || !candidacy.mayHaveCreate(proclaim.rev()))) {
             wrong("not-leader", operation, "succeeded, although no such key was created at that revision");
         } else if (operation.ok()) {
-            candidacy.releasedBy(operation.revision(), operation).ifPresent(release ->
-                    wrong("not-leader", operation, "succeeded after the key was deleted", release));
-        } else if ("election-not-leader".equals(operation.error()) && candidacy != null && candidacy.create == proclaim.rev()
-                && candidacy.call.completed() < operation.index() && candidacy.lastsThrough(operation)) {
+            candidacy
+                    .releasedBy(operation.revision(), operation)
+                    .ifPresent(
+                            release -> wrong("not-leader", operation, "succeeded after the key was deleted", release));
+        } else if ("election-not-leader".equals(operation.error())
+                && candidacy != null
+                && candidacy.create == proclaim.rev()
+                && candidacy.call.completed() < operation.index()
+                && candidacy.lastsThrough(operation)) {
             wrong(kind("wrong-refusal", candidacy), operation, "was refused while its key must exist", candidacy.call);
         }
     }
 
     private void exists(Operation operation, Candidacy first) {
         sightings.add(new Sighting(operation, first));
-        first.releasedBy(operation.revision(), operation).ifPresent(release ->
-                wrong("unreleased", operation, "shows the key " + first.key + " after it was deleted", release));
+        first.releasedBy(operation.revision(), operation)
+                .ifPresent(release -> wrong(
+                        "unreleased", operation, "shows the key " + first.key + " after it was deleted", release));
     }
 
     /** @param first the holder that the operation reports; null if it reports none */
     private void requireNoOtherHolder(Operation operation, @Nullable Candidacy first) {
         int at = Sorted.firstNotBelow(operation.completed(), acquired, candidacy -> candidacy.call.completed());
-        for (Candidacy other : acquired.subList(Math.max(0, at - NEIGHBOURS), Math.min(acquired.size(), at + NEIGHBOURS))) {
+        for (Candidacy other :
+                acquired.subList(Math.max(0, at - NEIGHBOURS), Math.min(acquired.size(), at + NEIGHBOURS))) {
             if (other != first && other.lastsThrough(operation) && precedes(other, first, operation)) {
-                wrong(kind(first == null ? "wrong-refusal" : "two-holders", other), operation, "passes over " + other.key
-                        + ", which is older, has not been released, and has a lease that an acknowledged renewal covers", other.call);
+                wrong(
+                        kind(first == null ? "wrong-refusal" : "two-holders", other),
+                        operation,
+                        "passes over " + other.key
+                                + ", which is older, has not been released, and has a lease that an acknowledged renewal covers",
+                        other.call);
                 return;
             }
         }
@@ -252,8 +313,11 @@ final class CandidateQueue {
         if (other.call.completed() < operation.index()) {
             return true;
         }
-        return first != null && (other.create > 0 && other.create < first.create
-                || first.call == operation && other.call.completed() < operation.completed() && first.lastsThrough(operation));
+        return first != null
+                && (other.create > 0 && other.create < first.create
+                        || first.call == operation
+                                && other.call.completed() < operation.completed()
+                                && first.lastsThrough(operation));
     }
 
     /** In the order of revisions, a former holder never holds again, and later holders have younger keys. */
@@ -267,10 +331,16 @@ final class CandidateQueue {
                 continue;
             }
             past.add(before.first());
-            if (before.operation().revision() == after.operation().revision() || past.contains(after.first())
+            if (before.operation().revision() == after.operation().revision()
+                    || past.contains(after.first())
                     || after.first().create > 0 && after.first().create <= before.first().create) {
-                wrong("out-of-order", after.operation(), "has " + after.first().key + " first at revision " + after.operation().revision()
-                        + ", which cannot follow " + before.first().key + " at revision " + before.operation().revision(), before.operation());
+                wrong(
+                        "out-of-order",
+                        after.operation(),
+                        "has " + after.first().key + " first at revision "
+                                + after.operation().revision() + ", which cannot follow " + before.first().key
+                                + " at revision " + before.operation().revision(),
+                        before.operation());
                 return;
             }
         }
@@ -282,16 +352,23 @@ final class CandidateQueue {
     }
 
     private void inexcusable(Operation operation, String what, Operation... earlier) {
-        ruling.anomaly(ViolationExcuses.inexcusable("wrong-key",
-                "#" + operation.index() + " (" + operation.says() + ") " + what + ".",
-                Stream.concat(Stream.of(earlier), Stream.of(operation)).toArray(Operation[]::new))
-                .about(operation.action().firstKey()).with(new Impossible(operation.index(), null, null)));
+        ruling.anomaly(ViolationExcuses.inexcusable(
+                        "wrong-key",
+                        "#" + operation.index() + " (" + operation.says() + ") " + what + ".",
+                        Stream.concat(Stream.of(earlier), Stream.of(operation)).toArray(Operation[]::new))
+                .about(operation.action().firstKey())
+                .with(new Impossible(operation.index(), null, null)));
     }
 
     private void wrong(String kind, Operation operation, String what, Operation... earlier) {
-        List<Operation> all = Stream.concat(Stream.of(earlier), Stream.of(operation)).toList();
-        ruling.anomaly(kind, "#" + operation.index() + " (" + operation.says() + ") " + what + ".", operation.action().firstKey(),
-                all.stream().map(Operation::index).toList(), all.stream().map(one -> one.describe() + ".").toList(),
+        List<Operation> all =
+                Stream.concat(Stream.of(earlier), Stream.of(operation)).toList();
+        ruling.anomaly(
+                kind,
+                "#" + operation.index() + " (" + operation.says() + ") " + what + ".",
+                operation.action().firstKey(),
+                all.stream().map(Operation::index).toList(),
+                all.stream().map(one -> one.describe() + ".").toList(),
                 new Impossible(operation.index(), null, null));
     }
 }

@@ -65,11 +65,15 @@ public final class ElectionCheck implements Check {
 
     @Override
     public CheckResult check(History history, Budget budget) {
-        Ruling ruling = new Ruling(name,
-                "One candidate is first at a time, in the order of arrival, until it resigns or its lease ends.", history);
+        Ruling ruling = new Ruling(
+                name,
+                "One candidate is first at a time, in the order of arrival, until it resigns or its lease ends.",
+                history);
         Map<String, List<Operation>> byName = new TreeMap<>();
-        history.operations(acquisition).forEach(call -> byName.putIfAbsent(call.action().firstKey(), new ArrayList<>()));
-        history.operations(ElectionAction.class).stream().filter(call -> byName.containsKey(call.action().firstKey()))
+        history.operations(acquisition)
+                .forEach(call -> byName.putIfAbsent(call.action().firstKey(), new ArrayList<>()));
+        history.operations(ElectionAction.class).stream()
+                .filter(call -> byName.containsKey(call.action().firstKey()))
                 .forEach(call -> byName.get(call.action().firstKey()).add(call));
         long acquisitions = 0;
         for (List<Operation> calls : byName.values()) {
@@ -80,13 +84,17 @@ public final class ElectionCheck implements Check {
             Leases.of(history).all().forEach(new LeaseLives(history, DRIFT, ruling)::judge);
             LeaseResponses.check(history, ruling);
         }
-        long reads = byName.values().stream().flatMap(List::stream).filter(call -> call.ok() && call.action().readOnly()).count();
+        long reads = byName.values().stream()
+                .flatMap(List::stream)
+                .filter(call -> call.ok() && call.action().readOnly())
+                .count();
         ruling.fact("acquisitions", acquisitions);
         ruling.fact("reads", reads);
         if (acquisitions <= byName.size()) {
             ruling.tooLittleLoad("no candidate took over from another");
         }
-        return ruling.result(Quantity.of(acquisitions, "holder") + ", one at a time, as " + Quantity.of(reads, "read") + " confirm");
+        return ruling.result(
+                Quantity.of(acquisitions, "holder") + ", one at a time, as " + Quantity.of(reads, "read") + " confirm");
     }
 
     /**
@@ -94,19 +102,27 @@ public final class ElectionCheck implements Check {
      * response although the leader's value changes, nothing shows that {@code Observe} works.
      */
     private static void doubtSilentObservers(List<Operation> calls, Ruling ruling) {
-        List<Operation> streams = calls.stream().filter(call -> call.ok() && call.action() instanceof ElectionAction.Observe).toList();
+        List<Operation> streams = calls.stream()
+                .filter(call -> call.ok() && call.action() instanceof ElectionAction.Observe)
+                .toList();
         if (streams.stream().anyMatch(stream -> responses(stream).size() > 1)) {
             return;
         }
-        long silent = streams.stream().filter(stream -> calls.stream().anyMatch(call -> isUndelivered(call, stream))).count();
+        long silent = streams.stream()
+                .filter(stream -> calls.stream().anyMatch(call -> isUndelivered(call, stream)))
+                .count();
         if (silent >= SILENT_STREAMS_MIN) {
-            ruling.doubt("no Observe stream delivered a change, although the leader or its value changed during " + silent + " of them");
+            ruling.doubt("no Observe stream delivered a change, although the leader or its value changed during "
+                    + silent + " of them");
         }
     }
 
     private static boolean isUndelivered(Operation change, Operation stream) {
-        return change.ok() && (change.action() instanceof ElectionAction.Proclaim || change.action() instanceof ElectionAction.Campaign)
-                && change.completed() > stream.index() && change.completed() < stream.completed()
+        return change.ok()
+                && (change.action() instanceof ElectionAction.Proclaim
+                        || change.action() instanceof ElectionAction.Campaign)
+                && change.completed() > stream.index()
+                && change.completed() < stream.completed()
                 && responses(stream).stream().allMatch(response -> response.revision() < change.revision());
     }
 

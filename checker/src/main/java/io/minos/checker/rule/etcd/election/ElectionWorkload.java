@@ -10,10 +10,15 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /** One election of etcd's election service. Each candidate that waits occupies a client. */
-public record ElectionWorkload(int share,
+public record ElectionWorkload(
+        int share,
+
         @Meaning("This many candidates campaign. Each occupies one of the scenario's clients while it waits, so raise"
-                + " `concurrency` with them.") int candidates,
-        @Meaning("The candidates' leases have this time to live.") int ttlSeconds)
+                + " `concurrency` with them.")
+        int candidates,
+
+        @Meaning("The candidates' leases have this time to live.")
+        int ttlSeconds)
         implements ServiceWorkload {
     public ElectionWorkload {
         WorkloadBounds.positive("share", share);
@@ -27,8 +32,14 @@ public record ElectionWorkload(int share,
 
     @Override
     public List<String> asks() {
-        return List.of(F.LEASE_GRANT, F.LEASE_KEEP_ALIVE, F.LEASE_REVOKE, ElectionAction.LEADER,
-                ElectionAction.CAMPAIGN, ElectionAction.PROCLAIM, ElectionAction.RESIGN);
+        return List.of(
+                F.LEASE_GRANT,
+                F.LEASE_KEEP_ALIVE,
+                F.LEASE_REVOKE,
+                ElectionAction.LEADER,
+                ElectionAction.CAMPAIGN,
+                ElectionAction.PROCLAIM,
+                ElectionAction.RESIGN);
     }
 
     @Override

@@ -10,10 +10,15 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /** One lock of etcd's lock service. Each contender that waits occupies a client. */
-public record LockServiceWorkload(int share,
+public record LockServiceWorkload(
+        int share,
+
         @Meaning("This many contenders compete. Each occupies one of the scenario's clients while it waits, so raise"
-                + " `concurrency` with them.") int contenders,
-        @Meaning("The contenders' leases have this time to live.") int ttlSeconds)
+                + " `concurrency` with them.")
+        int contenders,
+
+        @Meaning("The contenders' leases have this time to live.")
+        int ttlSeconds)
         implements ServiceWorkload {
     public LockServiceWorkload {
         WorkloadBounds.positive("share", share);
@@ -27,8 +32,13 @@ public record LockServiceWorkload(int share,
 
     @Override
     public List<String> asks() {
-        return List.of(F.LEASE_GRANT, F.LEASE_KEEP_ALIVE, F.LEASE_REVOKE, ElectionAction.LEADER,
-                ElectionAction.LOCK, ElectionAction.UNLOCK);
+        return List.of(
+                F.LEASE_GRANT,
+                F.LEASE_KEEP_ALIVE,
+                F.LEASE_REVOKE,
+                ElectionAction.LEADER,
+                ElectionAction.LOCK,
+                ElectionAction.UNLOCK);
     }
 
     @Override

@@ -33,7 +33,9 @@ public final class EtcdModelCheck implements Check {
             "delete-range {key, range_end, prev_kv} → {header, deleted, prev_kvs}",
             "txn {compare [{key, range_end, target, result, version …}], success [{request_put {…}} …], failure […]}"
                     + " → {header, succeeded, responses [{response_put {…}} …]}",
-            "compact {revision} → {header}", "lease-grant {ID, TTL} → {header, ID, TTL}", "lease-revoke {ID} → {header}",
+            "compact {revision} → {header}",
+            "lease-grant {ID, TTL} → {header, ID, TTL}",
+            "lease-revoke {ID} → {header}",
             "(a fail whose value or error is etcd's message is checked too)");
     static final String KIND = "nonlinearizable";
     private static final Claim WITHOUT_WATCHES = new Claim(Set.of(OperationFamily.WATCHES), Set.of());
@@ -52,20 +54,29 @@ public final class EtcdModelCheck implements Check {
 
     @Override
     public CheckResult check(History history, Budget budget) {
-        var ruling = new Ruling(name(), "Every operation takes effect atomically between its invocation and its response, and a watch"
-                + " delivers every change of its keys once, atomically and in order.", history);
+        var ruling = new Ruling(
+                name(),
+                "Every operation takes effect atomically between its invocation and its response, and a watch"
+                        + " delivers every change of its keys once, atomically and in order.",
+                history);
         long events = 0;
         for (int i = 0; i < stores.size(); i++) {
             ParsedHistory parsed = stores.get(i).parsed();
             judge(stores.get(i), parsed, history, budget.share(stores.size() - i), ruling);
-            events += parsed.operations().stream().mapToLong(one -> one.instruction() instanceof WatchDelivery response ? response.events().size() : 0).sum();
+            events += parsed.operations().stream()
+                    .mapToLong(one -> one.instruction() instanceof WatchDelivery response
+                            ? response.events().size()
+                            : 0)
+                    .sum();
         }
         long operations = stores.stream().mapToLong(EtcdLines::operations).sum();
         if (operations == 0) ruling.doubt("no response shows anything of the state, so there was nothing to check");
         ruling.fact("operations", operations);
         ruling.proved();
         return ruling.result(Quantity.of(operations, "operation")
-                + (stores.size() == 1 ? " on etcd, linearizable" : " on " + Quantity.of(stores.size(), "object") + ", each linearizable")
+                + (stores.size() == 1
+                        ? " on etcd, linearizable"
+                        : " on " + Quantity.of(stores.size(), "object") + ", each linearizable")
                 + (events == 0 ? "" : "; " + Quantity.of(events, "event") + " of watches, in order and none missing"));
     }
 
@@ -73,23 +84,35 @@ public final class EtcdModelCheck implements Check {
         lines.wrongRefusals().forEach(ruling::anomaly);
         // The write of a request that etcd had to refuse would leave a revision that nothing explains.
         if (!lines.wrongRefusals().isEmpty()) return;
-        var search = new RunSearch(history, parsed, new Claim(Set.of(), disorderedResponses(lines, parsed, ruling)), budget);
+        var search =
+                new RunSearch(history, parsed, new Claim(Set.of(), disorderedResponses(lines, parsed, ruling)), budget);
         if (search.proof().isPresent()) {
-            if (parsed.operations().stream().anyMatch(one -> one.serializable() && one.revision() == 0 && one.instruction().contains(RangeQuery.class::isInstance))) {
-                ruling.doubt("a serializable read has no revision in its header, so the state that it shows is unknown; record the header");
+            if (parsed.operations().stream()
+                    .anyMatch(one -> one.serializable()
+                            && one.revision() == 0
+                            && one.instruction().contains(RangeQuery.class::isInstance))) {
+                ruling.doubt(
+                        "a serializable read has no revision in its header, so the state that it shows is unknown; record the header");
             }
             return;
         }
         Optional<DeadEnd> deadEnd = search.deadEnd();
         if (deadEnd.isEmpty()) {
-            ruling.unfinished("the search for one order that explains all responses gave up; raise --time-limit or --memory");
+            ruling.unfinished(
+                    "the search for one order that explains all responses gave up; raise --time-limit or --memory");
         } else if (lines.usesUnnamedLease()) {
-            ruling.doubt("no order was found, but a lease may come from a grant that has no ID and no response; give each grant an ID");
+            ruling.doubt(
+                    "no order was found, but a lease may come from a grant that has no ID and no response; give each grant an ID");
         } else if (deadEnd.get().operation().instruction() instanceof WatchDelivery response) {
             report(lines.watch(response.watch().opened()), deadEnd.get(), ruling);
-        } else if (lines.hasWatches() && new RunSearch(history, parsed, WITHOUT_WATCHES, budget).proof().isPresent()) {
+        } else if (lines.hasWatches()
+                && new RunSearch(history, parsed, WITHOUT_WATCHES, budget)
+                        .proof()
+                        .isPresent()) {
             // The search looks ahead at the events, so a false one can stop it at an operation that is right.
-            ruling.anomaly(deadEnd.get().anomaly("phantom", "The operations have an order, but none that makes the events of the watches."));
+            ruling.anomaly(deadEnd.get()
+                    .anomaly(
+                            "phantom", "The operations have an order, but none that makes the events of the watches."));
         } else {
             ruling.anomaly(deadEnd.get().anomaly(KIND, "No order of the operations explains every response."));
         }
@@ -100,15 +123,20 @@ public final class EtcdModelCheck implements Check {
         Map<Long, WatchOrder> orders = new HashMap<>();
         Set<Long> disordered = new HashSet<>();
         for (RecordedOperation operation : parsed.operations()) {
-            if (!(operation.instruction() instanceof WatchDelivery response) || disordered.contains(response.watch().opened())) continue;
-            orders.computeIfAbsent(response.watch().opened(), absent -> new WatchOrder()).next(response).ifPresent(violation -> {
-                disordered.add(response.watch().opened());
-                report(lines.watch(response.watch().opened()), operation, violation, ruling);
-            });
+            if (!(operation.instruction() instanceof WatchDelivery response)
+                    || disordered.contains(response.watch().opened())) continue;
+            orders.computeIfAbsent(response.watch().opened(), absent -> new WatchOrder())
+                    .next(response)
+                    .ifPresent(violation -> {
+                        disordered.add(response.watch().opened());
+                        report(lines.watch(response.watch().opened()), operation, violation, ruling);
+                    });
         }
         return Set.copyOf(parsed.operations().stream()
-                .filter(one -> one.instruction() instanceof WatchDelivery response && disordered.contains(response.watch().opened()))
-                .map(RecordedOperation::id).toList());
+                .filter(one -> one.instruction() instanceof WatchDelivery response
+                        && disordered.contains(response.watch().opened()))
+                .map(RecordedOperation::id)
+                .toList());
     }
 
     private static void report(String watch, DeadEnd deadEnd, Ruling ruling) {
@@ -120,11 +148,20 @@ public final class EtcdModelCheck implements Check {
             case CREATE -> "create-flag";
             default -> "phantom";
         };
-        report(watch, deadEnd.operation(), new WatchOrder.Violation(kind, String.valueOf(deadEnd.mismatch().getMessage())), ruling);
+        report(
+                watch,
+                deadEnd.operation(),
+                new WatchOrder.Violation(kind, String.valueOf(deadEnd.mismatch().getMessage())),
+                ruling);
     }
 
-    private static void report(String watch, RecordedOperation response, WatchOrder.Violation violation, Ruling ruling) {
-        ruling.anomaly(violation.kind(), "The response #" + response.id() + " of " + watch + " is wrong: " + violation.what() + ".",
-                null, List.of(response.id()), List.of());
+    private static void report(
+            String watch, RecordedOperation response, WatchOrder.Violation violation, Ruling ruling) {
+        ruling.anomaly(
+                violation.kind(),
+                "The response #" + response.id() + " of " + watch + " is wrong: " + violation.what() + ".",
+                null,
+                List.of(response.id()),
+                List.of());
     }
 }

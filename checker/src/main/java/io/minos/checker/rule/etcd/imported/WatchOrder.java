@@ -23,19 +23,31 @@ final class WatchOrder {
         for (WatchDelivery.Event event : response.events()) {
             long revision = event.entry().mod();
             String delivers = "it delivers " + event;
-            if (!response.keys().contains(event.entry().key())) return found("filter", delivers + ", which it does not cover");
-            if (!delivered.add(List.of(event.entry().key(), revision))) return found("unique", delivers + " for the second time");
+            if (!response.keys().contains(event.entry().key())) {
+                return found("filter", delivers + ", which it does not cover");
+            }
+            if (!delivered.add(List.of(event.entry().key(), revision))) {
+                return found("unique", delivers + " for the second time");
+            }
             if (revision < last) return found("ordered", delivers + " after revision " + last);
-            if (revision <= bookmark) return found("bookmarkable", delivers + " after progress up to revision " + bookmark);
+            if (revision <= bookmark) {
+                return found("bookmarkable", delivers + " after progress up to revision " + bookmark);
+            }
             if (revision < response.watch().first()) return found("resumable", delivers + ", which precedes its start");
-            if (revision == before) return found("atomic", "it goes on with revision " + revision + " of the response before it");
+            if (revision == before) {
+                return found("atomic", "it goes on with revision " + revision + " of the response before it");
+            }
             last = revision;
         }
         if (response.ending() != WatchDelivery.Ending.AFTER_HEADER) return Optional.empty();
         long reached = Math.max(last, bookmark);
         bookmark = response.revision();
-        return bookmark >= reached ? Optional.empty()
-                : found("bookmarkable", "it reports progress up to revision " + bookmark + ", after it had reached revision " + reached);
+        return bookmark >= reached
+                ? Optional.empty()
+                : found(
+                        "bookmarkable",
+                        "it reports progress up to revision " + bookmark + ", after it had reached revision "
+                                + reached);
     }
 
     private static Optional<Violation> found(String kind, String what) {

@@ -29,10 +29,12 @@ public final class ShapeDraw {
     private static final Pattern NUMBERED_KEY = Pattern.compile("(.*/)(\\d{1,9})");
     /** The limit for sets, leases and transactions, whose values are read many at a time. */
     private static final int SMALL_BYTES = 300;
+
     private static final int MESSAGE_BYTES = 128 << 10;
     private static final int BYTES_PER_WRITE = 200;
     /** More would make the sums that a weak store may show too many to search. */
     private static final int WIDE_DELTAS_PER_COUNTER = 3;
+
     private static final List<Long> WIDE = List.of(1L << 31, (1L << 32) + 1, (1L << 53) + 1, 1L << 60);
 
     private final Shapes shapes;
@@ -41,6 +43,7 @@ public final class ShapeDraw {
     private final List<String> forms;
     /** The forms that each workload has not had in this round, by its prefix. */
     private final Map<String, List<String>> decks = new HashMap<>();
+
     private final List<String> endings;
     private final Map<String, String> shapedKeys = new HashMap<>();
     private final Map<String, String> plainKeys = new HashMap<>();
@@ -57,22 +60,33 @@ public final class ShapeDraw {
         this.random = random;
         seed = random.nextLong();
         // A text stands for many values, and a literal for one.
-        forms = Shape.OF_VALUES.stream().filter(shapes::has).flatMap(shape -> shape.forms().stream())
-                .flatMap(form -> Collections.nCopies(ValueEncoding.isLiteral(form) ? 1 : 3, form).stream()).toList();
-        endings = Shape.OF_KEYS.stream().filter(shapes::has).flatMap(shape -> shape.forms().stream()).toList();
+        forms = Shape.OF_VALUES.stream()
+                .filter(shapes::has)
+                .flatMap(shape -> shape.forms().stream())
+                .flatMap(form -> Collections.nCopies(ValueEncoding.isLiteral(form) ? 1 : 3, form).stream())
+                .toList();
+        endings = Shape.OF_KEYS.stream()
+                .filter(shapes::has)
+                .flatMap(shape -> shape.forms().stream())
+                .toList();
         bytesLeft = 6L * shapes.valueBytes();
     }
 
     /** @param isElement whether the request adds to a set, whose elements must differ although their keys do */
     public synchronized Action shaped(Action request, ShapedWorkload workload, boolean isElement) {
-        boolean repeats = workload.mayRepeatKeys() && shapes.has(Shape.REPEATED_KEYS)
-                && workload.asks().contains(request.f()) && random.nextInt(6) == 0;
-        int bytesMax = request instanceof Action.OfKey && !isElement ? shapes.valueBytes()
+        boolean repeats = workload.mayRepeatKeys()
+                && shapes.has(Shape.REPEATED_KEYS)
+                && workload.asks().contains(request.f())
+                && random.nextInt(6) == 0;
+        int bytesMax = request instanceof Action.OfKey && !isElement
+                ? shapes.valueBytes()
                 : Math.min(request instanceof CustomAction ? MESSAGE_BYTES : SMALL_BYTES, shapes.valueBytes());
         if (request instanceof CustomAction) usedLiterals.add(new Kv(request.firstKey(), MessageValues.AMBIGUOUS_FORM));
         List<String> deck = decks.computeIfAbsent(workload.prefix(), prefix -> new ArrayList<>());
-        return new ArgumentMap(key -> shapedKeys.computeIfAbsent(key, this::key),
-                (key, value) -> value(isElement ? workload.prefix() : key, value, bytesMax, deck), (key, value) -> value)
+        return new ArgumentMap(
+                        key -> shapedKeys.computeIfAbsent(key, this::key),
+                        (key, value) -> value(isElement ? workload.prefix() : key, value, bytesMax, deck),
+                        (key, value) -> value)
                 .apply(withNumbers(repeats ? withRepeatedKey(request) : withOtherLease(request)));
     }
 
@@ -129,7 +143,9 @@ public final class ShapeDraw {
             return new ObjectAction.Transfer(transfer.from(), transfer.from(), transfer.amount());
         } else if (request instanceof Action.Txn txn) {
             List<Action.Micro> micros = new ArrayList<>(txn.micros());
-            micros.add(random.nextInt(micros.size() + 1), new Action.Micro.Write(oneOf(micros).key(), "v" + extraValue++));
+            micros.add(
+                    random.nextInt(micros.size() + 1),
+                    new Action.Micro.Write(oneOf(micros).key(), "v" + extraValue++));
             return new Action.Txn(micros);
         }
         return request;
@@ -150,14 +166,20 @@ public final class ShapeDraw {
             LeaseAction.Put old = firstPuts.get(0);
             return new LeaseAction.Put(old.lease(), old.key() + "-late-" + put.value(), put.value());
         }
-        return new LeaseAction.Put(put.lease(), firstPuts.remove(random.nextInt(1, firstPuts.size())).key(), put.value());
+        return new LeaseAction.Put(
+                put.lease(),
+                firstPuts.remove(random.nextInt(1, firstPuts.size())).key(),
+                put.value());
     }
 
     private Action withNumbers(Action request) {
         boolean wide = shapes.has(Shape.WIDE_NUMBERS);
         if (request instanceof ObjectAction.CounterAdd add) {
-            long delta = wide && random.nextInt(16) == 0
-                    && wideDeltas.merge(add.key(), 1, Integer::sum) <= WIDE_DELTAS_PER_COUNTER ? oneOf(WIDE) : add.delta();
+            long delta = wide
+                            && random.nextInt(16) == 0
+                            && wideDeltas.merge(add.key(), 1, Integer::sum) <= WIDE_DELTAS_PER_COUNTER
+                    ? oneOf(WIDE)
+                    : add.delta();
             int sign = shapes.has(Shape.DECREMENTS) ? Integer.signum(random.nextInt(-4, 6)) : 1;
             return new ObjectAction.CounterAdd(add.key(), sign * delta);
         } else if (wide && request instanceof ObjectAction.OpenAccounts bank) {
@@ -165,9 +187,13 @@ public final class ShapeDraw {
         } else if (wide && request instanceof ObjectAction.Transfer move) {
             return new ObjectAction.Transfer(move.from(), move.to(), scaled(move.from(), move.amount()));
         } else if (wide && request instanceof ObjectAction.ListTxn txn) {
-            return new ObjectAction.ListTxn(txn.ops().stream().map(op -> op.append() == null || random.nextInt(8) > 0 ? op
-                    : new ObjectAction.ListOp(op.key(),
-                            (random.nextBoolean() ? "-" : "") + (oneOf(WIDE) + Long.parseLong(op.append())))).toList());
+            return new ObjectAction.ListTxn(txn.ops().stream()
+                    .map(op -> op.append() == null || random.nextInt(8) > 0
+                            ? op
+                            : new ObjectAction.ListOp(
+                                    op.key(),
+                                    (random.nextBoolean() ? "-" : "") + (oneOf(WIDE) + Long.parseLong(op.append()))))
+                    .toList());
         }
         return request;
     }

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 public record ShapedPrefix(String text, List<String> lookalikes) {
     /** For the slash, the numbers of keys, and lookalikes that are longer. */
     private static final int SPARE_BYTES = 12;
+
     private static final Map<Shape, List<Map.Entry<String, String>>> CONFUSED = Map.of(
             Shape.SIMILAR_KEYS, List.of(Map.entry("Q", "q"), Map.entry("_", "-")),
             Shape.TEXT_KEYS,
@@ -23,14 +24,18 @@ public record ShapedPrefix(String text, List<String> lookalikes) {
             Shape.UNICODE_KEYS, List.of(Map.entry("é", "e\u0301"), Map.entry("世", "界")));
 
     public static ShapedPrefix below(String parent, Shapes shapes) {
-        List<Map.Entry<String, String>> parts =
-                Shape.OF_KEYS.stream().filter(shapes::has).flatMap(shape -> CONFUSED.get(shape).stream()).toList();
+        List<Map.Entry<String, String>> parts = Shape.OF_KEYS.stream()
+                .filter(shapes::has)
+                .flatMap(shape -> CONFUSED.get(shape).stream())
+                .toList();
         String odd = parts.stream().map(Map.Entry::getKey).collect(Collectors.joining("", "p", ""));
         int room = shapes.keyBytes() - SPARE_BYTES - (parent + odd).getBytes(StandardCharsets.UTF_8).length;
         String name = odd + "p".repeat(Math.max(1, room));
-        Stream<String> others = Stream.concat(Stream.of(name + "0", name.substring(0, name.length() - 1)),
+        Stream<String> others = Stream.concat(
+                Stream.of(name + "0", name.substring(0, name.length() - 1)),
                 parts.stream().map(part -> name.replace(part.getKey(), part.getValue())));
-        return new ShapedPrefix(parent + name + "/", others.map(other -> parent + other + "/").toList());
+        return new ShapedPrefix(
+                parent + name + "/", others.map(other -> parent + other + "/").toList());
     }
 
     /** Deals the lookalikes in turn. */

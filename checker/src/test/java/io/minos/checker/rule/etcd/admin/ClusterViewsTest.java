@@ -33,8 +33,11 @@ class ClusterViewsTest {
     }
 
     private static Script status(Script script, int node, String leader, long index) {
-        return script.ok(node, new MaintenanceAction.Status(),
-                new MaintenanceAction.Status("3.7.0", leader, 2, index, index, 9, 9, false, List.of()), 5);
+        return script.ok(
+                node,
+                new MaintenanceAction.Status(),
+                new MaintenanceAction.Status("3.7.0", leader, 2, index, index, 9, 9, false, List.of()),
+                5);
     }
 
     @ParameterizedTest
@@ -43,14 +46,16 @@ class ClusterViewsTest {
         Supplier<Script> removed = () -> added().ok(REMOVE, 0).pass(3);
         assertThat(refused(added().pass(3), ADD, text)).isEmpty();
         assertThat(refused(removed.get(), ADD, text)).containsExactly("groundless-refusal");
-        assertThat(refused(removed.get().ended(Event.Type.INFO, ADD, "timeout"), ADD, text)).isEmpty();
+        assertThat(refused(removed.get().ended(Event.Type.INFO, ADD, "timeout"), ADD, text))
+                .isEmpty();
     }
 
     @Test
     void a_member_is_not_found_only_if_it_may_have_been_removed() {
         String text = "member not found";
         assertThat(refused(added().write(2), REMOVE, text)).containsExactly("groundless-refusal");
-        assertThat(refused(added().write(2).ended(Event.Type.INFO, REMOVE, "timeout"), REMOVE, text)).isEmpty();
+        assertThat(refused(added().write(2).ended(Event.Type.INFO, REMOVE, "timeout"), REMOVE, text))
+                .isEmpty();
         assertThat(refused(added().ok(REMOVE, 0), ADD, text)).as("the same id").isEmpty();
         assertThat(refused(added().ok(REMOVE, 0).pass(3), ADD, text)).containsExactly("groundless-refusal");
     }
@@ -77,20 +82,26 @@ class ClusterViewsTest {
     void an_index_lags_only_until_its_member_has_acknowledged_writes() {
         Script script = status(status(Script.ofEtcd(), 1, "1", 900), 2, "1", 9);
         assertThat(script.anomalies(new Responses())).isEmpty();
-        assertThat(status(script.writeAt(2, 5).writeAt(2, 5), 2, "1", 11).result(new Responses()).reason())
+        assertThat(status(script.writeAt(2, 5).writeAt(2, 5), 2, "1", 11)
+                        .result(new Responses())
+                        .reason())
                 .contains("reported the applied index 11");
     }
 
     @Test
     void members_that_stay_in_a_term_name_one_leader() {
-        Supplier<Script> named = () -> status(status(Script.ofEtcd(), 1, "1", 9), 2, "2", 9).write(6).write(7);
-        assertThat(named.get().newTerm().writeAt(2, 8).writeAt(2, 9).anomalies(new Responses())).isEmpty();
-        assertThat(named.get().writeAt(2, 8).writeAt(2, 9).anomalies(new Responses())).containsExactly("wrong-status");
+        Supplier<Script> named = () ->
+                status(status(Script.ofEtcd(), 1, "1", 9), 2, "2", 9).write(6).write(7);
+        assertThat(named.get().newTerm().writeAt(2, 8).writeAt(2, 9).anomalies(new Responses()))
+                .isEmpty();
+        assertThat(named.get().writeAt(2, 8).writeAt(2, 9).anomalies(new Responses()))
+                .containsExactly("wrong-status");
     }
 
     @Test
     void a_hash_is_of_the_requested_revision() {
-        assertThat(new Script().ok(new MaintenanceAction.HashKv(5, 7L, 0, 5), 9).anomalies(new Responses())).isEmpty();
+        assertThat(new Script().ok(new MaintenanceAction.HashKv(5, 7L, 0, 5), 9).anomalies(new Responses()))
+                .isEmpty();
         assertThat(new Script().ok(new MaintenanceAction.HashKv(5, 7L, 0, 9), 9).anomalies(new Responses()))
                 .containsExactly("wrong-outcome");
     }

@@ -34,7 +34,8 @@ class MaintenanceChecksTest {
 
     @Test
     void different_hashes_of_the_same_revisions_are_a_violation() {
-        assertThat(hashes(new Script().write(2), 5, 3, 3, 7).result(HASH).verdict()).isEqualTo(Verdict.VALID);
+        assertThat(hashes(new Script().write(2), 5, 3, 3, 7).result(HASH).verdict())
+                .isEqualTo(Verdict.VALID);
         assertThat(hashes(new Script().write(2), 5, 3, 3, 8).anomalies(HASH)).containsExactly("diverged");
         assertThat(hashes(new Script(), 0, -1, 0, 8).anomalies(HASH)).containsExactly("diverged");
     }
@@ -44,7 +45,10 @@ class MaintenanceChecksTest {
         Script mayBeEmpty = new Script().write(2).ok(new Action.Delete("m/key", 1L, null), 3);
         Script mayBeCached = new Script().write(2).ok(new Action.Compact(5), 9);
 
-        assertThat(List.of(hashes(new Script().write(2), 5, 3, 4, 8), hashes(mayBeEmpty, 5, 3, 3, 8), hashes(mayBeCached, 5, 3, 3, 8)))
+        assertThat(List.of(
+                        hashes(new Script().write(2), 5, 3, 4, 8),
+                        hashes(mayBeEmpty, 5, 3, 3, 8),
+                        hashes(mayBeCached, 5, 3, 3, 8)))
                 .allSatisfy(script -> assertThat(script.result(HASH).verdict()).isEqualTo(Verdict.UNKNOWN));
     }
 
@@ -58,8 +62,16 @@ class MaintenanceChecksTest {
 
     @Test
     void after_an_upgrade_only_members_of_one_version_are_compared() {
-        Function<String, Script> upgraded = version -> hashes(status(status(
-                new Script().note(Event.NEMESIS, F.FAULT_INJECT, "kind", "upgrade"), 1, "3.5.9", 5), 2, version, 5), 5, 0, 0, 8);
+        Function<String, Script> upgraded = version -> hashes(
+                status(
+                        status(new Script().note(Event.NEMESIS, F.FAULT_INJECT, "kind", "upgrade"), 1, "3.5.9", 5),
+                        2,
+                        version,
+                        5),
+                5,
+                0,
+                0,
+                8);
 
         assertThat(upgraded.apply("3.6.0").result(HASH).verdict()).isEqualTo(Verdict.UNKNOWN);
         assertThat(upgraded.apply("3.5.9").anomalies(HASH)).containsExactly("diverged");
@@ -67,8 +79,8 @@ class MaintenanceChecksTest {
 
     @Test
     void a_hash_is_refused_as_compacted_only_up_to_a_compaction() {
-        Function<Long, Script> refused = revision -> new Script().ok(new Action.Compact(5), 9)
-                .ended(Event.Type.FAIL, new HashKv(revision), "compacted");
+        Function<Long, Script> refused = revision ->
+                new Script().ok(new Action.Compact(5), 9).ended(Event.Type.FAIL, new HashKv(revision), "compacted");
 
         assertThat(refused.apply(5L).anomalies(RESPONSES)).isEmpty();
         assertThat(refused.apply(6L).anomalies(RESPONSES)).containsExactly("wrong-outcome");
@@ -79,39 +91,61 @@ class MaintenanceChecksTest {
         Script restarted = status(new Script(), 1, "3.6.0", 9).note(Event.RUNNER, F.NODE_STATE, "node", "n1");
 
         assertThat(status(restarted, 1, "3.6.0", 8).anomalies(RESPONSES)).isEmpty();
-        assertThat(status(status(new Script(), 1, "3.6.0", 9), 1, "3.6.0", 8).anomalies(RESPONSES)).containsExactly("wrong-status");
+        assertThat(status(status(new Script(), 1, "3.6.0", 9), 1, "3.6.0", 8).anomalies(RESPONSES))
+                .containsExactly("wrong-status");
     }
 
     private static Script withLearner() {
-        return new Script().ok(1, new Administration.MemberAdd(true, null), new Administration.MemberAdd(true, "a"), 0)
-                .ok(1, new Administration.MemberList(), new Administration.MemberList(List.of(new Action.Member("a", true)),
-                        List.of(new MemberAttributes("a", "", LEARNERS_URL, ""))), 0);
+        return new Script()
+                .ok(1, new Administration.MemberAdd(true, null), new Administration.MemberAdd(true, "a"), 0)
+                .ok(
+                        1,
+                        new Administration.MemberList(),
+                        new Administration.MemberList(
+                                List.of(new Action.Member("a", true)),
+                                List.of(new MemberAttributes("a", "", LEARNERS_URL, ""))),
+                        0);
     }
 
     private static Script updated(boolean learner, String shownUrl) {
         String url = MemberAttributes.unreachableUrl(2);
-        return withLearner().ok(1, new MemberUpdate("a", url), new MemberUpdate("a", url, List.of(new Action.Member("a", learner)),
-                List.of(new MemberAttributes("a", "", shownUrl, ""))), 0);
+        return withLearner()
+                .ok(
+                        1,
+                        new MemberUpdate("a", url),
+                        new MemberUpdate(
+                                "a",
+                                url,
+                                List.of(new Action.Member("a", learner)),
+                                List.of(new MemberAttributes("a", "", shownUrl, ""))),
+                        0);
     }
 
     @Test
     void an_update_changes_the_url_of_a_learner_and_not_its_role() {
-        assertThat(updated(true, MemberAttributes.unreachableUrl(2)).anomalies(RESPONSES)).isEmpty();
+        assertThat(updated(true, MemberAttributes.unreachableUrl(2)).anomalies(RESPONSES))
+                .isEmpty();
         assertThat(updated(true, LEARNERS_URL).anomalies(RESPONSES)).containsExactly("wrong-attribute");
-        assertThat(updated(false, MemberAttributes.unreachableUrl(2)).anomalies(RESPONSES)).containsExactly("promoted-by-update");
+        assertThat(updated(false, MemberAttributes.unreachableUrl(2)).anomalies(RESPONSES))
+                .containsExactly("promoted-by-update");
     }
 
     @Test
     void a_learner_that_never_started_must_not_be_promoted() {
         Action promote = new Administration.MemberPromote("a");
 
-        assertThat(withLearner().ended(Event.Type.INFO, promote, "not-promoted").anomalies(RESPONSES)).isEmpty();
+        assertThat(withLearner().ended(Event.Type.INFO, promote, "not-promoted").anomalies(RESPONSES))
+                .isEmpty();
         assertThat(withLearner().ok(promote, 0).anomalies(RESPONSES)).containsExactly("promoted-unstarted");
     }
 
     @Test
     void a_hash_that_never_changes_proves_nothing() {
-        Function<Long, Verdict> second = hash -> new Script().ok(new HashKv(5, 7L, 0), 9).ok(new HashKv(6, hash, 0), 9).result(HASH).verdict();
+        Function<Long, Verdict> second = hash -> new Script()
+                .ok(new HashKv(5, 7L, 0), 9)
+                .ok(new HashKv(6, hash, 0), 9)
+                .result(HASH)
+                .verdict();
 
         assertThat(second.apply(8L)).isEqualTo(Verdict.VALID);
         assertThat(second.apply(7L)).isEqualTo(Verdict.UNKNOWN);
@@ -119,9 +153,12 @@ class MaintenanceChecksTest {
 
     @Test
     void only_a_gateway_may_lack_hashes() {
-        Function<String, Verdict> through = protocol -> new Script().run("protocol", protocol)
-                .failed(1, new HashKv(5), "no-such-path").failed(2, new HashKv(5), "no-such-path")
-                .result(HASH).verdict();
+        Function<String, Verdict> through = protocol -> new Script()
+                .run("protocol", protocol)
+                .failed(1, new HashKv(5), "no-such-path")
+                .failed(2, new HashKv(5), "no-such-path")
+                .result(HASH)
+                .verdict();
 
         assertThat(through.apply("JSON gateway")).isEqualTo(Verdict.VALID);
         assertThat(through.apply("gRPC")).isEqualTo(Verdict.UNKNOWN);
@@ -131,9 +168,15 @@ class MaintenanceChecksTest {
     void a_revision_is_not_in_the_future_of_a_member_that_has_reported_it() {
         Script restarted = new Script().write(5).note(Event.RUNNER, F.NODE_STATE, "node", "n1");
 
-        assertThat(new Script().write(5).failed(1, new HashKv(5), "future-revision").anomalies(RESPONSES)).containsExactly("wrong-outcome");
-        assertThat(List.of(new Script().write(5).failed(1, new HashKv(6), "future-revision"),
-                new Script().write(5).failed(2, new HashKv(5), "future-revision"), restarted.failed(1, new HashKv(5), "future-revision")))
+        assertThat(new Script()
+                        .write(5)
+                        .failed(1, new HashKv(5), "future-revision")
+                        .anomalies(RESPONSES))
+                .containsExactly("wrong-outcome");
+        assertThat(List.of(
+                        new Script().write(5).failed(1, new HashKv(6), "future-revision"),
+                        new Script().write(5).failed(2, new HashKv(5), "future-revision"),
+                        restarted.failed(1, new HashKv(5), "future-revision")))
                 .allSatisfy(script -> assertThat(script.anomalies(RESPONSES)).isEmpty());
     }
 
@@ -142,9 +185,11 @@ class MaintenanceChecksTest {
         Function<String, Script> started = version -> new Script().run("target", "etcd", "targetVersion", version);
         Script upgraded = started.apply("3.5.9").note(Event.NEMESIS, F.FAULT_INJECT, "kind", "upgrade");
 
-        assertThat(status(started.apply("3.6.0"), 1, "3.6.0", 9).anomalies(RESPONSES)).isEmpty();
+        assertThat(status(started.apply("3.6.0"), 1, "3.6.0", 9).anomalies(RESPONSES))
+                .isEmpty();
         assertThat(status(upgraded, 1, "3.6.0", 9).anomalies(RESPONSES)).isEmpty();
-        assertThat(status(started.apply("3.5.9"), 1, "3.6.0", 9).anomalies(RESPONSES)).containsExactly("wrong-status");
+        assertThat(status(started.apply("3.5.9"), 1, "3.6.0", 9).anomalies(RESPONSES))
+                .containsExactly("wrong-status");
     }
 
     @Test

@@ -36,9 +36,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Short histories of one client after the other. HistoryMutationTest changes every field of long ones. */
 class ApiCheckTest {
     private static final ObjectMapper JSON = JsonMapper.builder()
-            .enable(JsonReadFeature.ALLOW_SINGLE_QUOTES, JsonReadFeature.ALLOW_UNQUOTED_FIELD_NAMES).build();
+            .enable(JsonReadFeature.ALLOW_SINGLE_QUOTES, JsonReadFeature.ALLOW_UNQUOTED_FIELD_NAMES)
+            .build();
     private static final String ALL = "{key:'~/',range_end:'~0'}";
-    private static final String WRITE_AND_READ_2 = "{success:[{request_put:{key:'~/a',value:'x'}},{request_range:{key:'~/a',revision:2}}]}";
+    private static final String WRITE_AND_READ_2 =
+            "{success:[{request_put:{key:'~/a',value:'x'}},{request_range:{key:'~/a',revision:2}}]}";
 
     private final List<Event> events = new ArrayList<>();
 
@@ -52,13 +54,31 @@ class ApiCheckTest {
 
     private void add(Action request, Event.Type type, Action response, String error, long revision) {
         String process = Integer.toString(events.size());
-        events.add(new Event(events.size(), events.size(), process, "n1", Event.Type.INVOKE, request.f(), request, null, null));
-        events.add(new Event(events.size(), events.size(), process, "n1", type, request.f(), response, error,
+        events.add(new Event(
+                events.size(), events.size(), process, "n1", Event.Type.INVOKE, request.f(), request, null, null));
+        events.add(new Event(
+                events.size(),
+                events.size(),
+                process,
+                "n1",
+                type,
+                request.f(),
+                response,
+                error,
                 revision == 0 ? null : new Event.Facts(revision, 2, "a")));
     }
 
     private void note(String f, String value) {
-        events.add(new Event(events.size(), events.size(), Event.RUNNER, null, Event.Type.INFO, f, new Value.Json(json(value)), null, null));
+        events.add(new Event(
+                events.size(),
+                events.size(),
+                Event.RUNNER,
+                null,
+                Event.Type.INFO,
+                f,
+                new Value.Json(json(value)),
+                null,
+                null));
     }
 
     private void ok(String rpc, String request, String response, long revision) {
@@ -76,7 +96,8 @@ class ApiCheckTest {
     }
 
     private static String kv(String key, String value, long create, long mod, long version) {
-        return "{key:'~/%s',value:'%s',create_revision:%d,mod_revision:%d,version:%d}".formatted(key, value, create, mod, version);
+        return "{key:'~/%s',value:'%s',create_revision:%d,mod_revision:%d,version:%d}"
+                .formatted(key, value, create, mod, version);
     }
 
     private void readAll(long revision, String... kvs) {
@@ -100,8 +121,10 @@ class ApiCheckTest {
     /** Returns the kinds of the violations, or the verdict if there are none. */
     private String found() {
         CheckResult result = result();
-        return result.anomalies().isEmpty() ? result.verdict().name()
-                : String.join(" ", result.anomalies().stream().map(Anomaly::kind).toList());
+        return result.anomalies().isEmpty()
+                ? result.verdict().name()
+                : String.join(
+                        " ", result.anomalies().stream().map(Anomaly::kind).toList());
     }
 
     @ParameterizedTest
@@ -122,8 +145,11 @@ class ApiCheckTest {
             """)
     void a_range_is_judged_in_every_field(String options, String response, String expected) {
         twoKeys();
-        ok("Range", "{key:'~/',range_end:'~0'," + options + "}",
-                "{" + response.replace("A", kv("a", "1", 2, 2, 1)).replace("B", kv("b", "2", 3, 3, 1)) + "}", 3);
+        ok(
+                "Range",
+                "{key:'~/',range_end:'~0'," + options + "}",
+                "{" + response.replace("A", kv("a", "1", 2, 2, 1)).replace("B", kv("b", "2", 3, 3, 1)) + "}",
+                3);
 
         assertThat(found()).isEqualTo(expected);
     }
@@ -168,7 +194,8 @@ class ApiCheckTest {
             LeaseRevoke | {ID:7}                                | {}        | 3
             Txn | {success:[{request_delete_range:{key:'~/c',range_end:'\\u0000'}},{request_put:{key:'~/d'}}]} | {succeeded:true,responses:[{response_delete_range:{}},{response_put:{}}]} | 4
             """)
-    void a_request_that_etcd_must_refuse_or_a_stale_read_is_a_violation(String rpc, String request, String response, long revision) {
+    void a_request_that_etcd_must_refuse_or_a_stale_read_is_a_violation(
+            String rpc, String request, String response, long revision) {
         twoKeys();
         compact(3);
         ok(rpc, request, response, revision);
@@ -239,9 +266,19 @@ class ApiCheckTest {
         }
         ok("Range", "{key:'~/c'}", "{}", 3);
         ApiCall refused = new ApiCall("~/", "Put", json("{key:'~/a',ignore_value:true}"));
-        events.add(new Event(events.size(), events.size(), "slow", "n1", Event.Type.INVOKE, refused.f(), refused, null, null));
+        events.add(new Event(
+                events.size(), events.size(), "slow", "n1", Event.Type.INVOKE, refused.f(), refused, null, null));
         ok("DeleteRange", "{key:'" + deletedKey + "'}", "{deleted:" + deleted + "}", 3 + deleted);
-        events.add(new Event(events.size(), events.size(), "slow", "n1", Event.Type.FAIL, refused.f(), refused, "key-not-found", null));
+        events.add(new Event(
+                events.size(),
+                events.size(),
+                "slow",
+                "n1",
+                Event.Type.FAIL,
+                refused.f(),
+                refused,
+                "key-not-found",
+                null));
         ok("Range", "{key:'~/c'}", "{}", 3 + deleted);
 
         assertThat(found()).isEqualTo(expected);
@@ -272,7 +309,8 @@ class ApiCheckTest {
 
         assertThat(found()).isEqualTo("wrong-kvs wrong-deleted");
         assertThat(result().anomalies().get(1).summary())
-                .isEqualTo("The response to #10 (api-delete-range) is wrong: it has deleted 2 keys from ~/b on, but there are 1.");
+                .isEqualTo(
+                        "The response to #10 (api-delete-range) is wrong: it has deleted 2 keys from ~/b on, but there are 1.");
     }
 
     @Test
@@ -281,17 +319,21 @@ class ApiCheckTest {
         ended(Event.Type.INFO, "Put", put("a", "maybe"), "timeout");
         readAll(4, kv("a", "maybe", 2, 4, 2), kv("b", "2", 3, 3, 1));
         Judge judge = new Judge(Runnable::run, Duration.ofMinutes(1));
-        assertThat(judge.judgeRun(History.of(events), CheckContext.NONE).verdict()).isEqualTo(Verdict.VALID);
+        assertThat(judge.judgeRun(History.of(events), CheckContext.NONE).verdict())
+                .isEqualTo(Verdict.VALID);
 
         readAll(4, kv("a", "1", 2, 2, 1), kv("b", "2", 3, 3, 1));
 
-        assertThat(judge.judgeRun(History.of(events), CheckContext.NONE).checks()).filteredOn(check -> check.verdict() == Verdict.INVALID)
-                .extracting(CheckResult::check).containsExactly("api");
+        assertThat(judge.judgeRun(History.of(events), CheckContext.NONE).checks())
+                .filteredOn(check -> check.verdict() == Verdict.INVALID)
+                .extracting(CheckResult::check)
+                .containsExactly("api");
     }
 
     @ParameterizedTest
     @CsvSource({"2, 2, 1, 1, false", "3, 2, 1, 1, true", "2, 2, 2, 1, true", "2, 3, 1, 1, true", "2, 2, 1, 2, true"})
-    void no_fault_excuses_a_response_that_contradicts_itself(long create, long mod, long version, int count, boolean isWrong) {
+    void no_fault_excuses_a_response_that_contradicts_itself(
+            long create, long mod, long version, int count, boolean isWrong) {
         ok("Put", put("a", "1"), "{}", 2);
         ok("Range", ALL, "{kvs:[" + kv("a", "1", create, mod, version) + "],count:" + count + "}", 3);
         var ruling = new Ruling("api", "", History.of(events));
@@ -303,7 +345,8 @@ class ApiCheckTest {
 
     @ParameterizedTest
     @CsvSource({"true, 3, VALID", "false, 3, VALID", "true, 4, wrong-version", "false, 4, wrong-version"})
-    void a_write_that_no_response_shows_may_lie_anywhere_among_the_revisions_of_others(boolean isOwned, int version, String expected) {
+    void a_write_that_no_response_shows_may_lie_anywhere_among_the_revisions_of_others(
+            boolean isOwned, int version, String expected) {
         ok("Put", put("a", "1"), "{}", 2);
         ended(Event.Type.INFO, "Put", put("a", "unseen"), "timeout");
         var other = new Action.Write("r/x", "1");
@@ -362,12 +405,15 @@ class ApiCheckTest {
         readAll(3, kv("a", "1", 2, 2, 1), kv("b", "2", 3, 3, 1));
 
         assertThat(result().verdict()).isEqualTo(Verdict.UNKNOWN);
-        assertThat(result().reason()).contains("no final read of ~/* was answered by n2", "an error that etcd does not have").doesNotContain("n1");
+        assertThat(result().reason())
+                .contains("no final read of ~/* was answered by n2", "an error that etcd does not have")
+                .doesNotContain("n1");
     }
 
     @ParameterizedTest
     @CsvSource({"0, UNKNOWN", "40, VALID"})
-    void a_shape_of_request_that_always_times_out_is_unknown_unless_others_do_so_too(int otherTimeouts, Verdict expected) {
+    void a_shape_of_request_that_always_times_out_is_unknown_unless_others_do_so_too(
+            int otherTimeouts, Verdict expected) {
         for (int i = 0; i < 12; i++) {
             ok("Range", "{key:'~/a'}", "{}", 1);
             ended(Event.Type.FAIL, "Range", "{key:'~/a',sort_order:'DESCEND'}", "request-timed-out");
@@ -377,7 +423,10 @@ class ApiCheckTest {
         }
 
         assertThat(result().verdict()).isEqualTo(expected);
-        assertThat(result().reason().equals("none of 12 requests with Range.sort_order=DESCEND was served (last error: request-timed-out)"))
+        assertThat(
+                        result().reason()
+                                .equals(
+                                        "none of 12 requests with Range.sort_order=DESCEND was served (last error: request-timed-out)"))
                 .isEqualTo(expected == Verdict.UNKNOWN);
     }
 
@@ -385,7 +434,8 @@ class ApiCheckTest {
     void a_field_of_the_wrong_type_is_a_failure_of_the_history_and_no_verdict() {
         ok("Range", "{key:'~/a',limit:'many'}", "{}", 1);
 
-        assertThatThrownBy(this::result).isInstanceOf(HarnessFailure.class)
+        assertThatThrownBy(this::result)
+                .isInstanceOf(HarnessFailure.class)
                 .hasMessage("Operation #0 (api-range) cannot be read: \"limit\" must be a 64-bit integer.");
     }
 
@@ -403,10 +453,13 @@ class ApiCheckTest {
         Judgement judgement = new Judge(Runnable::run, Duration.ofMinutes(1))
                 .judge(History.of(events), List.of(new ApiCheck(), new RevisionMonotonic(), new HeldBackRequests()));
 
-        assertThat(judgement.checks()).extracting(CheckResult::verdict).containsExactly(Verdict.VALID, Verdict.VALID, Verdict.INVALID);
+        assertThat(judgement.checks())
+                .extracting(CheckResult::verdict)
+                .containsExactly(Verdict.VALID, Verdict.VALID, Verdict.INVALID);
         assertThat(judgement.checks().get(2).anomalies()).singleElement().satisfies(anomaly -> {
             assertThat(anomaly.kind()).isEqualTo("refused-write");
-            assertThat(anomaly.looksLike() == null ? null : anomaly.looksLike().name()).isEqualTo(bug);
+            assertThat(anomaly.looksLike() == null ? null : anomaly.looksLike().name())
+                    .isEqualTo(bug);
         });
     }
 
@@ -422,7 +475,8 @@ class ApiCheckTest {
         Judgement judgement = new Judge(Runnable::run, Duration.ofMinutes(1))
                 .judge(History.of(events), List.of(new HeldBackRequests()));
 
-        assertThat(judgement.checks().get(0).anomalies()).singleElement()
+        assertThat(judgement.checks().get(0).anomalies())
+                .singleElement()
                 .satisfies(anomaly -> assertThat(anomaly.looksLike().name()).isEqualTo("etcd issue 18667"));
     }
 
@@ -434,7 +488,9 @@ class ApiCheckTest {
         }
         CheckResult result = ruling.result("");
 
-        assertThat(result.violations()).hasSize(30).allSatisfy(alike ->
-                assertThat(alike.fingerprint().toString()).endsWith(result.anomalies().get(alike.smallest()).kind()));
+        assertThat(result.violations())
+                .hasSize(30)
+                .allSatisfy(alike -> assertThat(alike.fingerprint().toString())
+                        .endsWith(result.anomalies().get(alike.smallest()).kind()));
     }
 }

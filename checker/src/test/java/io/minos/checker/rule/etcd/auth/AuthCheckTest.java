@@ -31,7 +31,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** In each history Ann may read [a, c) by one role, read and write [c, e) by another, and write the key w. */
 class AuthCheckTest {
     private static final ObjectMapper JSON = JsonMapper.builder()
-            .enable(JsonReadFeature.ALLOW_SINGLE_QUOTES, JsonReadFeature.ALLOW_UNQUOTED_FIELD_NAMES).build();
+            .enable(JsonReadFeature.ALLOW_SINGLE_QUOTES, JsonReadFeature.ALLOW_UNQUOTED_FIELD_NAMES)
+            .build();
     private static final Credentials ANN = new Credentials("ann", "t.9");
     private static final String OK = "ok";
     private static final String DENIED = "permission-denied";
@@ -65,21 +66,43 @@ class AuthCheckTest {
     }
 
     private Event invoke(Credentials as, String rpc, String request) {
-        Action action = List.of("Range", "Put", "DeleteRange", "Txn", "LeaseGrant", "LeaseRevoke").contains(rpc)
-                ? new ApiCall(AuthCall.SPACE, rpc, json(request), as, null) : new AuthCall(rpc, json(request), as, null);
-        Event invoked = new Event(events.size(), events.size(), Integer.toString(events.size()), node, Event.Type.INVOKE,
-                action.f(), action, null, null);
+        Action action = List.of("Range", "Put", "DeleteRange", "Txn", "LeaseGrant", "LeaseRevoke")
+                        .contains(rpc)
+                ? new ApiCall(AuthCall.SPACE, rpc, json(request), as, null)
+                : new AuthCall(rpc, json(request), as, null);
+        Event invoked = new Event(
+                events.size(),
+                events.size(),
+                Integer.toString(events.size()),
+                node,
+                Event.Type.INVOKE,
+                action.f(),
+                action,
+                null,
+                null);
         events.add(invoked);
         return invoked;
     }
 
     /** @param outcome {@code ok}, {@code timeout}, or the error of a failure */
     private void complete(Event invoked, String outcome, String response) {
-        Value said = !outcome.equals(OK) ? invoked.said() : invoked.said() instanceof ApiCall call
-                ? call.answered(json(response)) : ((AuthCall) invoked.said()).answered(json(response));
-        Event.Type type = outcome.equals(OK) ? Event.Type.OK : outcome.equals("timeout") ? Event.Type.INFO : Event.Type.FAIL;
-        events.add(new Event(events.size(), events.size(), invoked.process(), invoked.node(), type, invoked.f(), said,
-                outcome.equals(OK) ? null : outcome, null));
+        Value said = !outcome.equals(OK)
+                ? invoked.said()
+                : invoked.said() instanceof ApiCall call
+                        ? call.answered(json(response))
+                        : ((AuthCall) invoked.said()).answered(json(response));
+        Event.Type type =
+                outcome.equals(OK) ? Event.Type.OK : outcome.equals("timeout") ? Event.Type.INFO : Event.Type.FAIL;
+        events.add(new Event(
+                events.size(),
+                events.size(),
+                invoked.process(),
+                invoked.node(),
+                type,
+                invoked.f(),
+                said,
+                outcome.equals(OK) ? null : outcome,
+                null));
     }
 
     private void call(Credentials as, String rpc, String request, String outcome, String response) {
@@ -95,13 +118,29 @@ class AuthCheckTest {
     }
 
     private void restart() {
-        events.add(new Event(events.size(), events.size(), Event.RUNNER, null, Event.Type.INFO, F.NODE_STATE,
-                new Value.Json(json("{node:'" + node + "',state:'exited'}")), null, null));
+        events.add(new Event(
+                events.size(),
+                events.size(),
+                Event.RUNNER,
+                null,
+                Event.Type.INFO,
+                F.NODE_STATE,
+                new Value.Json(json("{node:'" + node + "',state:'exited'}")),
+                null,
+                null));
     }
 
     private void phase(String name) {
-        events.add(new Event(events.size(), events.size(), Event.RUNNER, null, Event.Type.INFO, F.PHASE,
-                new Value.Json(json("{name:'" + name + "'}")), null, null));
+        events.add(new Event(
+                events.size(),
+                events.size(),
+                Event.RUNNER,
+                null,
+                Event.Type.INFO,
+                F.PHASE,
+                new Value.Json(json("{name:'" + name + "'}")),
+                null,
+                null));
     }
 
     private void enoughDecisions() {
@@ -142,7 +181,8 @@ class AuthCheckTest {
             false | UserGrantRole | {user:'ann',role:'root'}
             false | AuthDisable | {}
             """)
-    void a_request_must_be_allowed_exactly_if_the_roles_together_permit_all_of_it(boolean permitted, String rpc, String request) {
+    void a_request_must_be_allowed_exactly_if_the_roles_together_permit_all_of_it(
+            boolean permitted, String rpc, String request) {
         ann(rpc, request, permitted ? OK : DENIED);
         assertThat(anomalies()).isEmpty();
 
@@ -165,13 +205,16 @@ class AuthCheckTest {
         assertThat(result().anomalies()).singleElement().satisfies(anomaly -> {
             assertThat(anomaly.summary()).endsWith("as ann was allowed by n1, although it needs permission to read a.");
             assertThat(anomaly.operations()).contains(revocation.index());
-            assertThat(anomaly.steps()).last().isEqualTo("The rights of ann were then at most: read [c, e); write [c, e), w.");
+            assertThat(anomaly.steps())
+                    .last()
+                    .isEqualTo("The rights of ann were then at most: read [c, e); write [c, e), w.");
         });
     }
 
     @Test
     void a_concurrent_revocation_does_not_hide_the_right_that_was_missing_all_along() {
-        Event txn = invoke(ANN, "Txn", "{compare:[{key:'a'}],success:[{request_txn:{success:[{request_put:{key:'z'}}]}}]}");
+        Event txn =
+                invoke(ANN, "Txn", "{compare:[{key:'a'}],success:[{request_txn:{success:[{request_put:{key:'z'}}]}}]}");
         change("UserRevokeRole", REVOKE);
         complete(txn, OK, "{}");
 
@@ -309,14 +352,26 @@ class AuthCheckTest {
             3.6.10 | 3.6.11 | CVE-2026-44283      | Txn             | {success:[{request_put:{key:'w',prev_kv:true}}]}
             3.7.0  | 3.7.1  | GHSA-xg4h-6gfc-h4m8 | Watch           | {key:'a',range_end:'\\u0000'}
             """)
-    void a_known_bug_is_named_in_the_versions_that_have_it(String has, String fixed, String bug, String rpc, String request) {
+    void a_known_bug_is_named_in_the_versions_that_have_it(
+            String has, String fixed, String bug, String rpc, String request) {
         call(null, "LeaseGrant", "{ID:7,TTL:9000}", OK, "{ID:7,TTL:9000}");
         change("Put", "{key:'z',lease:7}");
         change("Range", "{key:'z'}");
         call(ANN, rpc, request, OK, "{keys:['z']}");
 
-        assertThat(KnownBugs.of("etcd", has).namedIn(result()).anomalies().get(0).looksLike().name()).isEqualTo(bug);
-        assertThat(KnownBugs.of("etcd", fixed).namedIn(result()).anomalies().get(0).looksLike()).isNull();
+        assertThat(KnownBugs.of("etcd", has)
+                        .namedIn(result())
+                        .anomalies()
+                        .get(0)
+                        .looksLike()
+                        .name())
+                .isEqualTo(bug);
+        assertThat(KnownBugs.of("etcd", fixed)
+                        .namedIn(result())
+                        .anomalies()
+                        .get(0)
+                        .looksLike())
+                .isNull();
     }
 
     @Test

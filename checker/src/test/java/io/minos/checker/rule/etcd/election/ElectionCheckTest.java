@@ -47,7 +47,8 @@ class ElectionCheckTest {
         return script.ok(new Lock("e", lease, "e/" + lease), revision);
     }
 
-    private static Script read(Script script, long lease, String value, long create, long mod, long version, long revision) {
+    private static Script read(
+            Script script, long lease, String value, long create, long mod, long version, long revision) {
         return script.ok(new Leader("e", new Seen(new Kv("e/" + lease, value, create, mod, version, lease))), revision);
     }
 
@@ -55,7 +56,8 @@ class ElectionCheckTest {
     void a_resignation_ends_an_outage_of_writes_and_a_read_of_the_leader_does_not() {
         Script run = read(elected().fault("kill"), 1, "v1", 2, 2, 1, 2).pass(3).ok(RESIGN, 3);
 
-        assertThat(ServiceSummary.of(run.history()).availability().recoveries()).singleElement()
+        assertThat(ServiceSummary.of(run.history()).availability().recoveries())
+                .singleElement()
                 .satisfies(recovery -> assertThat(recovery.writesMillis()).isBetween(3_000L, 3_100L));
     }
 
@@ -67,10 +69,12 @@ class ElectionCheckTest {
 
     @Test
     void a_candidate_takes_over_only_after_a_release_or_an_expiry() {
-        assertThat(campaign(elected().ok(RESIGN, 3), 2, 4).result(ELECTION).verdict()).isEqualTo(Verdict.VALID);
+        assertThat(campaign(elected().ok(RESIGN, 3), 2, 4).result(ELECTION).verdict())
+                .isEqualTo(Verdict.VALID);
         assertThat(campaign(elected().pass(10), 2, 4).anomalies(ELECTION)).isEmpty();
         assertThat(campaign(elected(), 2, 3).anomalies(ELECTION)).containsExactly("two-holders");
-        assertThat(campaign(elected().ok(new Resign("e", "e/1", 1, 1), 2), 2, 3).anomalies(ELECTION)).containsExactly("two-holders");
+        assertThat(campaign(elected().ok(new Resign("e", "e/1", 1, 1), 2), 2, 3).anomalies(ELECTION))
+                .containsExactly("two-holders");
         assertThat(elected().result(ELECTION).verdict()).isEqualTo(Verdict.UNKNOWN);
     }
 
@@ -93,17 +97,27 @@ class ElectionCheckTest {
     void the_leader_shows_its_last_proclamation() {
         Action proclaim = new Proclaim("e", "e/1", 2, 1, "new");
 
-        assertThat(read(elected().ok(proclaim, 3), 1, "new", 2, 3, 2, 3).anomalies(ELECTION)).isEmpty();
-        assertThat(read(elected().ok(proclaim, 3), 1, "v1", 2, 2, 1, 3).anomalies(ELECTION)).containsExactly("wrong-key");
-        assertThat(read(elected().ended(Event.Type.INFO, proclaim, "timeout"), 1, "new", 2, 3, 2, 3).anomalies(ELECTION)).isEmpty();
+        assertThat(read(elected().ok(proclaim, 3), 1, "new", 2, 3, 2, 3).anomalies(ELECTION))
+                .isEmpty();
+        assertThat(read(elected().ok(proclaim, 3), 1, "v1", 2, 2, 1, 3).anomalies(ELECTION))
+                .containsExactly("wrong-key");
+        assertThat(read(elected().ended(Event.Type.INFO, proclaim, "timeout"), 1, "new", 2, 3, 2, 3)
+                        .anomalies(ELECTION))
+                .isEmpty();
     }
 
     private static List<String> observed(int... versions) {
         List<String> values = List.of("v1", "second", "third");
-        List<ElectionAction.Observed> responses = IntStream.of(versions).mapToObj(version -> new ElectionAction.Observed(
-                version + 1, new Seen(new Kv("e/1", values.get(version - 1), 2, version + 1, version, 1)))).toList();
-        return elected().during(new ElectionAction.Observe("e", responses), script -> script
-                .ok(new Proclaim("e", "e/1", 2, 1, "second"), 3).ok(new Proclaim("e", "e/1", 2, 1, "third"), 4)).anomalies(ELECTION);
+        List<ElectionAction.Observed> responses = IntStream.of(versions)
+                .mapToObj(version -> new ElectionAction.Observed(
+                        version + 1, new Seen(new Kv("e/1", values.get(version - 1), 2, version + 1, version, 1))))
+                .toList();
+        return elected()
+                .during(
+                        new ElectionAction.Observe("e", responses),
+                        script -> script.ok(new Proclaim("e", "e/1", 2, 1, "second"), 3)
+                                .ok(new Proclaim("e", "e/1", 2, 1, "third"), 4))
+                .anomalies(ELECTION);
     }
 
     @Test
@@ -116,19 +130,32 @@ class ElectionCheckTest {
 
     @Test
     void a_leader_is_gone_after_it_has_resigned() {
-        assertThat(read(elected().ok(RESIGN, 3), 1, "v1", 2, 2, 1, 3).anomalies(ELECTION)).containsExactly("unreleased");
-        assertThat(elected().ok(RESIGN, 3).ok(new Proclaim("e", "e/1", 2, 1, "x"), 4).anomalies(ELECTION)).containsExactly("not-leader");
-        assertThat(read(elected().pass(30), 1, "v1", 2, 2, 1, 2).anomalies(ELECTION)).containsExactly("outlives");
+        assertThat(read(elected().ok(RESIGN, 3), 1, "v1", 2, 2, 1, 3).anomalies(ELECTION))
+                .containsExactly("unreleased");
+        assertThat(elected()
+                        .ok(RESIGN, 3)
+                        .ok(new Proclaim("e", "e/1", 2, 1, "x"), 4)
+                        .anomalies(ELECTION))
+                .containsExactly("not-leader");
+        assertThat(read(elected().pass(30), 1, "v1", 2, 2, 1, 2).anomalies(ELECTION))
+                .containsExactly("outlives");
     }
 
     @Test
     void refusals_need_a_leader_that_may_be_gone() {
         Action proclaim = new Proclaim("e", "e/1", 2, 1, "x");
 
-        assertThat(elected().ended(Event.Type.FAIL, READ, "election-no-leader").anomalies(ELECTION)).containsExactly("wrong-refusal");
-        assertThat(elected().ended(Event.Type.FAIL, proclaim, "election-not-leader").anomalies(ELECTION)).containsExactly("wrong-refusal");
-        assertThat(elected().ended(Event.Type.INFO, RESIGN, "timeout").ended(Event.Type.FAIL, READ, "election-no-leader")
-                .anomalies(ELECTION)).isEmpty();
+        assertThat(elected().ended(Event.Type.FAIL, READ, "election-no-leader").anomalies(ELECTION))
+                .containsExactly("wrong-refusal");
+        assertThat(elected()
+                        .ended(Event.Type.FAIL, proclaim, "election-not-leader")
+                        .anomalies(ELECTION))
+                .containsExactly("wrong-refusal");
+        assertThat(elected()
+                        .ended(Event.Type.INFO, RESIGN, "timeout")
+                        .ended(Event.Type.FAIL, READ, "election-no-leader")
+                        .anomalies(ELECTION))
+                .isEmpty();
     }
 
     @Test
@@ -141,11 +168,15 @@ class ElectionCheckTest {
     @Test
     void a_lock_explains_one_revision_and_one_that_gave_up_explains_two() {
         Check revisions = new RevisionMonotonic();
-        Function<Long, Script> gaveUp = revision -> new Script().write(2)
-                .ended(Event.Type.INFO, new Lock("e", 1, null), "timeout").write(revision);
+        Function<Long, Script> gaveUp = revision -> new Script()
+                .write(2)
+                .ended(Event.Type.INFO, new Lock("e", 1, null), "timeout")
+                .write(revision);
 
-        assertThat(lock(new Script().write(2), 1, 3).write(4).anomalies(revisions)).isEmpty();
-        assertThat(lock(new Script().write(2), 1, 3).write(5).anomalies(revisions)).containsExactly("gap");
+        assertThat(lock(new Script().write(2), 1, 3).write(4).anomalies(revisions))
+                .isEmpty();
+        assertThat(lock(new Script().write(2), 1, 3).write(5).anomalies(revisions))
+                .containsExactly("gap");
         assertThat(gaveUp.apply(5L).anomalies(revisions)).isEmpty();
         assertThat(gaveUp.apply(6L).anomalies(revisions)).containsExactly("gap");
     }
@@ -155,14 +186,23 @@ class ElectionCheckTest {
     }
 
     private static List<String> observedTakeover(ElectionAction.Observed... responses) {
-        return elected().during(new ElectionAction.Observe("e", List.of(responses)), script ->
-                campaign(script.ok(new Proclaim("e", "e/1", 2, 1, "last"), 3).ok(RESIGN, 4), 2, 5)).anomalies(ELECTION);
+        return elected()
+                .during(
+                        new ElectionAction.Observe("e", List.of(responses)),
+                        script -> campaign(
+                                script.ok(new Proclaim("e", "e/1", 2, 1, "last"), 3)
+                                        .ok(RESIGN, 4),
+                                2,
+                                5))
+                .anomalies(ELECTION);
     }
 
     @Test
     void an_observer_sees_the_last_value_of_a_leader_before_the_next_leader() {
-        assertThat(observedTakeover(value(1, "v1", 2, 2, 1), value(1, "last", 2, 3, 2), value(2, "v2", 5, 5, 1))).isEmpty();
-        assertThat(observedTakeover(value(1, "v1", 2, 2, 1), value(2, "v2", 5, 5, 1))).containsExactly("out-of-order");
+        assertThat(observedTakeover(value(1, "v1", 2, 2, 1), value(1, "last", 2, 3, 2), value(2, "v2", 5, 5, 1)))
+                .isEmpty();
+        assertThat(observedTakeover(value(1, "v1", 2, 2, 1), value(2, "v2", 5, 5, 1)))
+                .containsExactly("out-of-order");
     }
 
     /** During each stream the leader proclaims once; a stream delivers at most the value before and the value after. */
@@ -172,10 +212,13 @@ class ElectionCheckTest {
             long revision = version + 2;
             Action proclaim = new Proclaim("e", "e/1", 2, 1, "v" + (version + 1));
             List<ElectionAction.Observed> responses = IntStream.range(version, version + delivered)
-                    .mapToObj(shown -> value(1, "v" + shown, 2, shown + 1, shown)).toList();
+                    .mapToObj(shown -> value(1, "v" + shown, 2, shown + 1, shown))
+                    .toList();
             script.during(new ElectionAction.Observe("e", responses), open -> open.ok(proclaim, revision));
         }
-        return campaign(script.ok(RESIGN, count + 3), 2, count + 4).result(ELECTION).verdict();
+        return campaign(script.ok(RESIGN, count + 3), 2, count + 4)
+                .result(ELECTION)
+                .verdict();
     }
 
     @Test

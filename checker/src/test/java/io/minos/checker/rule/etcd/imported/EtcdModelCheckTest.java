@@ -111,7 +111,8 @@ class EtcdModelCheckTest {
             range {key a, limit many} -> {};    many is not a whole number
             """)
     void what_etcd_does_not_know_is_refused_with_its_line(String operations, String message) {
-        assertThatThrownBy(() -> judged(EdnNotation.read(directory, operations))).isInstanceOf(HarnessFailure.class)
+        assertThatThrownBy(() -> judged(EdnNotation.read(directory, operations)))
+                .isInstanceOf(HarnessFailure.class)
                 .hasMessageContaining("line 1: " + message);
     }
 
@@ -127,7 +128,9 @@ class EtcdModelCheckTest {
             boolean isLegal = hasOrder(calls, Store.empty());
             if (!isLegal) impossible++;
 
-            assertThat(result.verdict() != Verdict.INVALID).as("%s%n%s", calls, result.reason()).isEqualTo(isLegal);
+            assertThat(result.verdict() != Verdict.INVALID)
+                    .as("%s%n%s", calls, result.reason())
+                    .isEqualTo(isLegal);
             assertThat(result.reason()).doesNotContain("gave up");
         }
         assertThat(impossible).isBetween(histories / 5, histories * 4 / 5);
@@ -136,18 +139,28 @@ class EtcdModelCheckTest {
     @ParameterizedTest
     @CsvSource({"1", "2", "3"})
     void a_long_history_is_explained_unless_one_response_is_stale(long seed) throws IOException {
-        assertThat(judged(recording(history(new SplittableRandom(seed), 150, 20, -1))).verdict()).isEqualTo(Verdict.VALID);
-        assertThat(judged(recording(history(new SplittableRandom(seed), 150, 20, 60))).verdict()).isEqualTo(Verdict.INVALID);
+        assertThat(judged(recording(history(new SplittableRandom(seed), 150, 20, -1)))
+                        .verdict())
+                .isEqualTo(Verdict.VALID);
+        assertThat(judged(recording(history(new SplittableRandom(seed), 150, 20, 60)))
+                        .verdict())
+                .isEqualTo(Verdict.INVALID);
     }
 
     private static boolean hasOrder(List<Call> calls, Store store) {
         long deadline = calls.stream().mapToLong(Call::returned).min().orElse(Long.MAX_VALUE);
-        return deadline == Long.MAX_VALUE || calls.stream().filter(call -> call.invoked() < deadline).anyMatch(call -> {
-            Etcd.Step step = Etcd.step(store, call.request()).orElseThrow();
-            return (call.answer() == null || call.answer().equals(step.answer())
-                    || (call.answer().equals(WITHOUT_HEADER) && step.answer() instanceof Answer.Put))
-                    && hasOrder(calls.stream().filter(other -> !other.equals(call)).toList(), step.after());
-        });
+        return deadline == Long.MAX_VALUE
+                || calls.stream().filter(call -> call.invoked() < deadline).anyMatch(call -> {
+                    Etcd.Step step = Etcd.step(store, call.request()).orElseThrow();
+                    return (call.answer() == null
+                                    || call.answer().equals(step.answer())
+                                    || (call.answer().equals(WITHOUT_HEADER) && step.answer() instanceof Answer.Put))
+                            && hasOrder(
+                                    calls.stream()
+                                            .filter(other -> !other.equals(call))
+                                            .toList(),
+                                    step.after());
+                });
     }
 
     /** @param stale the call that is answered by the store as it was in the middle of its past */
@@ -156,12 +169,15 @@ class EtcdModelCheckTest {
         List<Call> calls = new ArrayList<>();
         for (int i = 0; i < length; i++) {
             Store store = past.get(i == stale ? i / 2 : i);
-            Request request = i == stale && length > 10 ? new Request.Range(KeyRange.all(), 0) : request(random, store.revision());
+            Request request = i == stale && length > 10
+                    ? new Request.Range(KeyRange.all(), 0)
+                    : request(random, store.revision());
             Etcd.Step step = Etcd.step(store, request).orElseThrow();
             boolean isIndeterminate = !request.readsOnly() && random.nextInt(indeterminateOneIn) == 0;
             long invoked = (i - random.nextLong(CLIENTS - 1)) * 1000 + i;
             long returned = isIndeterminate ? Long.MAX_VALUE : (i + random.nextLong(CLIENTS - 1)) * 1000 + 500 + i;
-            Answer answer = step.answer() instanceof Answer.Put && random.nextInt(4) == 0 ? WITHOUT_HEADER : step.answer();
+            Answer answer =
+                    step.answer() instanceof Answer.Put && random.nextInt(4) == 0 ? WITHOUT_HEADER : step.answer();
             calls.add(new Call(invoked, returned, request, isIndeterminate ? null : answer));
             past.add(i == stale || (isIndeterminate && random.nextBoolean()) ? past.get(i) : step.after());
         }
@@ -174,11 +190,16 @@ class EtcdModelCheckTest {
             case 0 -> new Request.Range(KeyRange.all(), 0);
             case 1 -> new Request.Range(KeyRange.of(key), 1 + random.nextLong(revision + 1));
             case 2 -> new Request.DeleteRange(KeyRange.of(key), true);
-            case 3 -> new Request.Txn(List.of(Compare.number(key, Compare.Target.MOD, Compare.Result.LESS, revision)),
-                    List.of(new Request.Put(key, "t")), List.of(new Request.Range(KeyRange.of(key), 0)));
+            case 3 ->
+                new Request.Txn(
+                        List.of(Compare.number(key, Compare.Target.MOD, Compare.Result.LESS, revision)),
+                        List.of(new Request.Put(key, "t")),
+                        List.of(new Request.Range(KeyRange.of(key), 0)));
             case 4 -> new Request.Compaction(Math.max(0, revision - 2));
             case 5 -> random.nextBoolean() ? new Request.LeaseGrant(7, 60) : new Request.LeaseRevoke(7);
-            default -> new Request.Put(key, String.valueOf(random.nextInt(3)), random.nextInt(4) == 0 ? 7 : 0, false, false, false);
+            default ->
+                new Request.Put(
+                        key, String.valueOf(random.nextInt(3)), random.nextInt(4) == 0 ? 7 : 0, false, false, false);
         };
     }
 
@@ -190,20 +211,33 @@ class EtcdModelCheckTest {
             String start = "{:process " + i + " :f :" + request[0] + " :type :";
             events.put(call.invoked(), start + "invoke :value " + request[1] + "}");
             if (call.answer() == null) continue;
-            events.put(call.returned(), start + (call.answer() instanceof Answer.Refused ? "fail" : "ok") + " :value " + edn(call.answer()) + "}");
+            events.put(
+                    call.returned(),
+                    start + (call.answer() instanceof Answer.Refused ? "fail" : "ok") + " :value " + edn(call.answer())
+                            + "}");
         }
         return HistoryFile.read(Files.write(directory.resolve("history.edn"), events.values()), null);
     }
 
     private static String edn(Request request) {
         return switch (request) {
-            case Request.Range range -> "range {%s :revision %d}".formatted(
-                    range.range().end().isEmpty() ? ":key " + range.range().key() : ":key a :range_end z", range.revision());
+            case Request.Range range ->
+                "range {%s :revision %d}"
+                        .formatted(
+                                range.range().end().isEmpty()
+                                        ? ":key " + range.range().key()
+                                        : ":key a :range_end z",
+                                range.revision());
             case Request.Put put -> "put {:key %s :value %s :lease %d}".formatted(put.key(), put.value(), put.lease());
-            case Request.DeleteRange delete -> "delete-range {:key %s :prev_kv true}".formatted(delete.range().key());
-            case Request.Txn txn -> "txn {:compare [{:key %s :target mod :result less :mod_revision %d}] :success [{:request_%s}] :failure [{:request_%s}]}"
-                    .formatted(txn.compares().getFirst().range().key(), txn.compares().getFirst().number(), edn(txn.success().getFirst()),
-                            edn(txn.failure().getFirst()));
+            case Request.DeleteRange delete ->
+                "delete-range {:key %s :prev_kv true}".formatted(delete.range().key());
+            case Request.Txn txn ->
+                "txn {:compare [{:key %s :target mod :result less :mod_revision %d}] :success [{:request_%s}] :failure [{:request_%s}]}"
+                        .formatted(
+                                txn.compares().getFirst().range().key(),
+                                txn.compares().getFirst().number(),
+                                edn(txn.success().getFirst()),
+                                edn(txn.failure().getFirst()));
             case Request.Compaction compaction -> "compact {:revision %d}".formatted(compaction.revision());
             case Request.LeaseGrant _ -> "lease-grant {:ID 7 :TTL 60}";
             default -> "lease-revoke {:ID 7}";
@@ -211,19 +245,31 @@ class EtcdModelCheckTest {
     }
 
     private static String edn(Answer answer) {
-        if (answer instanceof Answer.Refused refused) return "\"" + refused.error().text() + "\"";
-        return "{:header {:revision " + answer.revision() + "} " + switch (answer) {
-            case Answer.Range range -> ":count " + range.count() + " :kvs " + edn(range.kvs());
-            case Answer.DeleteRange delete -> ":deleted " + delete.deleted() + " :prev_kvs " + edn(delete.prevs());
-            case Answer.Txn txn -> ":succeeded %s :responses [{:response_%s %s}]".formatted(txn.succeeded(), txn.succeeded() ? "put" : "range",
-                    edn(txn.answers().getFirst()));
-            case Answer.LeaseGrant _ -> ":ID 7 :TTL 60";
-            default -> "";
-        } + "}";
+        if (answer instanceof Answer.Refused refused) {
+            return "\"" + refused.error().text() + "\"";
+        }
+        return "{:header {:revision " + answer.revision() + "} "
+                + switch (answer) {
+                    case Answer.Range range -> ":count " + range.count() + " :kvs " + edn(range.kvs());
+                    case Answer.DeleteRange delete ->
+                        ":deleted " + delete.deleted() + " :prev_kvs " + edn(delete.prevs());
+                    case Answer.Txn txn ->
+                        ":succeeded %s :responses [{:response_%s %s}]"
+                                .formatted(
+                                        txn.succeeded(),
+                                        txn.succeeded() ? "put" : "range",
+                                        edn(txn.answers().getFirst()));
+                    case Answer.LeaseGrant _ -> ":ID 7 :TTL 60";
+                    default -> "";
+                }
+                + "}";
     }
 
     private static String edn(List<KeyValue> kvs) {
-        return kvs.stream().map(kv -> "{:key %s :value %s :create_revision %d :mod_revision %d :version %d :lease %d}"
-                .formatted(kv.key(), kv.value(), kv.create(), kv.mod(), kv.version(), kv.lease())).toList().toString();
+        return kvs.stream()
+                .map(kv -> "{:key %s :value %s :create_revision %d :mod_revision %d :version %d :lease %d}"
+                        .formatted(kv.key(), kv.value(), kv.create(), kv.mod(), kv.version(), kv.lease()))
+                .toList()
+                .toString();
     }
 }

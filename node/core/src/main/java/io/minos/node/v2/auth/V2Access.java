@@ -21,18 +21,26 @@ public record V2Access(V2Auth auth, Optional<V2User> user) {
      */
     public boolean mayUse(String key, boolean recursive, boolean write) {
         if (user.isEmpty()) {
-            return auth.role(V2Auth.GUEST).filter(guest -> allows(guest, key, false, write)).isPresent();
+            return auth.role(V2Auth.GUEST)
+                    .filter(guest -> allows(guest, key, false, write))
+                    .isPresent();
         }
-        return user.get().getRoles().getNameList().stream().flatMap(name -> auth.role(name).stream()).anyMatch(role -> allows(role, key, recursive, write));
+        return user.get().getRoles().getNameList().stream()
+                .flatMap(name -> auth.role(name).stream())
+                .anyMatch(role -> allows(role, key, recursive, write));
     }
 
     /** The root's own role is asked about no key: it has even those that its pattern does not cover. */
     private static boolean allows(V2Role role, String key, boolean recursive, boolean write) {
-        List<String> patterns = (write ? role.getRights().getWrite() : role.getRights().getRead()).getNameList();
-        return role.getName().equals(V2Auth.ROOT) || patterns.stream().anyMatch(pattern -> covers(pattern, key, recursive));
+        List<String> patterns =
+                (write ? role.getRights().getWrite() : role.getRights().getRead()).getNameList();
+        return role.getName().equals(V2Auth.ROOT)
+                || patterns.stream().anyMatch(pattern -> covers(pattern, key, recursive));
     }
 
     private static boolean covers(String pattern, String key, boolean recursive) {
-        return pattern.endsWith("*") ? key.startsWith(pattern.substring(0, pattern.length() - 1)) : !recursive && key.equals(pattern);
+        return pattern.endsWith("*")
+                ? key.startsWith(pattern.substring(0, pattern.length() - 1))
+                : !recursive && key.equals(pattern);
     }
 }

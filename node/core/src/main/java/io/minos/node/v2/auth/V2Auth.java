@@ -21,8 +21,10 @@ public record V2Auth(boolean isEnabled, SortedMap<String, V2User> users, SortedM
     public static final V2Auth INITIAL = new V2Auth(false, new TreeMap<>(), new TreeMap<>());
 
     private static final V2Names EVERY_KEY = V2Names.newBuilder().addName("/*").build();
-    static final V2Rights ALL = V2Rights.newBuilder().setRead(EVERY_KEY).setWrite(EVERY_KEY).build();
-    private static final V2Role ROOT_ROLE = V2Role.newBuilder().setName(ROOT).setRights(ALL).build();
+    static final V2Rights ALL =
+            V2Rights.newBuilder().setRead(EVERY_KEY).setWrite(EVERY_KEY).build();
+    private static final V2Role ROOT_ROLE =
+            V2Role.newBuilder().setName(ROOT).setRights(ALL).build();
 
     public V2Auth {
         users = Collections.unmodifiableSortedMap(new TreeMap<>(users));
@@ -40,7 +42,11 @@ public record V2Auth(boolean isEnabled, SortedMap<String, V2User> users, SortedM
 
     /** For a snapshot. */
     public V2AuthState stored() {
-        return V2AuthState.newBuilder().setEnabled(isEnabled).addAllUsers(users.values()).addAllRoles(roles.values()).build();
+        return V2AuthState.newBuilder()
+                .setEnabled(isEnabled)
+                .addAllUsers(users.values())
+                .addAllRoles(roles.values())
+                .build();
     }
 
     /** The user {@code root} has the role {@code root}, whatever was taken from it. */
@@ -49,8 +55,13 @@ public record V2Auth(boolean isEnabled, SortedMap<String, V2User> users, SortedM
     }
 
     static V2User withItsRoles(V2User user) {
-        boolean lacksRoot = user.getName().equals(ROOT) && !user.getRoles().getNameList().contains(ROOT);
-        return lacksRoot ? user.toBuilder().setRoles(user.getRoles().toBuilder().addName(ROOT)).build() : user;
+        boolean lacksRoot =
+                user.getName().equals(ROOT) && !user.getRoles().getNameList().contains(ROOT);
+        return lacksRoot
+                ? user.toBuilder()
+                        .setRoles(user.getRoles().toBuilder().addName(ROOT))
+                        .build()
+                : user;
     }
 
     public Optional<V2Role> role(String name) {

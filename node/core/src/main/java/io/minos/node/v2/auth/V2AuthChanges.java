@@ -26,10 +26,16 @@ public final class V2AuthChanges {
                 case PUT_ROLE -> putRole(auth, change.getPutRole());
                 case DELETE_ROLE -> deleteRole(auth, change.getDeleteRole());
                 case ENABLED -> change.getEnabled() ? enable(auth) : disable(auth);
-                case CHANGE_NOT_SET -> throw new IllegalArgumentException("a change of the v2 API's users without a change");
+                case CHANGE_NOT_SET ->
+                    throw new IllegalArgumentException("a change of the v2 API's users without a change");
             };
         } catch (Refusal refusal) {
-            return new Decided(auth, V2AuthAnswer.newBuilder().setStatus(refusal.status).setRefusal("auth: " + refusal.getMessage()).build());
+            return new Decided(
+                    auth,
+                    V2AuthAnswer.newBuilder()
+                            .setStatus(refusal.status)
+                            .setRefusal("auth: " + refusal.getMessage())
+                            .build());
         }
     }
 
@@ -48,11 +54,17 @@ public final class V2AuthChanges {
     }
 
     private static Decided done(V2Auth next, int status, V2User shown) {
-        return new Decided(next, V2AuthAnswer.newBuilder().setStatus(status).setUser(shown.toBuilder().clearPasswordHash()).build());
+        return new Decided(
+                next,
+                V2AuthAnswer.newBuilder()
+                        .setStatus(status)
+                        .setUser(shown.toBuilder().clearPasswordHash())
+                        .build());
     }
 
     private static Decided done(V2Auth next, int status, V2Role shown) {
-        return new Decided(next, V2AuthAnswer.newBuilder().setStatus(status).setRole(shown).build());
+        return new Decided(
+                next, V2AuthAnswer.newBuilder().setStatus(status).setRole(shown).build());
     }
 
     // ------------------------------------------------------------------ users
@@ -63,7 +75,8 @@ public final class V2AuthChanges {
         boolean hasRoles = put.getUser().getRoles().getNameCount() > 0;
         Optional<V2User> old = auth.user(put.getUser().getName());
         if (changesRoles || !hasRoles && old.isPresent()) {
-            return updateUser(auth, put, old.orElseThrow(() -> noUser(put.getUser().getName(), ".")));
+            return updateUser(
+                    auth, put, old.orElseThrow(() -> noUser(put.getUser().getName(), ".")));
         }
         return createUser(auth, V2Auth.withItsRoles(put.getUser()), hasRoles ? OK : CREATED);
     }
@@ -135,7 +148,10 @@ public final class V2AuthChanges {
         checkIsNotRoot(put.getName());
         Optional<V2Role> old = auth.role(put.getName());
         if (!isEmpty(put.getGrant()) || !isEmpty(put.getRevoke())) {
-            return updateRole(auth, put, old.orElseThrow(() -> new Refusal(NOT_FOUND, "Role " + put.getName() + " does not exist.")));
+            return updateRole(
+                    auth,
+                    put,
+                    old.orElseThrow(() -> new Refusal(NOT_FOUND, "Role " + put.getName() + " does not exist.")));
         }
         if (old.isPresent()) {
             throw new Refusal(CONFLICT, "Role " + put.getName() + " already exists.");
@@ -146,14 +162,19 @@ public final class V2AuthChanges {
     private static Decided updateRole(V2Auth auth, V2Role put, V2Role old) throws Refusal {
         V2Rights rights = old.getRights();
         if (put.hasGrant()) {
-            rights = V2Rights.newBuilder().setRead(granted(rights.getRead(), put.getGrant().getRead(), "read"))
-                    .setWrite(granted(rights.getWrite(), put.getGrant().getWrite(), "write")).build();
+            rights = V2Rights.newBuilder()
+                    .setRead(granted(rights.getRead(), put.getGrant().getRead(), "read"))
+                    .setWrite(granted(rights.getWrite(), put.getGrant().getWrite(), "write"))
+                    .build();
         }
         if (put.hasRevoke()) {
-            rights = V2Rights.newBuilder().setRead(revoked(rights.getRead(), put.getRevoke().getRead()))
-                    .setWrite(revoked(rights.getWrite(), put.getRevoke().getWrite())).build();
+            rights = V2Rights.newBuilder()
+                    .setRead(revoked(rights.getRead(), put.getRevoke().getRead()))
+                    .setWrite(revoked(rights.getWrite(), put.getRevoke().getWrite()))
+                    .build();
         }
-        V2Role role = V2Role.newBuilder().setName(old.getName()).setRights(rights).build();
+        V2Role role =
+                V2Role.newBuilder().setName(old.getName()).setRights(rights).build();
         if (role.equals(old)) {
             throw new Refusal(BAD_REQUEST, "Role not updated. Use grant/revoke to update the role.");
         }
@@ -196,7 +217,12 @@ public final class V2AuthChanges {
         if (!auth.users().containsKey(V2Auth.ROOT)) {
             throw new Refusal(CONFLICT, "No root user available, please create one");
         }
-        V2Auth withGuest = auth.roles().containsKey(V2Auth.GUEST) ? auth : auth.with(V2Role.newBuilder().setName(V2Auth.GUEST).setRights(V2Auth.ALL).build());
+        V2Auth withGuest = auth.roles().containsKey(V2Auth.GUEST)
+                ? auth
+                : auth.with(V2Role.newBuilder()
+                        .setName(V2Auth.GUEST)
+                        .setRights(V2Auth.ALL)
+                        .build());
         return done(withGuest.enabled(true));
     }
 

@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The service v3electionpb.Election (etcd 3.4, clientv3/concurrency/election.go). */
 public final class Elections {
-    private static final RpcException NO_LEADER_KEY = new RpcException(Code.UNKNOWN, "\"leader\" field must be provided");
+    private static final RpcException NO_LEADER_KEY =
+            new RpcException(Code.UNKNOWN, "\"leader\" field must be provided");
     private static final RpcException NOT_LEADER = new RpcException(Code.UNKNOWN, "election: not leader");
     private static final RpcException NO_LEADER = new RpcException(Code.UNKNOWN, "election: no leader");
 
@@ -42,7 +43,10 @@ public final class Elections {
 
     public CompletableFuture<ProclaimResponse> proclaim(ProclaimRequest request) {
         return request.hasLeader()
-                ? proclaim(request.getLeader(), request.getValue()).thenApply(txn -> ProclaimResponse.newBuilder().setHeader(txn.getHeader()).build())
+                ? proclaim(request.getLeader(), request.getValue())
+                        .thenApply(txn -> ProclaimResponse.newBuilder()
+                                .setHeader(txn.getHeader())
+                                .build())
                 : CompletableFuture.failedFuture(NO_LEADER_KEY);
     }
 
@@ -60,18 +64,25 @@ public final class Elections {
     }
 
     public CompletableFuture<LeaderResponse> leader(LeaderRequest request) {
-        return ClientErrors.in(backend.range(Keys.first(Keys.prefix(request.getName())))).thenApply(range -> {
-            if (range.getKvsCount() == 0) {
-                throw NO_LEADER;
-            }
-            return LeaderResponse.newBuilder().setHeader(range.getHeader()).setKv(range.getKvs(0)).build();
-        });
+        return ClientErrors.in(backend.range(Keys.first(Keys.prefix(request.getName()))))
+                .thenApply(range -> {
+                    if (range.getKvsCount() == 0) {
+                        throw NO_LEADER;
+                    }
+                    return LeaderResponse.newBuilder()
+                            .setHeader(range.getHeader())
+                            .setKv(range.getKvs(0))
+                            .build();
+                });
     }
 
     /** One who does not lead any more resigns as well as any. */
     public CompletableFuture<ResignResponse> resign(ResignRequest request) {
         return request.hasLeader()
-                ? resign(request.getLeader()).thenApply(txn -> ResignResponse.newBuilder().setHeader(txn.getHeader()).build())
+                ? resign(request.getLeader())
+                        .thenApply(txn -> ResignResponse.newBuilder()
+                                .setHeader(txn.getHeader())
+                                .build())
                 : CompletableFuture.failedFuture(NO_LEADER_KEY);
     }
 
@@ -94,7 +105,10 @@ public final class Elections {
 
         Candidacy(CampaignRequest request, long lease, CompletableFuture<CampaignResponse> answer) {
             this.request = request;
-            this.ours = LeaderKey.newBuilder().setName(request.getName()).setKey(Keys.of(request.getName(), lease)).setLease(lease);
+            this.ours = LeaderKey.newBuilder()
+                    .setName(request.getName())
+                    .setKey(Keys.of(request.getName(), lease))
+                    .setLease(lease);
             this.answer = answer;
         }
 
@@ -118,7 +132,9 @@ public final class Elections {
             if (before.getValue().equals(request.getValue())) {
                 awaitTurn(txn);
             } else {
-                proclaim(ours.build(), request.getValue()).thenAccept(proclaimed -> awaitTurn(txn)).exceptionally(this::withdraw); // the header stays the first one's, as in etcd
+                proclaim(ours.build(), request.getValue())
+                        .thenAccept(proclaimed -> awaitTurn(txn))
+                        .exceptionally(this::withdraw); // the header stays the first one's, as in etcd
             }
         }
 
@@ -126,10 +142,14 @@ public final class Elections {
             CompletableFuture<Void> turn = Turn.await(backend, Keys.prefix(request.getName()), ours.getRev() - 1);
             answer.whenComplete((elected, failure) -> turn.cancel(false));
             turn.thenAccept(come -> {
-                if (!answer.complete(CampaignResponse.newBuilder().setHeader(stood.getHeader()).setLeader(ours).build())) {
-                    resign(ours.build());
-                }
-            }).exceptionally(this::withdraw);
+                        if (!answer.complete(CampaignResponse.newBuilder()
+                                .setHeader(stood.getHeader())
+                                .setLeader(ours)
+                                .build())) {
+                            resign(ours.build());
+                        }
+                    })
+                    .exceptionally(this::withdraw);
         }
 
         private @Nullable Void withdraw(Throwable failure) {

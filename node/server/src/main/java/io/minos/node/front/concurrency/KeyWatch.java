@@ -45,7 +45,10 @@ final class KeyWatch implements Backend.WatchSink {
     @Override
     public void send(WatchResponse response) {
         if (response.getCanceled()) {
-            fail(response.getCompactRevision() > 0 ? new RpcException(EtcdError.COMPACTED) : new RpcException(Code.UNKNOWN, response.getCancelReason()));
+            fail(
+                    response.getCompactRevision() > 0
+                            ? new RpcException(EtcdError.COMPACTED)
+                            : new RpcException(Code.UNKNOWN, response.getCancelReason()));
             return;
         }
         for (Event event : response.getEventsList()) {

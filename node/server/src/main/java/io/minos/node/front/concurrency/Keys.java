@@ -36,13 +36,24 @@ final class Keys {
 
     /** The contender that came first: it holds the lock, it leads. */
     static RangeRequest first(ByteString prefix) {
-        return RangeRequest.newBuilder().setKey(prefix).setRangeEnd(end(prefix)).setLimit(1)
-                .setSortTarget(SortTarget.CREATE).setSortOrder(SortOrder.ASCEND).build();
+        return RangeRequest.newBuilder()
+                .setKey(prefix)
+                .setRangeEnd(end(prefix))
+                .setLimit(1)
+                .setSortTarget(SortTarget.CREATE)
+                .setSortOrder(SortOrder.ASCEND)
+                .build();
     }
 
     static RangeRequest lastUpTo(ByteString prefix, long createRevisionMax) {
-        return RangeRequest.newBuilder().setKey(prefix).setRangeEnd(end(prefix)).setLimit(1)
-                .setSortTarget(SortTarget.CREATE).setSortOrder(SortOrder.DESCEND).setMaxCreateRevision(createRevisionMax).build();
+        return RangeRequest.newBuilder()
+                .setKey(prefix)
+                .setRangeEnd(end(prefix))
+                .setLimit(1)
+                .setSortTarget(SortTarget.CREATE)
+                .setSortOrder(SortOrder.DESCEND)
+                .setMaxCreateRevision(createRevisionMax)
+                .build();
     }
 
     static RangeRequest get(ByteString key) {
@@ -51,11 +62,19 @@ final class Keys {
 
     /** It is the very key that was created then; 0: it does not exist. */
     static Compare createdAt(ByteString key, long revision) {
-        return Compare.newBuilder().setResult(CompareResult.EQUAL).setTarget(CompareTarget.CREATE).setKey(key).setCreateRevision(revision).build();
+        return Compare.newBuilder()
+                .setResult(CompareResult.EQUAL)
+                .setTarget(CompareTarget.CREATE)
+                .setKey(key)
+                .setCreateRevision(revision)
+                .build();
     }
 
     static RequestOp putOp(ByteString key, ByteString value, long lease) {
-        return RequestOp.newBuilder().setRequestPut(PutRequest.newBuilder().setKey(key).setValue(value).setLease(lease)).build();
+        return RequestOp.newBuilder()
+                .setRequestPut(
+                        PutRequest.newBuilder().setKey(key).setValue(value).setLease(lease))
+                .build();
     }
 
     static RequestOp rangeOp(RangeRequest range) {

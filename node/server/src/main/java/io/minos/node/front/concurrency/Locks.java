@@ -32,7 +32,9 @@ public final class Locks {
     }
 
     public CompletableFuture<UnlockResponse> unlock(UnlockRequest request) {
-        return ClientErrors.in(backend.deleteRange(Keys.delete(request.getKey())).thenApply(gone -> UnlockResponse.newBuilder().setHeader(gone.getHeader()).build()));
+        return ClientErrors.in(backend.deleteRange(Keys.delete(request.getKey()))
+                .thenApply(gone ->
+                        UnlockResponse.newBuilder().setHeader(gone.getHeader()).build()));
     }
 
     private final class Attempt {
@@ -51,8 +53,10 @@ public final class Locks {
         void queue() {
             TxnRequest txn = TxnRequest.newBuilder()
                     .addCompare(Keys.createdAt(key, 0))
-                    .addSuccess(Keys.putOp(key, ByteString.EMPTY, lease)).addSuccess(Keys.rangeOp(Keys.first(prefix)))
-                    .addFailure(Keys.rangeOp(Keys.get(key))).addFailure(Keys.rangeOp(Keys.first(prefix)))
+                    .addSuccess(Keys.putOp(key, ByteString.EMPTY, lease))
+                    .addSuccess(Keys.rangeOp(Keys.first(prefix)))
+                    .addFailure(Keys.rangeOp(Keys.get(key)))
+                    .addFailure(Keys.rangeOp(Keys.first(prefix)))
                     .build();
             backend.txn(txn).thenAccept(this::queued).exceptionally(failure -> ClientErrors.fail(answer, failure));
         }
@@ -62,9 +66,14 @@ public final class Locks {
             if (answer.isCancelled()) {
                 leave();
             } else if (owner.getKey().equals(key)) {
-                answer.complete(LockResponse.newBuilder().setHeader(txn.getHeader()).setKey(key).build());
+                answer.complete(LockResponse.newBuilder()
+                        .setHeader(txn.getHeader())
+                        .setKey(key)
+                        .build());
             } else {
-                long ourRevision = txn.getSucceeded() ? txn.getHeader().getRevision() : txn.getResponses(0).getResponseRange().getKvs(0).getCreateRevision();
+                long ourRevision = txn.getSucceeded()
+                        ? txn.getHeader().getRevision()
+                        : txn.getResponses(0).getResponseRange().getKvs(0).getCreateRevision();
                 awaitTurn(ourRevision);
             }
         }
@@ -72,17 +81,22 @@ public final class Locks {
         private void awaitTurn(long ourRevision) {
             CompletableFuture<Void> turn = Turn.await(backend, prefix, ourRevision - 1);
             answer.whenComplete((locked, failure) -> turn.cancel(false));
-            turn.thenCompose(come -> backend.range(Keys.get(key))).thenAccept(this::come).exceptionally(failure -> {
-                leave();
-                return answer.isDone() ? null : ClientErrors.fail(answer, failure);
-            });
+            turn.thenCompose(come -> backend.range(Keys.get(key)))
+                    .thenAccept(this::come)
+                    .exceptionally(failure -> {
+                        leave();
+                        return answer.isDone() ? null : ClientErrors.fail(answer, failure);
+                    });
         }
 
         /** Our own key may have gone while we waited for the others'. */
         private void come(RangeResponse own) {
             if (own.getKvsCount() == 0) {
                 ClientErrors.fail(answer, new RpcException(Code.UNKNOWN, "mutex: session is expired"));
-            } else if (!answer.complete(LockResponse.newBuilder().setHeader(own.getHeader()).setKey(key).build())) {
+            } else if (!answer.complete(LockResponse.newBuilder()
+                    .setHeader(own.getHeader())
+                    .setKey(key)
+                    .build())) {
                 leave();
             }
         }

@@ -65,13 +65,18 @@ public final class Observation {
 
     /** The first key of the prefix that is put, leads. */
     private void awaitCandidate(long revision) {
-        watch(WatchCreateRequest.newBuilder().setKey(prefix).setRangeEnd(Keys.end(prefix)).setStartRevision(revision), (event, in) -> {
-            if (event.getType() == Event.EventType.PUT) {
-                unwatch();
-                long since = event.getKv().getModRevision();
-                follow(in.getHeader().toBuilder().setRevision(since).build(), event.getKv(), since);
-            }
-        });
+        watch(
+                WatchCreateRequest.newBuilder()
+                        .setKey(prefix)
+                        .setRangeEnd(Keys.end(prefix))
+                        .setStartRevision(revision),
+                (event, in) -> {
+                    if (event.getType() == Event.EventType.PUT) {
+                        unwatch();
+                        long since = event.getKv().getModRevision();
+                        follow(in.getHeader().toBuilder().setRevision(since).build(), event.getKv(), since);
+                    }
+                });
     }
 
     private void follow(ResponseHeader header, KeyValue leader, long revision) {
@@ -92,7 +97,8 @@ public final class Observation {
                 return;
             }
         }
-        listener.leader(LeaderResponse.newBuilder().setHeader(header).setKv(leader).build());
+        listener.leader(
+                LeaderResponse.newBuilder().setHeader(header).setKv(leader).build());
     }
 
     private void fail(RpcException why) {

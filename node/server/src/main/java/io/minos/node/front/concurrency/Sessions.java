@@ -15,6 +15,9 @@ final class Sessions {
     static CompletableFuture<Long> lease(Backend backend, long lease) {
         return lease != 0
                 ? CompletableFuture.completedFuture(lease)
-                : backend.leaseGrant(LeaseGrantRequest.newBuilder().setTTL(TTL_SECONDS).build()).thenApply(LeaseGrantResponse::getID);
+                : backend.leaseGrant(LeaseGrantRequest.newBuilder()
+                                .setTTL(TTL_SECONDS)
+                                .build())
+                        .thenApply(LeaseGrantResponse::getID);
     }
 }

@@ -37,10 +37,12 @@ final class Turn {
     }
 
     private void look() {
-        backend.range(Keys.lastUpTo(prefix, createRevisionMax)).thenAccept(this::found).exceptionally(failure -> {
-            come.completeExceptionally(RpcException.of(failure));
-            return null;
-        });
+        backend.range(Keys.lastUpTo(prefix, createRevisionMax))
+                .thenAccept(this::found)
+                .exceptionally(failure -> {
+                    come.completeExceptionally(RpcException.of(failure));
+                    return null;
+                });
     }
 
     private void found(RangeResponse range) {
@@ -51,7 +53,9 @@ final class Turn {
         KeyValue before = range.getKvs(0);
         KeyWatch predecessor = new KeyWatch(backend, this::event, come::completeExceptionally);
         watch(predecessor);
-        predecessor.begin(WatchCreateRequest.newBuilder().setKey(before.getKey()).setStartRevision(range.getHeader().getRevision()));
+        predecessor.begin(WatchCreateRequest.newBuilder()
+                .setKey(before.getKey())
+                .setStartRevision(range.getHeader().getRevision()));
     }
 
     /** Who stopped waiting meanwhile has closed the watch before this one, or closes this. */

@@ -19,6 +19,7 @@ final class AuthorityScheme {
     private static final int HEADERS = 1;
     /** A literal value for name 1 of the static table: with indexing, without, never to be indexed (RFC 7541 §6.2). */
     private static final List<Integer> AUTHORITY_FOLLOWS = List.of(0x41, 0x01, 0x11);
+
     private static final int HUFFMAN = 0x80;
 
     private static final String HTTP = "100111" + "01001" + "01001" + "101011";
@@ -32,7 +33,8 @@ final class AuthorityScheme {
             Rewrite.of(HTTP + COLON + SLASH + SLASH, HTTP + Z + DASH + DASH),
             Rewrite.of(HTTP + S + COLON + SLASH + SLASH, HTTP + S + Z + DASH + DASH));
     private static final List<Rewrite> PLAIN = List.of(
-            new Rewrite(ascii("http://"), ascii("httpz--"), 0xff), new Rewrite(ascii("https://"), ascii("httpsz--"), 0xff));
+            new Rewrite(ascii("http://"), ascii("httpz--"), 0xff),
+            new Rewrite(ascii("https://"), ascii("httpsz--"), 0xff));
 
     private long read;
     private boolean isHttp2 = true;

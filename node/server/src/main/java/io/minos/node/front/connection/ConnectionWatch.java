@@ -26,10 +26,12 @@ import org.eclipse.jetty.util.thread.Scheduler;
 public final class ConnectionWatch implements Connection.Listener {
     /** Headers, a message, trailers, a reset, for each stream at worst; and some for the connection itself. */
     private static final long UNREAD_FRAMES_PER_STREAM = 4;
+
     private static final long UNREAD_FRAMES_OF_CONNECTION = 1_000;
 
     /** Jetty goes through all waiting streams at each write. */
     private static final int STUCK_STREAMS_MAX = 1_000;
+
     private static final int STUCK_SECONDS_MAX = 3;
 
     private final ClientConnections options;
@@ -57,14 +59,17 @@ public final class ConnectionWatch implements Connection.Listener {
     /** One connection. */
     private final class Watched implements HTTP2Session.FrameListener {
         private final HTTP2Session session;
-        private final PingPolicy pings = new PingPolicy(options.pingIntervalMin().toNanos());
+        private final PingPolicy pings =
+                new PingPolicy(options.pingIntervalMin().toNanos());
         private volatile long heardNanos = System.nanoTime();
         /** When it was asked, if it said nothing since. */
         private long askedNanos;
+
         private boolean asked;
         private volatile Scheduler.Task nextLook = () -> false;
         /** The streams since the last progress that were refused or wait for flow control. No queue counts them. */
         private final AtomicInteger stuck = new AtomicInteger();
+
         private int stuckSeconds;
 
         Watched(HTTP2Session session) {
@@ -74,7 +79,9 @@ public final class ConnectionWatch implements Connection.Listener {
         @Override
         public void onIncomingFrame(Session from, Frame frame) {
             heardNanos = System.nanoTime();
-            if (frame instanceof PingFrame ping && !ping.isReply() && pings.isTooMany(heardNanos, !session.getStreams().isEmpty())) {
+            if (frame instanceof PingFrame ping
+                    && !ping.isReply()
+                    && pings.isTooMany(heardNanos, !session.getStreams().isEmpty())) {
                 // told first: Jetty would drop what is not written yet, the word itself included
                 session.close(ErrorCode.ENHANCE_YOUR_CALM_ERROR.code, "too_many_pings", Callback.from(this::cut));
             }

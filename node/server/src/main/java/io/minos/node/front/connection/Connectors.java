@@ -70,7 +70,8 @@ public final class Connectors {
             protocols.add(forClientsOfAllKinds(new HTTP2CServerConnectionFactory(http)));
         }
         if (UnixUrls.isOne(url)) {
-            UnixDomainServerConnector connector = UnixUrls.connector(url, server, protocols.toArray(ConnectionFactory[]::new));
+            UnixDomainServerConnector connector =
+                    UnixUrls.connector(url, server, protocols.toArray(ConnectionFactory[]::new));
             connector.addEventListener(new ConnectionWatch(connections, connector.getScheduler()));
             connector.setIdleTimeout(idleMillis);
             return connector;
@@ -101,7 +102,10 @@ public final class Connectors {
     private List<ConnectionFactory> overTls(HttpConfiguration http) {
         ALPNServerConnectionFactory choice = new ALPNServerConnectionFactory();
         choice.setDefaultProtocol("http/1.1");
-        return List.of(new SslConnectionFactory(certificates().server(), choice.getProtocol()), choice, forClientsOfAllKinds(new HTTP2ServerConnectionFactory(http)));
+        return List.of(
+                new SslConnectionFactory(certificates().server(), choice.getProtocol()),
+                choice,
+                forClientsOfAllKinds(new HTTP2ServerConnectionFactory(http)));
     }
 
     private Tls certificates() {

@@ -20,7 +20,11 @@ final class WholeChunks extends HttpGenerator {
     private static final int LINE_END_BYTES = 2;
 
     /** The line end that the last chunk needs: Jetty believes it owes it until it begins the next. */
-    private enum LineEnd { NOT_DUE, DUE, SENT }
+    private enum LineEnd {
+        NOT_DUE,
+        DUE,
+        SENT
+    }
 
     private LineEnd lineEnd = LineEnd.NOT_DUE;
 
@@ -43,7 +47,9 @@ final class WholeChunks extends HttpGenerator {
 
     /** Called until it says DONE, for each write; what is in the buffers after FLUSH is sent, in their order. */
     @Override
-    public Result generateResponse(MetaData.Response info, boolean head, ByteBuffer header, ByteBuffer chunk, ByteBuffer content, boolean last) throws IOException {
+    public Result generateResponse(
+            MetaData.Response info, boolean head, ByteBuffer header, ByteBuffer chunk, ByteBuffer content, boolean last)
+            throws IOException {
         long before = getContentPrepared();
         Result result = super.generateResponse(info, head, header, chunk, content, last);
         if (head || isNoContent()) {

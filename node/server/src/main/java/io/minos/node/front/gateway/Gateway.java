@@ -42,6 +42,7 @@ public final class Gateway extends Handler.Abstract.NonBlocking {
     private final Executor executor;
     /** By what follows {@code /v3/} in their paths. */
     private final Map<String, Consumer<Exchange>> calls = new HashMap<>();
+
     private final Services services = new Services();
     private final Pages pages;
     private final Optional<V2Routes> v2;
@@ -49,7 +50,12 @@ public final class Gateway extends Handler.Abstract.NonBlocking {
     private final List<String> corsOrigins;
 
     /** @param corsOrigins the allowed origins; an empty list allows all */
-    public Gateway(Backend backend, Optional<V2Routes> v2, Limits limits, Executor executor, OpenStreams streams,
+    public Gateway(
+            Backend backend,
+            Optional<V2Routes> v2,
+            Limits limits,
+            Executor executor,
+            OpenStreams streams,
             List<String> corsOrigins) {
         this.corsOrigins = List.copyOf(corsOrigins);
         this.backend = backend;
@@ -84,7 +90,10 @@ public final class Gateway extends Handler.Abstract.NonBlocking {
     @Override
     public boolean handle(Request request, Response response, Callback callback) {
         if (LOG.isDebugEnabled()) {
-            LOG.debug("[{}] {} remote:{}", request.getMethod(), request.getHttpURI().getPath(),
+            LOG.debug(
+                    "[{}] {} remote:{}",
+                    request.getMethod(),
+                    request.getHttpURI().getPath(),
                     request.getConnectionMetaData().getRemoteSocketAddress());
         }
         Answers.allowOrigins(corsOrigins, request, response);
@@ -111,12 +120,15 @@ public final class Gateway extends Handler.Abstract.NonBlocking {
     private void call(String path, Exchange exchange) {
         Consumer<Exchange> call = calls.get(path);
         if (call == null) {
-            call = services.ofGateway(path).<Consumer<Exchange>>map(unary -> request -> UnaryCall.start(this, unary, request)).orElse(null);
+            call = services.ofGateway(path)
+                    .<Consumer<Exchange>>map(unary -> request -> UnaryCall.start(this, unary, request))
+                    .orElse(null);
         }
         if (call == null) {
             Answers.textError(exchange.response(), HttpStatus.NOT_FOUND_404, "Not Found", exchange.callback());
         } else if (!HttpMethod.POST.is(exchange.request().getMethod())) {
-            Answers.textError(exchange.response(), HttpStatus.METHOD_NOT_ALLOWED_405, "Method Not Allowed", exchange.callback());
+            Answers.textError(
+                    exchange.response(), HttpStatus.METHOD_NOT_ALLOWED_405, "Method Not Allowed", exchange.callback());
         } else {
             call.accept(exchange);
         }

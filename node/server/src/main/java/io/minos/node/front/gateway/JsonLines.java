@@ -17,7 +17,9 @@ import org.eclipse.jetty.util.Callback;
 enum JsonLines implements StreamForm {
     FORM;
 
-    private static final byte[] NOTHING_NEW = ("{\"result\":{\"header\":{}}}" + " ".repeat(ReadProof.PROOF_BYTES) + "\n").getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] NOTHING_NEW = ("{\"result\":{\"header\":{}}}" + " ".repeat(ReadProof.PROOF_BYTES)
+                    + "\n")
+            .getBytes(StandardCharsets.US_ASCII);
 
     @Override
     public void begin(Response response) {
@@ -54,6 +56,9 @@ enum JsonLines implements StreamForm {
             return;
         }
         Answers.startEmptyStream(response);
-        response.write(false, BufferUtil.EMPTY_BUFFER, Callback.from(() -> response.write(true, BufferUtil.EMPTY_BUFFER, written), written::failed));
+        response.write(
+                false,
+                BufferUtil.EMPTY_BUFFER,
+                Callback.from(() -> response.write(true, BufferUtil.EMPTY_BUFFER, written), written::failed));
     }
 }

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /** A keep-alive stream: one answer for each request, in turn; it ends when the client has asked for the last. */
 final class KeepAliveCall implements RequestStream.Listener<LeaseKeepAliveRequest>, OpenStreams.Listener {
-    private static final Traffic.Method METHOD = new Traffic.Method("etcdserverpb.Lease", "LeaseKeepAlive", "bidi_stream");
+    private static final Traffic.Method METHOD =
+            new Traffic.Method("etcdserverpb.Lease", "LeaseKeepAlive", "bidi_stream");
 
     private final Gateway gateway;
     private final Backend backend;
@@ -28,7 +29,12 @@ final class KeepAliveCall implements RequestStream.Listener<LeaseKeepAliveReques
         this.gateway = gateway;
         this.backend = gateway.backend(exchange.request());
         this.out = gateway.openStream(exchange, this);
-        this.in = new RequestStream<>(exchange.request(), gateway.limits().jsonBytesMax(), LeaseKeepAliveRequest.getDefaultInstance(), out, this);
+        this.in = new RequestStream<>(
+                exchange.request(),
+                gateway.limits().jsonBytesMax(),
+                LeaseKeepAliveRequest.getDefaultInstance(),
+                out,
+                this);
     }
 
     static void start(Gateway gateway, Exchange exchange) {

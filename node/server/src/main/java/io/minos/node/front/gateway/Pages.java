@@ -16,7 +16,8 @@ import org.eclipse.jetty.util.Callback;
 
 /** {@code /health} and {@code /metrics}: all there is at a metrics URL. */
 public final class Pages extends Handler.Abstract.NonBlocking {
-    private static final String VERSION = "{\"etcdserver\":\"" + Version.ETCD + "\",\"etcdcluster\":\"" + Version.ETCD_CLUSTER + "\"}";
+    private static final String VERSION =
+            "{\"etcdserver\":\"" + Version.ETCD + "\",\"etcdcluster\":\"" + Version.ETCD_CLUSTER + "\"}";
 
     private final Backend backend;
     private final Executor executor;
@@ -51,12 +52,15 @@ public final class Pages extends Handler.Abstract.NonBlocking {
         }
         List<String> excluded = Request.extractQueryParameters(request).getValuesOrEmpty("exclude");
         CompletableFuture<Boolean> healthy = backend.healthy(Set.copyOf(excluded));
-        healthy.whenCompleteAsync((yes, failure) -> {
-            if (failure == null && yes) {
-                Answers.text(response, "{\"health\":\"true\"}", callback);
-            } else {
-                Answers.textError(response, HttpStatus.SERVICE_UNAVAILABLE_503, "{\"health\":\"false\"}", callback);
-            }
-        }, executor);
+        healthy.whenCompleteAsync(
+                (yes, failure) -> {
+                    if (failure == null && yes) {
+                        Answers.text(response, "{\"health\":\"true\"}", callback);
+                    } else {
+                        Answers.textError(
+                                response, HttpStatus.SERVICE_UNAVAILABLE_503, "{\"health\":\"false\"}", callback);
+                    }
+                },
+                executor);
     }
 }

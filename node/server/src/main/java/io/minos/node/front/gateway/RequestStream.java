@@ -69,7 +69,9 @@ final class RequestStream<Q extends Message> implements Invocable.Task {
             }
             lastRead = chunk.isLast();
             // a copy, as what is left of it may have to wait for its turn while Jetty uses the buffer anew
-            input = ByteBuffer.allocate(chunk.remaining()).put(chunk.getByteBuffer()).flip();
+            input = ByteBuffer.allocate(chunk.remaining())
+                    .put(chunk.getByteBuffer())
+                    .flip();
             chunk.release();
         }
     }
@@ -86,7 +88,8 @@ final class RequestStream<Q extends Message> implements Invocable.Task {
                     Q message = JsonCodec.read(value.array(), value.size(), prototype);
                     value.clear();
                     understood = true;
-                    // A listener that said no may have had this run again on another thread: nothing is touched after it.
+                    // A listener that said no may have had this run again on another thread: nothing is touched after
+                    // it.
                     if (!listener.message(message)) {
                         return false;
                     }

@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
 
 /** One request, one answer. */
 final class UnaryCall<Q extends Message, A extends Message> {
-    private static final RpcException TOO_LARGE = new RpcException(Code.INVALID_ARGUMENT, "etcdserver: request is too large");
+    private static final RpcException TOO_LARGE =
+            new RpcException(Code.INVALID_ARGUMENT, "etcdserver: request is too large");
 
     /** The names and numbers of one key in JSON take about this much. */
     private static final long KEY_BYTES = 128;
@@ -59,8 +60,8 @@ final class UnaryCall<Q extends Message, A extends Message> {
         if (method.manner() == Manner.COMMAND && bytes > limits.commandBytesMax()) {
             refuse(traffic, TOO_LARGE);
         } else {
-            Backend backend = longTasks.confine(gateway.backend(exchange.request()), method.traffic().service(),
-                    exchange.request());
+            Backend backend = longTasks.confine(
+                    gateway.backend(exchange.request()), method.traffic().service(), exchange.request());
             answerWith(traffic, method.call().apply(backend, message));
         }
     }
@@ -80,16 +81,18 @@ final class UnaryCall<Q extends Message, A extends Message> {
         exchange.request().addIdleTimeoutListener(timeout -> false);
         exchange.request().addFailureListener(left -> answer.cancel(false));
         ClientProbe probe = ClientProbe.start(exchange.request(), () -> !answer.isDone(), left -> answer.cancel(false));
-        answer.whenCompleteAsync((message, failure) -> {
-            probe.stop(); // what the client sends after its answer is its next request
-            if (answer.isCancelled()) {
-                traffic.ends(Code.CANCELLED);
-                traffic.over();
-                exchange.callback().failed(new EofException("the client left"));
-            } else {
-                answer(traffic, message, failure);
-            }
-        }, gateway.executor());
+        answer.whenCompleteAsync(
+                (message, failure) -> {
+                    probe.stop(); // what the client sends after its answer is its next request
+                    if (answer.isCancelled()) {
+                        traffic.ends(Code.CANCELLED);
+                        traffic.over();
+                        exchange.callback().failed(new EofException("the client left"));
+                    } else {
+                        answer(traffic, message, failure);
+                    }
+                },
+                gateway.executor());
     }
 
     private void answer(Observed traffic, @Nullable A answer, @Nullable Throwable failure) {
@@ -124,7 +127,10 @@ final class UnaryCall<Q extends Message, A extends Message> {
         if (answer instanceof DeleteRangeResponse deletion) return deletion.getPrevKvsCount();
         long keys = 0;
         for (ResponseOp part : answer instanceof TxnResponse txn ? txn.getResponsesList() : List.<ResponseOp>of()) {
-            keys += 2 + keys(part.getResponseRange()) + keys(part.getResponseDeleteRange()) + keys(part.getResponseTxn());
+            keys += 2
+                    + keys(part.getResponseRange())
+                    + keys(part.getResponseDeleteRange())
+                    + keys(part.getResponseTxn());
         }
         return keys;
     }

@@ -38,7 +38,13 @@ final class WatchCall implements RequestStream.Listener<WatchRequest>, OpenStrea
 
     static void start(Gateway gateway, Exchange exchange) {
         WatchCall call = new WatchCall(gateway, exchange);
-        new RequestStream<>(exchange.request(), gateway.limits().jsonBytesMax(), WatchRequest.getDefaultInstance(), call.out, call).run();
+        new RequestStream<>(
+                        exchange.request(),
+                        gateway.limits().jsonBytesMax(),
+                        WatchRequest.getDefaultInstance(),
+                        call.out,
+                        call)
+                .run();
     }
 
     @Override

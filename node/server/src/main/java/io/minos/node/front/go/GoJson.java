@@ -36,7 +36,8 @@ public final class GoJson {
                 case '\r' -> json.append("\\r");
                 case '\t' -> json.append("\\t");
                 default -> {
-                    boolean escaped = one < ' ' || one == '<' || one == '>' || one == '&' || one == '\u2028' || one == '\u2029';
+                    boolean escaped =
+                            one < ' ' || one == '<' || one == '>' || one == '&' || one == '\u2028' || one == '\u2029';
                     json.append(escaped ? String.format(Locale.ROOT, "\\u%04x", (int) one) : one);
                 }
             }

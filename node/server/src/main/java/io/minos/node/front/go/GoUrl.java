@@ -31,7 +31,8 @@ public final class GoUrl {
                 int low = i + 2 < utf8.length ? Character.digit(utf8[i + 2], 16) : -1;
                 if (high < 0 || low < 0) {
                     String bad = new String(utf8, i, Math.min(3, utf8.length - i), StandardCharsets.UTF_8);
-                    throw new BadEscape("invalid URL escape \"" + bad.replace("\\", "\\\\").replace("\"", "\\\"") + "\"");
+                    throw new BadEscape(
+                            "invalid URL escape \"" + bad.replace("\\", "\\\\").replace("\"", "\\\"") + "\"");
                 }
                 bytes.write(16 * high + low);
                 i += 2;

@@ -17,16 +17,32 @@ import org.jspecify.annotations.Nullable;
  */
 record CallHeaders(Encoding encoding, Optional<Long> timeoutNanos, boolean requiresLeader) {
     private static final Pattern TIMEOUT = Pattern.compile("([0-9]{1,8})([HMSmun])");
-    private static final Map<String, TimeUnit> UNITS = Map.of("H", TimeUnit.HOURS, "M", TimeUnit.MINUTES, "S", TimeUnit.SECONDS,
-            "m", TimeUnit.MILLISECONDS, "u", TimeUnit.MICROSECONDS, "n", TimeUnit.NANOSECONDS);
+    private static final Map<String, TimeUnit> UNITS = Map.of(
+            "H",
+            TimeUnit.HOURS,
+            "M",
+            TimeUnit.MINUTES,
+            "S",
+            TimeUnit.SECONDS,
+            "m",
+            TimeUnit.MILLISECONDS,
+            "u",
+            TimeUnit.MICROSECONDS,
+            "n",
+            TimeUnit.NANOSECONDS);
 
     /** @throws RpcException if it cannot be done as asked */
     static CallHeaders of(HttpFields fields) {
-        return new CallHeaders(encoding(fields.get("grpc-encoding")), timeoutNanos(fields.get("grpc-timeout")), "true".equals(fields.get("hasleader")));
+        return new CallHeaders(
+                encoding(fields.get("grpc-encoding")),
+                timeoutNanos(fields.get("grpc-timeout")),
+                "true".equals(fields.get("hasleader")));
     }
 
     private static Encoding encoding(@Nullable String name) {
-        return Encoding.named(name).orElseThrow(() -> new RpcException(Code.UNIMPLEMENTED, "grpc: Decompressor is not installed for grpc-encoding \"" + name + "\""));
+        return Encoding.named(name)
+                .orElseThrow(() -> new RpcException(
+                        Code.UNIMPLEMENTED, "grpc: Decompressor is not installed for grpc-encoding \"" + name + "\""));
     }
 
     private static Optional<Long> timeoutNanos(@Nullable String header) {

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /** How messages are compressed, as {@code grpc-encoding} names it. A call's answers are compressed as its requests are, as by grpc-go. */
 enum Encoding {
-    IDENTITY, GZIP;
+    IDENTITY,
+    GZIP;
 
     /** What is accepted, as a header tells it. */
     static final String ACCEPTED = "identity,gzip";

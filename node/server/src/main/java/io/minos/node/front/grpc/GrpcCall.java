@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  * over: complete, or cancelled when the client left, its deadline passed, or we ended it.
  */
 final class GrpcCall<Q, R> extends ServerCall<Q, R> implements OpenStreams.Listener, MessageReader.Listener {
-    private static final RpcException DEADLINE_EXCEEDED = new RpcException(Code.DEADLINE_EXCEEDED, "context deadline exceeded");
+    private static final RpcException DEADLINE_EXCEEDED =
+            new RpcException(Code.DEADLINE_EXCEEDED, "context deadline exceeded");
     private static final RpcException STOPPED = new RpcException(EtcdError.STOPPED);
     /** The one answer is written by whoever gives it: there is nothing to gather. */
     private static final Executor AT_ONCE = Runnable::run;
@@ -36,7 +37,8 @@ final class GrpcCall<Q, R> extends ServerCall<Q, R> implements OpenStreams.Liste
     private final Answering answering;
     private final MethodDescriptor<Q, R> method;
     private final boolean streams;
-    private final SynchronizationContext sequence = new SynchronizationContext((thread, thrown) -> cancel(RpcException.of(thrown)));
+    private final SynchronizationContext sequence =
+            new SynchronizationContext((thread, thrown) -> cancel(RpcException.of(thrown)));
     private final ResponseStream out;
     private final MessageReader in;
     private Listener<Q> listener = new Listener<>() {};
@@ -45,7 +47,13 @@ final class GrpcCall<Q, R> extends ServerCall<Q, R> implements OpenStreams.Liste
     private Optional<Scheduler.Task> deadline = Optional.empty();
     private @Nullable R onlyAnswer;
 
-    private GrpcCall(Serving serving, Answering answering, Exchange exchange, Observed traffic, MethodDescriptor<Q, R> method, Encoding encoding) {
+    private GrpcCall(
+            Serving serving,
+            Answering answering,
+            Exchange exchange,
+            Observed traffic,
+            MethodDescriptor<Q, R> method,
+            Encoding encoding) {
         this.serving = serving;
         this.httpRequest = exchange.request();
         this.answering = answering;
@@ -53,20 +61,30 @@ final class GrpcCall<Q, R> extends ServerCall<Q, R> implements OpenStreams.Liste
         this.method = method;
         this.streams = !method.getType().serverSendsOneMessage();
         this.in = new MessageReader(exchange.request(), encoding, serving.limits(), sequence, this);
-        this.out = serving.streams().open(exchange, new GrpcForm(encoding), streams ? this::writeLater : AT_ONCE, this, stream -> stop());
+        this.out = serving.streams()
+                .open(exchange, new GrpcForm(encoding), streams ? this::writeLater : AT_ONCE, this, stream -> stop());
     }
 
     private void writeLater(Runnable write) {
         answering.execute(() -> answering.encode(out.waitingBytes(), write));
     }
 
-    static <Q, R> void start(Serving serving, Answering answering, Exchange exchange, Observed traffic, CallHeaders headers, ServerMethodDefinition<Q, R> method) {
-        GrpcCall<Q, R> call = new GrpcCall<>(serving, answering, exchange, traffic, method.getMethodDescriptor(), headers.encoding());
+    static <Q, R> void start(
+            Serving serving,
+            Answering answering,
+            Exchange exchange,
+            Observed traffic,
+            CallHeaders headers,
+            ServerMethodDefinition<Q, R> method) {
+        GrpcCall<Q, R> call =
+                new GrpcCall<>(serving, answering, exchange, traffic, method.getMethodDescriptor(), headers.encoding());
         call.sequence.execute(() -> {
             if (call.over) {
                 return; // the client left at once, and nothing is to be cleaned up after a service that never began
             }
-            headers.timeoutNanos().ifPresent(nanos -> call.endAfter(nanos, exchange.request().getComponents().getScheduler()));
+            headers.timeoutNanos()
+                    .ifPresent(nanos -> call.endAfter(
+                            nanos, exchange.request().getComponents().getScheduler()));
             if (call.streams && headers.requiresLeader()) {
                 serving.leaderWatch().add(call);
             }
@@ -142,7 +160,10 @@ final class GrpcCall<Q, R> extends ServerCall<Q, R> implements OpenStreams.Liste
         if (onlyAnswer != null) {
             try {
                 // From here on the stream counts the response.
-                serving.streams().unsent().reserve(((Message) onlyAnswer).getSerializedSize(), httpRequest).run();
+                serving.streams()
+                        .unsent()
+                        .reserve(((Message) onlyAnswer).getSerializedSize(), httpRequest)
+                        .run();
             } catch (RpcException tooMuch) {
                 out.fail(tooMuch);
                 return;

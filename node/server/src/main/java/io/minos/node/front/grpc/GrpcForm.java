@@ -80,19 +80,23 @@ final class GrpcForm implements StreamForm {
 
     @Override
     public void end(Optional<RpcException> error, Bytes out) {
-        trailers = error.map(why -> status(HttpFields.build(), why).asImmutable()).orElse(TRAILERS_OK);
+        trailers =
+                error.map(why -> status(HttpFields.build(), why).asImmutable()).orElse(TRAILERS_OK);
     }
 
     @Override
     public void endEmpty(Response response, Optional<RpcException> error, Callback written) {
         response.setStatus(HttpStatus.OK_200);
         response.getHeaders().add(GRPC);
-        error.ifPresentOrElse(why -> status(response.getHeaders(), why), () -> response.getHeaders().add(STATUS_OK));
+        error.ifPresentOrElse(
+                why -> status(response.getHeaders(), why),
+                () -> response.getHeaders().add(STATUS_OK));
         response.write(true, BufferUtil.EMPTY_BUFFER, written);
     }
 
     private static HttpFields.Mutable status(HttpFields.Mutable fields, RpcException error) {
-        return fields.add("grpc-status", Integer.toString(error.code().ordinal())).add("grpc-message", percentEncoded(String.valueOf(error.getMessage())));
+        return fields.add("grpc-status", Integer.toString(error.code().ordinal()))
+                .add("grpc-message", percentEncoded(String.valueOf(error.getMessage())));
     }
 
     /** gRPC's own kind of it: all but printable ASCII, and the percent sign. */

@@ -28,7 +28,8 @@ public final class GrpcHandler extends Handler.Abstract.NonBlocking {
      * @param executor answers are encoded and written there, so that the backend's thread is not held up by clients
      * @param electionTimeoutMillis three of them without a leader, and streams that require one end
      */
-    public GrpcHandler(Backend backend, Limits limits, Executor executor, OpenStreams streams, long electionTimeoutMillis) {
+    public GrpcHandler(
+            Backend backend, Limits limits, Executor executor, OpenStreams streams, long electionTimeoutMillis) {
         this.backend = backend;
         this.executor = executor;
         backend.traffic().servesAll(services::traffic);
@@ -43,7 +44,8 @@ public final class GrpcHandler extends Handler.Abstract.NonBlocking {
 
     @Override
     public boolean handle(Request request, Response response, Callback callback) {
-        if (request.getConnectionMetaData().getHttpVersion() != HttpVersion.HTTP_2 || !isGrpc(request.getHeaders().get(HttpHeader.CONTENT_TYPE))) {
+        if (request.getConnectionMetaData().getHttpVersion() != HttpVersion.HTTP_2
+                || !isGrpc(request.getHeaders().get(HttpHeader.CONTENT_TYPE))) {
             return false;
         }
         try {
@@ -51,14 +53,24 @@ public final class GrpcHandler extends Handler.Abstract.NonBlocking {
             Answering answering = Answering.over(request.getConnectionMetaData(), executor);
             Services.Method<?, ?> method = services.at(Request.getPathInContext(request));
             String clientVersion = request.getHeaders().get("client-api-version");
-            Traffic.Call traffic = backend.traffic().started(method.traffic(), clientVersion == null ? "" : clientVersion);
+            Traffic.Call traffic =
+                    backend.traffic().started(method.traffic(), clientVersion == null ? "" : clientVersion);
             if (headers.requiresLeader() && !serving.leaderWatch().hasLeader()) {
                 traffic.handled(LeaderWatch.NO_LEADER.code());
                 throw LeaderWatch.NO_LEADER;
             }
             Backend caller = LongTasks.of(request.getConnectionMetaData())
-                    .confine(backend.as(RequestCaller.ofGrpc(request)), method.traffic().service(), request);
-            GrpcCall.start(serving, answering, new Exchange(request, response, callback), new Observed(traffic), headers, method.of(caller, answering));
+                    .confine(
+                            backend.as(RequestCaller.ofGrpc(request)),
+                            method.traffic().service(),
+                            request);
+            GrpcCall.start(
+                    serving,
+                    answering,
+                    new Exchange(request, response, callback),
+                    new Observed(traffic),
+                    headers,
+                    method.of(caller, answering));
         } catch (RpcException refusal) {
             GrpcForm.refuse(response, refusal, callback);
         }
@@ -67,6 +79,9 @@ public final class GrpcHandler extends Handler.Abstract.NonBlocking {
 
     /** With protobuf inside, the only kind that etcd speaks. */
     private static boolean isGrpc(@Nullable String contentType) {
-        return contentType != null && (contentType.equals("application/grpc") || contentType.startsWith("application/grpc+proto") || contentType.startsWith("application/grpc;"));
+        return contentType != null
+                && (contentType.equals("application/grpc")
+                        || contentType.startsWith("application/grpc+proto")
+                        || contentType.startsWith("application/grpc;"));
     }
 }

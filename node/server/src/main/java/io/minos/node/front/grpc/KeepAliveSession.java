@@ -14,14 +14,17 @@ final class KeepAliveSession implements StreamObserver<LeaseKeepAliveRequest> {
     private final Answering answering;
     private final ServerCallStreamObserver<LeaseKeepAliveResponse> out;
 
-    private KeepAliveSession(Backend backend, Answering answering, ServerCallStreamObserver<LeaseKeepAliveResponse> out) {
+    private KeepAliveSession(
+            Backend backend, Answering answering, ServerCallStreamObserver<LeaseKeepAliveResponse> out) {
         this.backend = backend;
         this.answering = answering;
         this.out = out;
     }
 
-    static StreamObserver<LeaseKeepAliveRequest> open(Backend backend, Answering answering, StreamObserver<LeaseKeepAliveResponse> responses) {
-        ServerCallStreamObserver<LeaseKeepAliveResponse> out = (ServerCallStreamObserver<LeaseKeepAliveResponse>) responses;
+    static StreamObserver<LeaseKeepAliveRequest> open(
+            Backend backend, Answering answering, StreamObserver<LeaseKeepAliveResponse> responses) {
+        ServerCallStreamObserver<LeaseKeepAliveResponse> out =
+                (ServerCallStreamObserver<LeaseKeepAliveResponse>) responses;
         out.setOnCancelHandler(() -> {}); // else an answer that is too late would throw
         out.disableAutoRequest();
         out.request(1);

@@ -30,10 +30,13 @@ final class LeaderWatch {
 
     /** Until the scheduler stops. */
     void start(Scheduler scheduler) {
-        scheduler.schedule(() -> {
-            look();
-            start(scheduler);
-        }, intervalMillis, TimeUnit.MILLISECONDS);
+        scheduler.schedule(
+                () -> {
+                    look();
+                    start(scheduler);
+                },
+                intervalMillis,
+                TimeUnit.MILLISECONDS);
     }
 
     boolean hasLeader() {

@@ -86,7 +86,8 @@ final class MessageReader {
         Content.Chunk chunk = request.read();
         if (chunk == null) {
             demanding = true;
-            request.demand(Invocable.from(Invocable.InvocationType.NON_BLOCKING, () -> sequence.execute(this::arrived)));
+            request.demand(
+                    Invocable.from(Invocable.InvocationType.NON_BLOCKING, () -> sequence.execute(this::arrived)));
             return false;
         }
         if (Content.Chunk.isFailure(chunk)) {
@@ -96,7 +97,9 @@ final class MessageReader {
         }
         lastRead = chunk.isLast();
         // a copy, as what is left of it may have to wait for its turn while Jetty uses the buffer anew
-        input = ByteBuffer.allocate(chunk.remaining()).put(chunk.getByteBuffer()).flip();
+        input = ByteBuffer.allocate(chunk.remaining())
+                .put(chunk.getByteBuffer())
+                .flip();
         chunk.release();
         return true;
     }
@@ -146,7 +149,8 @@ final class MessageReader {
     private boolean isReadable() {
         long bytes = Integer.toUnsignedLong(prefix.getInt(1));
         if ((prefix.get(0) & ~1) != 0) {
-            refuse(new RpcException(Code.INTERNAL, "grpc: received unexpected payload format " + (prefix.get(0) & 0xff)));
+            refuse(new RpcException(
+                    Code.INTERNAL, "grpc: received unexpected payload format " + (prefix.get(0) & 0xff)));
         } else if (bytes > limits.messageBytesMax()) {
             refuse(limits.messageTooLarge(bytes));
         }

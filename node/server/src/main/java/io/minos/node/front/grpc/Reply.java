@@ -18,11 +18,15 @@ final class Reply {
             return;
         }
         ((ServerCallStreamObserver<A>) out).setOnCancelHandler(() -> answer.cancel(false));
-        answer.whenCompleteAsync((message, failure) -> {
-            if (!answer.isCancelled()) {
-                answering.encode(message instanceof Message known ? known.getSerializedSize() : 0, () -> give(message, failure, out));
-            }
-        }, answering);
+        answer.whenCompleteAsync(
+                (message, failure) -> {
+                    if (!answer.isCancelled()) {
+                        answering.encode(
+                                message instanceof Message known ? known.getSerializedSize() : 0,
+                                () -> give(message, failure, out));
+                    }
+                },
+                answering);
     }
 
     private static <A> void give(@Nullable A message, @Nullable Throwable failure, StreamObserver<A> out) {

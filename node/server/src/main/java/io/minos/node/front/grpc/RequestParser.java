@@ -19,6 +19,7 @@ import java.util.Locale;
 final class RequestParser {
     /** A transaction within another is two messages deeper; protobuf's own limit would be 100. */
     private static final int DEPTH_MAX = 2 * Validation.NESTING_MAX + 8;
+
     private static final int TAG_TYPE_BITS = 3;
     private static final int LENGTH_DELIMITED = 2;
 
@@ -37,7 +38,9 @@ final class RequestParser {
             in.checkLastTagWas(0);
             return message;
         } catch (IOException malformed) {
-            String what = inStream ? "grpc: failed to unmarshal the received message " : "grpc: error unmarshalling request: ";
+            String what = inStream
+                    ? "grpc: failed to unmarshal the received message "
+                    : "grpc: error unmarshalling request: ";
             throw new RpcException(Code.INTERNAL, what + malformed.getMessage());
         }
     }
@@ -49,14 +52,16 @@ final class RequestParser {
         for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
             FieldDescriptor field = type.findFieldByNumber(tag >>> TAG_TYPE_BITS);
             if (field != null && !isOfItsType(field, tag & 7)) {
-                throw new InvalidProtocolBufferException("proto: wrong wireType = " + (tag & 7) + " for field " + goName(field));
+                throw new InvalidProtocolBufferException(
+                        "proto: wrong wireType = " + (tag & 7) + " for field " + goName(field));
             }
             if (field != null && field.getJavaType() == FieldDescriptor.JavaType.MESSAGE) {
                 int outer = in.pushLimit(in.readRawVarint32());
                 check(in, field.getMessageType(), depth + 1);
                 in.popLimit(outer);
             } else if (!in.skipField(tag)) {
-                throw new InvalidProtocolBufferException("proto: " + type.getName() + ": wiretype end group for non-group");
+                throw new InvalidProtocolBufferException(
+                        "proto: " + type.getName() + ": wiretype end group for non-group");
             }
         }
     }

@@ -34,10 +34,20 @@ public final class Services {
     }
 
     /** @param traffic as which it is counted: etcd's gateway is a client of its own port */
-    public record Unary<Q extends Message, A extends Message>(Traffic.Method traffic, Q prototype, Manner manner, BiFunction<Backend, Q, CompletableFuture<A>> call) {}
+    public record Unary<Q extends Message, A extends Message>(
+            Traffic.Method traffic, Q prototype, Manner manner, BiFunction<Backend, Q, CompletableFuture<A>> call) {}
 
     /** The methods, the most common first. A group loads many classes, so it is defined only when a search reaches it. */
-    private enum Group { KEYS, WATCHES_AND_LEASES, MAINTENANCE, CLUSTER, LOCKS_AND_ELECTIONS, USERS, ROLES, HEALTH }
+    private enum Group {
+        KEYS,
+        WATCHES_AND_LEASES,
+        MAINTENANCE,
+        CLUSTER,
+        LOCKS_AND_ELECTIONS,
+        USERS,
+        ROLES,
+        HEALTH
+    }
 
     private final Set<String> services = ConcurrentHashMap.newKeySet();
     private final Map<String, Method<?, ?>> methods = new ConcurrentHashMap<>();
@@ -76,17 +86,24 @@ public final class Services {
     }
 
     private void watchesAndLeases() {
-        add(WatchGrpc.getWatchMethod(), (backend, answering) -> ServerCalls.asyncBidiStreamingCall(out -> WatchSession.open(backend, out)));
+        add(
+                WatchGrpc.getWatchMethod(),
+                (backend, answering) -> ServerCalls.asyncBidiStreamingCall(out -> WatchSession.open(backend, out)));
         command(LeaseGrpc.getLeaseGrantMethod(), Backend::leaseGrant, "lease/grant");
         command(LeaseGrpc.getLeaseRevokeMethod(), Backend::leaseRevoke, "lease/revoke", "kv/lease/revoke");
-        add(LeaseGrpc.getLeaseKeepAliveMethod(), (backend, answering) -> ServerCalls.asyncBidiStreamingCall(out -> KeepAliveSession.open(backend, answering, out)));
+        add(
+                LeaseGrpc.getLeaseKeepAliveMethod(),
+                (backend, answering) ->
+                        ServerCalls.asyncBidiStreamingCall(out -> KeepAliveSession.open(backend, answering, out)));
         read(LeaseGrpc.getLeaseTimeToLiveMethod(), Backend::leaseTimeToLive, "lease/timetolive", "kv/lease/timetolive");
         read(LeaseGrpc.getLeaseLeasesMethod(), Backend::leaseLeases, "lease/leases", "kv/lease/leases");
     }
 
     private void health() {
         read(HealthGrpc.getCheckMethod(), (backend, request) -> ServingStatus.check(request));
-        add(HealthGrpc.getWatchMethod(), (backend, answering) -> ServerCalls.asyncServerStreamingCall(ServingStatus::watch));
+        add(
+                HealthGrpc.getWatchMethod(),
+                (backend, answering) -> ServerCalls.asyncServerStreamingCall(ServingStatus::watch));
     }
 
     private void cluster() {
@@ -104,39 +121,98 @@ public final class Services {
         read(MaintenanceGrpc.getHashMethod(), Backend::hash, "maintenance/hash");
         read(MaintenanceGrpc.getHashKVMethod(), Backend::hashKv); // its path in rpc.proto is Hash's
         read(MaintenanceGrpc.getMoveLeaderMethod(), Backend::moveLeader, "maintenance/transfer-leadership");
-        add(MaintenanceGrpc.getSnapshotMethod(), (backend, answering) -> ServerCalls.asyncServerStreamingCall((request, out) -> SnapshotSession.open(backend, out)));
+        add(
+                MaintenanceGrpc.getSnapshotMethod(),
+                (backend, answering) ->
+                        ServerCalls.asyncServerStreamingCall((request, out) -> SnapshotSession.open(backend, out)));
     }
 
     private void users() {
-        command(AuthGrpc.getAuthEnableMethod(), (backend, request) -> backend.auth().authEnable(request), "auth/enable");
-        command(AuthGrpc.getAuthDisableMethod(), (backend, request) -> backend.auth().authDisable(request), "auth/disable");
-        command(AuthGrpc.getAuthenticateMethod(), (backend, request) -> backend.auth().authenticate(request), "auth/authenticate");
-        command(AuthGrpc.getUserAddMethod(), (backend, request) -> backend.auth().userAdd(request), "auth/user/add");
+        command(
+                AuthGrpc.getAuthEnableMethod(),
+                (backend, request) -> backend.auth().authEnable(request),
+                "auth/enable");
+        command(
+                AuthGrpc.getAuthDisableMethod(),
+                (backend, request) -> backend.auth().authDisable(request),
+                "auth/disable");
+        command(
+                AuthGrpc.getAuthenticateMethod(),
+                (backend, request) -> backend.auth().authenticate(request),
+                "auth/authenticate");
+        command(
+                AuthGrpc.getUserAddMethod(),
+                (backend, request) -> backend.auth().userAdd(request),
+                "auth/user/add");
         read(AuthGrpc.getUserGetMethod(), (backend, request) -> backend.auth().userGet(request), "auth/user/get");
         read(AuthGrpc.getUserListMethod(), (backend, request) -> backend.auth().userList(request), "auth/user/list");
-        command(AuthGrpc.getUserDeleteMethod(), (backend, request) -> backend.auth().userDelete(request), "auth/user/delete");
-        command(AuthGrpc.getUserChangePasswordMethod(), (backend, request) -> backend.auth().userChangePassword(request), "auth/user/changepw");
-        command(AuthGrpc.getUserGrantRoleMethod(), (backend, request) -> backend.auth().userGrantRole(request), "auth/user/grant");
-        command(AuthGrpc.getUserRevokeRoleMethod(), (backend, request) -> backend.auth().userRevokeRole(request), "auth/user/revoke");
+        command(
+                AuthGrpc.getUserDeleteMethod(),
+                (backend, request) -> backend.auth().userDelete(request),
+                "auth/user/delete");
+        command(
+                AuthGrpc.getUserChangePasswordMethod(),
+                (backend, request) -> backend.auth().userChangePassword(request),
+                "auth/user/changepw");
+        command(
+                AuthGrpc.getUserGrantRoleMethod(),
+                (backend, request) -> backend.auth().userGrantRole(request),
+                "auth/user/grant");
+        command(
+                AuthGrpc.getUserRevokeRoleMethod(),
+                (backend, request) -> backend.auth().userRevokeRole(request),
+                "auth/user/revoke");
     }
 
     private void roles() {
-        command(AuthGrpc.getRoleAddMethod(), (backend, request) -> backend.auth().roleAdd(request), "auth/role/add");
+        command(
+                AuthGrpc.getRoleAddMethod(),
+                (backend, request) -> backend.auth().roleAdd(request),
+                "auth/role/add");
         read(AuthGrpc.getRoleGetMethod(), (backend, request) -> backend.auth().roleGet(request), "auth/role/get");
         read(AuthGrpc.getRoleListMethod(), (backend, request) -> backend.auth().roleList(request), "auth/role/list");
-        command(AuthGrpc.getRoleDeleteMethod(), (backend, request) -> backend.auth().roleDelete(request), "auth/role/delete");
-        command(AuthGrpc.getRoleGrantPermissionMethod(), (backend, request) -> backend.auth().roleGrantPermission(request), "auth/role/grant");
-        command(AuthGrpc.getRoleRevokePermissionMethod(), (backend, request) -> backend.auth().roleRevokePermission(request), "auth/role/revoke");
+        command(
+                AuthGrpc.getRoleDeleteMethod(),
+                (backend, request) -> backend.auth().roleDelete(request),
+                "auth/role/delete");
+        command(
+                AuthGrpc.getRoleGrantPermissionMethod(),
+                (backend, request) -> backend.auth().roleGrantPermission(request),
+                "auth/role/grant");
+        command(
+                AuthGrpc.getRoleRevokePermissionMethod(),
+                (backend, request) -> backend.auth().roleRevokePermission(request),
+                "auth/role/revoke");
     }
 
     private void locksAndElections() {
-        unary(LockGrpc.getLockMethod(), Manner.WAIT, (backend, request) -> new Locks(backend).lock(request), "lock/lock");
+        unary(
+                LockGrpc.getLockMethod(),
+                Manner.WAIT,
+                (backend, request) -> new Locks(backend).lock(request),
+                "lock/lock");
         read(LockGrpc.getUnlockMethod(), (backend, request) -> new Locks(backend).unlock(request), "lock/unlock");
-        unary(ElectionGrpc.getCampaignMethod(), Manner.WAIT, (backend, request) -> new Elections(backend).campaign(request), "election/campaign");
-        read(ElectionGrpc.getProclaimMethod(), (backend, request) -> new Elections(backend).proclaim(request), "election/proclaim");
-        read(ElectionGrpc.getLeaderMethod(), (backend, request) -> new Elections(backend).leader(request), "election/leader");
-        read(ElectionGrpc.getResignMethod(), (backend, request) -> new Elections(backend).resign(request), "election/resign");
-        add(ElectionGrpc.getObserveMethod(), (backend, answering) -> ServerCalls.asyncServerStreamingCall((request, out) -> ObserveSession.open(new Elections(backend), request, out)));
+        unary(
+                ElectionGrpc.getCampaignMethod(),
+                Manner.WAIT,
+                (backend, request) -> new Elections(backend).campaign(request),
+                "election/campaign");
+        read(
+                ElectionGrpc.getProclaimMethod(),
+                (backend, request) -> new Elections(backend).proclaim(request),
+                "election/proclaim");
+        read(
+                ElectionGrpc.getLeaderMethod(),
+                (backend, request) -> new Elections(backend).leader(request),
+                "election/leader");
+        read(
+                ElectionGrpc.getResignMethod(),
+                (backend, request) -> new Elections(backend).resign(request),
+                "election/resign");
+        add(
+                ElectionGrpc.getObserveMethod(),
+                (backend, answering) -> ServerCalls.asyncServerStreamingCall(
+                        (request, out) -> ObserveSession.open(new Elections(backend), request, out)));
     }
 
     /** Returns the unary method with this path after {@code /v3/}. */
@@ -166,45 +242,65 @@ public final class Services {
             throw new RpcException(Code.UNIMPLEMENTED, "malformed method name: \"" + path + "\"");
         }
         String service = path.substring(1, slash);
-        throw new RpcException(Code.UNIMPLEMENTED,
-                services.contains(service) ? "unknown method " + path.substring(slash + 1) + " for service " + service : "unknown service " + service);
+        throw new RpcException(
+                Code.UNIMPLEMENTED,
+                services.contains(service)
+                        ? "unknown method " + path.substring(slash + 1) + " for service " + service
+                        : "unknown service " + service);
     }
 
-    private <Q extends Message, A extends Message> void read(MethodDescriptor<Q, A> method, BiFunction<Backend, Q, CompletableFuture<A>> call, String... paths) {
+    private <Q extends Message, A extends Message> void read(
+            MethodDescriptor<Q, A> method, BiFunction<Backend, Q, CompletableFuture<A>> call, String... paths) {
         unary(method, Manner.READ, call, paths);
     }
 
-    private <Q extends Message, A extends Message> void command(MethodDescriptor<Q, A> method, BiFunction<Backend, Q, CompletableFuture<A>> call, String... paths) {
+    private <Q extends Message, A extends Message> void command(
+            MethodDescriptor<Q, A> method, BiFunction<Backend, Q, CompletableFuture<A>> call, String... paths) {
         unary(method, Manner.COMMAND, call, paths);
     }
 
-    private <Q extends Message, A extends Message> void unary(MethodDescriptor<Q, A> method, Manner manner, BiFunction<Backend, Q, CompletableFuture<A>> call, String... paths) {
-        add(method, (backend, answering) -> ServerCalls.asyncUnaryCall((request, out) -> Reply.give(call.apply(backend, request), answering, out)));
+    private <Q extends Message, A extends Message> void unary(
+            MethodDescriptor<Q, A> method,
+            Manner manner,
+            BiFunction<Backend, Q, CompletableFuture<A>> call,
+            String... paths) {
+        add(
+                method,
+                (backend, answering) -> ServerCalls.asyncUnaryCall(
+                        (request, out) -> Reply.give(call.apply(backend, request), answering, out)));
         for (String path : paths) {
             ofGateway.put(path, new Unary<>(traffic(method), prototype(method), manner, call));
         }
     }
 
-    private <Q, A> void add(MethodDescriptor<Q, A> method, BiFunction<Backend, Answering, ServerCallHandler<Q, A>> handler) {
+    private <Q, A> void add(
+            MethodDescriptor<Q, A> method, BiFunction<Backend, Answering, ServerCallHandler<Q, A>> handler) {
         services.add(method.getServiceName());
         methods.put("/" + method.getFullMethodName(), new Method<>(method, traffic(method), handler));
     }
 
     private static Traffic.Method traffic(MethodDescriptor<?, ?> method) {
-        return new Traffic.Method(String.valueOf(method.getServiceName()), String.valueOf(method.getBareMethodName()), switch (method.getType()) {
-            case SERVER_STREAMING -> "server_stream";
-            case CLIENT_STREAMING -> "client_stream";
-            case BIDI_STREAMING -> "bidi_stream";
-            default -> "unary";
-        });
+        return new Traffic.Method(
+                String.valueOf(method.getServiceName()),
+                String.valueOf(method.getBareMethodName()),
+                switch (method.getType()) {
+                    case SERVER_STREAMING -> "server_stream";
+                    case CLIENT_STREAMING -> "client_stream";
+                    case BIDI_STREAMING -> "bidi_stream";
+                    default -> "unary";
+                });
     }
 
     static <Q> Q prototype(MethodDescriptor<Q, ?> method) {
-        return Objects.requireNonNull(((MethodDescriptor.PrototypeMarshaller<Q>) method.getRequestMarshaller()).getMessagePrototype());
+        return Objects.requireNonNull(
+                ((MethodDescriptor.PrototypeMarshaller<Q>) method.getRequestMarshaller()).getMessagePrototype());
     }
 
     /** @param handler for a caller: what it may do of the backend, and where answers to it are written */
-    record Method<Q, A>(MethodDescriptor<Q, A> descriptor, Traffic.Method traffic, BiFunction<Backend, Answering, ServerCallHandler<Q, A>> handler) {
+    record Method<Q, A>(
+            MethodDescriptor<Q, A> descriptor,
+            Traffic.Method traffic,
+            BiFunction<Backend, Answering, ServerCallHandler<Q, A>> handler) {
         ServerMethodDefinition<Q, A> of(Backend caller, Answering answering) {
             return ServerMethodDefinition.create(descriptor, handler.apply(caller, answering));
         }

@@ -10,13 +10,18 @@ import java.util.concurrent.CompletableFuture;
  * answers: whether there is a leader, and room, {@code /health} says.
  */
 final class ServingStatus {
-    private static final HealthCheckResponse SERVING = HealthCheckResponse.newBuilder().setStatus(HealthCheckResponse.ServingStatus.SERVING).build();
-    private static final HealthCheckResponse UNKNOWN = HealthCheckResponse.newBuilder().setStatus(HealthCheckResponse.ServingStatus.SERVICE_UNKNOWN).build();
+    private static final HealthCheckResponse SERVING = HealthCheckResponse.newBuilder()
+            .setStatus(HealthCheckResponse.ServingStatus.SERVING)
+            .build();
+    private static final HealthCheckResponse UNKNOWN = HealthCheckResponse.newBuilder()
+            .setStatus(HealthCheckResponse.ServingStatus.SERVICE_UNKNOWN)
+            .build();
 
     private ServingStatus() {}
 
     static CompletableFuture<HealthCheckResponse> check(HealthCheckRequest request) {
-        return request.getService().isEmpty() ? CompletableFuture.completedFuture(SERVING)
+        return request.getService().isEmpty()
+                ? CompletableFuture.completedFuture(SERVING)
                 : CompletableFuture.failedFuture(new RpcException(Code.NOT_FOUND, "unknown service"));
     }
 

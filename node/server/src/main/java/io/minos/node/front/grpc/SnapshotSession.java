@@ -83,7 +83,9 @@ final class SnapshotSession extends OutputStream {
     public void write(byte[] bytes, int from, int length) throws IOException {
         int at = from;
         while (at < from + length) {
-            int part = (int) Math.min(Math.min(BLOB_BYTES - filled, from + length - at), remaining == 0 ? Long.MAX_VALUE : remaining - filled);
+            int part = (int) Math.min(
+                    Math.min(BLOB_BYTES - filled, from + length - at),
+                    remaining == 0 ? Long.MAX_VALUE : remaining - filled);
             System.arraycopy(bytes, at, blob, filled, part);
             filled += part;
             at += part;
@@ -103,7 +105,10 @@ final class SnapshotSession extends OutputStream {
         remaining -= Math.min(remaining, filled);
         ByteString piece = UnsafeByteOperations.unsafeWrap(Arrays.copyOf(blob, filled));
         filled = 0;
-        out.onNext(SnapshotResponse.newBuilder().setRemainingBytes(remaining).setBlob(piece).build());
+        out.onNext(SnapshotResponse.newBuilder()
+                .setRemainingBytes(remaining)
+                .setBlob(piece)
+                .build());
     }
 
     private synchronized void awaitReader() throws IOException {

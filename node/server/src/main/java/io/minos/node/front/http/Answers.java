@@ -19,12 +19,15 @@ public final class Answers {
     private static final HttpField JSON = new PreEncodedHttpField(HttpHeader.CONTENT_TYPE, "application/json");
     private static final HttpField GRPC = new PreEncodedHttpField("Grpc-Metadata-Content-Type", "application/grpc");
     private static final HttpField TEXT = new PreEncodedHttpField(HttpHeader.CONTENT_TYPE, "text/plain; charset=utf-8");
-    private static final HttpField METRICS = new PreEncodedHttpField(HttpHeader.CONTENT_TYPE, "text/plain; version=0.0.4; charset=utf-8");
+    private static final HttpField METRICS =
+            new PreEncodedHttpField(HttpHeader.CONTENT_TYPE, "text/plain; version=0.0.4; charset=utf-8");
     private static final HttpField NO_SNIFF = new PreEncodedHttpField("X-Content-Type-Options", "nosniff");
     private static final HttpField ALLOW_GET = new PreEncodedHttpField(HttpHeader.ALLOW, "GET");
-    private static final HttpField CORS_METHODS = new PreEncodedHttpField("Access-Control-Allow-Methods", "POST, GET, OPTIONS, PUT, DELETE");
+    private static final HttpField CORS_METHODS =
+            new PreEncodedHttpField("Access-Control-Allow-Methods", "POST, GET, OPTIONS, PUT, DELETE");
     private static final HttpField CORS_ORIGIN = new PreEncodedHttpField("Access-Control-Allow-Origin", "*");
-    private static final HttpField CORS_HEADERS = new PreEncodedHttpField("Access-Control-Allow-Headers", "accept, content-type, authorization");
+    private static final HttpField CORS_HEADERS =
+            new PreEncodedHttpField("Access-Control-Allow-Headers", "accept, content-type, authorization");
 
     private Answers() {}
 
@@ -81,7 +84,10 @@ public final class Answers {
         String quoted = JsonCodec.quoted(message);
         response.setStatus(status);
         response.getHeaders().add(JSON);
-        response.write(true, ascii("{\"error\":" + quoted + ",\"message\":" + quoted + ",\"code\":" + code.ordinal() + "}"), callback);
+        response.write(
+                true,
+                ascii("{\"error\":" + quoted + ",\"message\":" + quoted + ",\"code\":" + code.ordinal() + "}"),
+                callback);
     }
 
     /** A stream that ends with an error before its first message. */
@@ -94,8 +100,9 @@ public final class Answers {
     /** The last chunk of a stream that ends with an error. */
     public static byte[] streamError(RpcException error) {
         int status = httpStatus(error.code());
-        String text = "{\"error\":{\"grpc_code\":" + error.code().ordinal() + ",\"http_code\":" + status
-                + ",\"message\":" + JsonCodec.quoted(message(error)) + ",\"http_status\":\"" + goStatusText(status) + "\"}}";
+        String text =
+                "{\"error\":{\"grpc_code\":" + error.code().ordinal() + ",\"http_code\":" + status + ",\"message\":"
+                        + JsonCodec.quoted(message(error)) + ",\"http_status\":\"" + goStatusText(status) + "\"}}";
         return text.getBytes(StandardCharsets.UTF_8);
     }
 

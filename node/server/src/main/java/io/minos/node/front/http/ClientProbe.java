@@ -51,12 +51,16 @@ public final class ClientProbe implements Runnable {
             return;
         }
         try {
-            int filled = request.getConnectionMetaData().getConnection().getEndPoint().fill(BufferUtil.allocate(1));
+            int filled = request.getConnectionMetaData()
+                    .getConnection()
+                    .getEndPoint()
+                    .fill(BufferUtil.allocate(1));
             if (filled == 0) {
                 again();
             } else {
                 // A byte means a client that pipelines behind an endless response: it will never be served.
-                gone.accept(new EofException(filled < 0 ? "the client left" : "the client does not wait for the stream's end"));
+                gone.accept(new EofException(
+                        filled < 0 ? "the client left" : "the client does not wait for the stream's end"));
             }
         } catch (IOException e) {
             gone.accept(e);

@@ -45,7 +45,10 @@ public final class GoStruct {
         expect(JsonToken.START_OBJECT, json);
         while (json.nextToken() == JsonToken.FIELD_NAME) {
             String name = json.currentName();
-            Optional<Field> field = fields.entrySet().stream().filter(known -> known.getKey().equalsIgnoreCase(name)).map(Map.Entry::getValue).findFirst();
+            Optional<Field> field = fields.entrySet().stream()
+                    .filter(known -> known.getKey().equalsIgnoreCase(name))
+                    .map(Map.Entry::getValue)
+                    .findFirst();
             json.nextToken();
             if (field.isPresent()) {
                 field.get().read(json);

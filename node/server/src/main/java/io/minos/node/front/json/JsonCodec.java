@@ -36,7 +36,8 @@ import org.jspecify.annotations.Nullable;
  * reflection nor the sorted map of boxed values that a message's generic view would make for every answer.
  */
 public final class JsonCodec {
-    private static final JsonFactory JSON = new JsonFactoryBuilder().characterEscapes(new GoEscapes()).build();
+    private static final JsonFactory JSON =
+            new JsonFactoryBuilder().characterEscapes(new GoEscapes()).build();
     private static final Pattern NUMBER = Pattern.compile("-?(0|[1-9][0-9]*)([.][0-9]+)?([eE][-+]?[0-9]+)?");
     private static final byte[] RESULT = "{\"result\":".getBytes(StandardCharsets.US_ASCII);
 
@@ -127,8 +128,10 @@ public final class JsonCodec {
                 case BOOL -> json.writeBoolean(number != 0);
                 case ENUM -> enumValue(field.enums().orElseThrow(), (int) number);
                 case MESSAGE -> object(MessageShape.of(field), at + (int) number);
-                case BYTES -> json.writeBinary(Base64Variants.MIME_NO_LINEFEEDS, wire, skip((int) number), (int) number);
-                case STRING -> json.writeString(new String(wire, skip((int) number), (int) number, StandardCharsets.UTF_8));
+                case BYTES ->
+                    json.writeBinary(Base64Variants.MIME_NO_LINEFEEDS, wire, skip((int) number), (int) number);
+                case STRING ->
+                    json.writeString(new String(wire, skip((int) number), (int) number, StandardCharsets.UTF_8));
             }
         }
 
@@ -187,7 +190,9 @@ public final class JsonCodec {
             throw new BadJsonException(JsonScanner.malformation(json, length).orElse("invalid UTF-8 in string"));
         } catch (BadJsonException e) {
             // Go checks the whole value's syntax before it looks at any type
-            throw JsonScanner.malformation(json, length).map(BadJsonException::new).orElse(e);
+            throw JsonScanner.malformation(json, length)
+                    .map(BadJsonException::new)
+                    .orElse(e);
         } catch (IOException e) {
             throw new UncheckedIOException("memory does not fail", e);
         }
@@ -292,7 +297,8 @@ public final class JsonCodec {
                 };
             }
         } catch (NumberFormatException e) {
-            throw new BadJsonException("json: cannot unmarshal number " + text + " into Go value of type " + field.goType());
+            throw new BadJsonException(
+                    "json: cannot unmarshal number " + text + " into Go value of type " + field.goType());
         }
         if (text.isEmpty()) {
             throw new BadJsonException("unexpected end of JSON input");

@@ -15,7 +15,24 @@ public final class JsonScanner {
     private static final int DEPTH_MAX = 10_000;
 
     private enum State {
-        VALUE, VALUE_OR_END, KEY, KEY_OR_END, COLON, AFTER_VALUE, STRING, ESCAPE, UNICODE, LITERAL, MINUS, ZERO, DIGITS, DOT, FRACTION, EXPONENT, EXPONENT_SIGN, EXPONENT_DIGITS
+        VALUE,
+        VALUE_OR_END,
+        KEY,
+        KEY_OR_END,
+        COLON,
+        AFTER_VALUE,
+        STRING,
+        ESCAPE,
+        UNICODE,
+        LITERAL,
+        MINUS,
+        ZERO,
+        DIGITS,
+        DOT,
+        FRACTION,
+        EXPONENT,
+        EXPONENT_SIGN,
+        EXPONENT_DIGITS
     }
 
     private final BitSet objects = new BitSet();
@@ -66,7 +83,8 @@ public final class JsonScanner {
     static Optional<String> malformation(byte[] json, int length) {
         JsonScanner scanner = new JsonScanner();
         try {
-            boolean whole = scanner.feed(ByteBuffer.wrap(json, 0, length), new Bytes(length)) || scanner.isWholeNumber();
+            boolean whole =
+                    scanner.feed(ByteBuffer.wrap(json, 0, length), new Bytes(length)) || scanner.isWholeNumber();
             return whole ? Optional.empty() : Optional.of("unexpected EOF");
         } catch (BadJsonException e) {
             return Optional.of(String.valueOf(e.getMessage()));
@@ -82,10 +100,11 @@ public final class JsonScanner {
 
     /** A number at top level has no end of its own. */
     private boolean isWholeNumber() {
-        return depth == 0 && switch (state) {
-            case ZERO, DIGITS, FRACTION, EXPONENT_DIGITS -> true;
-            default -> false;
-        };
+        return depth == 0
+                && switch (state) {
+                    case ZERO, DIGITS, FRACTION, EXPONENT_DIGITS -> true;
+                    default -> false;
+                };
     }
 
     private void begin() {
@@ -278,7 +297,9 @@ public final class JsonScanner {
                 int c = b & 0xff;
                 boolean control = c < 0x20 || c == 0x7f;
                 boolean controlOfLatin1 = c >= 0x80 && c <= 0xa0 || c == 0xad;
-                yield control ? String.format(Locale.ROOT, "'\\x%02x'", c) : controlOfLatin1 ? String.format(Locale.ROOT, "'\\u%04x'", c) : "'" + (char) c + "'";
+                yield control
+                        ? String.format(Locale.ROOT, "'\\x%02x'", c)
+                        : controlOfLatin1 ? String.format(Locale.ROOT, "'\\u%04x'", c) : "'" + (char) c + "'";
             }
         };
     }

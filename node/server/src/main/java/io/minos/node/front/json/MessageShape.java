@@ -17,10 +17,18 @@ import java.util.concurrent.ConcurrentHashMap;
 final class MessageShape {
     /** The kinds of field that etcd's API has; the gateway's codec knows no other. */
     enum Kind {
-        INT64("int64", 0), UINT64("uint64", 0), UINT32("uint32", 0), BOOL("bool", 0), ENUM("", 0), BYTES("[]uint8", 2), STRING("string", 2), MESSAGE("map[string]json.RawMessage", 2);
+        INT64("int64", 0),
+        UINT64("uint64", 0),
+        UINT32("uint32", 0),
+        BOOL("bool", 0),
+        ENUM("", 0),
+        BYTES("[]uint8", 2),
+        STRING("string", 2),
+        MESSAGE("map[string]json.RawMessage", 2);
 
         /** What Go calls it in its error texts. */
         final String goType;
+
         private final int wireType;
 
         Kind(String goType, int wireType) {
@@ -33,7 +41,8 @@ final class MessageShape {
      * @param message the type of the field's messages; of no meaning for the other kinds
      * @param enums empty for every kind but ENUM
      */
-    record Field(SerializedString name, Kind kind, boolean repeated, int tag, Descriptor message, Optional<Enums> enums) {
+    record Field(
+            SerializedString name, Kind kind, boolean repeated, int tag, Descriptor message, Optional<Enums> enums) {
         String goType() {
             return enums.map(Enums::goType).orElse(kind.goType);
         }
@@ -58,7 +67,10 @@ final class MessageShape {
     }
 
     private MessageShape(Descriptor descriptor) {
-        int numberMax = descriptor.getFields().stream().mapToInt(FieldDescriptor::getNumber).max().orElse(0);
+        int numberMax = descriptor.getFields().stream()
+                .mapToInt(FieldDescriptor::getNumber)
+                .max()
+                .orElse(0);
         byNumber = new Field[numberMax + 1];
         for (FieldDescriptor f : descriptor.getFields()) {
             Field field = fieldOf(f);

@@ -47,11 +47,19 @@ public final class ClientPort {
         OpenStreams streams = new OpenStreams(UnsentBytes.ofThisProcess());
         ExecutorService answering = answeringThreads();
         Limits limits = new Limits(options.requestBytesMax(), options.connections());
-        GrpcHandler grpc = new GrpcHandler(backend, limits, answering, streams, options.electionTimeout().toMillis());
+        GrpcHandler grpc = new GrpcHandler(
+                backend, limits, answering, streams, options.electionTimeout().toMillis());
         Optional<V2Routes> v2Routes = v2.map(enabled -> new V2Routes(enabled, backend, limits, answering));
         Gateway gateway = new Gateway(backend, v2Routes, limits, answering, streams, corsOrigins);
-        return Front.bind(options, new Front.Served(new Handler.Sequence(grpc, gateway), new Pages(backend, answering), ClientPort::plainError, streams, answering,
-                () -> v2Routes.ifPresent(V2Routes::endWatches)));
+        return Front.bind(
+                options,
+                new Front.Served(
+                        new Handler.Sequence(grpc, gateway),
+                        new Pages(backend, answering),
+                        ClientPort::plainError,
+                        streams,
+                        answering,
+                        () -> v2Routes.ifPresent(V2Routes::endWatches)));
     }
 
     /** As terse as Go's server. */
@@ -70,6 +78,12 @@ public final class ClientPort {
             return thread;
         };
         return new ThreadPoolExecutor(
-                ANSWERING_THREADS, ANSWERING_THREADS, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), daemons, new ThreadPoolExecutor.DiscardPolicy());
+                ANSWERING_THREADS,
+                ANSWERING_THREADS,
+                0,
+                TimeUnit.SECONDS,
+                new LinkedBlockingQueue<>(),
+                daemons,
+                new ThreadPoolExecutor.DiscardPolicy());
     }
 }

@@ -27,7 +27,8 @@ final class V2AuthPages {
     void handle(String path, Request request, Response response, Callback callback) {
         String below = path.substring(AUTH.length());
         String[] pieces = (below.endsWith("/") ? below.substring(0, below.length() - 1) : below).split("/", -1);
-        boolean isOfThese = below.equals("/enable") || pieces.length > 1 && (pieces[1].equals("users") || pieces[1].equals("roles"));
+        boolean isOfThese = below.equals("/enable")
+                || pieces.length > 1 && (pieces[1].equals("users") || pieces[1].equals("roles"));
         if (!isOfThese) {
             Answers.textError(response, HttpStatus.NOT_FOUND_404, "404 page not found", callback);
         } else if (pieces.length > 3) {
@@ -69,13 +70,26 @@ final class V2AuthPages {
             page(response, "{\"enabled\":" + auth().isEnabled() + "}\n", callback);
         } else {
             boolean enabled = request.getMethod().equals("PUT");
-            asRoot(routes, request, response, callback, () -> change(V2AuthChange.newBuilder().setEnabled(enabled).build(), "", response, callback));
+            asRoot(
+                    routes,
+                    request,
+                    response,
+                    callback,
+                    () -> change(V2AuthChange.newBuilder().setEnabled(enabled).build(), "", response, callback));
         }
     }
 
     private void all(boolean users, Request request, Response response, Callback callback) {
         if (V2Routes.allows(request, response, callback, "GET")) {
-            asRoot(routes, request, response, callback, () -> page(response, users ? V2AuthJson.users(auth()) : V2AuthJson.roles(auth().allRoles()), callback));
+            asRoot(
+                    routes,
+                    request,
+                    response,
+                    callback,
+                    () -> page(
+                            response,
+                            users ? V2AuthJson.users(auth()) : V2AuthJson.roles(auth().allRoles()),
+                            callback));
         }
     }
 
@@ -84,10 +98,18 @@ final class V2AuthPages {
             asRoot(routes, request, response, callback, () -> {
                 switch (request.getMethod()) {
                     case "GET" -> show(isUser, name, response, callback);
-                    case "PUT" -> V2AuthPut.start(this, isUser, name, routes.limits().formBytesMax(), request, response, callback);
+                    case "PUT" ->
+                        V2AuthPut.start(
+                                this, isUser, name, routes.limits().formBytesMax(), request, response, callback);
                     default -> {
                         V2AuthChange.Builder change = V2AuthChange.newBuilder();
-                        change(isUser ? change.setDeleteUser(name).build() : change.setDeleteRole(name).build(), "", response, callback);
+                        change(
+                                isUser
+                                        ? change.setDeleteUser(name).build()
+                                        : change.setDeleteRole(name).build(),
+                                "",
+                                response,
+                                callback);
                     }
                 }
             });
@@ -98,7 +120,9 @@ final class V2AuthPages {
         V2Auth auth = auth();
         if (!isUser) {
             Optional<V2Role> role = auth.role(name);
-            role.ifPresentOrElse(there -> page(response, V2AuthJson.role(there) + "\n", callback), () -> noRole(name, response, callback));
+            role.ifPresentOrElse(
+                    there -> page(response, V2AuthJson.role(there) + "\n", callback),
+                    () -> noRole(name, response, callback));
             return;
         }
         Optional<V2User> user = auth.user(name);
@@ -107,8 +131,11 @@ final class V2AuthPages {
             return;
         }
         List<String> roles = user.get().getRoles().getNameList();
-        Optional<String> missing = roles.stream().filter(role -> auth.role(role).isEmpty()).findFirst();
-        missing.ifPresentOrElse(role -> noRole(role, response, callback), () -> page(response, V2AuthJson.userWithRoles(auth, user.get()) + "\n", callback));
+        Optional<String> missing =
+                roles.stream().filter(role -> auth.role(role).isEmpty()).findFirst();
+        missing.ifPresentOrElse(
+                role -> noRole(role, response, callback),
+                () -> page(response, V2AuthJson.userWithRoles(auth, user.get()) + "\n", callback));
     }
 
     private void noRole(String name, Response response, Callback callback) {
@@ -117,13 +144,21 @@ final class V2AuthPages {
 
     /** @param password of whom it is about, if one is given */
     void change(V2AuthChange change, String password, Response response, Callback callback) {
-        routes.backend().changeAuth(change, password).whenCompleteAsync((answer, failure) -> {
-            if (answer == null) {
-                refused(response, HttpStatus.INTERNAL_SERVER_ERROR_500, "Internal Server Error", callback); // etcd says no more
-            } else {
-                told(answer, response, callback);
-            }
-        }, routes.executor());
+        routes.backend()
+                .changeAuth(change, password)
+                .whenCompleteAsync(
+                        (answer, failure) -> {
+                            if (answer == null) {
+                                refused(
+                                        response,
+                                        HttpStatus.INTERNAL_SERVER_ERROR_500,
+                                        "Internal Server Error",
+                                        callback); // etcd says no more
+                            } else {
+                                told(answer, response, callback);
+                            }
+                        },
+                        routes.executor());
     }
 
     private void told(V2AuthAnswer answer, Response response, Callback callback) {

@@ -29,7 +29,14 @@ final class V2AuthPut implements RequestBody.Collector {
     }
 
     /** @param name as the path has it */
-    static void start(V2AuthPages pages, boolean isUser, String name, int bytesMax, Request request, Response response, Callback callback) {
+    static void start(
+            V2AuthPages pages,
+            boolean isUser,
+            String name,
+            int bytesMax,
+            Request request,
+            Response response,
+            Callback callback) {
         RequestBody.collect(request, bytesMax, new V2AuthPut(pages, isUser, name, response, callback));
     }
 

@@ -74,7 +74,9 @@ final class V2Form {
         }
         noValueOnSuccess = flag("noValueOnSuccess");
         ttlSeconds = text("ttl").isEmpty() ? Optional.empty() : Optional.of(number("ttl", ErrorCode.TTL_NAN));
-        prevExist = values.containsKey("prevExist") ? Optional.of(flag("prevExist", "invalid value for prevExist")) : Optional.empty();
+        prevExist = values.containsKey("prevExist")
+                ? Optional.of(flag("prevExist", "invalid value for prevExist"))
+                : Optional.empty();
         refresh = flag("refresh", "invalid value for refresh");
         value = text("value");
         if (refresh && !value.isEmpty()) {
@@ -86,8 +88,15 @@ final class V2Form {
     }
 
     V2Request.Builder change(V2Request.Method method, String path) {
-        V2Request.Builder request = V2Request.newBuilder().setMethod(method).setPath(path).setValue(value).setDir(dir)
-                .setPrevValue(prevValue).setPrevIndex(prevIndex).setRecursive(recursive).setRefresh(refresh);
+        V2Request.Builder request = V2Request.newBuilder()
+                .setMethod(method)
+                .setPath(path)
+                .setValue(value)
+                .setDir(dir)
+                .setPrevValue(prevValue)
+                .setPrevIndex(prevIndex)
+                .setRecursive(recursive)
+                .setRefresh(refresh);
         prevExist.ifPresent(request::setPrevExist);
         return request;
     }

@@ -33,13 +33,17 @@ final class V2Gate {
             return CompletableFuture.completedFuture(true);
         }
         boolean saysWho = !authorization(request).isEmpty();
-        return user(request, auth).thenApply(user -> (!saysWho || user.isPresent()) && new V2Access(auth, user).mayUse(key, recursive, !isRead(request)));
+        return user(request, auth)
+                .thenApply(user -> (!saysWho || user.isPresent())
+                        && new V2Access(auth, user).mayUse(key, recursive, !isRead(request)));
     }
 
     /** To what only the root may do. */
     CompletableFuture<Boolean> letsRoot(Request request) {
         V2Auth auth = backend.auth();
-        return auth.isEnabled() ? user(request, auth).thenApply(user -> new V2Access(auth, user).isRoot()) : CompletableFuture.completedFuture(true);
+        return auth.isEnabled()
+                ? user(request, auth).thenApply(user -> new V2Access(auth, user).isRoot())
+                : CompletableFuture.completedFuture(true);
     }
 
     static boolean isRead(Request request) {
@@ -53,7 +57,8 @@ final class V2Gate {
 
     private CompletableFuture<Optional<V2User>> user(Request request, V2Auth auth) {
         if (authorization(request).isEmpty()) {
-            Optional<String> name = backend.namesUsersByCertificates() ? RequestCaller.commonName(request) : Optional.empty();
+            Optional<String> name =
+                    backend.namesUsersByCertificates() ? RequestCaller.commonName(request) : Optional.empty();
             return CompletableFuture.completedFuture(name.flatMap(auth::user));
         }
         Optional<String[]> credentials = credentials(authorization(request));
@@ -69,9 +74,12 @@ final class V2Gate {
             return Optional.empty();
         }
         try {
-            String both = new String(Base64.getDecoder().decode(authorization.substring(BASIC.length())), StandardCharsets.UTF_8);
+            String both = new String(
+                    Base64.getDecoder().decode(authorization.substring(BASIC.length())), StandardCharsets.UTF_8);
             int colon = both.indexOf(':');
-            return colon < 0 ? Optional.empty() : Optional.of(new String[] {both.substring(0, colon), both.substring(colon + 1)});
+            return colon < 0
+                    ? Optional.empty()
+                    : Optional.of(new String[] {both.substring(0, colon), both.substring(colon + 1)});
         } catch (IllegalArgumentException noBase64) {
             return Optional.empty();
         }

@@ -15,7 +15,8 @@ import java.util.Locale;
 
 /** The v2 API's JSON, byte for byte as Go's encoder writes it: in the order of etcd's structs, without what is empty. */
 final class V2Json {
-    private static final DateTimeFormatter SECONDS = DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss", Locale.ROOT).withZone(ZoneOffset.UTC);
+    private static final DateTimeFormatter SECONDS =
+            DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss", Locale.ROOT).withZone(ZoneOffset.UTC);
     private static final long NANOS = 1_000_000_000L;
 
     private V2Json() {}
@@ -84,7 +85,8 @@ final class V2Json {
 
     static String error(V2Error error) {
         ErrorCode code = ErrorCode.of(error);
-        StringBuilder json = new StringBuilder("{\"errorCode\":").append(code.number()).append(",\"message\":");
+        StringBuilder json =
+                new StringBuilder("{\"errorCode\":").append(code.number()).append(",\"message\":");
         GoJson.string(json, code.text());
         if (!error.getCause().isEmpty()) {
             GoJson.string(json.append(",\"cause\":"), error.getCause());

@@ -43,7 +43,8 @@ final class V2Keys implements RequestBody.Collector {
     }
 
     static void start(V2Routes routes, String key, Request request, Response response, Callback callback) {
-        RequestBody.collect(request, routes.limits().formBytesMax(), new V2Keys(routes, key, request, response, callback));
+        RequestBody.collect(
+                request, routes.limits().formBytesMax(), new V2Keys(routes, key, request, response, callback));
     }
 
     @Override
@@ -98,12 +99,17 @@ final class V2Keys implements RequestBody.Collector {
 
     private void answer(@Nullable V2Answer answer, @Nullable Throwable failure, boolean noValue) {
         if (answer == null) {
-            error(response, ErrorCode.RAFT_INTERNAL.at(String.valueOf(RpcException.of(failure).getMessage()), 0), callback);
+            error(
+                    response,
+                    ErrorCode.RAFT_INTERNAL.at(
+                            String.valueOf(RpcException.of(failure).getMessage()), 0),
+                    callback);
         } else if (answer.hasError()) {
             error(response, answer.getError(), callback);
         } else {
             V2Event event = answer.getEvent();
-            boolean created = event.getAction().equals("create") || event.getAction().equals("set") && !event.hasPrevNode();
+            boolean created =
+                    event.getAction().equals("create") || event.getAction().equals("set") && !event.hasPrevNode();
             indexes(routes, response, answer.getEtcdIndex());
             boolean withNodes = !(noValue && WITHOUT_NODES_ON_DEMAND.contains(event.getAction()));
             Answers.page(response, created ? 201 : 200, V2Json.event(event, withNodes), callback);

@@ -51,7 +51,8 @@ final class V2MemberChange implements RequestBody.Collector {
         } else if (request.getMethod().equals("DELETE")) {
             change.remove();
         } else if (!change.type().equals(JSON)) {
-            change.refuse(HttpStatus.UNSUPPORTED_MEDIA_TYPE_415, "Bad Content-Type " + change.type() + ", accept " + JSON);
+            change.refuse(
+                    HttpStatus.UNSUPPORTED_MEDIA_TYPE_415, "Bad Content-Type " + change.type() + ", accept " + JSON);
         } else {
             RequestBody.collect(request, routes.limits().formBytesMax(), change);
         }
@@ -71,7 +72,9 @@ final class V2MemberChange implements RequestBody.Collector {
         if (type == null) {
             return "";
         }
-        return type.contains(";") ? type.substring(0, type.indexOf(';')).toLowerCase(Locale.ROOT).strip() : type;
+        return type.contains(";")
+                ? type.substring(0, type.indexOf(';')).toLowerCase(Locale.ROOT).strip()
+                : type;
     }
 
     @Override
@@ -91,18 +94,34 @@ final class V2MemberChange implements RequestBody.Collector {
     }
 
     private void add(List<String> urls) {
-        answer(routes.cluster().memberAdd(MemberAddRequest.newBuilder().addAllPeerURLs(urls).build()), added -> {
-            Member member = added.getMember();
-            Answers.page(response, HttpStatus.CREATED_201, V2Json.member(member) + "\n", callback);
-        });
+        answer(
+                routes.cluster()
+                        .memberAdd(MemberAddRequest.newBuilder()
+                                .addAllPeerURLs(urls)
+                                .build()),
+                added -> {
+                    Member member = added.getMember();
+                    Answers.page(response, HttpStatus.CREATED_201, V2Json.member(member) + "\n", callback);
+                });
     }
 
     private void update(List<String> urls) {
-        answer(routes.cluster().memberUpdate(MemberUpdateRequest.newBuilder().setID(id().orElseThrow()).addAllPeerURLs(urls).build()), updated -> done());
+        answer(
+                routes.cluster()
+                        .memberUpdate(MemberUpdateRequest.newBuilder()
+                                .setID(id().orElseThrow())
+                                .addAllPeerURLs(urls)
+                                .build()),
+                updated -> done());
     }
 
     private void remove() {
-        answer(routes.cluster().memberRemove(MemberRemoveRequest.newBuilder().setID(id().orElseThrow()).build()), removed -> done());
+        answer(
+                routes.cluster()
+                        .memberRemove(MemberRemoveRequest.newBuilder()
+                                .setID(id().orElseThrow())
+                                .build()),
+                removed -> done());
     }
 
     private void done() {
@@ -110,13 +129,15 @@ final class V2MemberChange implements RequestBody.Collector {
     }
 
     private <A> void answer(CompletableFuture<A> answer, Consumer<A> success) {
-        answer.whenCompleteAsync((known, failure) -> {
-            if (known == null) {
-                failed(RpcException.of(failure));
-            } else {
-                success.accept(known);
-            }
-        }, routes.executor());
+        answer.whenCompleteAsync(
+                (known, failure) -> {
+                    if (known == null) {
+                        failed(RpcException.of(failure));
+                    } else {
+                        success.accept(known);
+                    }
+                },
+                routes.executor());
     }
 
     private void failed(RpcException error) {
@@ -127,10 +148,13 @@ final class V2MemberChange implements RequestBody.Collector {
             refuse(HttpStatus.CONFLICT_409, "membership: ID exists");
         } else if (message.equals(EtcdError.MEMBER_NOT_FOUND.text()) && !isRemoved()) {
             refuse(HttpStatus.NOT_FOUND_404, "No such member: " + Long.toHexString(id().orElse(0L)));
-        } else if (message.equals(EtcdError.MEMBER_NOT_FOUND.text()) && request.getMethod().equals("DELETE")) {
+        } else if (message.equals(EtcdError.MEMBER_NOT_FOUND.text())
+                && request.getMethod().equals("DELETE")) {
             refuse(HttpStatus.GONE_410, "Member permanently removed: " + Long.toHexString(id().orElse(0L)));
         } else {
-            refuse(HttpStatus.INTERNAL_SERVER_ERROR_500, "Internal Server Error"); // etcd says no more to those who change members
+            refuse(
+                    HttpStatus.INTERNAL_SERVER_ERROR_500,
+                    "Internal Server Error"); // etcd says no more to those who change members
         }
     }
 

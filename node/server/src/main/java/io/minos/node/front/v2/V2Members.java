@@ -33,19 +33,26 @@ final class V2Members {
         V2Backend.Facts facts = routes.backend().facts();
         switch (path.substring(V2Routes.MEMBERS.length())) {
             case "", "/" -> Answers.page(response, V2Json.members(MembersPage.sorted(facts.members())), callback);
-            case "/leader" -> leader(facts).ifPresentOrElse(
-                    leader -> Answers.page(response, V2Json.member(leader) + "\n", callback),
-                    () -> Answers.page(response, 503, V2Json.message("During election"), callback));
+            case "/leader" ->
+                leader(facts)
+                        .ifPresentOrElse(
+                                leader -> Answers.page(response, V2Json.member(leader) + "\n", callback),
+                                () -> Answers.page(response, 503, V2Json.message("During election"), callback));
             default -> Answers.page(response, 404, V2Json.message("Not found"), callback);
         }
     }
 
     /** Where clients are served. */
     String machines() {
-        return routes.backend().facts().members().stream().flatMap(member -> member.getClientURLsList().stream()).sorted().collect(Collectors.joining(", "));
+        return routes.backend().facts().members().stream()
+                .flatMap(member -> member.getClientURLsList().stream())
+                .sorted()
+                .collect(Collectors.joining(", "));
     }
 
     private static Optional<Member> leader(V2Backend.Facts facts) {
-        return facts.members().stream().filter(member -> member.getID() == facts.leader()).findFirst();
+        return facts.members().stream()
+                .filter(member -> member.getID() == facts.leader())
+                .findFirst();
     }
 }

@@ -33,7 +33,8 @@ final class V2PeerUrls {
         try (JsonParser json = JSON.createParser(body.array(), 0, body.size())) {
             readObject(json, urls);
         } catch (IOException malformed) {
-            throw new BadJsonException("invalid JSON"); // what is well formed in Go's eyes and not in Jackson's: bytes that are no UTF-8
+            throw new BadJsonException(
+                    "invalid JSON"); // what is well formed in Go's eyes and not in Jackson's: bytes that are no UTF-8
         }
         String problem = PeerUrls.problem(urls).orElse("");
         if (!problem.isEmpty()) {
@@ -47,7 +48,8 @@ final class V2PeerUrls {
         JsonScanner scanner = new JsonScanner();
         ByteBuffer rest = ByteBuffer.wrap(body.array(), 0, body.size());
         // the blank ends a number, which has no end of its own
-        if (!scanner.feed(rest, new Bytes(body.size())) && !scanner.feed(ByteBuffer.wrap(" ".getBytes(StandardCharsets.US_ASCII)), new Bytes(1))) {
+        if (!scanner.feed(rest, new Bytes(body.size()))
+                && !scanner.feed(ByteBuffer.wrap(" ".getBytes(StandardCharsets.US_ASCII)), new Bytes(1))) {
             throw new BadJsonException("unexpected end of JSON input");
         }
         JsonScanner.expectBlanks(rest, "after top-level value");

@@ -79,7 +79,9 @@ public final class V2Routes {
         String location = GoUrl.escapePath(clean) + (query == null ? "" : "?" + query);
         boolean isRead = HttpMethod.GET.is(request.getMethod()) || HttpMethod.HEAD.is(request.getMethod());
         response.getHeaders().add(HttpHeader.LOCATION, location);
-        String html = "<a href=\"" + location.replace("&", "&amp;").replace("\"", "&#34;").replace("'", "&#39;") + "\">Moved Permanently</a>.\n\n";
+        String html = "<a href=\""
+                + location.replace("&", "&amp;").replace("\"", "&#34;").replace("'", "&#39;")
+                + "\">Moved Permanently</a>.\n\n";
         if (isRead) {
             response.getHeaders().add(HTML);
         }
@@ -112,16 +114,22 @@ public final class V2Routes {
     private void stats(String path, Response response, Callback callback) {
         switch (path) {
             case "/v2/stats/self" -> Answers.page(response, backend.selfStats(), callback);
-            case "/v2/stats/leader" -> backend.leaderStats().ifPresentOrElse(
-                    json -> Answers.page(response, json, callback),
-                    () -> Answers.page(response, 403, V2Json.message("not current leader"), callback));
-            default -> backend.storeStats().whenCompleteAsync((json, failure) -> {
-                if (failure == null) {
-                    Answers.page(response, json, callback);
-                } else {
-                    Answers.page(response, 500, V2Json.message("Internal Server Error"), callback);
-                }
-            }, executor);
+            case "/v2/stats/leader" ->
+                backend.leaderStats()
+                        .ifPresentOrElse(
+                                json -> Answers.page(response, json, callback),
+                                () -> Answers.page(response, 403, V2Json.message("not current leader"), callback));
+            default ->
+                backend.storeStats()
+                        .whenCompleteAsync(
+                                (json, failure) -> {
+                                    if (failure == null) {
+                                        Answers.page(response, json, callback);
+                                    } else {
+                                        Answers.page(response, 500, V2Json.message("Internal Server Error"), callback);
+                                    }
+                                },
+                                executor);
         }
     }
 
@@ -136,7 +144,8 @@ public final class V2Routes {
     }
 
     void clusterId(Response response) {
-        response.getHeaders().add("X-Etcd-Cluster-Id", Long.toHexString(backend.facts().clusterId()));
+        response.getHeaders()
+                .add("X-Etcd-Cluster-Id", Long.toHexString(backend.facts().clusterId()));
     }
 
     V2Backend backend() {

@@ -31,6 +31,7 @@ import org.eclipse.jetty.util.Callback;
 final class V2WatchCall implements V2Backend.WatchSink, OpenStreams.Listener, StreamForm {
     /** etcd's. */
     private static final int WAITING_MAX = 100;
+
     private static final byte[] BLANKS = " ".repeat(ReadProof.PROOF_BYTES).getBytes(StandardCharsets.US_ASCII);
 
     private final V2Routes routes;

@@ -44,14 +44,31 @@ public final class EtcdSnapshot {
         return new EtcdSnapshot(BoltImage.of(List.of(
                 new Bucket(Backend.KEY, sink -> keys(changes, sink)),
                 new Bucket(Backend.META, sink -> meta(state, sink)),
-                new Bucket(Backend.LEASE, sorted(state.leases(), lease -> Backend.bigEndian(lease.id()), EtcdSnapshot::lease)),
-                new Bucket(Backend.ALARM, sorted(state.alarms(), AlarmMember::toByteArray, alarm -> Entries.Value.of(new byte[0]))), // all that there is of one is its key
+                new Bucket(
+                        Backend.LEASE,
+                        sorted(state.leases(), lease -> Backend.bigEndian(lease.id()), EtcdSnapshot::lease)),
+                new Bucket(
+                        Backend.ALARM,
+                        sorted(
+                                state.alarms(),
+                                AlarmMember::toByteArray,
+                                alarm -> Entries.Value.of(new byte[0]))), // all that there is of one is its key
                 new Bucket(Backend.AUTH, sink -> auth(state.auth(), sink)),
                 new Bucket(Backend.AUTH_USERS, sink -> named(state.auth().users(), sink)),
                 new Bucket(Backend.AUTH_ROLES, sink -> named(state.auth().roles(), sink)),
-                new Bucket(Backend.MEMBERS, sorted(state.members(), member -> Backend.memberKey(member.getID()), member -> Entries.Value.of(Backend.member(member)))),
-                new Bucket(Backend.MEMBERS_REMOVED, sorted(state.removedMembers(), Backend::memberKey, id -> Entries.Value.of(Backend.REMOVED))),
-                new Bucket(Backend.CLUSTER, sink -> sink.accept(Backend.CLUSTER_VERSION, Entries.Value.of(Backend.bytes(Version.ETCD_CLUSTER)))))));
+                new Bucket(
+                        Backend.MEMBERS,
+                        sorted(
+                                state.members(),
+                                member -> Backend.memberKey(member.getID()),
+                                member -> Entries.Value.of(Backend.member(member)))),
+                new Bucket(
+                        Backend.MEMBERS_REMOVED,
+                        sorted(state.removedMembers(), Backend::memberKey, id -> Entries.Value.of(Backend.REMOVED))),
+                new Bucket(
+                        Backend.CLUSTER,
+                        sink -> sink.accept(
+                                Backend.CLUSTER_VERSION, Entries.Value.of(Backend.bytes(Version.ETCD_CLUSTER)))))));
     }
 
     /** Of the database, which {@link #HASH_BYTES} follow. */
@@ -84,7 +101,8 @@ public final class EtcdSnapshot {
     private static void meta(Capture state, Entries.Sink sink) throws IOException {
         sink.accept(Backend.CONSISTENT_INDEX, Entries.Value.of(Backend.bigEndian(state.appliedIndex())));
         if (state.view().compactRevision() >= 0) {
-            Entries.Value compacted = Entries.Value.of(StoredForm.revision(state.view().compactRevision()));
+            Entries.Value compacted =
+                    Entries.Value.of(StoredForm.revision(state.view().compactRevision()));
             sink.accept(Backend.FINISHED_COMPACTION, compacted);
             sink.accept(Backend.SCHEDULED_COMPACTION, compacted);
         }
@@ -92,7 +110,10 @@ public final class EtcdSnapshot {
 
     private static Entries.Value lease(LeaseTerms lease) {
         return message(StoredLease.newBuilder()
-                .setId(lease.id()).setGrantedTtlSeconds(lease.grantedTtlSeconds()).setRemainingTtlSeconds(lease.remainingTtlSeconds()).build());
+                .setId(lease.id())
+                .setGrantedTtlSeconds(lease.grantedTtlSeconds())
+                .setRemainingTtlSeconds(lease.remainingTtlSeconds())
+                .build());
     }
 
     /** Nothing before the first user or role, as in etcd. */

@@ -34,6 +34,7 @@ import java.util.zip.CRC32C;
 public final class EtcdSnapshotFile implements Closeable {
     /** The length of a database is a multiple of this, and that of one with a hash is not. */
     private static final int HASH_MARGIN_BYTES = 512;
+
     private static final int BUFFER_BYTES = 64 << 10;
 
     private final Path file;
@@ -80,7 +81,9 @@ public final class EtcdSnapshotFile implements Closeable {
         }
         byte[] actual = digest.digest();
         if (!MessageDigest.isEqual(expected, actual)) {
-            throw new IOException("the snapshot is damaged: expected sha256 " + HexFormat.of().formatHex(expected) + ", got " + HexFormat.of().formatHex(actual));
+            throw new IOException(
+                    "the snapshot is damaged: expected sha256 " + HexFormat.of().formatHex(expected) + ", got "
+                            + HexFormat.of().formatHex(actual));
         }
     }
 
@@ -115,8 +118,12 @@ public final class EtcdSnapshotFile implements Closeable {
             long revision = Math.max(Math.max(1, lastRevision()), compactRevision);
             List<Revision> changes = new ArrayList<>();
             bucket(Backend.KEY).forEach((key, value) -> changes.add(StoredForm.read(key, KeyValue.parseFrom(value))));
-            return StateMachine.of(Store.restore(revision, compactRevision, 0, changes), leases(), alarms(), auth(), new Tree(), 0, 0);
-        } catch (InvalidProtocolBufferException | IllegalArgumentException | IllegalStateException | ArithmeticException damaged) {
+            return StateMachine.of(
+                    Store.restore(revision, compactRevision, 0, changes), leases(), alarms(), auth(), new Tree(), 0, 0);
+        } catch (InvalidProtocolBufferException
+                | IllegalArgumentException
+                | IllegalStateException
+                | ArithmeticException damaged) {
             throw damaged(damaged);
         }
     }
@@ -149,8 +156,13 @@ public final class EtcdSnapshotFile implements Closeable {
         bucket(Backend.AUTH_USERS).forEach((key, value) -> users.add(User.parseFrom(value)));
         List<Role> roles = new ArrayList<>();
         bucket(Backend.AUTH_ROLES).forEach((key, value) -> roles.add(Role.parseFrom(value)));
-        return AuthState.restore(enabled.isPresent() && Arrays.equals(enabled.get(), new byte[] {1}),
-                revision.filter(bytes -> bytes.length == Long.BYTES).map(bytes -> ByteBuffer.wrap(bytes).getLong()).orElse(0L), users, roles);
+        return AuthState.restore(
+                enabled.isPresent() && Arrays.equals(enabled.get(), new byte[] {1}),
+                revision.filter(bytes -> bytes.length == Long.BYTES)
+                        .map(bytes -> ByteBuffer.wrap(bytes).getLong())
+                        .orElse(0L),
+                users,
+                roles);
     }
 
     private List<AlarmMember> alarms() throws IOException {
@@ -160,7 +172,9 @@ public final class EtcdSnapshotFile implements Closeable {
     }
 
     private BoltFile.Bucket bucket(String name) throws IOException {
-        return database.bucket(name).orElseThrow(() -> new IOException(file.getFileName() + " is no snapshot of etcd's: it has no bucket \"" + name + "\""));
+        return database.bucket(name)
+                .orElseThrow(() -> new IOException(
+                        file.getFileName() + " is no snapshot of etcd's: it has no bucket \"" + name + "\""));
     }
 
     private static IOException damaged(Exception cause) {

@@ -61,6 +61,7 @@ public final class ChronicleWal implements Wal {
     private long segment;
     /** Of the segment, at most. */
     private long usedBytes;
+
     private LogEnd end;
     private long nextSeq;
     private long syncedSeq;
@@ -105,8 +106,15 @@ public final class ChronicleWal implements Wal {
             SegmentDirectory segments = SegmentDirectory.of(dir);
             WalContents contents = WalContents.read(segments);
             new Repair(directory, size).carryOut(contents);
-            LOG.info("wal open dir={} segments={} log={}..{}{}", dir, contents.segments().size(), contents.fold().end().snapshotIndex() + 1,
-                    contents.fold().end().lastIndex(), contents.tornTail().map(tail -> " cut=" + text(segments.files().get(contents.lastSegment()), tail)).orElse(""));
+            LOG.info(
+                    "wal open dir={} segments={} log={}..{}{}",
+                    dir,
+                    contents.segments().size(),
+                    contents.fold().end().snapshotIndex() + 1,
+                    contents.fold().end().lastIndex(),
+                    contents.tornTail()
+                            .map(tail -> " cut=" + text(segments.files().get(contents.lastSegment()), tail))
+                            .orElse(""));
             ChronicleWal wal = new ChronicleWal(directory, size, contents);
             Thread starter = new Thread(wal.starting, "minos-wal-start");
             starter.setDaemon(true);
@@ -156,8 +164,8 @@ public final class ChronicleWal implements Wal {
         boolean isMark = record instanceof WalRecord.SnapshotInstalled || record instanceof WalRecord.SnapshotReleased;
         int bytesMax = isMark ? Math.min(MARK_BYTES_MAX, size.recordBytesMax()) : size.recordBytesMax();
         if (bytes > bytesMax) {
-            throw new IllegalArgumentException("a record of " + bytes + " bytes is too large for the WAL: at most " + bytesMax
-                    + " with segments of " + size.blockBytes() + " bytes");
+            throw new IllegalArgumentException("a record of " + bytes + " bytes is too large for the WAL: at most "
+                    + bytesMax + " with segments of " + size.blockBytes() + " bytes");
         }
     }
 
@@ -205,7 +213,8 @@ public final class ChronicleWal implements Wal {
     /** The estimate that keeps us off the end of the allocated block is one. */
     private void checkPosition() throws IOException {
         if (writer().position() > usedBytes) {
-            throw new IOException("segment " + segment + " is filled up to " + writer().position() + ", reckoned " + usedBytes);
+            throw new IOException(
+                    "segment " + segment + " is filled up to " + writer().position() + ", reckoned " + usedBytes);
         }
     }
 
@@ -333,7 +342,8 @@ public final class ChronicleWal implements Wal {
             throw new WalFailedException("the WAL in " + directory.path() + " is closed");
         }
         if (failure.isPresent()) {
-            throw new WalFailedException("the WAL in " + directory.path() + " failed earlier and must be opened anew", failure.get());
+            throw new WalFailedException(
+                    "the WAL in " + directory.path() + " failed earlier and must be opened anew", failure.get());
         }
     }
 

@@ -28,10 +28,12 @@ final class Directory implements Closeable {
     }
 
     static Directory lock(Path path, Durability durability) throws IOException {
-        FileChannel lockFile = FileChannel.open(path.resolve(SegmentFiles.LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        FileChannel lockFile =
+                FileChannel.open(path.resolve(SegmentFiles.LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         try {
             if (!isLocked(lockFile)) {
-                throw new WalOpenException("the WAL in " + path + " is in use; stop the node that runs on it, or give this one another directory");
+                throw new WalOpenException("the WAL in " + path
+                        + " is in use; stop the node that runs on it, or give this one another directory");
             }
             allocatePage(lockFile);
             return new Directory(path, lockFile, FileChannel.open(path, StandardOpenOption.READ), durability);
@@ -76,7 +78,9 @@ final class Directory implements Closeable {
             return file.write(bytes, at);
         } catch (IOException refused) {
             IOException told = NoSpace.of(refused, noSpace);
-            throw told instanceof NoSpaceException || !takesWrites() ? told : new NoSpaceException(noSpace + " (" + refused.getMessage() + ")", refused);
+            throw told instanceof NoSpaceException || !takesWrites()
+                    ? told
+                    : new NoSpaceException(noSpace + " (" + refused.getMessage() + ")", refused);
         }
     }
 
@@ -101,7 +105,8 @@ final class Directory implements Closeable {
 
     @Override
     public void close() throws IOException {
-        try (entries; lockFile) {
+        try (entries;
+                lockFile) {
             // closing the file gives the lock back
         }
     }

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 final class NoSpace {
     /** Whoever writes to it is told that there is no space left. */
     private static final Path FULL = Path.of("/dev/full");
+
     private static final String DISK = "No space left on device";
     private static final String QUOTA = "Disk quota exceeded";
 
@@ -35,7 +36,9 @@ final class NoSpace {
             try (FileChannel full = FileChannel.open(FULL, StandardOpenOption.WRITE)) {
                 full.write(ByteBuffer.allocate(1));
             } catch (IOException told) {
-                return Optional.ofNullable(told.getMessage()).filter(words -> !words.contains(FULL.toString())).orElse(DISK);
+                return Optional.ofNullable(told.getMessage())
+                        .filter(words -> !words.contains(FULL.toString()))
+                        .orElse(DISK);
             }
             return DISK; // no such device here
         }

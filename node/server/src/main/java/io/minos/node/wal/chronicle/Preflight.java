@@ -15,6 +15,7 @@ final class Preflight {
     private static final Set<String> REFUSED = Set.of("btrfs", "zfs");
     /** Their files never share blocks: nothing has to be tried. */
     private static final Set<String> PLAIN = Set.of("ext2", "ext3", "ext4", "tmpfs");
+
     private static final Logger LOG = LoggerFactory.getLogger(Preflight.class);
 
     private Preflight() {}
@@ -35,8 +36,10 @@ final class Preflight {
     private static void checkFileSystem(Path dir, FileStore store) throws IOException {
         checkFileSystem(dir, store.type());
         if (!PLAIN.contains(store.type()) && SharedBlocks.arePossibleIn(dir)) {
-            LOG.warn("files in {} ({}) can share blocks: where they do, as after cp --reflink, and always on btrfs, a full disk can kill the process; ext4 or tmpfs is safe",
-                    dir, store.type());
+            LOG.warn(
+                    "files in {} ({}) can share blocks: where they do, as after cp --reflink, and always on btrfs, a full disk can kill the process; ext4 or tmpfs is safe",
+                    dir,
+                    store.type());
         }
     }
 
@@ -56,7 +59,8 @@ final class Preflight {
 
     static void checkFlag(boolean given, String flag) throws WalOpenException {
         if (!given) {
-            throw new WalOpenException("the WAL needs the JVM flag " + flag + "; start the node with ./minos node, which passes it");
+            throw new WalOpenException(
+                    "the WAL needs the JVM flag " + flag + "; start the node with ./minos node, which passes it");
         }
     }
 }

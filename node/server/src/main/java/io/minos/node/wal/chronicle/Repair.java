@@ -27,7 +27,8 @@ final class Repair {
     }
 
     void carryOut(WalContents contents) throws IOException {
-        for (Path unfinished : SegmentFiles.list(directory.path(), SegmentFiles.UNFINISHED).values()) {
+        for (Path unfinished :
+                SegmentFiles.list(directory.path(), SegmentFiles.UNFINISHED).values()) {
             Files.delete(unfinished);
         }
         SortedMap<Long, Path> files = SegmentFiles.segments(directory.path());
@@ -110,23 +111,32 @@ final class Repair {
     }
 
     private void sealAll() throws IOException {
-        for (Map.Entry<Long, Path> segment : SegmentFiles.list(directory.path(), SegmentFiles.ACTIVE).entrySet()) {
-            Files.move(segment.getValue(), SegmentFiles.sealed(directory.path(), segment.getKey()), StandardCopyOption.ATOMIC_MOVE);
+        for (Map.Entry<Long, Path> segment :
+                SegmentFiles.list(directory.path(), SegmentFiles.ACTIVE).entrySet()) {
+            Files.move(
+                    segment.getValue(),
+                    SegmentFiles.sealed(directory.path(), segment.getKey()),
+                    StandardCopyOption.ATOMIC_MOVE);
         }
     }
 
     /** Those of the right size become the next ones; others go. */
     private void renumberPrecreated(long next) throws IOException {
         long number = next;
-        for (Map.Entry<Long, Path> spare : SegmentFiles.list(directory.path(), SegmentFiles.PRECREATED).entrySet()) {
-            boolean fits = Files.size(spare.getValue()) == size.fileBytes() && spare.getKey() >= number && number < next + 2;
+        for (Map.Entry<Long, Path> spare :
+                SegmentFiles.list(directory.path(), SegmentFiles.PRECREATED).entrySet()) {
+            boolean fits =
+                    Files.size(spare.getValue()) == size.fileBytes() && spare.getKey() >= number && number < next + 2;
             if (!fits) {
                 Files.delete(spare.getValue());
             } else {
                 // Chronicle renames a spare and writes its head before the directory is synced. After a power cut the
                 // head may be there under the old name, and Chronicle would append a second one behind it.
                 clear(spare.getValue());
-                Files.move(spare.getValue(), SegmentFiles.precreated(directory.path(), number), StandardCopyOption.ATOMIC_MOVE);
+                Files.move(
+                        spare.getValue(),
+                        SegmentFiles.precreated(directory.path(), number),
+                        StandardCopyOption.ATOMIC_MOVE);
                 number++;
             }
         }

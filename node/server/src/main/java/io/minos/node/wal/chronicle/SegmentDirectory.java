@@ -65,7 +65,9 @@ public record SegmentDirectory(SortedMap<Long, Path> files) implements StoredSeg
         ByteBuffer chunk = ByteBuffer.allocateDirect(READ_BYTES);
         ByteBuffer zeros = ByteBuffer.allocateDirect(READ_BYTES);
         int end = size;
-        while (end > READ_BYTES && channel.read(chunk.clear(), end - READ_BYTES) == READ_BYTES && chunk.flip().equals(zeros)) {
+        while (end > READ_BYTES
+                && channel.read(chunk.clear(), end - READ_BYTES) == READ_BYTES
+                && chunk.flip().equals(zeros)) {
             end -= READ_BYTES;
         }
         return end;
@@ -74,7 +76,8 @@ public record SegmentDirectory(SortedMap<Long, Path> files) implements StoredSeg
     private static byte[] read(FileChannel channel, int length) throws IOException {
         ByteBuffer into = ByteBuffer.allocate(length);
         // Java reads through a native buffer as large as the read, and fresh memory is slow.
-        while (into.position() < length && channel.read(into.limit(Math.min(length, into.position() + READ_BYTES)), into.position()) >= 0) {
+        while (into.position() < length
+                && channel.read(into.limit(Math.min(length, into.position() + READ_BYTES)), into.position()) >= 0) {
             // reads on; a file that shrinks meanwhile ends in zeros
         }
         return into.array();

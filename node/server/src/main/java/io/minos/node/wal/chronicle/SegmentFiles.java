@@ -27,12 +27,14 @@ final class SegmentFiles {
      * believes the end to be, which after a cut may be far beyond the allocated part.
      */
     static final String SEALED = ".sealed";
+
     static final String PRECREATED = ".precreated";
     static final String UNFINISHED = ".precreated.tmp";
     /** The pattern for Chronicle. No built-in roll cycle has it: Chronicle would take ours for that one. */
     static final String FORMAT = "yyyyMMdd-HHmmss'W'";
 
-    private static final DateTimeFormatter NAME = DateTimeFormatter.ofPattern(FORMAT, Locale.ROOT).withZone(ZoneOffset.UTC);
+    private static final DateTimeFormatter NAME =
+            DateTimeFormatter.ofPattern(FORMAT, Locale.ROOT).withZone(ZoneOffset.UTC);
 
     private SegmentFiles() {}
 
@@ -52,7 +54,8 @@ final class SegmentFiles {
     static void retire(Path file) throws IOException {
         Path retained = file.resolveSibling(RetainedSegments.DIRECTORY);
         // On a full disk the rename can fail, and the segment is deleted.
-        if (!Files.isDirectory(retained) || !file.toFile().renameTo(retained.resolve(file.getFileName()).toFile())) {
+        if (!Files.isDirectory(retained)
+                || !file.toFile().renameTo(retained.resolve(file.getFileName()).toFile())) {
             Files.deleteIfExists(file);
         }
     }
@@ -88,7 +91,8 @@ final class SegmentFiles {
             return Optional.empty();
         }
         try {
-            long segment = NAME.parse(name.substring(0, name.length() - ending.length()), Instant::from).getEpochSecond();
+            long segment = NAME.parse(name.substring(0, name.length() - ending.length()), Instant::from)
+                    .getEpochSecond();
             return Optional.of(segment).filter(exactly -> name.equals(name(exactly) + ending));
         } catch (DateTimeException notOurs) {
             return Optional.empty();

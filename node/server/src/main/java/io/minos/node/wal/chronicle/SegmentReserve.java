@@ -53,7 +53,8 @@ final class SegmentReserve implements Closeable {
         this.store = Files.getFileStore(directory.path());
         this.next = next;
         this.wanted = next;
-        this.ready.addAll(SegmentFiles.list(directory.path(), SegmentFiles.PRECREATED).keySet());
+        this.ready.addAll(
+                SegmentFiles.list(directory.path(), SegmentFiles.PRECREATED).keySet());
         look();
         thread.setDaemon(true);
         thread.start();
@@ -74,7 +75,10 @@ final class SegmentReserve implements Closeable {
                 throw refusal(failure.get());
             }
             if (closed || System.nanoTime() - progressNanos > WAIT_NANOS_MAX) {
-                throw new WalFailedException(closed ? "the WAL is closed" : "a new segment has not grown for " + WAIT_NANOS_MAX / 1_000_000_000 + " s");
+                throw new WalFailedException(
+                        closed
+                                ? "the WAL is closed"
+                                : "a new segment has not grown for " + WAIT_NANOS_MAX / 1_000_000_000 + " s");
             }
             try {
                 wait(LOOK_MILLIS);
@@ -198,7 +202,8 @@ final class SegmentReserve implements Closeable {
     }
 
     private void fill(Path file) throws IOException {
-        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE)) {
+        try (FileChannel channel = FileChannel.open(
+                file, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE)) {
             ByteBuffer zeros = ByteBuffer.allocateDirect(ZEROS_BYTES);
             String noSpace = noSpace();
             for (long at = 0; at < size.fileBytes(); ) {

@@ -18,7 +18,8 @@ record SegmentSize(long blockBytes) {
 
     SegmentSize {
         if (blockBytes < BLOCK_BYTES_MIN || blockBytes > BLOCK_BYTES_MAX || Long.bitCount(blockBytes) != 1) {
-            throw new IllegalArgumentException("a segment's block must be a power of two from 256 KiB to 64 MiB, not " + blockBytes);
+            throw new IllegalArgumentException(
+                    "a segment's block must be a power of two from 256 KiB to 64 MiB, not " + blockBytes);
         }
     }
 

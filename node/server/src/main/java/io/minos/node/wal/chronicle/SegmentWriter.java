@@ -49,7 +49,8 @@ final class SegmentWriter implements Closeable {
     static SegmentWriter open(Directory directory, SegmentSize size, long segment) throws IOException {
         clearMetadata(directory);
         SegmentCycle.Clock clock = new SegmentCycle.Clock(segment);
-        SingleChronicleQueue queue = SingleChronicleQueueBuilder.binary(directory.path().toFile())
+        SingleChronicleQueue queue = SingleChronicleQueueBuilder.binary(
+                        directory.path().toFile())
                 .rollCycle(SegmentCycle.INSTANCE)
                 .timeProvider(clock)
                 .blockSize(size.blockBytes())
@@ -92,7 +93,8 @@ final class SegmentWriter implements Closeable {
         File file = appender.currentFile();
         Path expected = SegmentFiles.active(directory.path(), segment);
         if (!file.toPath().equals(expected) || file.length() != size.fileBytes()) {
-            throw new IOException("Chronicle wrote to " + file + " of " + file.length() + " bytes instead of the allocated " + expected);
+            throw new IOException("Chronicle wrote to " + file + " of " + file.length()
+                    + " bytes instead of the allocated " + expected);
         }
         closeSegmentFile();
         FileChannel channel = FileChannel.open(expected, StandardOpenOption.READ, StandardOpenOption.WRITE);

@@ -24,7 +24,9 @@ final class SharedBlocks {
         try {
             Files.write(one, new byte[BYTES]);
             Process copy = new ProcessBuilder(List.of("cp", "--reflink=always", one.toString(), other.toString()))
-                    .redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
+                    .redirectErrorStream(true)
+                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                    .start();
             if (!copy.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
                 copy.destroyForcibly();
                 return false;

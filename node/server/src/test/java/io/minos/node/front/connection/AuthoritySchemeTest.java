@@ -12,6 +12,7 @@ class AuthoritySchemeTest {
     private static final String PREFACE = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n";
     /** {@code http://localhost:23795}, as grpc-go codes it. */
     private static final String CODED_HTTP = "4190" + "9d29aee30c50720e89ce84dc132ebedf";
+
     private static final byte[] PLAIN_HTTP = {0x41, 22};
 
     private static byte[] bytes(String hex) {
@@ -54,30 +55,36 @@ class AuthoritySchemeTest {
         byte[] secure = frame(1, new byte[] {1, 23}, "https://localhost:23795".getBytes(StandardCharsets.US_ASCII));
         assertThat(passed(preface, settings, secure)).endsWith("httpsz--localhost:23795");
         // 'z' 1111011 for ':' 1011100, '-' 010110 for '/' 011000
-        assertThat(passed(preface, frame(1, bytes("8386" + CODED_HTTP + "5f")))).endsWith(raw(bytes("8386" + "4190" + "9d29afdacb50720e89ce84dc132ebedf" + "5f")));
+        assertThat(passed(preface, frame(1, bytes("8386" + CODED_HTTP + "5f"))))
+                .endsWith(raw(bytes("8386" + "4190" + "9d29afdacb50720e89ce84dc132ebedf" + "5f")));
     }
 
     @Test
     void nothing_else_is_touched() {
         byte[] preface = PREFACE.getBytes(StandardCharsets.US_ASCII);
-        byte[] data = frame(0, bytes(CODED_HTTP), PLAIN_HTTP, "http://localhost:23795".getBytes(StandardCharsets.US_ASCII));
+        byte[] data =
+                frame(0, bytes(CODED_HTTP), PLAIN_HTTP, "http://localhost:23795".getBytes(StandardCharsets.US_ASCII));
         assertThat(passed(preface, data)).isEqualTo(PREFACE + raw(data));
-        byte[] otherField = frame(1, new byte[] {0x44, 22}, "http://localhost:23795".getBytes(StandardCharsets.US_ASCII));
+        byte[] otherField =
+                frame(1, new byte[] {0x44, 22}, "http://localhost:23795".getBytes(StandardCharsets.US_ASCII));
         assertThat(passed(preface, otherField)).isEqualTo(PREFACE + raw(otherField));
         byte[] name = frame(1, new byte[] {0x41, 15}, "localhost:23795".getBytes(StandardCharsets.US_ASCII));
         assertThat(passed(preface, name)).isEqualTo(PREFACE + raw(name));
-        byte[] http1 = ("POST /v3/kv/put HTTP/1.1\r\n\r\n" + PREFACE + raw(frame(1, bytes(CODED_HTTP)))).getBytes(StandardCharsets.ISO_8859_1);
+        byte[] http1 = ("POST /v3/kv/put HTTP/1.1\r\n\r\n" + PREFACE + raw(frame(1, bytes(CODED_HTTP))))
+                .getBytes(StandardCharsets.ISO_8859_1);
         assertThat(passed(http1)).isEqualTo(raw(http1));
     }
 
     /** Reads end anywhere; frames are still told apart. */
     @Test
     void reads_may_be_cut_at_any_place() {
-        byte[] before = (PREFACE + raw(frame(4, new byte[6])) + raw(frame(0, new byte[300]))).getBytes(StandardCharsets.ISO_8859_1);
+        byte[] before = (PREFACE + raw(frame(4, new byte[6])) + raw(frame(0, new byte[300])))
+                .getBytes(StandardCharsets.ISO_8859_1);
         byte[] headers = frame(1, PLAIN_HTTP, "http://localhost:23795".getBytes(StandardCharsets.US_ASCII));
         for (int cut = 1; cut < before.length; cut++) {
             byte[] rest = (raw(before).substring(cut) + raw(headers)).getBytes(StandardCharsets.ISO_8859_1);
-            assertThat(passed(raw(before).substring(0, cut).getBytes(StandardCharsets.ISO_8859_1), rest)).endsWith("httpz--localhost:23795");
+            assertThat(passed(raw(before).substring(0, cut).getBytes(StandardCharsets.ISO_8859_1), rest))
+                    .endsWith("httpz--localhost:23795");
         }
     }
 }

@@ -20,10 +20,14 @@ import org.junit.jupiter.api.Test;
 
 /** What Go's generated code reads and what it refuses, seen on etcd 3.4.23. */
 class RequestParserTest {
-    private static final RangeRequest RANGE = RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("a")).setLimit(300).build();
+    private static final RangeRequest RANGE = RangeRequest.newBuilder()
+            .setKey(ByteString.copyFromUtf8("a"))
+            .setLimit(300)
+            .build();
 
     private static Message range(int... bytes) {
-        return RequestParser.parse(RANGE.toByteString().concat(of(bytes)).toByteArray(), RangeRequest.getDefaultInstance(), false);
+        return RequestParser.parse(
+                RANGE.toByteString().concat(of(bytes)).toByteArray(), RangeRequest.getDefaultInstance(), false);
     }
 
     private static ByteString of(int... bytes) {
@@ -35,7 +39,9 @@ class RequestParserTest {
     }
 
     private static void assertRefused(String why, int... bytes) {
-        assertThatThrownBy(() -> range(bytes)).isInstanceOf(RpcException.class).hasMessageStartingWith("grpc: error unmarshalling request: " + why)
+        assertThatThrownBy(() -> range(bytes))
+                .isInstanceOf(RpcException.class)
+                .hasMessageStartingWith("grpc: error unmarshalling request: " + why)
                 .matches(refused -> ((RpcException) refused).code() == Code.INTERNAL);
     }
 
@@ -44,11 +50,16 @@ class RequestParserTest {
         assertRefused("proto: wrong wireType = 5 for field MinCreateRevision", 0x65, 1, 2, 3, 4);
         assertRefused("proto: wrong wireType = 2 for field Limit", 0x1a, 1, 0);
         assertRefused("proto: wrong wireType = 0 for field Key", 0x08, 1);
-        ByteString nested = TxnRequest.newBuilder().addSuccess(RequestOp.newBuilder().setRequestRange(RANGE)).build().toByteString();
+        ByteString nested = TxnRequest.newBuilder()
+                .addSuccess(RequestOp.newBuilder().setRequestRange(RANGE))
+                .build()
+                .toByteString();
         byte[] wrong = nested.toByteArray();
         wrong[wrong.length - 3] = 0x1d; // the limit's tag
-        assertThatThrownBy(() -> RequestParser.parse(wrong, TxnRequest.getDefaultInstance(), false)).hasMessageContaining("wrong wireType = 5 for field Limit");
-        assertThatThrownBy(() -> RequestParser.parse(new byte[] {8, 1}, MemberAddRequest.getDefaultInstance(), false)).hasMessageContaining("wrong wireType = 0 for field PeerURLs");
+        assertThatThrownBy(() -> RequestParser.parse(wrong, TxnRequest.getDefaultInstance(), false))
+                .hasMessageContaining("wrong wireType = 5 for field Limit");
+        assertThatThrownBy(() -> RequestParser.parse(new byte[] {8, 1}, MemberAddRequest.getDefaultInstance(), false))
+                .hasMessageContaining("wrong wireType = 0 for field PeerURLs");
     }
 
     @Test
@@ -60,7 +71,8 @@ class RequestParserTest {
         assertRefused("", 124);
         assertRefused("", 123, 8, 1);
         assertThatThrownBy(() -> RequestParser.parse(new byte[] {8, 1}, WatchRequest.getDefaultInstance(), true))
-                .hasMessage("grpc: failed to unmarshal the received message proto: wrong wireType = 0 for field CreateRequest");
+                .hasMessage(
+                        "grpc: failed to unmarshal the received message proto: wrong wireType = 0 for field CreateRequest");
     }
 
     @Test
@@ -73,7 +85,8 @@ class RequestParserTest {
     @Test
     void numbers_that_repeat_come_packed_or_not() {
         for (int[] filters : new int[][] {{0x2a, 2, 0, 1}, {0x28, 0, 0x28, 1}}) {
-            WatchCreateRequest create = (WatchCreateRequest) RequestParser.parse(of(filters).toByteArray(), WatchCreateRequest.getDefaultInstance(), true);
+            WatchCreateRequest create = (WatchCreateRequest)
+                    RequestParser.parse(of(filters).toByteArray(), WatchCreateRequest.getDefaultInstance(), true);
             assertThat(create.getFiltersCount()).isEqualTo(2);
         }
     }
@@ -104,6 +117,7 @@ class RequestParserTest {
         }
         assertThat(depth).isEqualTo(129);
         byte[] abyss = nested(5_000);
-        assertThatThrownBy(() -> RequestParser.parse(abyss, TxnRequest.getDefaultInstance(), false)).hasMessage("etcdserver: too many operations in txn request");
+        assertThatThrownBy(() -> RequestParser.parse(abyss, TxnRequest.getDefaultInstance(), false))
+                .hasMessage("etcdserver: too many operations in txn request");
     }
 }

@@ -27,7 +27,9 @@ class GoBase64Test {
         for (int length = 0; length < 200; length++) {
             byte[] bytes = new byte[length];
             random.nextBytes(bytes);
-            assertThat(decode(Base64.getEncoder().encodeToString(bytes))).as("seed %d, length %d", SEED, length).isEqualTo(bytes);
+            assertThat(decode(Base64.getEncoder().encodeToString(bytes)))
+                    .as("seed %d, length %d", SEED, length)
+                    .isEqualTo(bytes);
         }
     }
 
@@ -38,8 +40,24 @@ class GoBase64Test {
 
     /** The positions are those of real etcd 3.4.23. */
     @ParameterizedTest
-    @CsvSource({"***,0", "Zm8,0", "-_-_,0", "Zm9vZm8,4", "Zm9vZm8*,7", "Z,0", "=,0", "Z=,1", "Zm=,3", "Zm=x,2", "Zm9vZg==x,8", "Zm9v=,4", "Zm8=Zm8=,4"})
+    @CsvSource({
+        "***,0",
+        "Zm8,0",
+        "-_-_,0",
+        "Zm9vZm8,4",
+        "Zm9vZm8*,7",
+        "Z,0",
+        "=,0",
+        "Z=,1",
+        "Zm=,3",
+        "Zm=x,2",
+        "Zm9vZg==x,8",
+        "Zm9v=,4",
+        "Zm8=Zm8=,4"
+    })
     void names_the_byte_it_stumbled_over(String text, int position) {
-        assertThatThrownBy(() -> decode(text)).isInstanceOf(BadJsonException.class).hasMessage("illegal base64 data at input byte " + position);
+        assertThatThrownBy(() -> decode(text))
+                .isInstanceOf(BadJsonException.class)
+                .hasMessage("illegal base64 data at input byte " + position);
     }
 }

@@ -44,7 +44,8 @@ import org.junit.jupiter.api.io.TempDir;
 class EtcdInteropTest {
     private static final String VERSION = "3.4.23";
     private static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
-    private static final RangeRequest ALL = RangeRequest.newBuilder().setKey(ZERO).setRangeEnd(ZERO).build();
+    private static final RangeRequest ALL =
+            RangeRequest.newBuilder().setKey(ZERO).setRangeEnd(ZERO).build();
     private static final Map<Class<? extends Message>, String> WRITES = Map.of(
             PutRequest.class, "/v3/kv/put",
             DeleteRangeRequest.class, "/v3/kv/deleterange",
@@ -69,42 +70,67 @@ class EtcdInteropTest {
 
     /** What it printed to stdout; fails unless it ends well. */
     private String etcdctl(String... arguments) throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>(List.of(etcd.resolveSibling("etcdctl").toString()));
+        List<String> command =
+                new ArrayList<>(List.of(etcd.resolveSibling("etcdctl").toString()));
         command.addAll(List.of(arguments));
-        ProcessBuilder builder = new ProcessBuilder(command).redirectError(dir.resolve("etcdctl.err").toFile());
+        ProcessBuilder builder = new ProcessBuilder(command)
+                .redirectError(dir.resolve("etcdctl.err").toFile());
         builder.environment().put("ETCDCTL_API", "3");
         Process process = builder.start();
         String out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
-        assertThat(process.exitValue()).as("etcdctl %s: %s", List.of(arguments), Files.readString(dir.resolve("etcdctl.err"))).isZero();
+        assertThat(process.exitValue())
+                .as("etcdctl %s: %s", List.of(arguments), Files.readString(dir.resolve("etcdctl.err")))
+                .isZero();
         return out.strip();
     }
 
     private void checkStatus(Path file) throws IOException, InterruptedException {
         try (EtcdSnapshotFile snapshot = EtcdSnapshotFile.open(file)) {
             EtcdSnapshotFile.Status status = snapshot.status();
-            assertThat(etcdctl("snapshot", "status", file.toString(), "-w", "json")).isEqualTo("{\"hash\":" + Integer.toUnsignedString(status.hash())
-                    + ",\"revision\":" + status.revision() + ",\"totalKey\":" + status.totalKeys() + ",\"totalSize\":" + status.totalBytes() + "}");
+            assertThat(etcdctl("snapshot", "status", file.toString(), "-w", "json"))
+                    .isEqualTo("{\"hash\":" + Integer.toUnsignedString(status.hash()) + ",\"revision\":"
+                            + status.revision() + ",\"totalKey\":" + status.totalKeys() + ",\"totalSize\":"
+                            + status.totalBytes() + "}");
         }
     }
 
     /** Every key at every revision, the hash of them, the leases and what hangs on them. */
     private static void checkEqual(StateMachine state, RealEtcd etcd) throws Exception {
-        for (long revision = Math.max(1, state.store().compactRevision()); revision <= state.store().revision(); revision++) {
+        for (long revision = Math.max(1, state.store().compactRevision());
+                revision <= state.store().revision();
+                revision++) {
             RangeRequest range = ALL.toBuilder().setRevision(revision).build();
             Outcome.Done<?> ours = (Outcome.Done<?>) Reads.range(state.view(), range, OneNode.STAMP);
-            assertThat(GatewayJson.withoutIdentity(etcd.post("/v3/kv/range", GatewayJson.of(range).toString()))).as("revision " + revision)
+            assertThat(GatewayJson.withoutIdentity(
+                            etcd.post("/v3/kv/range", GatewayJson.of(range).toString())))
+                    .as("revision " + revision)
                     .isEqualTo(GatewayJson.withoutIdentity(GatewayJson.of((Message) ours.response())));
         }
-        assertThat(etcd.hashKv(0)).contains("\"hash\":" + Integer.toUnsignedString(state.view().hashKv(state.store().revision())));
+        assertThat(etcd.hashKv(0))
+                .contains("\"hash\":"
+                        + Integer.toUnsignedString(
+                                state.view().hashKv(state.store().revision())));
         List<Long> leases = new ArrayList<>();
-        etcd.post("/v3/lease/leases", "{}").path("leases").forEach(lease -> leases.add(lease.get("ID").asLong()));
-        assertThat(leases).containsExactlyInAnyOrderElementsOf(state.lessor().all().stream().map(LeaseTerms::id).toList());
+        etcd.post("/v3/lease/leases", "{}")
+                .path("leases")
+                .forEach(lease -> leases.add(lease.get("ID").asLong()));
+        assertThat(leases)
+                .containsExactlyInAnyOrderElementsOf(
+                        state.lessor().all().stream().map(LeaseTerms::id).toList());
         for (LeaseTerms lease : state.lessor().all()) {
-            JsonNode told = etcd.post("/v3/lease/timetolive", GatewayJson.of(LeaseTimeToLiveRequest.newBuilder().setID(lease.id()).setKeys(true).build()).toString());
+            JsonNode told = etcd.post(
+                    "/v3/lease/timetolive",
+                    GatewayJson.of(LeaseTimeToLiveRequest.newBuilder()
+                                    .setID(lease.id())
+                                    .setKeys(true)
+                                    .build())
+                            .toString());
             assertThat(told.path("grantedTTL").asLong()).isEqualTo(lease.grantedTtlSeconds());
             List<ByteString> keys = new ArrayList<>();
-            told.path("keys").forEach(key -> keys.add(ByteString.copyFrom(Base64.getDecoder().decode(key.asText()))));
+            told.path("keys")
+                    .forEach(key ->
+                            keys.add(ByteString.copyFrom(Base64.getDecoder().decode(key.asText()))));
             assertThat(keys).containsExactlyInAnyOrderElementsOf(state.lessor().keys(lease.id()));
         }
     }
@@ -112,15 +138,24 @@ class EtcdInteropTest {
     @Test
     void etcdctl_restores_a_snapshot_of_ours_and_etcd_starts_from_it() throws Exception {
         OneNode node = States.random(3, 1500);
-        assertThat(node.machine().lessor().all()).anyMatch(lease -> !node.machine().lessor().keys(lease.id()).isEmpty());
+        assertThat(node.machine().lessor().all())
+                .anyMatch(lease -> !node.machine().lessor().keys(lease.id()).isEmpty());
         Path file = dir.resolve("ours.db");
         States.save(node.machine(), file);
         checkStatus(file);
-        etcdctl("snapshot", "restore", file.toString(), "--data-dir", dir.resolve("data").toString());
+        etcdctl(
+                "snapshot",
+                "restore",
+                file.toString(),
+                "--data-dir",
+                dir.resolve("data").toString());
         try (RealEtcd restored = new RealEtcd(etcd, Optional.of(dir.resolve("data")))) {
             checkEqual(node.machine(), restored);
-            assertThat(restored.post("/v3/maintenance/alarm", "{}").path("alarms")).hasSize(1);
-            restored.post("/v3/maintenance/alarm", "{\"action\":\"DEACTIVATE\",\"memberID\":\"18364758544493064720\",\"alarm\":\"CORRUPT\"}");
+            assertThat(restored.post("/v3/maintenance/alarm", "{}").path("alarms"))
+                    .hasSize(1);
+            restored.post(
+                    "/v3/maintenance/alarm",
+                    "{\"action\":\"DEACTIVATE\",\"memberID\":\"18364758544493064720\",\"alarm\":\"CORRUPT\"}");
             goOn(restored, node.machine().store().revision());
         }
     }
@@ -129,14 +164,26 @@ class EtcdInteropTest {
     void etcd_deletes_and_compacts_all_that_a_large_snapshot_of_ours_holds() throws Exception {
         OneNode node = new OneNode();
         for (int i = 0; i < 20_011; i++) {
-            node.call(PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("k" + i % 7000)).setValue(ByteString.copyFrom(new byte[i % 500 == 0 ? 20_000 : 300])).build());
+            node.call(PutRequest.newBuilder()
+                    .setKey(ByteString.copyFromUtf8("k" + i % 7000))
+                    .setValue(ByteString.copyFrom(new byte[i % 500 == 0 ? 20_000 : 300]))
+                    .build());
         }
         Path file = dir.resolve("ours.db");
         States.save(node.machine(), file);
         checkStatus(file);
-        etcdctl("snapshot", "restore", file.toString(), "--data-dir", dir.resolve("data").toString());
+        etcdctl(
+                "snapshot",
+                "restore",
+                file.toString(),
+                "--data-dir",
+                dir.resolve("data").toString());
         try (RealEtcd restored = new RealEtcd(etcd, Optional.of(dir.resolve("data")))) {
-            assertThat(restored.hashKv(0)).contains("\"hash\":" + Integer.toUnsignedString(node.machine().view().hashKv(node.machine().store().revision())));
+            assertThat(restored.hashKv(0))
+                    .contains("\"hash\":"
+                            + Integer.toUnsignedString(node.machine()
+                                    .view()
+                                    .hashKv(node.machine().store().revision())));
             goOn(restored, node.machine().store().revision());
             Path again = dir.resolve("etcds.db");
             etcdctl("--endpoints", restored.url(), "snapshot", "save", again.toString());
@@ -146,12 +193,28 @@ class EtcdInteropTest {
 
     /** Writes, deletes all, compacts: bbolt rearranges our pages. */
     private static void goOn(RealEtcd etcd, long revision) throws Exception {
-        assertThat(etcd.post("/v3/kv/put", "{\"key\":\"eg==\",\"value\":\"eg==\"}").at("/header/revision").asLong()).isEqualTo(revision + 1);
-        etcd.post("/v3/kv/deleterange", GatewayJson.of(DeleteRangeRequest.newBuilder().setKey(ZERO).setRangeEnd(ZERO).build()).toString());
-        assertThat(etcd.post("/v3/kv/compaction", "{\"revision\":\"" + (revision + 2) + "\",\"physical\":true}").at("/header/revision").asLong()).isEqualTo(revision + 2);
+        assertThat(etcd.post("/v3/kv/put", "{\"key\":\"eg==\",\"value\":\"eg==\"}")
+                        .at("/header/revision")
+                        .asLong())
+                .isEqualTo(revision + 1);
+        etcd.post(
+                "/v3/kv/deleterange",
+                GatewayJson.of(DeleteRangeRequest.newBuilder()
+                                .setKey(ZERO)
+                                .setRangeEnd(ZERO)
+                                .build())
+                        .toString());
+        assertThat(etcd.post("/v3/kv/compaction", "{\"revision\":\"" + (revision + 2) + "\",\"physical\":true}")
+                        .at("/header/revision")
+                        .asLong())
+                .isEqualTo(revision + 2);
         assertThat(etcd.post("/v3/maintenance/defragment", "{}").has("error")).isFalse();
-        assertThat(etcd.post("/v3/kv/range", GatewayJson.of(ALL).toString()).has("kvs")).isFalse();
-        assertThat(etcd.post("/v3/kv/put", "{\"key\":\"eg==\",\"value\":\"eg==\"}").at("/header/revision").asLong()).isEqualTo(revision + 3);
+        assertThat(etcd.post("/v3/kv/range", GatewayJson.of(ALL).toString()).has("kvs"))
+                .isFalse();
+        assertThat(etcd.post("/v3/kv/put", "{\"key\":\"eg==\",\"value\":\"eg==\"}")
+                        .at("/header/revision")
+                        .asLong())
+                .isEqualTo(revision + 3);
     }
 
     @Test
@@ -160,23 +223,34 @@ class EtcdInteropTest {
         RandomRequests requests = new RandomRequests(11);
         try (RealEtcd source = new RealEtcd(etcd, Optional.empty())) {
             for (int i = 0; i < 1500; i++) {
-                Message request = requests.next(node.machine().store().revision(), node.machine().store().compactRevision());
+                Message request = requests.next(
+                        node.machine().store().revision(),
+                        node.machine().store().compactRevision());
                 boolean isCompactionAtTheEnd = i > 1300 && request instanceof CompactionRequest;
                 if (WRITES.containsKey(request.getClass()) && !isCompactionAtTheEnd) {
                     node.call(request);
-                    source.post(WRITES.get(request.getClass()), GatewayJson.of(request).toString());
+                    source.post(
+                            WRITES.get(request.getClass()),
+                            GatewayJson.of(request).toString());
                 }
             }
             Path file = dir.resolve("etcds.db");
             etcdctl("--endpoints", source.url(), "snapshot", "save", file.toString());
             checkStatus(file);
             StateMachine read = States.read(file);
-            assertThat(read.store().revision() - read.store().compactRevision()).as("there is history").isGreaterThan(20);
+            assertThat(read.store().revision() - read.store().compactRevision())
+                    .as("there is history")
+                    .isGreaterThan(20);
             checkEqual(read, source);
             // and what we write of it is as good as etcd's own
             States.save(read, file);
             checkStatus(file);
-            etcdctl("snapshot", "restore", file.toString(), "--data-dir", dir.resolve("data").toString());
+            etcdctl(
+                    "snapshot",
+                    "restore",
+                    file.toString(),
+                    "--data-dir",
+                    dir.resolve("data").toString());
             try (RealEtcd restored = new RealEtcd(etcd, Optional.of(dir.resolve("data")))) {
                 checkEqual(read, restored);
             }
@@ -211,10 +285,17 @@ class EtcdInteropTest {
 
             States.save(read, file);
             checkStatus(file);
-            etcdctl("snapshot", "restore", file.toString(), "--data-dir", dir.resolve("data").toString());
+            etcdctl(
+                    "snapshot",
+                    "restore",
+                    file.toString(),
+                    "--data-dir",
+                    dir.resolve("data").toString());
             try (RealEtcd restored = new RealEtcd(etcd, Optional.of(dir.resolve("data")))) {
-                assertThat(etcdctl("--endpoints", restored.url(), "--user", "alice:secret", "get", "a")).isEmpty();
-                assertThat(etcdctl("--endpoints", restored.url(), "--user", "root:pw", "role", "get", "reader")).contains("[a, b)");
+                assertThat(etcdctl("--endpoints", restored.url(), "--user", "alice:secret", "get", "a"))
+                        .isEmpty();
+                assertThat(etcdctl("--endpoints", restored.url(), "--user", "root:pw", "role", "get", "reader"))
+                        .contains("[a, b)");
             }
         }
     }

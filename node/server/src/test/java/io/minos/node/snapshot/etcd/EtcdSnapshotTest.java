@@ -60,17 +60,24 @@ class EtcdSnapshotTest {
             StateMachine written = States.random(seed, 400).machine();
             States.save(written, file);
             StateMachine read = States.read(file);
-            assertThat(States.changes(read)).as("seed " + seed).isEqualTo(States.changes(written)).anyMatch(Revision::isTombstone);
+            assertThat(States.changes(read))
+                    .as("seed " + seed)
+                    .isEqualTo(States.changes(written))
+                    .anyMatch(Revision::isTombstone);
             assertThat(read.store().revision()).isEqualTo(written.store().revision());
             assertThat(read.store().compactRevision()).isEqualTo(written.store().compactRevision());
             assertThat(read.lessor().all()).isEqualTo(written.lessor().all());
             for (LeaseTerms lease : written.lessor().all()) {
-                assertThat(read.lessor().keys(lease.id())).isEqualTo(written.lessor().keys(lease.id()));
+                assertThat(read.lessor().keys(lease.id()))
+                        .isEqualTo(written.lessor().keys(lease.id()));
             }
             assertThat(read.alarms()).isEqualTo(written.alarms()).hasSize(1);
             assertThat(read.members()).isEmpty();
-            for (long revision = Math.max(2, written.store().compactRevision()); revision <= written.store().revision(); revision++) {
-                assertThat(read.store().changes(revision)).isEqualTo(written.store().changes(revision));
+            for (long revision = Math.max(2, written.store().compactRevision());
+                    revision <= written.store().revision();
+                    revision++) {
+                assertThat(read.store().changes(revision))
+                        .isEqualTo(written.store().changes(revision));
             }
         }
     }
@@ -81,7 +88,9 @@ class EtcdSnapshotTest {
         assertThat(States.read(file).store().revision()).isEqualTo(1);
         OneNode node = new OneNode();
         node.call(PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("k")).build());
-        node.call(DeleteRangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("k")).build());
+        node.call(DeleteRangeRequest.newBuilder()
+                .setKey(ByteString.copyFromUtf8("k"))
+                .build());
         node.call(CompactionRequest.newBuilder().setRevision(3).build());
         States.save(node.machine(), file);
         assertThat(States.read(file).store().revision()).isEqualTo(3);
@@ -100,35 +109,84 @@ class EtcdSnapshotTest {
     @Test
     void members_are_stored_as_etcd_stores_them() throws IOException {
         StateMachine state = new StateMachine();
-        state.found(List.of(Member.newBuilder().setID(0x91bc3c398fb3c146L).setName("e1").addPeerURLs("http://127.0.0.1:17380").addClientURLs("http://127.0.0.1:17379").build(),
-                Member.newBuilder().setID(7).addPeerURLs("http://h:1").addPeerURLs("http://h:2").setIsLearner(true).build()));
+        state.found(List.of(
+                Member.newBuilder()
+                        .setID(0x91bc3c398fb3c146L)
+                        .setName("e1")
+                        .addPeerURLs("http://127.0.0.1:17380")
+                        .addClientURLs("http://127.0.0.1:17379")
+                        .build(),
+                Member.newBuilder()
+                        .setID(7)
+                        .addPeerURLs("http://h:1")
+                        .addPeerURLs("http://h:2")
+                        .setIsLearner(true)
+                        .build()));
         States.save(state, file);
         List<String> stored = new ArrayList<>();
         try (BoltFile database = BoltFile.open(file)) {
             for (String bucket : List.of("members", "cluster")) {
-                database.bucket(bucket).orElseThrow().forEach((key, value) -> stored.add(StandardCharsets.UTF_8.decode(key) + " " + StandardCharsets.UTF_8.decode(value)));
+                database.bucket(bucket)
+                        .orElseThrow()
+                        .forEach((key, value) -> stored.add(
+                                StandardCharsets.UTF_8.decode(key) + " " + StandardCharsets.UTF_8.decode(value)));
             }
             assertThat(database.buckets().stream().map(BoltFile.Bucket::name))
-                    .containsExactly("alarm", "auth", "authRoles", "authUsers", "cluster", "key", "lease", "members", "members_removed", "meta");
+                    .containsExactly(
+                            "alarm",
+                            "auth",
+                            "authRoles",
+                            "authUsers",
+                            "cluster",
+                            "key",
+                            "lease",
+                            "members",
+                            "members_removed",
+                            "meta");
         }
-        assertThat(stored).containsExactly(
-                "7 {\"id\":7,\"peerURLs\":[\"http://h:1\",\"http://h:2\"],\"isLearner\":true}",
-                "91bc3c398fb3c146 {\"id\":10501334649042878790,\"peerURLs\":[\"http://127.0.0.1:17380\"],\"name\":\"e1\",\"clientURLs\":[\"http://127.0.0.1:17379\"]}",
-                "clusterVersion 3.4.0");
+        assertThat(stored)
+                .containsExactly(
+                        "7 {\"id\":7,\"peerURLs\":[\"http://h:1\",\"http://h:2\"],\"isLearner\":true}",
+                        "91bc3c398fb3c146 {\"id\":10501334649042878790,\"peerURLs\":[\"http://127.0.0.1:17380\"],\"name\":\"e1\",\"clientURLs\":[\"http://127.0.0.1:17379\"]}",
+                        "clusterVersion 3.4.0");
     }
 
     @Test
     void users_and_roles_are_there_again_and_authentication_is_on() throws IOException {
         OneNode node = new OneNode();
         UserAdd.Builder root = UserAdd.newBuilder().setName("root").setPasswordHash(ByteString.copyFromUtf8("hash"));
-        Permission permission = Permission.newBuilder().setPermType(Permission.Type.READ).setKey(ByteString.copyFromUtf8("a")).setRangeEnd(ByteString.copyFromUtf8("b")).build();
+        Permission permission = Permission.newBuilder()
+                .setPermType(Permission.Type.READ)
+                .setKey(ByteString.copyFromUtf8("a"))
+                .setRangeEnd(ByteString.copyFromUtf8("b"))
+                .build();
         node.apply(Command.newBuilder().setUserAdd(root).build(), 1);
-        node.apply(Command.newBuilder().setRoleAdd(AuthRoleAddRequest.newBuilder().setName("r")).build(), 1);
-        node.apply(Command.newBuilder().setRoleGrantPermission(AuthRoleGrantPermissionRequest.newBuilder().setName("r").setPerm(permission)).build(), 1);
-        node.apply(Command.newBuilder().setUserGrantRole(AuthUserGrantRoleRequest.newBuilder().setUser("root").setRole("root")).build(), 1);
+        node.apply(
+                Command.newBuilder()
+                        .setRoleAdd(AuthRoleAddRequest.newBuilder().setName("r"))
+                        .build(),
+                1);
+        node.apply(
+                Command.newBuilder()
+                        .setRoleGrantPermission(AuthRoleGrantPermissionRequest.newBuilder()
+                                .setName("r")
+                                .setPerm(permission))
+                        .build(),
+                1);
+        node.apply(
+                Command.newBuilder()
+                        .setUserGrantRole(AuthUserGrantRoleRequest.newBuilder()
+                                .setUser("root")
+                                .setRole("root"))
+                        .build(),
+                1);
         for (boolean enabled : new boolean[] {false, true}) {
             if (enabled) {
-                node.apply(Command.newBuilder().setAuthEnable(AuthEnableRequest.getDefaultInstance()).build(), 1);
+                node.apply(
+                        Command.newBuilder()
+                                .setAuthEnable(AuthEnableRequest.getDefaultInstance())
+                                .build(),
+                        1);
             }
             States.save(node.machine(), file);
             AuthState read = States.read(file).auth();
@@ -139,7 +197,9 @@ class EtcdSnapshotTest {
                 assertThat(user.getPassword().toStringUtf8()).isEqualTo("hash");
                 assertThat(user.getRolesList()).containsExactly("root");
             });
-            assertThat(read.role("r")).hasValueSatisfying(role -> assertThat(role.getKeyPermissionList()).containsExactly(permission));
+            assertThat(read.role("r"))
+                    .hasValueSatisfying(
+                            role -> assertThat(role.getKeyPermissionList()).containsExactly(permission));
         }
     }
 
@@ -149,7 +209,8 @@ class EtcdSnapshotTest {
         byte[] bytes = Files.readAllBytes(file);
         bytes[5000] ^= 1;
         Files.write(file, bytes);
-        assertThatThrownBy(() -> EtcdSnapshotFile.checkHash(file)).isInstanceOf(IOException.class)
+        assertThatThrownBy(() -> EtcdSnapshotFile.checkHash(file))
+                .isInstanceOf(IOException.class)
                 .hasMessageMatching("the snapshot is damaged: expected sha256 [0-9a-f]{64}, got [0-9a-f]{64}");
         assertThat(EtcdSnapshotFile.hasHash(file)).isTrue();
         Files.write(file, Arrays.copyOf(bytes, bytes.length - 32));
@@ -183,19 +244,33 @@ class EtcdSnapshotTest {
     private final TreeMap<byte[], byte[]> meta = new TreeMap<>(Arrays::compareUnsigned);
 
     private void put(long revision, String key, long created, long version) {
-        Revision change = new Revision(KeyValue.newBuilder().setKey(ByteString.copyFromUtf8(key)).setCreateRevision(created).setModRevision(revision).setVersion(version).setLease(99).build(), 0);
+        Revision change = new Revision(
+                KeyValue.newBuilder()
+                        .setKey(ByteString.copyFromUtf8(key))
+                        .setCreateRevision(created)
+                        .setModRevision(revision)
+                        .setVersion(version)
+                        .setLease(99)
+                        .build(),
+                0);
         keys.put(StoredForm.key(change), StoredForm.value(change).toByteArray());
     }
 
     private void delete(long revision, String key) {
-        Revision change = new Revision(KeyValue.newBuilder().setKey(ByteString.copyFromUtf8(key)).setModRevision(revision).build(), 0);
+        Revision change = new Revision(
+                KeyValue.newBuilder()
+                        .setKey(ByteString.copyFromUtf8(key))
+                        .setModRevision(revision)
+                        .build(),
+                0);
         keys.put(StoredForm.key(change), StoredForm.value(change).toByteArray());
     }
 
     private StateMachine etcds() throws IOException {
         try (OutputStream out = Files.newOutputStream(file)) {
             List<BoltImage.Bucket> buckets = new ArrayList<>(List.of(bucket("key", keys), bucket("meta", meta)));
-            List.of("lease", "alarm", "auth", "authUsers", "authRoles").forEach(name -> buckets.add(bucket(name, Collections.emptySortedMap())));
+            List.of("lease", "alarm", "auth", "authUsers", "authRoles")
+                    .forEach(name -> buckets.add(bucket(name, Collections.emptySortedMap())));
             BoltImage.of(buckets).writeTo(out);
         }
         try (EtcdSnapshotFile snapshot = EtcdSnapshotFile.open(file)) {
@@ -225,7 +300,9 @@ class EtcdSnapshotTest {
         assertThat(state.store().compactRevision()).isEqualTo(6);
         assertThat(States.changes(state).stream().map(Revision::main)).containsExactly(5L, 8L, 6L, 7L);
         assertThat(state.store().revision()).isEqualTo(8);
-        assertThat(state.sizeInUseBytes()).as("nothing is kept that nothing shows").isEqualTo(OneNode.restored(state).sizeInUseBytes());
+        assertThat(state.sizeInUseBytes())
+                .as("nothing is kept that nothing shows")
+                .isEqualTo(OneNode.restored(state).sizeInUseBytes());
     }
 
     @Test
@@ -255,13 +332,17 @@ class EtcdSnapshotTest {
         put(2, "a", 2, 1);
         StateMachine state = etcds();
         assertThat(state.lessor().all()).isEmpty();
-        assertThat(OneNode.restored(state).view().find(ByteString.copyFromUtf8("a"))).map(KeyValue::getLease).contains(99L);
+        assertThat(OneNode.restored(state).view().find(ByteString.copyFromUtf8("a")))
+                .map(KeyValue::getLease)
+                .contains(99L);
     }
 
     @Test
     void a_missing_revision_is_damage() {
         put(2, "a", 2, 1);
         put(4, "a", 2, 3);
-        assertThatThrownBy(this::etcds).isInstanceOf(IOException.class).hasMessage("the snapshot is damaged: revision 3 is missing");
+        assertThatThrownBy(this::etcds)
+                .isInstanceOf(IOException.class)
+                .hasMessage("the snapshot is damaged: revision 3 is missing");
     }
 }

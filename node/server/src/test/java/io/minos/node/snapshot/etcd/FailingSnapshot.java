@@ -26,6 +26,7 @@ public final class FailingSnapshot {
                 throw failure;
             }
         };
-        return new EtcdSnapshot(BoltImage.of(List.of(new BoltImage.Bucket("key", sink -> sink.accept(new byte[17], value)))));
+        return new EtcdSnapshot(BoltImage.of(
+                List.of(new BoltImage.Bucket("key", sink -> sink.accept(new byte[17], value)))));
     }
 }

@@ -31,25 +31,55 @@ final class States {
     /** Keys with a history, deleted and made again, leases with keys, a compaction, a large value, an alarm. */
     static OneNode random(long seed, int requests) {
         OneNode node = new OneNode();
-        node.machine().found(List.of(
-                Member.newBuilder().setID(0xfedcba9876543210L).setName("n0").addPeerURLs("http://127.0.0.1:1").addClientURLs("http://127.0.0.1:2").build(),
-                Member.newBuilder().setID(7).addPeerURLs("http://127.0.0.1:3").setIsLearner(true).build()));
+        node.machine()
+                .found(List.of(
+                        Member.newBuilder()
+                                .setID(0xfedcba9876543210L)
+                                .setName("n0")
+                                .addPeerURLs("http://127.0.0.1:1")
+                                .addClientURLs("http://127.0.0.1:2")
+                                .build(),
+                        Member.newBuilder()
+                                .setID(7)
+                                .addPeerURLs("http://127.0.0.1:3")
+                                .setIsLearner(true)
+                                .build()));
         RandomRequests random = new RandomRequests(seed);
         for (int i = 0; i < requests; i++) {
-            Message request = random.next(node.machine().store().revision(), node.machine().store().compactRevision());
+            Message request = random.next(
+                    node.machine().store().revision(), node.machine().store().compactRevision());
             node.call(request);
             if (i % 100 == 0) {
-                node.call(PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("large" + i)).setValue(ByteString.copyFrom(new byte[1 + i * 20])).build());
+                node.call(PutRequest.newBuilder()
+                        .setKey(ByteString.copyFromUtf8("large" + i))
+                        .setValue(ByteString.copyFrom(new byte[1 + i * 20]))
+                        .build());
             }
         }
         node.call(LeaseGrantRequest.newBuilder().setID(LEASE).setTTL(600).build());
         for (String key : List.of("leased", "leased, then deleted", "leased, then not")) {
-            node.call(PutRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)).setLease(LEASE).build());
+            node.call(PutRequest.newBuilder()
+                    .setKey(ByteString.copyFromUtf8(key))
+                    .setLease(LEASE)
+                    .build());
         }
-        node.call(PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("leased, then not")).build());
-        node.call(DeleteRangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("leased, then deleted")).build());
-        node.apply(Command.newBuilder().setLeaseCheckpoint(LeaseCheckpoint.newBuilder().setId(LEASE).setRemainingTtlSeconds(400)).build(), 1);
-        node.call(AlarmRequest.newBuilder().setAction(AlarmRequest.AlarmAction.ACTIVATE).setMemberID(0xfedcba9876543210L).setAlarm(AlarmType.CORRUPT).build());
+        node.call(PutRequest.newBuilder()
+                .setKey(ByteString.copyFromUtf8("leased, then not"))
+                .build());
+        node.call(DeleteRangeRequest.newBuilder()
+                .setKey(ByteString.copyFromUtf8("leased, then deleted"))
+                .build());
+        node.apply(
+                Command.newBuilder()
+                        .setLeaseCheckpoint(
+                                LeaseCheckpoint.newBuilder().setId(LEASE).setRemainingTtlSeconds(400))
+                        .build(),
+                1);
+        node.call(AlarmRequest.newBuilder()
+                .setAction(AlarmRequest.AlarmAction.ACTIVATE)
+                .setMemberID(0xfedcba9876543210L)
+                .setAlarm(AlarmType.CORRUPT)
+                .build());
         return node;
     }
 

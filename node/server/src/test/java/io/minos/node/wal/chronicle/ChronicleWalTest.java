@@ -84,14 +84,17 @@ final class ChronicleWalTest {
 
     @ParameterizedTest
     @ValueSource(longs = {256 << 10, 1 << 20, 16 << 20})
-    void the_largest_entry_fits_everywhere_in_a_segment_and_a_larger_one_is_refused(long blockBytes) throws IOException {
+    void the_largest_entry_fits_everywhere_in_a_segment_and_a_larger_one_is_refused(long blockBytes)
+            throws IOException {
         int bytesMax = ChronicleWal.entryBytesMax(blockBytes);
         try (ChronicleWal wal = ChronicleWal.open(dir, blockBytes)) {
             for (long index = 1; index <= 7; index++) {
                 wal.append(batch(List.of(entry(1, index, bytesMax - (int) index % 3))));
             }
-            assertThatIllegalArgumentException().isThrownBy(() -> wal.append(batch(List.of(entry(1, 8, bytesMax + 1)))))
-                    .withMessageContaining("too large").withMessageContaining("at most");
+            assertThatIllegalArgumentException()
+                    .isThrownBy(() -> wal.append(batch(List.of(entry(1, 8, bytesMax + 1)))))
+                    .withMessageContaining("too large")
+                    .withMessageContaining("at most");
             wal.append(batch(List.of(entry(1, 8, 10))));
         }
         try (ChronicleWal wal = ChronicleWal.open(dir, blockBytes)) {
@@ -119,7 +122,9 @@ final class ChronicleWalTest {
     @Test
     void a_block_size_that_is_none_is_refused() {
         for (long bytes : new long[] {0, 100 << 10, (1 << 20) + 1, 128 << 20}) {
-            assertThatIllegalArgumentException().isThrownBy(() -> ChronicleWal.open(dir, bytes)).withMessageContaining("power of two");
+            assertThatIllegalArgumentException()
+                    .isThrownBy(() -> ChronicleWal.open(dir, bytes))
+                    .withMessageContaining("power of two");
         }
     }
 
@@ -216,7 +221,8 @@ final class ChronicleWalTest {
     void a_sync_forces_the_segments_file() throws IOException {
         Path recordingFile = dir.resolve("forces.jfr");
         Path walDir = Files.createDirectory(dir.resolve("wal"));
-        try (ChronicleWal wal = ChronicleWal.open(walDir, BLOCK_BYTES); Recording recording = new Recording()) {
+        try (ChronicleWal wal = ChronicleWal.open(walDir, BLOCK_BYTES);
+                Recording recording = new Recording()) {
             wal.append(batch(entries(1, 1, 1, 100)));
             wal.sync();
             recording.enable("jdk.FileForce").withoutThreshold();
@@ -231,7 +237,9 @@ final class ChronicleWalTest {
         }
         String segment = SegmentFiles.active(walDir, 1).toString();
         List<RecordedEvent> forces = RecordingFile.readAllEvents(recordingFile);
-        assertThat(forces).filteredOn(force -> segment.equals(force.getString("path"))).hasSize(10);
+        assertThat(forces)
+                .filteredOn(force -> segment.equals(force.getString("path")))
+                .hasSize(10);
     }
 
     @Test
@@ -274,27 +282,37 @@ final class ChronicleWalTest {
     void a_log_in_use_is_refused() throws IOException {
         try (ChronicleWal wal = open()) {
             assertThat(wal.recovered().isNew()).isTrue();
-            assertThatThrownBy(this::open).isInstanceOf(WalOpenException.class).hasMessageContaining("in use").hasMessageContaining(dir.toString());
+            assertThatThrownBy(this::open)
+                    .isInstanceOf(WalOpenException.class)
+                    .hasMessageContaining("in use")
+                    .hasMessageContaining(dir.toString());
         }
         assertThat(recovered()).isEmpty();
     }
 
     @Test
     void what_cannot_work_is_said_before_anything_is_touched() {
-        assertThatThrownBy(() -> Preflight.checkFlag(false, "--add-opens=x")).isInstanceOf(WalOpenException.class).hasMessageContaining("--add-opens=x");
-        assertThatThrownBy(() -> Preflight.checkFileSystem(dir, "btrfs")).isInstanceOf(WalOpenException.class).hasMessageContaining("btrfs");
+        assertThatThrownBy(() -> Preflight.checkFlag(false, "--add-opens=x"))
+                .isInstanceOf(WalOpenException.class)
+                .hasMessageContaining("--add-opens=x");
+        assertThatThrownBy(() -> Preflight.checkFileSystem(dir, "btrfs"))
+                .isInstanceOf(WalOpenException.class)
+                .hasMessageContaining("btrfs");
         assertThatThrownBy(() -> Preflight.checkFileSystem(dir, "zfs")).isInstanceOf(WalOpenException.class);
         Path inFile = dir.resolve("file/wal");
         assertThatThrownBy(() -> {
-            Files.createFile(dir.resolve("file"));
-            ChronicleWal.open(inFile);
-        }).isInstanceOf(WalOpenException.class).hasMessageContaining(inFile.toString());
+                    Files.createFile(dir.resolve("file"));
+                    ChronicleWal.open(inFile);
+                })
+                .isInstanceOf(WalOpenException.class)
+                .hasMessageContaining(inFile.toString());
     }
 
     @Test
     void threads_end_with_the_log() throws IOException {
         open().close();
-        assertThat(Thread.getAllStackTraces().keySet()).noneMatch(thread -> thread.getName().startsWith("minos-wal"));
+        assertThat(Thread.getAllStackTraces().keySet())
+                .noneMatch(thread -> thread.getName().startsWith("minos-wal"));
     }
 
     // ---- damage
@@ -318,8 +336,12 @@ final class ChronicleWalTest {
             Files.write(file, damaged);
             boolean isPadding = at >= third.offset() + 4 + RecordCodec.bytes(third.record());
             if (!isPadding) {
-                assertThatThrownBy(this::open).as("byte " + at).isInstanceOf(WalOpenException.class)
-                        .hasMessageContaining(file.toString()).hasMessageContaining("offset " + third.offset()).hasMessageContaining("was durable");
+                assertThatThrownBy(this::open)
+                        .as("byte " + at)
+                        .isInstanceOf(WalOpenException.class)
+                        .hasMessageContaining(file.toString())
+                        .hasMessageContaining("offset " + third.offset())
+                        .hasMessageContaining("was durable");
                 assertThat(Files.readAllBytes(file)).isEqualTo(damaged);
             }
         }
@@ -372,7 +394,8 @@ final class ChronicleWalTest {
         bytes[SegmentDirectory.scan(file, 0).records().get(7).offset() + 30] ^= 1; // record 7 is entry 7
         Files.write(file, bytes);
         assertThat(recovered()).isEqualTo(entries(1, 1, 6, 60));
-        assertThat(SegmentDirectory.scan(SegmentFiles.sealed(dir, 1), 0).damage()).isEmpty();
+        assertThat(SegmentDirectory.scan(SegmentFiles.sealed(dir, 1), 0).damage())
+                .isEmpty();
         try (ChronicleWal wal = open()) {
             wal.append(batch(entries(2, 7, 7, 60)));
         }
@@ -402,7 +425,10 @@ final class ChronicleWalTest {
             wal.append(batch(entries(1, 1, 500, 900)));
         }
         Files.delete(SegmentFiles.segments(dir).get(2L));
-        assertThatThrownBy(this::open).isInstanceOf(WalOpenException.class).hasMessageContaining("segment 2").hasMessageContaining("missing");
+        assertThatThrownBy(this::open)
+                .isInstanceOf(WalOpenException.class)
+                .hasMessageContaining("segment 2")
+                .hasMessageContaining("missing");
     }
 
     @Test
@@ -424,7 +450,9 @@ final class ChronicleWalTest {
         byte[] bytes = Files.readAllBytes(file);
         bytes[SegmentDirectory.scan(file, 0).records().get(5).offset() + 40] ^= 1;
         Files.write(file, bytes);
-        assertThatThrownBy(this::open).isInstanceOf(WalOpenException.class).hasMessageContaining("record 6 was durable");
+        assertThatThrownBy(this::open)
+                .isInstanceOf(WalOpenException.class)
+                .hasMessageContaining("record 6 was durable");
     }
 
     @Test
@@ -440,13 +468,17 @@ final class ChronicleWalTest {
     private void copyTo(Path copy) throws IOException {
         Files.createDirectory(copy);
         try (Stream<Path> files = Files.list(dir)) {
-            for (Path file : files.filter(Files::isRegularFile).filter(f -> f.toString().endsWith(".cq4")).toList()) {
+            for (Path file : files.filter(Files::isRegularFile)
+                    .filter(f -> f.toString().endsWith(".cq4"))
+                    .toList()) {
                 Files.copy(file, copy.resolve(file.getFileName()));
             }
         }
     }
 
     private long bytesOnDisk() throws IOException {
-        return SegmentFiles.segments(dir).values().stream().mapToLong(file -> file.toFile().length()).sum();
+        return SegmentFiles.segments(dir).values().stream()
+                .mapToLong(file -> file.toFile().length())
+                .sum();
     }
 }

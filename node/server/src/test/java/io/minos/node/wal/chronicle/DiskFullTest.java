@@ -28,13 +28,18 @@ final class DiskFullTest {
     void a_full_disk_kills_nothing_loses_nothing_and_is_got_over() throws Exception {
         Path mount = Files.createDirectory(temp.resolve("mount"));
         List<String> namespace = List.of("unshare", isRoot() ? "-m" : "-Urm", "sh", "-ec");
-        assumeTrue(run(shell(namespace, "mount -t tmpfs -o size=8m minos '" + mount + "'")).equals("exit 0\n"),
+        assumeTrue(
+                run(shell(namespace, "mount -t tmpfs -o size=8m minos '" + mount + "'"))
+                        .equals("exit 0\n"),
                 "skipped: neither root nor user namespaces here, so that no small file system can be mounted");
         StringBuilder script = new StringBuilder("mount -t tmpfs -o size=8m minos '" + mount + "'\n");
         for (DiskFullWalk.Step step : DiskFullWalk.Step.values()) {
-            script.append(quoted(ChildJvm.command(DiskFullWalk.class, step, mount, temp.resolve("acknowledged")))).append('\n');
+            script.append(quoted(ChildJvm.command(DiskFullWalk.class, step, mount, temp.resolve("acknowledged"))))
+                    .append('\n');
         }
-        assertThat(run(shell(namespace, script.toString()))).contains("filled", "released", "went on").endsWith("exit 0\n");
+        assertThat(run(shell(namespace, script.toString())))
+                .contains("filled", "released", "went on")
+                .endsWith("exit 0\n");
     }
 
     private static boolean isRoot() {
@@ -53,7 +58,10 @@ final class DiskFullTest {
 
     private String run(List<String> command) throws IOException, InterruptedException {
         Path output = temp.resolve("output");
-        Process process = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile()).start();
+        Process process = new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
         try {
             boolean ended = process.waitFor(100, TimeUnit.SECONDS);
             return Files.readString(output) + (ended ? "exit " + process.exitValue() : "still running") + "\n";

@@ -24,7 +24,13 @@ final class DiskFullWalk {
     private static final int BATCH = 20;
     private static final long WAIT_NANOS = 10_000_000_000L;
 
-    enum Step { FILL, RESTART, RESTART_UNTIL_SPACE, RELEASE, GO_ON }
+    enum Step {
+        FILL,
+        RESTART,
+        RESTART_UNTIL_SPACE,
+        RELEASE,
+        GO_ON
+    }
 
     private final Path dir;
     private final Path filler;
@@ -148,8 +154,10 @@ final class DiskFullWalk {
 
     private void checkAll(Recovered found) {
         long first = found.snapshot().map(mark -> mark.index() + 1).orElse(1L);
-        check(found.log().equals(entries(1, first, acknowledged, DATA_BYTES)),
-                "the log goes from " + first + " over " + found.log().size() + " entries, acknowledged were " + acknowledged);
+        check(
+                found.log().equals(entries(1, first, acknowledged, DATA_BYTES)),
+                "the log goes from " + first + " over " + found.log().size() + " entries, acknowledged were "
+                        + acknowledged);
     }
 
     private void fillDisk() throws IOException {

@@ -50,8 +50,11 @@ final class KillTest {
 
     /** @return the highest index the child acknowledged, as far as it got its word out */
     private long runAndKill(int acknowledgements) throws IOException, InterruptedException {
-        Process child = new ProcessBuilder(ChildJvm.command(KillTest.class, dir)).redirectErrorStream(true).start();
-        try (BufferedReader out = new BufferedReader(new InputStreamReader(child.getInputStream(), StandardCharsets.UTF_8))) {
+        Process child = new ProcessBuilder(ChildJvm.command(KillTest.class, dir))
+                .redirectErrorStream(true)
+                .start();
+        try (BufferedReader out =
+                new BufferedReader(new InputStreamReader(child.getInputStream(), StandardCharsets.UTF_8))) {
             long highest = 0;
             int seen = 0;
             for (String line = out.readLine(); line != null; line = out.readLine()) {
@@ -74,7 +77,8 @@ final class KillTest {
     public static void main(String[] args) throws IOException {
         ChronicleWal wal = ChronicleWal.open(Path.of(args[0]), BLOCK_BYTES);
         Recovered found = wal.recovered();
-        long last = found.snapshot().map(SnapshotMark::index).orElse(0L) + found.log().size();
+        long last = found.snapshot().map(SnapshotMark::index).orElse(0L)
+                + found.log().size();
         for (Entry entry : found.log()) {
             if (!entry.equals(entry(1, entry.index(), DATA_BYTES))) {
                 throw new AssertionError("entry " + entry.index() + " is not as it was written");

@@ -34,9 +34,11 @@ final class NoSpaceTest {
         } catch (IOException refused) {
             System.out.println("full disk: " + (NoSpace.of(refused, "full") instanceof NoSpaceException));
         }
-        System.out.println("other failure: " + (NoSpace.of(new IOException("Input/output error"), "broken") instanceof NoSpaceException));
+        System.out.println("other failure: "
+                + (NoSpace.of(new IOException("Input/output error"), "broken") instanceof NoSpaceException));
         try (Directory locked = Directory.lock(directory, Durability.DISK);
-                FileChannel limited = FileChannel.open(directory.resolve("limited"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+                FileChannel limited = FileChannel.open(
+                        directory.resolve("limited"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             for (long at = 0; ; at += PAGE_BYTES) {
                 locked.extend(limited, ByteBuffer.allocate(PAGE_BYTES), at, "limited");
             }
@@ -49,7 +51,8 @@ final class NoSpaceTest {
     @ValueSource(strings = {"C.UTF-8", "de_DE.UTF-8", "tr_TR.UTF-8"})
     void refused_write_is_told_from_a_broken_disk_in_any_language(String language) throws Exception {
         String child = "'" + String.join("' '", ChildJvm.command(NoSpaceTest.class, temp)) + "'";
-        ProcessBuilder shell = new ProcessBuilder("sh", "-c", "ulimit -f 1024; exec " + child).redirectErrorStream(true);
+        ProcessBuilder shell =
+                new ProcessBuilder("sh", "-c", "ulimit -f 1024; exec " + child).redirectErrorStream(true);
         shell.environment().put("LC_ALL", language);
         Process process = shell.start();
         String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

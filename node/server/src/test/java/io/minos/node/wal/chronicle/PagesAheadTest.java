@@ -28,7 +28,8 @@ class PagesAheadTest {
     @Test
     void the_pages_up_to_the_position_are_in_memory_and_distant_ones_are_not() throws IOException {
         Path file = sparseFile();
-        try (var pages = new PagesAhead(file); FileChannel channel = FileChannel.open(file)) {
+        try (var pages = new PagesAhead(file);
+                FileChannel channel = FileChannel.open(file)) {
             MappedByteBuffer same = channel.map(FileChannel.MapMode.READ_ONLY, 0, channel.size());
 
             pages.loadPast(MIB);

@@ -58,7 +58,9 @@ final class PowerCutDisk implements Durability {
         for (Map.Entry<String, Object> file : chosen.entrySet()) {
             byte[] synced = images.getOrDefault(file.getValue(), new byte[0]);
             byte[] current = contents.getOrDefault(file.getValue(), synced);
-            Files.write(to.resolve(file.getKey()), mixed(synced, current, new Random(seed ^ file.getKey().hashCode())));
+            Files.write(
+                    to.resolve(file.getKey()),
+                    mixed(synced, current, new Random(seed ^ file.getKey().hashCode())));
         }
     }
 

@@ -40,14 +40,18 @@ final class SharedBlocksTest {
         }
         String child = "'" + String.join("' '", ChildJvm.command(SharedBlocksTest.class, temp.resolve("merged"))) + "'";
         String said = run("cd '" + temp + "' && " + OVERLAY + " || exit 9; cd \"$OLDPWD\"; " + child);
-        assumeTrue(!said.equals("9\n") && !said.equals("127\n"), "skipped: no mkfs.btrfs, or no file systems can be mounted here");
+        assumeTrue(
+                !said.equals("9\n") && !said.equals("127\n"),
+                "skipped: no mkfs.btrfs, or no file systems can be mounted here");
         assertThat(said).isEqualTo("possible: true\n0\n");
         assertThat(temp.resolve("merged")).isEmptyDirectory();
     }
 
     private String run(String script) throws Exception {
         Path output = temp.resolve("output");
-        ProcessBuilder shell = new ProcessBuilder("unshare", "-m", "sh", "-c", script).redirectError(ProcessBuilder.Redirect.DISCARD).redirectOutput(output.toFile());
+        ProcessBuilder shell = new ProcessBuilder("unshare", "-m", "sh", "-c", script)
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .redirectOutput(output.toFile());
         try {
             Process process = shell.start();
             assertThat(process.waitFor(50, TimeUnit.SECONDS)).isTrue();

@@ -52,10 +52,14 @@ final class WalBench {
             wal.append(batch(index, 256));
         }
         wal.close();
-        System.out.printf("fresh: open %.0f ms, first synced append %.0f ms later%n", (opened - began) / 1e6, (synced - opened) / 1e6);
+        System.out.printf(
+                "fresh: open %.0f ms, first synced append %.0f ms later%n",
+                (opened - began) / 1e6, (synced - opened) / 1e6);
         long again = System.nanoTime();
         try (ChronicleWal reopened = ChronicleWal.open(dir)) {
-            System.out.printf("again with %d entries: open %.0f ms%n", reopened.recovered().log().size(), (System.nanoTime() - again) / 1e6);
+            System.out.printf(
+                    "again with %d entries: open %.0f ms%n",
+                    reopened.recovered().log().size(), (System.nanoTime() - again) / 1e6);
         }
     }
 

@@ -24,16 +24,25 @@ record Acknowledgements(Journals journals) {
         LogImage disk = journal.durable();
         long term = disk.hardState().term();
         if (term < reply.term() || term == reply.term() && disk.last() < index) {
-            throw new BrokenPromise("acknowledged-is-durable", journal.who() + " tells n" + reply.to() + " in term " + reply.term() + " that it holds " + index
-                    + ", but its disk is in term " + term + " and ends at " + disk.last());
+            throw new BrokenPromise(
+                    "acknowledged-is-durable",
+                    journal.who() + " tells n" + reply.to() + " in term " + reply.term() + " that it holds " + index
+                            + ", but its disk is in term " + term + " and ends at " + disk.last());
         }
         LogEnd truly = journal.member().durable();
-        if (truly.hardState().term() < reply.term() || truly.hardState().term() == reply.term() && truly.lastIndex() < index) {
-            throw new BrokenPromise("acknowledged-is-durable", journal.who() + " tells n" + reply.to() + " in term " + reply.term() + " that it holds " + index
-                    + ", but what was synced is in term " + truly.hardState().term() + " and ends at " + truly.lastIndex());
+        if (truly.hardState().term() < reply.term()
+                || truly.hardState().term() == reply.term() && truly.lastIndex() < index) {
+            throw new BrokenPromise(
+                    "acknowledged-is-durable",
+                    journal.who() + " tells n" + reply.to() + " in term " + reply.term() + " that it holds " + index
+                            + ", but what was synced is in term "
+                            + truly.hardState().term() + " and ends at " + truly.lastIndex());
         }
         Journal leader = journals.find(reply.to());
-        if (term == reply.term() && leader != null && leader.status().role() == Role.LEADER && leader.status().term() == term) {
+        if (term == reply.term()
+                && leader != null
+                && leader.status().role() == Role.LEADER
+                && leader.status().term() == term) {
             checkAgrees(journal, leader, index);
         }
     }
@@ -41,10 +50,13 @@ record Acknowledgements(Journals journals) {
     private static void checkAgrees(Journal journal, Journal leader, long index) {
         long here = journal.durable().termAt(index);
         long there = leader.handed().termAt(index);
-        boolean isCommittedAndUnknown = index < journal.durable().base() || index < leader.handed().base();
+        boolean isCommittedAndUnknown =
+                index < journal.durable().base() || index < leader.handed().base();
         if (here != there && !isCommittedAndUnknown) {
-            throw new BrokenPromise("acknowledged-is-equal", journal.who() + " tells its leader, " + leader.who() + ", that it holds " + index
-                    + ", but has term " + here + " there, and the leader term " + there);
+            throw new BrokenPromise(
+                    "acknowledged-is-equal",
+                    journal.who() + " tells its leader, " + leader.who() + ", that it holds " + index
+                            + ", but has term " + here + " there, and the leader term " + there);
         }
     }
 }

@@ -40,11 +40,13 @@ public final class AppliedHistory {
     private final List<List<Change>> byRevision = new ArrayList<>();
     /** How many changes there are before each revision of {@link #byRevision}. */
     private final List<Long> counts = new ArrayList<>(List.of(0L));
+
     private final TreeMap<ByteString, List<Change>> byKey = new TreeMap<>(KeyRange::compare);
     /** The same lists, for looking up one key: never walked through. */
     private final Map<ByteString, List<Change>> ofKey = new HashMap<>();
     /** By lease: the keys that were ever attached to it, perhaps more than once each. */
     private final Map<Long, List<ByteString>> everAttached = new HashMap<>();
+
     private long compactRevision = -1;
 
     AppliedHistory() {}
@@ -76,7 +78,9 @@ public final class AppliedHistory {
         }
         List<KeyValue> found = new ArrayList<>();
         if (!range.isEmpty()) {
-            SortedMap<ByteString, List<Change>> keys = range.extent() == KeyRange.Extent.ALL_FROM ? byKey.tailMap(range.from()) : byKey.subMap(range.from(), range.end());
+            SortedMap<ByteString, List<Change>> keys = range.extent() == KeyRange.Extent.ALL_FROM
+                    ? byKey.tailMap(range.from())
+                    : byKey.subMap(range.from(), range.end());
             for (List<Change> changes : keys.values()) {
                 at(changes, atRevision).ifPresent(found::add);
             }
@@ -87,7 +91,9 @@ public final class AppliedHistory {
     private static Optional<KeyValue> at(List<Change> changes, long revision) {
         for (int i = changes.size() - 1; i >= 0; i--) { // what is asked for is nearly always new
             if (changes.get(i).revision() <= revision) {
-                return changes.get(i).isDelete() ? Optional.empty() : Optional.of(changes.get(i).kv());
+                return changes.get(i).isDelete()
+                        ? Optional.empty()
+                        : Optional.of(changes.get(i).kv());
             }
         }
         return Optional.empty();
@@ -128,7 +134,9 @@ public final class AppliedHistory {
         } else if (revision == newest() + 1) {
             add(journal, changes);
         } else {
-            throw new BrokenPromise("revisions-without-gap", journal.who() + " makes revision " + revision + ", but nobody has made " + (newest() + 1));
+            throw new BrokenPromise(
+                    "revisions-without-gap",
+                    journal.who() + " makes revision " + revision + ", but nobody has made " + (newest() + 1));
         }
     }
 
@@ -136,8 +144,12 @@ public final class AppliedHistory {
         List<Change> known = changesOf(revision);
         for (int i = 0; i < Math.max(changes.length, known.size()); i++) {
             if (i >= changes.length || i >= known.size() || !known.get(i).kv().equals(changes[i].kv())) {
-                throw new BrokenPromise("same-changes", journal.who() + " makes another revision " + revision + " than the member that made it first: change " + i + " is "
-                        + (i < changes.length ? text(changes[i].kv()) : "missing") + " instead of " + (i < known.size() ? text(known.get(i).kv()) : "none"));
+                throw new BrokenPromise(
+                        "same-changes",
+                        journal.who() + " makes another revision " + revision
+                                + " than the member that made it first: change " + i + " is "
+                                + (i < changes.length ? text(changes[i].kv()) : "missing") + " instead of "
+                                + (i < known.size() ? text(known.get(i).kv()) : "none"));
             }
         }
     }
@@ -152,7 +164,9 @@ public final class AppliedHistory {
             history.add(event);
             made.add(event);
             if (change.kv().getLease() != 0) {
-                everAttached.computeIfAbsent(change.kv().getLease(), lease -> new ArrayList<>()).add(change.kv().getKey());
+                everAttached
+                        .computeIfAbsent(change.kv().getLease(), lease -> new ArrayList<>())
+                        .add(change.kv().getKey());
             }
         }
         byRevision.add(made);
@@ -168,21 +182,31 @@ public final class AppliedHistory {
     /** etcd: create and mod revision, and a version that counts from 1 in each generation. */
     private static void checkCounts(Journal journal, long revision, KeyValue now, KeyValue before) {
         boolean isDelete = now.getVersion() == 0;
-        boolean holds = now.getModRevision() == revision && (isDelete
-                ? before.getVersion() > 0
-                : now.getVersion() == before.getVersion() + 1 && now.getCreateRevision() == (before.getVersion() == 0 ? revision : before.getCreateRevision()));
+        boolean holds = now.getModRevision() == revision
+                && (isDelete
+                        ? before.getVersion() > 0
+                        : now.getVersion() == before.getVersion() + 1
+                                && now.getCreateRevision()
+                                        == (before.getVersion() == 0 ? revision : before.getCreateRevision()));
         if (!holds) {
-            throw new BrokenPromise("version-counts", journal.who() + " makes " + text(now) + " at revision " + revision + " out of " + text(before));
+            throw new BrokenPromise(
+                    "version-counts",
+                    journal.who() + " makes " + text(now) + " at revision " + revision + " out of " + text(before));
         }
     }
 
     /** For messages. */
     static String text(KeyValue kv) {
         if (kv.getVersion() == 0) {
-            return kv.getModRevision() == 0 ? "nothing" : kv.getKey().toStringUtf8() + " deleted at " + kv.getModRevision();
+            return kv.getModRevision() == 0
+                    ? "nothing"
+                    : kv.getKey().toStringUtf8() + " deleted at " + kv.getModRevision();
         }
-        String value = kv.getValue().size() > 40 ? kv.getValue().size() + " bytes" : kv.getValue().toStringUtf8();
-        return kv.getKey().toStringUtf8() + "=" + value + " (created " + kv.getCreateRevision() + ", modified " + kv.getModRevision() + ", version " + kv.getVersion()
+        String value = kv.getValue().size() > 40
+                ? kv.getValue().size() + " bytes"
+                : kv.getValue().toStringUtf8();
+        return kv.getKey().toStringUtf8() + "=" + value + " (created " + kv.getCreateRevision() + ", modified "
+                + kv.getModRevision() + ", version " + kv.getVersion()
                 + (kv.getLease() == 0 ? ")" : ", lease " + kv.getLease() + ")");
     }
 }

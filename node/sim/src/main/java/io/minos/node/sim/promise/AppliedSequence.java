@@ -24,11 +24,13 @@ final class AppliedSequence {
     private final AuthPromise auth;
     /** By index: the store's revision after it; 0 where nothing was applied yet. */
     private long[] revisions = new long[1024];
+
     private long newest;
     private final Map<Long, Long> indexOfCommand = new HashMap<>();
     private final TreeMap<Long, Long> compactions = new TreeMap<>();
 
-    AppliedSequence(Commits commits, EntryLedger ledger, AppliedHistory history, LeasePromise leases, AuthPromise auth) {
+    AppliedSequence(
+            Commits commits, EntryLedger ledger, AppliedHistory history, LeasePromise leases, AuthPromise auth) {
         this.commits = commits;
         this.ledger = ledger;
         this.history = history;
@@ -83,7 +85,9 @@ final class AppliedSequence {
             auth.stepped(journal);
         }
         if (journal.status().applied() != now) {
-            throw new BrokenPromise("applied-in-order", journal.who() + " says that " + journal.status().applied() + " is applied, but it is " + now);
+            throw new BrokenPromise(
+                    "applied-in-order",
+                    journal.who() + " says that " + journal.status().applied() + " is applied, but it is " + now);
         }
     }
 
@@ -93,15 +97,22 @@ final class AppliedSequence {
             throw new BrokenPromise("applied-in-order", journal.who() + " applies " + index + " after " + before);
         }
         if (index > commits.newest() || commits.termAt(index) != done.entry().term() || !ledger.knows(done.entry())) {
-            throw new BrokenPromise("state-machine-safety", journal.who() + " applies entry " + index + " of term " + done.entry().term() + "; committed is "
-                    + (index > commits.newest() ? "nothing beyond " + commits.newest() : "one of term " + commits.termAt(index)));
+            throw new BrokenPromise(
+                    "state-machine-safety",
+                    journal.who() + " applies entry " + index + " of term "
+                            + done.entry().term() + "; committed is "
+                            + (index > commits.newest()
+                                    ? "nothing beyond " + commits.newest()
+                                    : "one of term " + commits.termAt(index)));
         }
         checkChanges(journal, done);
         if (index > newest) {
             first(journal, done);
         } else if (revisions[(int) index] != done.revision()) {
-            throw new BrokenPromise("same-changes", journal.who() + " is at revision " + done.revision() + " after entry " + index + "; the first that applied it was at "
-                    + revisions[(int) index]);
+            throw new BrokenPromise(
+                    "same-changes",
+                    journal.who() + " is at revision " + done.revision() + " after entry " + index
+                            + "; the first that applied it was at " + revisions[(int) index]);
         }
         return index;
     }
@@ -109,7 +120,10 @@ final class AppliedSequence {
     private void checkChanges(Journal journal, Done done) {
         long before = revisionAfter(done.entry().index() - 1);
         if (done.revision() < before) {
-            throw new BrokenPromise("revision-goes-on", journal.who() + " goes back from revision " + before + " to " + done.revision() + " with entry " + done.entry().index());
+            throw new BrokenPromise(
+                    "revision-goes-on",
+                    journal.who() + " goes back from revision " + before + " to " + done.revision() + " with entry "
+                            + done.entry().index());
         }
         Store store = journal.member().state().store();
         for (long revision = before + 1; revision <= done.revision(); revision++) {
@@ -124,8 +138,10 @@ final class AppliedSequence {
         if (command.getId() != 0) {
             Long other = indexOfCommand.putIfAbsent(command.getId(), index);
             if (other != null) {
-                throw new BrokenPromise("command-once", journal.who() + " applies a command at " + index + " that was applied at " + other + ": " + command.getRequestCase()
-                        + " with id " + Long.toHexString(command.getId()));
+                throw new BrokenPromise(
+                        "command-once",
+                        journal.who() + " applies a command at " + index + " that was applied at " + other + ": "
+                                + command.getRequestCase() + " with id " + Long.toHexString(command.getId()));
             }
         }
         if (command.hasCompaction() && !done.refused()) {

@@ -22,7 +22,13 @@ import org.jspecify.annotations.Nullable;
  * @param index of the entry that made it so
  * @param disabledIndex of the entry that last switched authentication off; tokens given out before it are void
  */
-record AuthMoment(long index, boolean enabled, long revision, long disabledIndex, SortedMap<String, User> users, SortedMap<String, Map<Keys, Permission.Type>> roles) {
+record AuthMoment(
+        long index,
+        boolean enabled,
+        long revision,
+        long disabledIndex,
+        SortedMap<String, User> users,
+        SortedMap<String, Map<Keys, Permission.Type>> roles) {
     static final String ROOT = "root";
     static final AuthMoment FIRST = new AuthMoment(0, false, 1, 0, new TreeMap<>(), new TreeMap<>());
     private static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
@@ -88,7 +94,9 @@ record AuthMoment(long index, boolean enabled, long revision, long disabledIndex
 
     /** The first key beyond; empty if there is none. */
     private static ByteString end(Keys keys) {
-        return keys.rangeEnd().isEmpty() ? keys.key().concat(ZERO) : keys.rangeEnd().equals(ZERO) ? ByteString.EMPTY : keys.rangeEnd();
+        return keys.rangeEnd().isEmpty()
+                ? keys.key().concat(ZERO)
+                : keys.rangeEnd().equals(ZERO) ? ByteString.EMPTY : keys.rangeEnd();
     }
 
     // ---- what becomes of it
@@ -98,25 +106,57 @@ record AuthMoment(long index, boolean enabled, long revision, long disabledIndex
         return switch (command.getRequestCase()) {
             case AUTH_ENABLE -> enabled ? this : new AuthMoment(at, true, revision, disabledIndex, users, roles);
             case AUTH_DISABLE -> enabled ? new AuthMoment(at, false, revision + 1, at, users, roles) : this;
-            case USER_ADD -> user(at, command.getUserAdd().getName(), new User(command.getUserAdd().getPasswordHash(), at, new TreeSet<>()));
-            case USER_CHANGE_PASSWORD -> user(at, command.getUserChangePassword().getName(),
-                    new User(command.getUserChangePassword().getPasswordHash(), at, users.get(command.getUserChangePassword().getName()).roles()));
+            case USER_ADD ->
+                user(
+                        at,
+                        command.getUserAdd().getName(),
+                        new User(command.getUserAdd().getPasswordHash(), at, new TreeSet<>()));
+            case USER_CHANGE_PASSWORD ->
+                user(
+                        at,
+                        command.getUserChangePassword().getName(),
+                        new User(
+                                command.getUserChangePassword().getPasswordHash(),
+                                at,
+                                users.get(command.getUserChangePassword().getName())
+                                        .roles()));
             case USER_DELETE -> without(at, command.getUserDelete().getName());
-            case USER_GRANT_ROLE -> hold(at, command.getUserGrantRole().getUser(), command.getUserGrantRole().getRole(), true);
-            case USER_REVOKE_ROLE -> hold(at, command.getUserRevokeRole().getName(), command.getUserRevokeRole().getRole(), false);
+            case USER_GRANT_ROLE ->
+                hold(
+                        at,
+                        command.getUserGrantRole().getUser(),
+                        command.getUserGrantRole().getRole(),
+                        true);
+            case USER_REVOKE_ROLE ->
+                hold(
+                        at,
+                        command.getUserRevokeRole().getName(),
+                        command.getUserRevokeRole().getRole(),
+                        false);
             case ROLE_ADD -> role(at, command.getRoleAdd().getName(), new LinkedHashMap<>());
             case ROLE_DELETE -> withoutRole(at, command.getRoleDelete().getRole());
             case ROLE_GRANT_PERMISSION -> {
                 Permission granted = command.getRoleGrantPermission().getPerm();
-                yield permission(at, command.getRoleGrantPermission().getName(), new Keys(granted.getKey(), granted.getRangeEnd()), granted.getPermType());
+                yield permission(
+                        at,
+                        command.getRoleGrantPermission().getName(),
+                        new Keys(granted.getKey(), granted.getRangeEnd()),
+                        granted.getPermType());
             }
-            case ROLE_REVOKE_PERMISSION -> permission(at, command.getRoleRevokePermission().getRole(),
-                    new Keys(command.getRoleRevokePermission().getKey(), command.getRoleRevokePermission().getRangeEnd()), null);
+            case ROLE_REVOKE_PERMISSION ->
+                permission(
+                        at,
+                        command.getRoleRevokePermission().getRole(),
+                        new Keys(
+                                command.getRoleRevokePermission().getKey(),
+                                command.getRoleRevokePermission().getRangeEnd()),
+                        null);
             default -> this;
         };
     }
 
-    private AuthMoment changed(long at, SortedMap<String, User> newUsers, SortedMap<String, Map<Keys, Permission.Type>> newRoles) {
+    private AuthMoment changed(
+            long at, SortedMap<String, User> newUsers, SortedMap<String, Map<Keys, Permission.Type>> newRoles) {
         return new AuthMoment(at, enabled, revision + 1, disabledIndex, newUsers, newRoles);
     }
 
@@ -135,7 +175,9 @@ record AuthMoment(long index, boolean enabled, long revision, long disabledIndex
     private AuthMoment hold(long at, String name, String role, boolean holds) {
         User user = users.get(name);
         Set<String> held = new TreeSet<>(user.roles());
-        return (holds ? held.add(role) : held.remove(role)) ? user(at, name, new User(user.password(), user.sinceIndex(), held)) : this;
+        return (holds ? held.add(role) : held.remove(role))
+                ? user(at, name, new User(user.password(), user.sinceIndex(), held))
+                : this;
     }
 
     private AuthMoment role(long at, String name, Map<Keys, Permission.Type> permissions) {
@@ -170,10 +212,14 @@ record AuthMoment(long index, boolean enabled, long revision, long disabledIndex
 
     /** The same users, roles, passwords and revision. */
     boolean isAs(AuthState state) {
-        return enabled == state.isEnabled() && revision == state.revision()
-                && users.keySet().equals(state.users().keySet()) && roles.keySet().equals(state.roles().keySet())
+        return enabled == state.isEnabled()
+                && revision == state.revision()
+                && users.keySet().equals(state.users().keySet())
+                && roles.keySet().equals(state.roles().keySet())
                 && state.users().entrySet().stream().allMatch(user -> isAs(users.get(user.getKey()), user.getValue()))
-                && state.roles().entrySet().stream().allMatch(role -> roles.get(role.getKey()).equals(permissions(role.getValue().getKeyPermissionList())));
+                && state.roles().entrySet().stream()
+                        .allMatch(role -> roles.get(role.getKey())
+                                .equals(permissions(role.getValue().getKeyPermissionList())));
     }
 
     private static boolean isAs(User user, io.minos.etcd.api.User other) {
@@ -182,12 +228,14 @@ record AuthMoment(long index, boolean enabled, long revision, long disabledIndex
 
     private static Map<Keys, Permission.Type> permissions(List<Permission> permissions) {
         Map<Keys, Permission.Type> map = new LinkedHashMap<>();
-        permissions.forEach(permission -> map.put(new Keys(permission.getKey(), permission.getRangeEnd()), permission.getPermType()));
+        permissions.forEach(permission ->
+                map.put(new Keys(permission.getKey(), permission.getRangeEnd()), permission.getPermType()));
         return map;
     }
 
     /** For messages. */
     String text() {
-        return (enabled ? "enabled" : "disabled") + " at revision " + revision + " with users " + users.keySet() + " and roles " + roles.keySet();
+        return (enabled ? "enabled" : "disabled") + " at revision " + revision + " with users " + users.keySet()
+                + " and roles " + roles.keySet();
     }
 }

@@ -31,8 +31,10 @@ record AuthNeeds(List<Keys> reads, List<Keys> writes, List<Long> leases) {
 
     /** Returns whether permission for these keys is enough. A lease has other keys, and an empty range has none. */
     boolean areSufficient() {
-        return leases.isEmpty() && Stream.concat(reads.stream(), writes.stream())
-                .noneMatch(keys -> KeyRange.of(keys.key(), keys.rangeEnd()).isEmpty());
+        return leases.isEmpty()
+                && Stream.concat(reads.stream(), writes.stream())
+                        .noneMatch(
+                                keys -> KeyRange.of(keys.key(), keys.rangeEnd()).isEmpty());
     }
 
     private void add(Message request) {
@@ -67,7 +69,7 @@ record AuthNeeds(List<Keys> reads, List<Keys> writes, List<Long> leases) {
             case REQUEST_PUT -> add(operation.getRequestPut());
             case REQUEST_DELETE_RANGE -> add(operation.getRequestDeleteRange());
             case REQUEST_TXN -> add(operation.getRequestTxn());
-            case REQUEST_NOT_SET -> { }
+            case REQUEST_NOT_SET -> {}
         }
     }
 }

@@ -30,6 +30,7 @@ public final class AuthPromise {
 
     /** In order; the first is a new cluster's. */
     private final List<AuthMoment> moments = new ArrayList<>(List.of(AuthMoment.FIRST));
+
     private final Map<Long, Seen> seen = new HashMap<>();
 
     // ---- what members apply
@@ -54,19 +55,34 @@ public final class AuthPromise {
             case PUT -> may(command, command.getPut(), moment);
             case DELETE_RANGE -> may(command, command.getDeleteRange(), moment);
             case TXN -> may(command, command.getTxn(), moment);
-            case AUTHENTICATE -> command.getAuthenticate().getCheckedRevision() == moment.revision() && moment.users().containsKey(command.getAuthenticate().getName());
-            case AUTH_ENABLE, AUTH_DISABLE, USER_ADD, USER_DELETE, USER_CHANGE_PASSWORD, USER_GRANT_ROLE, USER_REVOKE_ROLE, ROLE_ADD, ROLE_DELETE,
-                    ROLE_GRANT_PERMISSION, ROLE_REVOKE_PERMISSION -> moment.isAdministrator(command.getAuthUser());
+            case AUTHENTICATE ->
+                command.getAuthenticate().getCheckedRevision() == moment.revision()
+                        && moment.users().containsKey(command.getAuthenticate().getName());
+            case AUTH_ENABLE,
+                    AUTH_DISABLE,
+                    USER_ADD,
+                    USER_DELETE,
+                    USER_CHANGE_PASSWORD,
+                    USER_GRANT_ROLE,
+                    USER_REVOKE_ROLE,
+                    ROLE_ADD,
+                    ROLE_DELETE,
+                    ROLE_GRANT_PERMISSION,
+                    ROLE_REVOKE_PERMISSION -> moment.isAdministrator(command.getAuthUser());
             default -> true;
         };
         if (!may) {
-            throw new BrokenPromise("auth-applied", journal.who() + " carries out entry " + done.entry().index() + ", " + command.getRequestCase() + " of '" + command.getAuthUser()
-                    + "' as known at revision " + command.getAuthRevision() + "; authentication is " + moment.text());
+            throw new BrokenPromise(
+                    "auth-applied",
+                    journal.who() + " carries out entry " + done.entry().index() + ", " + command.getRequestCase()
+                            + " of '" + command.getAuthUser() + "' as known at revision " + command.getAuthRevision()
+                            + "; authentication is " + moment.text());
         }
     }
 
     private static boolean may(Command command, Message request, AuthMoment moment) {
-        return command.getAuthRevision() == moment.revision() && moment.permits(command.getAuthUser(), AuthNeeds.of(request));
+        return command.getAuthRevision() == moment.revision()
+                && moment.permits(command.getAuthUser(), AuthNeeds.of(request));
     }
 
     /** A step that applied something is over. */
@@ -84,9 +100,14 @@ public final class AuthPromise {
             return Optional.empty();
         }
         seen.put(member, new Seen(state.auth(), moment));
-        return moment.isAs(state.auth()) ? Optional.empty() : Optional.of("has authentication " + (state.auth().isEnabled() ? "enabled" : "disabled") + " at revision "
-                + state.auth().revision() + " with users " + state.auth().users().keySet() + " and roles " + state.auth().roles().keySet() + " at entry " + state.appliedIndex()
-                + "; it is " + moment.text());
+        return moment.isAs(state.auth())
+                ? Optional.empty()
+                : Optional.of(
+                        "has authentication " + (state.auth().isEnabled() ? "enabled" : "disabled") + " at revision "
+                                + state.auth().revision() + " with users "
+                                + state.auth().users().keySet() + " and roles "
+                                + state.auth().roles().keySet() + " at entry " + state.appliedIndex()
+                                + "; it is " + moment.text());
     }
 
     private AuthMoment newest() {
@@ -142,18 +163,28 @@ public final class AuthPromise {
                 return; // most worlds have no users
             }
             AuthNeeds needs = AuthNeeds.of(request);
-            if (!needs.isEmpty() && !any(moment -> moment.permits(user, needs) && (tokenIndex == 0 || !moment.enabled() || moment.knowsToken(user, tokenIndex)))) {
-                throw new BrokenPromise("auth-answered", what() + " is answered" + since() + ", but was not permitted, or the token void");
+            if (!needs.isEmpty()
+                    && !any(moment -> moment.permits(user, needs)
+                            && (tokenIndex == 0 || !moment.enabled() || moment.knowsToken(user, tokenIndex)))) {
+                throw new BrokenPromise(
+                        "auth-answered",
+                        what() + " is answered" + since() + ", but was not permitted, or the token void");
             }
         }
 
         /** Certainly not done. */
         public void refused(EtcdError error) {
             AuthNeeds needs = AuthNeeds.of(request);
-            boolean isWrong = error == EtcdError.PERMISSION_DENIED && !needs.isEmpty() && needs.areSufficient() && !isStale() && !any(moment -> !moment.permits(user, needs))
+            boolean isWrong = error == EtcdError.PERMISSION_DENIED
+                            && !needs.isEmpty()
+                            && needs.areSufficient()
+                            && !isStale()
+                            && !any(moment -> !moment.permits(user, needs))
                     || error == EtcdError.USER_EMPTY && !isStale() && !any(AuthMoment::enabled);
             if (isWrong) {
-                throw new BrokenPromise("auth-denied", what() + " receives '" + error.text() + "', but was permitted all the time" + since());
+                throw new BrokenPromise(
+                        "auth-denied",
+                        what() + " receives '" + error.text() + "', but was permitted all the time" + since());
             }
         }
 
@@ -162,11 +193,13 @@ public final class AuthPromise {
         }
 
         private String what() {
-            return member + ": " + request.getDescriptorForType().getName() + " of '" + user + "'" + (tokenIndex == 0 ? "" : " with the token of entry " + tokenIndex);
+            return member + ": " + request.getDescriptorForType().getName() + " of '" + user + "'"
+                    + (tokenIndex == 0 ? "" : " with the token of entry " + tokenIndex);
         }
 
         private String since() {
-            return " since entry " + moments.get(from).index() + ", in " + (moments.size() - from) + " moments, the last " + newest().text();
+            return " since entry " + moments.get(from).index() + ", in " + (moments.size() - from)
+                    + " moments, the last " + newest().text();
         }
     }
 
@@ -174,8 +207,13 @@ public final class AuthPromise {
     public void authenticated(String user, String password, long tokenIndex) {
         AuthMoment moment = moments.get(lastBefore(tokenIndex));
         AuthMoment.User known = moment.users().get(user);
-        if (!moment.enabled() || known == null || !known.password().toStringUtf8().equals(password)) {
-            throw new BrokenPromise("auth-password", "'" + user + "' is given the token of entry " + tokenIndex + " for password '" + password + "'; authentication is " + moment.text());
+        if (!moment.enabled()
+                || known == null
+                || !known.password().toStringUtf8().equals(password)) {
+            throw new BrokenPromise(
+                    "auth-password",
+                    "'" + user + "' is given the token of entry " + tokenIndex + " for password '" + password
+                            + "'; authentication is " + moment.text());
         }
     }
 }

@@ -17,6 +17,7 @@ final class Commits {
     private long[] terms = new long[1024];
     /** By index, the term of the leader that committed it: no less than the entry's own. */
     private long[] committedIn = new long[1024];
+
     private long newest;
 
     Commits(Journals journals) {
@@ -49,7 +50,9 @@ final class Commits {
                 record(index, journal.handed().termAt(index), journal.status().term());
             }
         } else if (commit > newest) {
-            throw new BrokenPromise("committed-is-durable", journal.who() + " starts with commit " + commit + ", but nothing is committed beyond " + newest);
+            throw new BrokenPromise(
+                    "committed-is-durable",
+                    journal.who() + " starts with commit " + commit + ", but nothing is committed beyond " + newest);
         }
         for (long index = journal.handed().base(); index <= commit; index++) {
             checkSame(journal, index);
@@ -68,18 +71,27 @@ final class Commits {
 
     private static void checkOverwrites(Journal journal, long first) {
         if (first <= journal.before().commit()) {
-            throw new BrokenPromise("committed-stays", journal.who() + " overwrites its log from " + first + " on, but knew that it is committed up to " + journal.before().commit());
+            throw new BrokenPromise(
+                    "committed-stays",
+                    journal.who() + " overwrites its log from " + first + " on, but knew that it is committed up to "
+                            + journal.before().commit());
         }
         if (journal.ledBeforeAndAfter() && first <= journal.before().lastIndex()) {
-            throw new BrokenPromise("leader-appends-only", journal.who() + " leads in term " + journal.status().term() + " and overwrites its own log from "
-                    + first + " on, which went up to " + journal.before().lastIndex());
+            throw new BrokenPromise(
+                    "leader-appends-only",
+                    journal.who() + " leads in term " + journal.status().term() + " and overwrites its own log from "
+                            + first + " on, which went up to "
+                            + journal.before().lastIndex());
         }
     }
 
     private void checkCommitted(Journal journal, SnapshotMark mark) {
         if (mark.index() > newest || termAt(mark.index()) != mark.term()) {
-            throw new BrokenPromise("snapshot-is-committed", journal.who() + " installs a snapshot at " + mark.index() + " of term " + mark.term()
-                    + "; committed is " + (mark.index() > newest ? "nothing beyond " + newest : "term " + termAt(mark.index())));
+            throw new BrokenPromise(
+                    "snapshot-is-committed",
+                    journal.who() + " installs a snapshot at " + mark.index() + " of term " + mark.term()
+                            + "; committed is "
+                            + (mark.index() > newest ? "nothing beyond " + newest : "term " + termAt(mark.index())));
         }
     }
 
@@ -88,10 +100,13 @@ final class Commits {
         RaftStatus before = journal.before();
         RaftStatus now = journal.status();
         if (now.term() < before.term()) {
-            throw new BrokenPromise("term-goes-on", journal.who() + " goes back from term " + before.term() + " to " + now.term());
+            throw new BrokenPromise(
+                    "term-goes-on", journal.who() + " goes back from term " + before.term() + " to " + now.term());
         }
         if (now.commit() < before.commit()) {
-            throw new BrokenPromise("commit-goes-on", journal.who() + " goes back from commit " + before.commit() + " to " + now.commit());
+            throw new BrokenPromise(
+                    "commit-goes-on",
+                    journal.who() + " goes back from commit " + before.commit() + " to " + now.commit());
         }
         if (now.commit() > before.commit()) {
             committed(journal, before.commit(), now.commit());
@@ -103,7 +118,10 @@ final class Commits {
 
     private void committed(Journal journal, long from, long to) {
         if (to > journal.handed().last()) {
-            throw new BrokenPromise("commit-goes-on", journal.who() + " knows commit " + to + " with a log up to " + journal.handed().last());
+            throw new BrokenPromise(
+                    "commit-goes-on",
+                    journal.who() + " knows commit " + to + " with a log up to "
+                            + journal.handed().last());
         }
         for (long index = Math.max(from + 1, journal.handed().base()); index <= Math.min(to, newest); index++) {
             checkSame(journal, index);
@@ -114,16 +132,21 @@ final class Commits {
                 record(index, journal.handed().termAt(index), journal.status().term());
             }
         }
-        if (journal.ledBeforeAndAfter() && journal.handed().termAt(to) != journal.status().term()) {
-            throw new BrokenPromise("commit-in-own-term", journal.who() + " leads in term " + journal.status().term() + " and commits " + to
-                    + ", of term " + journal.handed().termAt(to) + ", by counting (figure 8)");
+        if (journal.ledBeforeAndAfter()
+                && journal.handed().termAt(to) != journal.status().term()) {
+            throw new BrokenPromise(
+                    "commit-in-own-term",
+                    journal.who() + " leads in term " + journal.status().term() + " and commits " + to + ", of term "
+                            + journal.handed().termAt(to) + ", by counting (figure 8)");
         }
     }
 
     private void checkSame(Journal journal, long index) {
         if (index > 0 && !journal.handed().holdsCommitted(index, termAt(index))) {
-            throw new BrokenPromise("state-machine-safety", journal.who() + " knows entry " + index + " as committed in term " + journal.handed().termAt(index)
-                    + ", which was committed in term " + termAt(index));
+            throw new BrokenPromise(
+                    "state-machine-safety",
+                    journal.who() + " knows entry " + index + " as committed in term "
+                            + journal.handed().termAt(index) + ", which was committed in term " + termAt(index));
         }
     }
 
@@ -134,8 +157,11 @@ final class Commits {
                 || Majority.of(journal.before().membership(), voter -> isDurableAt(voter, index, term))
                 || journal.durable().addsSecondVoterAt(index, journal.id()) && isDurableAt(journal.id(), index, term);
         if (!holds) {
-            throw new BrokenPromise("committed-is-durable", journal.who() + " in term " + journal.status().term() + " commits " + index + " of term " + term
-                    + ", which is not on the disks of a majority of " + journal.status().membership().voters() + ": " + whoHolds(index, term) + " hold it");
+            throw new BrokenPromise(
+                    "committed-is-durable",
+                    journal.who() + " in term " + journal.status().term() + " commits " + index + " of term " + term
+                            + ", which is not on the disks of a majority of "
+                            + journal.status().membership().voters() + ": " + whoHolds(index, term) + " hold it");
         }
     }
 
@@ -158,8 +184,12 @@ final class Commits {
             index--;
         }
         if (index > 0 && !journal.handed().holdsCommitted(index, termAt(index))) {
-            throw new BrokenPromise("leader-completeness", journal.who() + " leads in term " + journal.status().term() + " without entry " + index + " of term "
-                    + termAt(index) + ", which was committed in term " + committedIn[(int) index] + "; its log goes up to " + journal.handed().last() + " of term " + journal.handed().lastTerm());
+            throw new BrokenPromise(
+                    "leader-completeness",
+                    journal.who() + " leads in term " + journal.status().term() + " without entry " + index
+                            + " of term " + termAt(index) + ", which was committed in term " + committedIn[(int) index]
+                            + "; its log goes up to " + journal.handed().last() + " of term "
+                            + journal.handed().lastTerm());
         }
     }
 

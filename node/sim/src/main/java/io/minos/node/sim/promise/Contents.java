@@ -27,7 +27,10 @@ record Contents(AppliedSequence applied, AppliedHistory history, LeasePromise le
             count[0]++;
         });
         if (count[0] != retained(view)) {
-            throw new BrokenPromise("same-contents", what(journal, index) + "has " + count[0] + " changes instead of " + retained(view) + firstMissing(view));
+            throw new BrokenPromise(
+                    "same-contents",
+                    what(journal, index) + "has " + count[0] + " changes instead of " + retained(view)
+                            + firstMissing(view));
         }
         leases.differenceIn(state).ifPresent(difference -> {
             throw new BrokenPromise("same-contents", what(journal, index) + difference);
@@ -37,7 +40,9 @@ record Contents(AppliedSequence applied, AppliedHistory history, LeasePromise le
 
     private static void expect(Journal journal, long index, String what, long is, long expected) {
         if (is != expected) {
-            throw new BrokenPromise("same-contents", what(journal, index) + "has " + what + " " + is + "; the first that was there had " + expected);
+            throw new BrokenPromise(
+                    "same-contents",
+                    what(journal, index) + "has " + what + " " + is + "; the first that was there had " + expected);
         }
     }
 
@@ -48,8 +53,13 @@ record Contents(AppliedSequence applied, AppliedHistory history, LeasePromise le
     private void checkMade(Journal journal, long index, Revision revision) {
         List<Change> made = revision.main() <= history.newest() ? history.changesOf(revision.main()) : List.of();
         if (revision.sub() >= made.size() || !made.get(revision.sub()).kv().equals(revision.kv())) {
-            throw new BrokenPromise("same-contents", what(journal, index) + "has " + AppliedHistory.text(revision.kv()) + " instead of "
-                    + (revision.sub() < made.size() ? AppliedHistory.text(made.get(revision.sub()).kv()) : "nothing"));
+            throw new BrokenPromise(
+                    "same-contents",
+                    what(journal, index) + "has " + AppliedHistory.text(revision.kv()) + " instead of "
+                            + (revision.sub() < made.size()
+                                    ? AppliedHistory.text(
+                                            made.get(revision.sub()).kv())
+                                    : "nothing"));
         }
     }
 
@@ -66,14 +76,18 @@ record Contents(AppliedSequence applied, AppliedHistory history, LeasePromise le
 
     /** Compaction keeps what was alive at it, however old, and all from it on. */
     private boolean isOldAndAlive(ByteString key, long compactRevision) {
-        return history.find(key, compactRevision).filter(kv -> kv.getModRevision() < compactRevision).isPresent();
+        return history.find(key, compactRevision)
+                .filter(kv -> kv.getModRevision() < compactRevision)
+                .isPresent();
     }
 
     private String firstMissing(View view) {
         for (Map.Entry<ByteString, List<Change>> key : history.byKey().entrySet()) {
             for (Change change : key.getValue()) {
                 KeyValue kv = change.kv();
-                if (change.revision() <= view.revision() && change.revision() >= view.compactRevision() && !isIn(view, kv)) {
+                if (change.revision() <= view.revision()
+                        && change.revision() >= view.compactRevision()
+                        && !isIn(view, kv)) {
                     return "; the first that is missing is " + AppliedHistory.text(kv);
                 }
             }

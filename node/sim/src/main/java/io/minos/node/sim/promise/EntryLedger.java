@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class EntryLedger {
     /** @param other entry of this index, of another term */
-    private record Known(Entry entry, long previousTerm, @Nullable Known other) {}
+    private record Known(
+            Entry entry, long previousTerm, @Nullable Known other) {}
 
     private final List<@Nullable Known> byIndex = new ArrayList<>();
 
@@ -25,7 +26,9 @@ final class EntryLedger {
             return;
         }
         long first = entries.get(0).index();
-        long previousTerm = durable.snapshot().isPresent() ? LogImage.UNKNOWN : journal.handed().termAt(first - 1);
+        long previousTerm = durable.snapshot().isPresent()
+                ? LogImage.UNKNOWN
+                : journal.handed().termAt(first - 1);
         for (int i = 0; i < entries.size(); i++) {
             Entry entry = entries.get(i);
             check(journal, entry, previousTerm);
@@ -38,11 +41,19 @@ final class EntryLedger {
         if (known == null) {
             add(entry, previousTerm);
         } else if (!Objects.equals(known.entry, entry)) { // members share entries in memory: mostly they are one object
-            throw new BrokenPromise("log-matching", journal.who() + " has another entry " + entry.index() + " of term " + entry.term()
-                    + " than was in the log before: " + entry.kind() + " of " + entry.data().size() + " bytes, not " + known.entry.kind() + " of " + known.entry.data().size());
-        } else if (previousTerm != known.previousTerm && previousTerm != LogImage.UNKNOWN && known.previousTerm != LogImage.UNKNOWN) {
-            throw new BrokenPromise("log-matching", journal.who() + " has entry " + entry.index() + " of term " + entry.term() + " after one of term "
-                    + previousTerm + "; elsewhere it came after one of term " + known.previousTerm);
+            throw new BrokenPromise(
+                    "log-matching",
+                    journal.who() + " has another entry " + entry.index() + " of term " + entry.term()
+                            + " than was in the log before: " + entry.kind() + " of "
+                            + entry.data().size() + " bytes, not " + known.entry.kind() + " of "
+                            + known.entry.data().size());
+        } else if (previousTerm != known.previousTerm
+                && previousTerm != LogImage.UNKNOWN
+                && known.previousTerm != LogImage.UNKNOWN) {
+            throw new BrokenPromise(
+                    "log-matching",
+                    journal.who() + " has entry " + entry.index() + " of term " + entry.term() + " after one of term "
+                            + previousTerm + "; elsewhere it came after one of term " + known.previousTerm);
         }
     }
 

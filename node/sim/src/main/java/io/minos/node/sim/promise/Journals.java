@@ -19,7 +19,8 @@ final class Journals {
     }
 
     /** Null if there never was such a member. */
-    @Nullable Journal find(long id) {
+    @Nullable
+    Journal find(long id) {
         return id >= 0 && id < byId.length ? byId[(int) id] : null;
     }
 

@@ -47,6 +47,7 @@ public final class LeasePromise {
     private final double driftMax;
     /** Under its id a lease may be granted again when it is gone; this is the newest. */
     private final SortedMap<Long, Lease> leases = new TreeMap<>();
+
     private boolean idsRepeat;
     /** Named by expiries that were applied in this step. */
     private final List<Long> concerned = new ArrayList<>();
@@ -66,14 +67,19 @@ public final class LeasePromise {
     public void answered(long leaseId, long askedNanos, long ttlSeconds) {
         Lease lease = leases.get(leaseId);
         if (lease == null) {
-            throw new BrokenPromise("lease-stays-gone", "lease " + leaseId + " is said to have " + ttlSeconds + " s to live, but nobody has applied its grant");
+            throw new BrokenPromise(
+                    "lease-stays-gone",
+                    "lease " + leaseId + " is said to have " + ttlSeconds
+                            + " s to live, but nobody has applied its grant");
         }
         if (idsRepeat) {
             return; // which of the two it was is not known
         }
         if (lease.isGone() && lease.goneNanos < askedNanos) {
-            throw new BrokenPromise("lease-stays-gone", "lease " + leaseId + " is said to have " + ttlSeconds + " s to live, asked at " + askedNanos + "; it was "
-                    + (lease.revoked ? "revoked" : "expired") + " at " + lease.goneNanos);
+            throw new BrokenPromise(
+                    "lease-stays-gone",
+                    "lease " + leaseId + " is said to have " + ttlSeconds + " s to live, asked at " + askedNanos
+                            + "; it was " + (lease.revoked ? "revoked" : "expired") + " at " + lease.goneNanos);
         }
         lease.coveredUntil = Math.max(lease.coveredUntil, askedNanos + (long) (ttlSeconds * SECOND / (1 + driftMax)));
         checkLived(leaseId, lease);
@@ -95,11 +101,15 @@ public final class LeasePromise {
      */
     public void checkEnded(long nowNanos, long healthyNanos, long slackNanos) {
         leases.forEach((id, lease) -> {
-            long latest = Math.max(lease.touchedNanos, healthyNanos) + (long) (lease.ttlSeconds * SECOND / (1 - driftMax)) + slackNanos;
+            long latest = Math.max(lease.touchedNanos, healthyNanos)
+                    + (long) (lease.ttlSeconds * SECOND / (1 - driftMax))
+                    + slackNanos;
             // The second condition keeps the longest leases, for which the sum overflows, from seeming due.
             if (!lease.isGone() && lease.ttlSeconds <= nowNanos / SECOND && latest < nowNanos) {
-                throw new BrokenPromise("lease-ends", "lease " + id + " of " + lease.ttlSeconds + " s, last touched at " + lease.touchedNanos + ", is still there at " + nowNanos
-                        + ", in a cluster healthy since " + healthyNanos);
+                throw new BrokenPromise(
+                        "lease-ends",
+                        "lease " + id + " of " + lease.ttlSeconds + " s, last touched at " + lease.touchedNanos
+                                + ", is still there at " + nowNanos + ", in a cluster healthy since " + healthyNanos);
             }
         });
     }
@@ -126,12 +136,15 @@ public final class LeasePromise {
                 }
                 concerned.addAll(command.getLeaseExpire().getIdsList());
             }
-            default -> { }
+            default -> {}
         }
     }
 
     private void granted(LeaseGrantRequest grant, Done done, long nanos) {
-        idsRepeat |= leases.put(grant.getID(), new Lease(Math.max(1, grant.getTTL()), done.entry().index(), nanos)) != null;
+        idsRepeat |= leases.put(
+                        grant.getID(),
+                        new Lease(Math.max(1, grant.getTTL()), done.entry().index(), nanos))
+                != null;
     }
 
     private void gone(Journal journal, long id, Done done, long nanos, boolean revoked) {
@@ -152,8 +165,13 @@ public final class LeasePromise {
             Lease lease = leases.get(id);
             boolean exists = journal.member().state().lessor().exists(id);
             if (lease != null && lease.isGone() == exists) {
-                throw new BrokenPromise(exists ? "lease-ends" : "lease-lives", journal.who() + " expires leases with an entry of a "
-                        + (exists ? "leader in its own term, and still has lease " : "leader deposed since, and no more has lease ") + id);
+                throw new BrokenPromise(
+                        exists ? "lease-ends" : "lease-lives",
+                        journal.who() + " expires leases with an entry of a "
+                                + (exists
+                                        ? "leader in its own term, and still has lease "
+                                        : "leader deposed since, and no more has lease ")
+                                + id);
             }
         }
         concerned.clear();
@@ -161,15 +179,20 @@ public final class LeasePromise {
 
     private static void checkLived(long id, Lease lease) {
         if (!lease.revoked && lease.goneNanos < lease.coveredUntil) {
-            throw new BrokenPromise("lease-lives", "lease " + id + " of " + lease.ttlSeconds + " s expires at " + lease.goneNanos + " with entry " + lease.goneIndex
-                    + ", but an answered keep-alive covers it until " + lease.coveredUntil);
+            throw new BrokenPromise(
+                    "lease-lives",
+                    "lease " + id + " of " + lease.ttlSeconds + " s expires at " + lease.goneNanos + " with entry "
+                            + lease.goneIndex + ", but an answered keep-alive covers it until " + lease.coveredUntil);
         }
     }
 
     /** At this moment the history ends with the entry that ended the lease. */
     private void checkKeys(Journal journal, long id) {
         history.attachedTo(id).ifPresent(kv -> {
-            throw new BrokenPromise("lease-ends", journal.who() + " ends lease " + id + " at revision " + history.newest() + ", but its key stays: " + AppliedHistory.text(kv));
+            throw new BrokenPromise(
+                    "lease-ends",
+                    journal.who() + " ends lease " + id + " at revision " + history.newest() + ", but its key stays: "
+                            + AppliedHistory.text(kv));
         });
     }
 
@@ -188,6 +211,8 @@ public final class LeasePromise {
         for (LeaseTerms terms : state.lessor().all()) {
             found.put(terms.id(), terms.grantedTtlSeconds());
         }
-        return idsRepeat || found.equals(expected) ? Optional.empty() : Optional.of("has leases " + found + " (id to seconds) instead of " + expected);
+        return idsRepeat || found.equals(expected)
+                ? Optional.empty()
+                : Optional.of("has leases " + found + " (id to seconds) instead of " + expected);
     }
 }

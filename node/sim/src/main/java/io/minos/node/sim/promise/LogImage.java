@@ -29,6 +29,7 @@ final class LogImage {
     private long last;
     /** Up to here a snapshot speaks for the entries: they are committed, and this log may never have held them. */
     private long base;
+
     private HardState hardState;
 
     private LogImage(List<Change> memberships, long[] terms, long last, long base, HardState hardState) {
@@ -130,13 +131,18 @@ final class LogImage {
 
     /** As of this entry; empty if that is not known (any more). */
     Optional<Membership> membershipAt(long index) {
-        return memberships.stream().filter(change -> change.index() <= index).reduce((older, newer) -> newer).map(Change::membership);
+        return memberships.stream()
+                .filter(change -> change.index() <= index)
+                .reduce((older, newer) -> newer)
+                .map(Change::membership);
     }
 
     /** The only voter's log adds a second, not before {@code index}: the one entry that it may commit alone. */
     boolean addsSecondVoterAt(long index, long only) {
         int newest = memberships.size() - 1;
-        return newest > 0 && memberships.get(newest).index() >= index && memberships.get(newest).membership().voters().size() == 2
+        return newest > 0
+                && memberships.get(newest).index() >= index
+                && memberships.get(newest).membership().voters().size() == 2
                 && memberships.get(newest - 1).membership().voters().equals(Collections.singleton(only));
     }
 

@@ -99,10 +99,14 @@ public final class Promises implements Observer {
         Journal journal = journal(member);
         journal.stepped(member.status());
         List<Persist> persists = effects.persists();
-        if (journal.status() == journal.before() && persists.isEmpty() && effects.applied().isEmpty() && effects.snapshots().isEmpty()) {
+        if (journal.status() == journal.before()
+                && persists.isEmpty()
+                && effects.applied().isEmpty()
+                && effects.snapshots().isEmpty()) {
             return; // it is where it was, and that was checked
         }
-        boolean membershipChanged = journal.status().membership() != journal.before().membership();
+        boolean membershipChanged =
+                journal.status().membership() != journal.before().membership();
         boolean installed = false;
         for (int i = 0; i < persists.size(); i++) {
             Persist persist = persists.get(i);

@@ -18,8 +18,10 @@ record Recoveries(EntryLedger ledger) {
     LogImage found(Journal journal, Recovered recovered) {
         for (Entry entry : recovered.log()) {
             if (!ledger.knows(entry)) {
-                throw new BrokenPromise("nothing-made-up", journal.who() + " starts with an entry " + entry.index() + " of term " + entry.term()
-                        + " and " + entry.data().size() + " bytes that was never in any log");
+                throw new BrokenPromise(
+                        "nothing-made-up",
+                        journal.who() + " starts with an entry " + entry.index() + " of term " + entry.term() + " and "
+                                + entry.data().size() + " bytes that was never in any log");
             }
         }
         LogImage image = journal.durable().copy();
@@ -44,13 +46,19 @@ record Recoveries(EntryLedger ledger) {
 
     private static boolean isFound(LogImage image, Recovered recovered) {
         HardState found = recovered.hardState();
-        return image.hardState().term() == found.term() && image.hardState().vote() == found.vote() && image.last() == last(recovered)
-                && recovered.snapshot().filter(mark -> !image.holdsCommitted(mark.index(), mark.term())).isEmpty()
+        return image.hardState().term() == found.term()
+                && image.hardState().vote() == found.vote()
+                && image.last() == last(recovered)
+                && recovered
+                        .snapshot()
+                        .filter(mark -> !image.holdsCommitted(mark.index(), mark.term()))
+                        .isEmpty()
                 && differenceFrom(image, recovered).isEmpty();
     }
 
     private static long last(Recovered recovered) {
-        return recovered.snapshot().map(SnapshotMark::index).orElse(0L) + recovered.log().size();
+        return recovered.snapshot().map(SnapshotMark::index).orElse(0L)
+                + recovered.log().size();
     }
 
     private static Optional<Entry> differenceFrom(LogImage image, Recovered recovered) {
@@ -66,12 +74,21 @@ record Recoveries(EntryLedger ledger) {
         LogImage durable = journal.durable();
         HardState kept = durable.hardState();
         HardState found = recovered.hardState();
-        if (found.term() < kept.term() || found.term() == kept.term() && kept.vote() != 0 && found.vote() != kept.vote()) {
-            return new BrokenPromise("vote-durable", journal.who() + " starts in term " + found.term() + " with a vote for n" + found.vote()
-                    + ", but term " + kept.term() + " with a vote for n" + kept.vote() + " was durable");
+        if (found.term() < kept.term()
+                || found.term() == kept.term() && kept.vote() != 0 && found.vote() != kept.vote()) {
+            return new BrokenPromise(
+                    "vote-durable",
+                    journal.who() + " starts in term " + found.term() + " with a vote for n" + found.vote()
+                            + ", but term " + kept.term() + " with a vote for n" + kept.vote() + " was durable");
         }
-        return new BrokenPromise("nothing-durable-lost", journal.who() + " starts with a log up to " + last(recovered) + differenceFrom(durable, recovered)
-                .map(entry -> " that has term " + entry.term() + " at " + entry.index() + " instead of " + durable.termAt(entry.index())).orElse("")
-                + ", but one up to " + durable.last() + " of term " + durable.lastTerm() + " was durable, and no first part of what was being written after it comes to that");
+        return new BrokenPromise(
+                "nothing-durable-lost",
+                journal.who() + " starts with a log up to " + last(recovered)
+                        + differenceFrom(durable, recovered)
+                                .map(entry -> " that has term " + entry.term() + " at " + entry.index() + " instead of "
+                                        + durable.termAt(entry.index()))
+                                .orElse("")
+                        + ", but one up to " + durable.last() + " of term " + durable.lastTerm()
+                        + " was durable, and no first part of what was being written after it comes to that");
     }
 }

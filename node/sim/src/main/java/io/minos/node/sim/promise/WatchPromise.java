@@ -45,7 +45,8 @@ public final class WatchPromise {
         } else if (response.getCanceled()) {
             canceled(response);
         } else if (response.getWatchId() == ALL_WATCHERS) {
-            watchers.values().forEach(watcher -> watcher.progressed(response.getHeader().getRevision()));
+            watchers.values()
+                    .forEach(watcher -> watcher.progressed(response.getHeader().getRevision()));
         } else if (response.getEventsCount() == 0 && !response.getFragment()) {
             watcher(response).progressed(response.getHeader().getRevision());
         } else {
@@ -55,12 +56,17 @@ public final class WatchPromise {
 
     private void created(WatchResponse response) {
         if (asked.isEmpty()) {
-            throw new BrokenPromise("watch-is-asked-for", client + " receives a response for a watch " + response.getWatchId() + " it never asked for");
+            throw new BrokenPromise(
+                    "watch-is-asked-for",
+                    client + " receives a response for a watch " + response.getWatchId() + " it never asked for");
         }
         WatchCreateRequest request = asked.remove();
         if (!response.getCanceled()) {
             String who = "watcher " + response.getWatchId() + " of " + client;
-            watchers.put(response.getWatchId(), new WatcherPromise(history, who, request, response.getHeader().getRevision()));
+            watchers.put(
+                    response.getWatchId(),
+                    new WatcherPromise(
+                            history, who, request, response.getHeader().getRevision()));
         }
     }
 
@@ -80,8 +86,10 @@ public final class WatchPromise {
         WatcherPromise watcher = watchers.get(response.getWatchId());
         if (watcher == null) {
             Event event = response.getEventsCount() == 0 ? Event.getDefaultInstance() : response.getEvents(0);
-            throw new BrokenPromise("watch-is-asked-for", client + " gets a response for watcher " + response.getWatchId() + ", which there is not: "
-                    + AppliedHistory.text(event.getKv()));
+            throw new BrokenPromise(
+                    "watch-is-asked-for",
+                    client + " gets a response for watcher " + response.getWatchId() + ", which there is not: "
+                            + AppliedHistory.text(event.getKv()));
         }
         return watcher;
     }
@@ -93,7 +101,8 @@ public final class WatchPromise {
 
     /** Whether every watcher has had everything up to this revision. */
     public boolean isCaughtUp(long revision) {
-        return watchers.values().stream().noneMatch(watcher -> watcher.untold(revision).isPresent());
+        return watchers.values().stream()
+                .noneMatch(watcher -> watcher.untold(revision).isPresent());
     }
 
     /** For the end of a run, once nothing is in anybody's way: every watcher has had everything up to this revision. */

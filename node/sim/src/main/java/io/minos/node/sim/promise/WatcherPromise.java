@@ -61,14 +61,17 @@ final class WatcherPromise {
     private void delivered(List<Event> events) {
         long last = events.get(events.size() - 1).getKv().getModRevision();
         if (last > history.newest()) {
-            throw new BrokenPromise("watch-is-true", who + " receives revision " + last + "; the newest made is " + history.newest());
+            throw new BrokenPromise(
+                    "watch-is-true", who + " receives revision " + last + "; the newest made is " + history.newest());
         }
         int position = 0;
         for (long revision = next; revision <= last; revision++) {
             for (Change change : history.changesOf(revision)) {
                 if (wants(change)) {
                     if (position == events.size() || !isOf(events.get(position), change)) {
-                        throw missing(change, position == events.size() ? Optional.empty() : Optional.of(events.get(position)));
+                        throw missing(
+                                change,
+                                position == events.size() ? Optional.empty() : Optional.of(events.get(position)));
                     }
                     checkPrevious(change, events.get(position++));
                 }
@@ -81,7 +84,8 @@ final class WatcherPromise {
     }
 
     private boolean wants(Change change) {
-        return !(change.isDelete() ? skipsDeletes : skipsPuts) && range.contains(change.kv().getKey());
+        return !(change.isDelete() ? skipsDeletes : skipsPuts)
+                && range.contains(change.kv().getKey());
     }
 
     private static boolean isOf(Event event, Change change) {
@@ -92,14 +96,19 @@ final class WatcherPromise {
         if (instead.filter(event -> event.getKv().getModRevision() < next).isPresent()) {
             return superfluous(instead.get());
         }
-        return new BrokenPromise("watch-is-complete", who + ", which is at revision " + (next - 1) + ", misses " + AppliedHistory.text(change.kv())
-                + instead.map(event -> " and gets " + AppliedHistory.text(event.getKv())).orElse(": its revision comes in part"));
+        return new BrokenPromise(
+                "watch-is-complete",
+                who + ", which is at revision " + (next - 1) + ", misses " + AppliedHistory.text(change.kv())
+                        + instead.map(event -> " and gets " + AppliedHistory.text(event.getKv()))
+                                .orElse(": its revision comes in part"));
     }
 
     private BrokenPromise superfluous(Event event) {
         boolean again = event.getKv().getModRevision() < next;
-        return new BrokenPromise(again ? "watch-in-order" : "watch-is-true", who + ", which is at revision " + (next - 1) + ", gets " + AppliedHistory.text(event.getKv())
-                + (again ? ", again or late" : ", which it does not watch, or which never was"));
+        return new BrokenPromise(
+                again ? "watch-in-order" : "watch-is-true",
+                who + ", which is at revision " + (next - 1) + ", gets " + AppliedHistory.text(event.getKv())
+                        + (again ? ", again or late" : ", which it does not watch, or which never was"));
     }
 
     /** What is compacted may be missing; what is there must be right. */
@@ -109,15 +118,19 @@ final class WatcherPromise {
         KeyValue expected = wantsPrevious && !creates ? change.previous() : KeyValue.getDefaultInstance();
         boolean mayMiss = history.compactRevision() > change.revision() - 1;
         if (!event.getPrevKv().equals(expected) && (event.hasPrevKv() || !mayMiss)) {
-            throw new BrokenPromise("watch-tells-previous", who + " receives an event in which " + AppliedHistory.text(change.kv()) + " was " + AppliedHistory.text(event.getPrevKv())
-                    + " before; it was " + AppliedHistory.text(expected));
+            throw new BrokenPromise(
+                    "watch-tells-previous",
+                    who + " receives an event in which " + AppliedHistory.text(change.kv()) + " was "
+                            + AppliedHistory.text(event.getPrevKv()) + " before; it was "
+                            + AppliedHistory.text(expected));
         }
     }
 
     /** @param revision up to which, the member says, everything has been delivered */
     void progressed(long revision) {
         if (revision < next - 1) {
-            throw new BrokenPromise("watch-progress", who + ", which awaits revision " + next + ", gets progress at " + revision);
+            throw new BrokenPromise(
+                    "watch-progress", who + ", which awaits revision " + next + ", gets progress at " + revision);
         }
         checkNothingUpTo(revision, "watch-progress", "gets progress at " + revision);
         next = Math.max(next, revision + 1);
@@ -132,7 +145,10 @@ final class WatcherPromise {
             throw new BrokenPromise(promise, who + " " + what + "; the newest made is " + history.newest());
         }
         untold(to).ifPresent(change -> {
-            throw new BrokenPromise(promise, who + ", which is at revision " + (next - 1) + ", " + what + " without " + AppliedHistory.text(change.kv()));
+            throw new BrokenPromise(
+                    promise,
+                    who + ", which is at revision " + (next - 1) + ", " + what + " without "
+                            + AppliedHistory.text(change.kv()));
         });
     }
 
@@ -150,8 +166,10 @@ final class WatcherPromise {
 
     void compacted(long compactRevision) {
         if (compactRevision > history.compactRevision() || next >= compactRevision) {
-            throw new BrokenPromise("watch-compacted", who + ", which is at revision " + (next - 1) + ", is cancelled as compacted at " + compactRevision
-                    + "; the newest compaction is at " + history.compactRevision());
+            throw new BrokenPromise(
+                    "watch-compacted",
+                    who + ", which is at revision " + (next - 1) + ", is cancelled as compacted at " + compactRevision
+                            + "; the newest compaction is at " + history.compactRevision());
         }
     }
 }

@@ -42,7 +42,14 @@ class AuthPromiseTest {
     }
 
     private void apply(Command.Builder command, boolean refused) {
-        auth.applied(journal, new Done(new Entry(1, ++index, Entry.Kind.COMMAND, ByteString.EMPTY), command.build(), refused, PutResponse.getDefaultInstance(), 1));
+        auth.applied(
+                journal,
+                new Done(
+                        new Entry(1, ++index, Entry.Kind.COMMAND, ByteString.EMPTY),
+                        command.build(),
+                        refused,
+                        PutResponse.getDefaultInstance(),
+                        1));
     }
 
     private void change(Command.Builder command) {
@@ -51,20 +58,32 @@ class AuthPromiseTest {
     }
 
     private void addUser(String name, String password) {
-        change(Command.newBuilder().setUserAdd(UserAdd.newBuilder().setName(name).setPasswordHash(key(password))));
+        change(Command.newBuilder()
+                .setUserAdd(UserAdd.newBuilder().setName(name).setPasswordHash(key(password))));
     }
 
     private void grantRole(String user, String role) {
-        change(Command.newBuilder().setUserGrantRole(AuthUserGrantRoleRequest.newBuilder().setUser(user).setRole(role)));
+        change(Command.newBuilder()
+                .setUserGrantRole(
+                        AuthUserGrantRoleRequest.newBuilder().setUser(user).setRole(role)));
     }
 
     private void permit(Permission.Type type, String from, String to) {
-        change(Command.newBuilder().setRoleGrantPermission(AuthRoleGrantPermissionRequest.newBuilder().setName("r")
-                .setPerm(Permission.newBuilder().setPermType(type).setKey(key(from)).setRangeEnd(key(to)))));
+        change(Command.newBuilder()
+                .setRoleGrantPermission(AuthRoleGrantPermissionRequest.newBuilder()
+                        .setName("r")
+                        .setPerm(Permission.newBuilder()
+                                .setPermType(type)
+                                .setKey(key(from))
+                                .setRangeEnd(key(to)))));
     }
 
     private void revoke() {
-        change(Command.newBuilder().setRoleRevokePermission(AuthRoleRevokePermissionRequest.newBuilder().setRole("r").setKey(key("a")).setRangeEnd(key("b"))));
+        change(Command.newBuilder()
+                .setRoleRevokePermission(AuthRoleRevokePermissionRequest.newBuilder()
+                        .setRole("r")
+                        .setKey(key("a"))
+                        .setRangeEnd(key("b"))));
     }
 
     private void enabled() {
@@ -78,7 +97,10 @@ class AuthPromiseTest {
     }
 
     private Command.Builder put(String user, String key) {
-        return Command.newBuilder().setAuthUser(user).setAuthRevision(revision).setPut(PutRequest.newBuilder().setKey(key(key)));
+        return Command.newBuilder()
+                .setAuthUser(user)
+                .setAuthRevision(revision)
+                .setPut(PutRequest.newBuilder().setKey(key(key)));
     }
 
     private AuthPromise.Asked asked(Message request, String user, long token) {
@@ -103,8 +125,21 @@ class AuthPromiseTest {
         assertBroken("auth-applied", () -> apply(put("u", "x"), false));
         assertBroken("auth-applied", () -> apply(put("", "a1"), false));
         assertBroken("auth-applied", () -> apply(put("u", "a1").setAuthRevision(revision - 1), false));
-        assertBroken("auth-applied", () -> apply(Command.newBuilder().setAuthUser("u").setAuthRevision(revision).setAuthDisable(AuthDisableRequest.getDefaultInstance()), false));
-        assertBroken("auth-applied", () -> apply(Command.newBuilder().setAuthenticate(Authenticate.newBuilder().setName("u").setCheckedRevision(revision - 1)), false));
+        assertBroken(
+                "auth-applied",
+                () -> apply(
+                        Command.newBuilder()
+                                .setAuthUser("u")
+                                .setAuthRevision(revision)
+                                .setAuthDisable(AuthDisableRequest.getDefaultInstance()),
+                        false));
+        assertBroken(
+                "auth-applied",
+                () -> apply(
+                        Command.newBuilder()
+                                .setAuthenticate(
+                                        Authenticate.newBuilder().setName("u").setCheckedRevision(revision - 1)),
+                        false));
         revoke();
         assertBroken("auth-applied", () -> apply(put("u", "a1"), false));
     }
@@ -115,7 +150,8 @@ class AuthPromiseTest {
         AuthPromise.Asked before = asked(range("a", "b"), "u", 0);
         revoke();
         AuthPromise.Asked after = asked(range("a", "b"), "u", 0);
-        AuthPromise.Asked old = asked(range("a", "b").toBuilder().setSerializable(true).build(), "u", 0);
+        AuthPromise.Asked old =
+                asked(range("a", "b").toBuilder().setSerializable(true).build(), "u", 0);
         before.answered();
         old.answered();
         assertBroken("auth-answered", after::answered);
@@ -128,7 +164,8 @@ class AuthPromiseTest {
         enabled();
         long token = ++index;
         asked(range("a", "b"), "u", token).answered();
-        change(Command.newBuilder().setUserDelete(AuthUserDeleteRequest.newBuilder().setName("u")));
+        change(Command.newBuilder()
+                .setUserDelete(AuthUserDeleteRequest.newBuilder().setName("u")));
         addUser("u", "another");
         grantRole("u", "r");
         assertBroken("auth-answered", () -> asked(range("a", "b"), "u", token).answered());
@@ -176,7 +213,9 @@ class AuthPromiseTest {
         assertThat(permits(range("a", "d"))).isFalse();
         assertThat(permits(range("c", ""))).isFalse();
         assertThat(permits(range("a", "\0"))).isFalse();
-        assertThat(permits(PutRequest.newBuilder().setKey(key("a")).setPrevKv(true).build())).isTrue();
+        assertThat(permits(
+                        PutRequest.newBuilder().setKey(key("a")).setPrevKv(true).build()))
+                .isTrue();
         assertThat(permits(PutRequest.newBuilder().setKey(key("b")).build())).isFalse();
     }
 

@@ -48,7 +48,13 @@ class CommitsTest {
     }
 
     private void hold(long id, long index, long term, boolean durably) {
-        Persist persist = new Persist(++tickets, new Durable(Optional.empty(), List.of(new Entry(term, index, Entry.Kind.COMMAND, ByteString.EMPTY)), Optional.empty()), List.of());
+        Persist persist = new Persist(
+                ++tickets,
+                new Durable(
+                        Optional.empty(),
+                        List.of(new Entry(term, index, Entry.Kind.COMMAND, ByteString.EMPTY)),
+                        Optional.empty()),
+                List.of());
         commits.handed(journal(id), persist.durable());
         journal(id).hand(persist);
         if (durably) {

@@ -20,6 +20,7 @@ final class FaultyRun {
     private static final long END = TROUBLE + 27_000 * MILLI;
     /** From when a cluster that is healed must have a leader, and no alarm, which would keep expiries from nobody. */
     private static final long HEALTHY = TROUBLE + 5_000 * MILLI;
+
     private static final long LEASE_SLACK = 5_000 * MILLI;
 
     private final RandomGenerator random;
@@ -46,7 +47,14 @@ final class FaultyRun {
         writers = new Writers(clients, promises.reads(), stream(seed, "writers"));
         readers = new Readers(clients, promises.reads(), stream(seed, "readers"));
         leases = new LeaseHolder(cluster, clients, promises.leases(), stream(seed, "leases"));
-        watchers = IntStream.range(0, 3).mapToObj(i -> new WatchingClient(cluster, clients, promises.history(), new Randomness(seed).stream("watcher", i), "watcher " + i)).toList();
+        watchers = IntStream.range(0, 3)
+                .mapToObj(i -> new WatchingClient(
+                        cluster,
+                        clients,
+                        promises.history(),
+                        new Randomness(seed).stream("watcher", i),
+                        "watcher " + i))
+                .toList();
         operator = new MembershipChanges(cluster, clients, stream(seed, "operator"));
         compacts = random.nextInt(3) == 0;
         changesMembers = random.nextInt(3) == 0;
@@ -58,13 +66,34 @@ final class FaultyRun {
 
     private WorldOptions options() {
         WorldOptions quiet = WorldOptions.quiet(random.nextInt(10) < 7 ? 3 : 5);
-        WorldOptions.Net net = new WorldOptions.Net(MILLI / 5, MILLI + random.nextLong(4 * MILLI), WorldOptions.Net.Shape.values()[random.nextInt(3)],
-                random.nextInt(3) * 0.05, random.nextInt(2) * 0.05, random.nextBoolean());
+        WorldOptions.Net net = new WorldOptions.Net(
+                MILLI / 5,
+                MILLI + random.nextLong(4 * MILLI),
+                WorldOptions.Net.Shape.values()[random.nextInt(3)],
+                random.nextInt(3) * 0.05,
+                random.nextInt(2) * 0.05,
+                random.nextBoolean());
         WorldOptions.Node node = quiet.node();
-        return new WorldOptions(quiet.members(), net, new WorldOptions.Disk(MILLI, 0), new WorldOptions.Clocks(random.nextInt(2) * 0.001, MILLI / 10),
-                new WorldOptions.Node(node.tick(), node.electionTicks(), node.electionSpreadTicks(), node.heartbeatTicks(), node.requestTimeout(), -1,
-                        10 + random.nextInt(200), 1 + random.nextInt(20), 4 << 10, 16 << 10, 64, 1 << 10,
-                                random.nextInt(2) == 0 ? 300 * MILLI : node.watchProgress(), random.nextInt(3) == 0 ? 300 : 0));
+        return new WorldOptions(
+                quiet.members(),
+                net,
+                new WorldOptions.Disk(MILLI, 0),
+                new WorldOptions.Clocks(random.nextInt(2) * 0.001, MILLI / 10),
+                new WorldOptions.Node(
+                        node.tick(),
+                        node.electionTicks(),
+                        node.electionSpreadTicks(),
+                        node.heartbeatTicks(),
+                        node.requestTimeout(),
+                        -1,
+                        10 + random.nextInt(200),
+                        1 + random.nextInt(20),
+                        4 << 10,
+                        16 << 10,
+                        64,
+                        1 << 10,
+                        random.nextInt(2) == 0 ? 300 * MILLI : node.watchProgress(),
+                        random.nextInt(3) == 0 ? 300 : 0));
     }
 
     void play() {
@@ -75,7 +104,10 @@ final class FaultyRun {
         trouble.begin();
         cluster.agenda().at(TROUBLE, trouble::heal);
         for (int again = 0; again < 3; again++) {
-            cluster.agenda().at(TROUBLE + (4_000 + again * 1_000) * MILLI, () -> writers.disarm(cluster.members().keySet()));
+            cluster.agenda()
+                    .at(
+                            TROUBLE + (4_000 + again * 1_000) * MILLI,
+                            () -> writers.disarm(cluster.members().keySet()));
         }
         cluster.agenda().at(WRITABLE, () -> acknowledgedBeforeWritable = writers.acknowledged());
         cluster.agenda().at(LOAD, () -> watchers.forEach(WatchingClient::settle));
@@ -117,7 +149,9 @@ final class FaultyRun {
     }
 
     private void judge() {
-        assertThat(writers.acknowledged() - acknowledgedBeforeWritable).as("writes acknowledged after all was healed").isGreaterThan(20);
+        assertThat(writers.acknowledged() - acknowledgedBeforeWritable)
+                .as("writes acknowledged after all was healed")
+                .isGreaterThan(20);
         assertThat(readers.answered()).as("reads answered").isGreaterThan(50);
         assertThat(watchers).as("watchers told of something").allMatch(watcher -> watcher.events() > 0);
         assertThat(clients.waiting()).as("calls without an answer").isZero();
@@ -127,9 +161,13 @@ final class FaultyRun {
         for (long id : cluster.leader().orElseThrow().status().membership().members()) {
             SimulatedMember member = cluster.member(id);
             Published picture = member.published();
-            assertThat(picture.raft().leader()).as("n%d has a leader", member.id()).isNotZero();
+            assertThat(picture.raft().leader())
+                    .as("n%d has a leader", member.id())
+                    .isNotZero();
             assertThat(picture.alarms()).as("alarms at n%d", member.id()).isEmpty();
-            assertThat(picture.revision()).as("n%d has caught up", member.id()).isEqualTo(promises.history().newest());
+            assertThat(picture.revision())
+                    .as("n%d has caught up", member.id())
+                    .isEqualTo(promises.history().newest());
         }
     }
 

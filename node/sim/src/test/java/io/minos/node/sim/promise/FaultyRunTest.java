@@ -11,7 +11,8 @@ class FaultyRunTest {
     static java.util.stream.LongStream seeds() {
         long first = Long.getLong("minos.seed", 1);
         long last = first + (Boolean.getBoolean("minos.deep") ? 300 : 30) - 1;
-        String[] range = System.getProperty("minos.sim.seeds", first + ".." + last).split("\\.\\.");
+        String[] range =
+                System.getProperty("minos.sim.seeds", first + ".." + last).split("\\.\\.");
         return java.util.stream.LongStream.rangeClosed(Long.parseLong(range[0]), Long.parseLong(range[1]));
     }
 
@@ -23,7 +24,10 @@ class FaultyRunTest {
         try {
             run.play();
         } catch (BrokenPromise broken) {
-            throw new AssertionError(broken.getMessage() + "\n" + String.join("\n", run.cluster().log().newest(40)), broken);
+            throw new AssertionError(
+                    broken.getMessage() + "\n"
+                            + String.join("\n", run.cluster().log().newest(40)),
+                    broken);
         }
     }
 }

@@ -37,7 +37,10 @@ final class LeaseHolder {
     void hold() {
         long asked = cluster.now();
         long id = 1 + random.nextLong(Long.MAX_VALUE - 1);
-        LeaseGrantRequest grant = LeaseGrantRequest.newBuilder().setID(id).setTTL(2 + random.nextInt(4)).build();
+        LeaseGrantRequest grant = LeaseGrantRequest.newBuilder()
+                .setID(id)
+                .setTTL(2 + random.nextInt(4))
+                .build();
         clients.propose(Command.newBuilder().setLeaseGrant(grant).build(), Writers.whenAnswered(answer -> {
             LeaseGrantResponse granted = (LeaseGrantResponse) answer;
             promise.answered(id, asked, granted.getTTL());
@@ -47,13 +50,23 @@ final class LeaseHolder {
     }
 
     private void hang(long id) {
-        clients.propose(Command.newBuilder().setPut(PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("l" + id)).setLease(id)).build(), outcome -> { });
+        clients.propose(
+                Command.newBuilder()
+                        .setPut(PutRequest.newBuilder()
+                                .setKey(ByteString.copyFromUtf8("l" + id))
+                                .setLease(id))
+                        .build(),
+                outcome -> {});
     }
 
     private void keepAlive(long id, long ttl, long until) {
         if (cluster.now() > until) {
             if (random.nextInt(3) == 0) {
-                clients.propose(Command.newBuilder().setLeaseRevoke(LeaseRevokeRequest.newBuilder().setID(id)).build(), outcome -> { });
+                clients.propose(
+                        Command.newBuilder()
+                                .setLeaseRevoke(LeaseRevokeRequest.newBuilder().setID(id))
+                                .build(),
+                        outcome -> {});
             }
             return;
         }
@@ -67,7 +80,8 @@ final class LeaseHolder {
         clients.ask(member, call -> new Event.RenewLease(call, id), outcome -> {
             if (outcome instanceof Outcome.AskLeader elsewhere && elsewhereThen) {
                 renew(cluster.member(elsewhere.leader()), id, false);
-            } else if (outcome instanceof Outcome.Answer answer && ((LeaseKeepAliveResponse) answer.message()).getTTL() > 0) {
+            } else if (outcome instanceof Outcome.Answer answer
+                    && ((LeaseKeepAliveResponse) answer.message()).getTTL() > 0) {
                 renewals++;
                 promise.touched(id, cluster.now());
                 promise.answered(id, asked, ((LeaseKeepAliveResponse) answer.message()).getTTL());

@@ -28,20 +28,37 @@ class LeasePromiseTest {
     private long index = 10;
 
     {
-        apply(1, Command.newBuilder().setLeaseGrant(LeaseGrantRequest.newBuilder().setID(7).setTTL(10)));
+        apply(
+                1,
+                Command.newBuilder()
+                        .setLeaseGrant(LeaseGrantRequest.newBuilder().setID(7).setTTL(10)));
     }
 
     private void apply(long second, Command.Builder command) {
         index++;
-        leases.applied(journal, new Done(new Entry(TERM, index, Entry.Kind.COMMAND, ByteString.EMPTY), command.build(), false, Command.getDefaultInstance(), 1), second * SECOND);
+        leases.applied(
+                journal,
+                new Done(
+                        new Entry(TERM, index, Entry.Kind.COMMAND, ByteString.EMPTY),
+                        command.build(),
+                        false,
+                        Command.getDefaultInstance(),
+                        1),
+                second * SECOND);
     }
 
     private void expire(long second, long term) {
-        apply(second, Command.newBuilder().setLeaseExpire(LeaseExpire.newBuilder().setTerm(term).addIds(7)));
+        apply(
+                second,
+                Command.newBuilder()
+                        .setLeaseExpire(LeaseExpire.newBuilder().setTerm(term).addIds(7)));
     }
 
     private void revoke(long second) {
-        apply(second, Command.newBuilder().setLeaseRevoke(LeaseRevokeRequest.newBuilder().setID(7)));
+        apply(
+                second,
+                Command.newBuilder()
+                        .setLeaseRevoke(LeaseRevokeRequest.newBuilder().setID(7)));
     }
 
     @Test
@@ -93,17 +110,39 @@ class LeasePromiseTest {
         MadeUpHistory made = new MadeUpHistory();
         LeasePromise promise = new LeasePromise(made.history, 0);
         made.revision(MadeUpHistory.put("a", 2, 2, 1).toBuilder().setLease(7).build());
-        promise.applied(journal, new Done(new Entry(TERM, 11, Entry.Kind.COMMAND, ByteString.EMPTY),
-                Command.newBuilder().setLeaseGrant(LeaseGrantRequest.newBuilder().setID(7).setTTL(10)).build(), false, Command.getDefaultInstance(), 1), SECOND);
-        assertThatThrownBy(() -> promise.applied(journal, new Done(new Entry(TERM, 12, Entry.Kind.COMMAND, ByteString.EMPTY),
-                Command.newBuilder().setLeaseRevoke(LeaseRevokeRequest.newBuilder().setID(7)).build(), false, Command.getDefaultInstance(), 2), SECOND)).hasMessageStartingWith("lease-ends: ");
+        promise.applied(
+                journal,
+                new Done(
+                        new Entry(TERM, 11, Entry.Kind.COMMAND, ByteString.EMPTY),
+                        Command.newBuilder()
+                                .setLeaseGrant(
+                                        LeaseGrantRequest.newBuilder().setID(7).setTTL(10))
+                                .build(),
+                        false,
+                        Command.getDefaultInstance(),
+                        1),
+                SECOND);
+        assertThatThrownBy(() -> promise.applied(
+                        journal,
+                        new Done(
+                                new Entry(TERM, 12, Entry.Kind.COMMAND, ByteString.EMPTY),
+                                Command.newBuilder()
+                                        .setLeaseRevoke(
+                                                LeaseRevokeRequest.newBuilder().setID(7))
+                                        .build(),
+                                false,
+                                Command.getDefaultInstance(),
+                                2),
+                        SECOND))
+                .hasMessageStartingWith("lease-ends: ");
     }
 
     @Test
     void it_ends_in_time_once_there_is_a_leader() {
         leases.touched(7, 4 * SECOND); // until 17.3 s at the latest, by the slowest clock, and 2 s of slack
         assertThatCode(() -> leases.checkEnded(19 * SECOND, 0, 2 * SECOND)).doesNotThrowAnyException();
-        assertThatCode(() -> leases.checkEnded(20 * SECOND, 8 * SECOND, 2 * SECOND)).doesNotThrowAnyException();
+        assertThatCode(() -> leases.checkEnded(20 * SECOND, 8 * SECOND, 2 * SECOND))
+                .doesNotThrowAnyException();
         assertThatThrownBy(() -> leases.checkEnded(20 * SECOND, 0, 2 * SECOND)).hasMessageStartingWith("lease-ends: ");
     }
 }

@@ -15,12 +15,20 @@ final class MadeUpHistory {
     private final Journal journal = new Journal(member, member.status());
 
     static KeyValue put(String key, long created, long modified, long version) {
-        return KeyValue.newBuilder().setKey(ByteString.copyFromUtf8(key)).setValue(ByteString.copyFromUtf8(key + modified))
-                .setCreateRevision(created).setModRevision(modified).setVersion(version).build();
+        return KeyValue.newBuilder()
+                .setKey(ByteString.copyFromUtf8(key))
+                .setValue(ByteString.copyFromUtf8(key + modified))
+                .setCreateRevision(created)
+                .setModRevision(modified)
+                .setVersion(version)
+                .build();
     }
 
     static KeyValue deleted(String key, long modified) {
-        return KeyValue.newBuilder().setKey(ByteString.copyFromUtf8(key)).setModRevision(modified).build();
+        return KeyValue.newBuilder()
+                .setKey(ByteString.copyFromUtf8(key))
+                .setModRevision(modified)
+                .build();
     }
 
     /** What a member makes of the revision these are of. */

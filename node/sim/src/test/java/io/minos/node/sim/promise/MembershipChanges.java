@@ -36,8 +36,11 @@ final class MembershipChanges {
     /** Asks the leader, if there is one, for one change that its membership has room for. */
     void change() {
         cluster.leader().ifPresent(leader -> {
-            Command change = drawn(List.copyOf(leader.status().membership().voters()), List.copyOf(leader.status().membership().learners()));
-            clients.ask(leader, call -> new Event.ChangeMembers(call, change), Writers.whenAnswered(answer -> changes++));
+            Command change = drawn(
+                    List.copyOf(leader.status().membership().voters()),
+                    List.copyOf(leader.status().membership().learners()));
+            clients.ask(
+                    leader, call -> new Event.ChangeMembers(call, change), Writers.whenAnswered(answer -> changes++));
         });
     }
 
@@ -45,16 +48,25 @@ final class MembershipChanges {
         List<Long> all = new ArrayList<>(voters);
         all.addAll(learners);
         if (!learners.isEmpty() && random.nextBoolean()) {
-            return Command.newBuilder().setMemberPromote(MemberPromote.newBuilder().setId(learners.get(0))).build();
+            return Command.newBuilder()
+                    .setMemberPromote(MemberPromote.newBuilder().setId(learners.get(0)))
+                    .build();
         }
         if (all.size() <= MEMBERS_MIN || all.size() < MEMBERS_MAX && random.nextBoolean()) {
             return add();
         }
-        return Command.newBuilder().setMemberRemove(MemberRemove.newBuilder().setId(all.get(random.nextInt(all.size())))).build();
+        return Command.newBuilder()
+                .setMemberRemove(MemberRemove.newBuilder().setId(all.get(random.nextInt(all.size()))))
+                .build();
     }
 
     private Command add() {
         cluster.newcomer(++newest).start();
-        return Command.newBuilder().setMemberAdd(MemberAdd.newBuilder().setId(newest).setIsLearner(random.nextBoolean()).addPeerUrls("http://n" + newest)).build();
+        return Command.newBuilder()
+                .setMemberAdd(MemberAdd.newBuilder()
+                        .setId(newest)
+                        .setIsLearner(random.nextBoolean())
+                        .addPeerUrls("http://n" + newest))
+                .build();
     }
 }

@@ -47,7 +47,9 @@ class PromisesTest {
     }
 
     private static Effects effects(List<Persist> persists, List<Done> applied) {
-        return new Effects(List.of(), persists, List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), applied, List.of());
+        return new Effects(
+                List.of(), persists, List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of(),
+                applied, List.of());
     }
 
     private Persist hands(SimulatedMember member, Durable durable) {
@@ -61,7 +63,8 @@ class PromisesTest {
     }
 
     private static Recovered recovered(HardState state, Entry... log) {
-        return new Recovered(state, Optional.of(new SnapshotMark(3, 1, Membership.ofVoters(List.of(1L, 2L, 3L)))), List.of(log));
+        return new Recovered(
+                state, Optional.of(new SnapshotMark(3, 1, Membership.ofVoters(List.of(1L, 2L, 3L)))), List.of(log));
     }
 
     private static void assertBroken(String promise, Runnable action) {
@@ -123,20 +126,40 @@ class PromisesTest {
 
     @Test
     void a_snapshot_holds_what_is_not_committed() {
-        assertBroken("snapshot-is-committed", () -> hands(n1, new Durable(Optional.of(new SnapshotMark(4, 2, Membership.ofVoters(List.of(1L)))), List.of(), Optional.empty())));
+        assertBroken(
+                "snapshot-is-committed",
+                () -> hands(
+                        n1,
+                        new Durable(
+                                Optional.of(new SnapshotMark(4, 2, Membership.ofVoters(List.of(1L)))),
+                                List.of(),
+                                Optional.empty())));
     }
 
     @Test
     void a_member_acts_upon_another_membership_than_the_newest_in_its_log() {
         SnapshotMark ofTwo = new SnapshotMark(3, 1, Membership.ofVoters(List.of(1L, 2L)));
-        assertBroken("membership-of-log", () -> promises.started(n1, new Recovered(new HardState(1, 0, 3), Optional.of(ofTwo), List.of())));
+        assertBroken(
+                "membership-of-log",
+                () -> promises.started(n1, new Recovered(new HardState(1, 0, 3), Optional.of(ofTwo), List.of())));
     }
 
     @Test
     void a_snapshot_has_other_members_than_the_log_at_its_place() {
-        Effects ofTwo = new Effects(List.of(), List.of(), List.of(), List.of(), List.of(),
-                List.of(new Effects.SaveSnapshot(new SnapshotMark(3, 1, Membership.ofVoters(List.of(1L, 2L))), n1.state().capture())),
-                List.of(), List.of(), List.of(), List.of(), List.of());
+        Effects ofTwo = new Effects(
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(new Effects.SaveSnapshot(
+                        new SnapshotMark(3, 1, Membership.ofVoters(List.of(1L, 2L))),
+                        n1.state().capture())),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of());
         assertBroken("membership-of-log", () -> promises.stepped(n1, ofTwo));
     }
 
@@ -153,7 +176,8 @@ class PromisesTest {
     @Test
     void the_disk_itself_is_asked_whether_it_has_synced() {
         writes(n1, entries(entry(4, 1, "x"))); // so it is said; the simulated disk has seen nothing of it
-        assertBroken("acknowledged-is-durable", () -> promises.sent(n1, new Message.AppendReply(1, 2, 1, true, 3, 4, 0, 0)));
+        assertBroken(
+                "acknowledged-is-durable", () -> promises.sent(n1, new Message.AppendReply(1, 2, 1, true, 3, 4, 0, 0)));
     }
 
     @Test
@@ -166,7 +190,9 @@ class PromisesTest {
     @Test
     void a_life_starts_without_what_was_durable() {
         writes(n1, entries(entry(4, 1, "x"), entry(5, 1, "y")));
-        assertBroken("nothing-durable-lost", () -> promises.started(n1, recovered(new HardState(1, 0, 3), entry(4, 1, "x"))));
+        assertBroken(
+                "nothing-durable-lost",
+                () -> promises.started(n1, recovered(new HardState(1, 0, 3), entry(4, 1, "x"))));
     }
 
     @Test
@@ -180,14 +206,18 @@ class PromisesTest {
     void a_life_starts_with_any_first_part_of_what_was_being_written() {
         hands(n1, entries(entry(4, 1, "x"), entry(5, 1, "y")));
         hands(n1, hardState(2, 0));
-        assertBroken("nothing-durable-lost", () -> promises.started(n1, recovered(new HardState(2, 0, 3), entry(4, 1, "x"))));
-        assertThatCode(() -> promises.started(n1, recovered(new HardState(1, 0, 3), entry(4, 1, "x")))).doesNotThrowAnyException();
+        assertBroken(
+                "nothing-durable-lost",
+                () -> promises.started(n1, recovered(new HardState(2, 0, 3), entry(4, 1, "x"))));
+        assertThatCode(() -> promises.started(n1, recovered(new HardState(1, 0, 3), entry(4, 1, "x"))))
+                .doesNotThrowAnyException();
     }
 
     @Test
     void a_life_starts_with_an_entry_that_never_was() {
         hands(n1, entries(entry(4, 1, "x")));
-        assertBroken("nothing-made-up", () -> promises.started(n1, recovered(new HardState(1, 0, 3), entry(4, 1, "X"))));
+        assertBroken(
+                "nothing-made-up", () -> promises.started(n1, recovered(new HardState(1, 0, 3), entry(4, 1, "X"))));
     }
 
     // ------------------------------------------------------------------ applying

@@ -39,16 +39,23 @@ final class Readers {
             range.setRevision(Math.max(1, promise.floor() - random.nextInt(20)));
         }
         boolean serializable = random.nextInt(5) == 0;
-        clients.anyoneUp().ifPresent(member -> read(member, range.setSerializable(serializable).build()));
+        clients.anyoneUp()
+                .ifPresent(member ->
+                        read(member, range.setSerializable(serializable).build()));
     }
 
     private void read(SimulatedMember member, RangeRequest range) {
         long floor = promise.floor();
-        clients.ask(member, range.getSerializable() ? call -> new Event.LocalRead(call, Claim.NOBODY) : Event.Read::new, outcome -> {
-            if (outcome instanceof Outcome.Granted granted && Reads.range(granted.view(), range, granted.stamp()) instanceof Done<RangeResponse> done) {
-                answered(member, range, done.response(), floor);
-            }
-        });
+        clients.ask(
+                member,
+                range.getSerializable() ? call -> new Event.LocalRead(call, Claim.NOBODY) : Event.Read::new,
+                outcome -> {
+                    if (outcome instanceof Outcome.Granted granted
+                            && Reads.range(granted.view(), range, granted.stamp())
+                                    instanceof Done<RangeResponse> done) {
+                        answered(member, range, done.response(), floor);
+                    }
+                });
     }
 
     private void answered(SimulatedMember member, RangeRequest range, RangeResponse response, long floor) {

@@ -18,6 +18,7 @@ final class Trouble {
     private final List<Runnable> undo = new ArrayList<>();
     /** From one thing to the next, at most: some bugs need several at once, others that the cluster comes to rest between them. */
     private final long restNanosMax;
+
     private boolean over;
 
     Trouble(SimulatedCluster cluster, RandomGenerator random) {

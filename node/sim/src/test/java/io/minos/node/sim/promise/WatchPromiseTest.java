@@ -31,7 +31,10 @@ class WatchPromiseTest {
     }
 
     private static WatchCreateRequest.Builder all(long start) {
-        return WatchCreateRequest.newBuilder().setKey(ByteString.copyFromUtf8("a")).setRangeEnd(ByteString.copyFromUtf8("z")).setStartRevision(start);
+        return WatchCreateRequest.newBuilder()
+                .setKey(ByteString.copyFromUtf8("a"))
+                .setRangeEnd(ByteString.copyFromUtf8("z"))
+                .setStartRevision(start);
     }
 
     private void create(WatchCreateRequest.Builder request, long atRevision) {
@@ -40,7 +43,9 @@ class WatchPromiseTest {
     }
 
     private static WatchResponse.Builder response(long revision, Event... events) {
-        return WatchResponse.newBuilder().setHeader(ResponseHeader.newBuilder().setRevision(revision)).addAllEvents(java.util.List.of(events));
+        return WatchResponse.newBuilder()
+                .setHeader(ResponseHeader.newBuilder().setRevision(revision))
+                .addAllEvents(java.util.List.of(events));
     }
 
     private void receive(long revision, Event... events) {
@@ -48,7 +53,10 @@ class WatchPromiseTest {
     }
 
     private static Event event(KeyValue kv) {
-        return Event.newBuilder().setKv(kv).setType(kv.getVersion() == 0 ? Event.EventType.DELETE : Event.EventType.PUT).build();
+        return Event.newBuilder()
+                .setKv(kv)
+                .setType(kv.getVersion() == 0 ? Event.EventType.DELETE : Event.EventType.PUT)
+                .build();
     }
 
     private static Event event(KeyValue kv, KeyValue previous) {
@@ -90,14 +98,24 @@ class WatchPromiseTest {
 
     @Test
     void an_event_comes_that_is_not_watched() {
-        create(WatchCreateRequest.newBuilder().setKey(ByteString.copyFromUtf8("b")).setStartRevision(2), 5);
+        create(
+                WatchCreateRequest.newBuilder()
+                        .setKey(ByteString.copyFromUtf8("b"))
+                        .setStartRevision(2),
+                5);
         assertBroken("watch-is-true", () -> receive(5, event(b3), event(c4)));
     }
 
     @Test
     void an_event_comes_that_never_was() {
         create(all(2), 5);
-        assertBroken("watch-is-complete", () -> receive(2, event(MadeUpHistory.put("a", 2, 2, 1).toBuilder().setLease(7).build())));
+        assertBroken(
+                "watch-is-complete",
+                () -> receive(
+                        2,
+                        event(MadeUpHistory.put("a", 2, 2, 1).toBuilder()
+                                .setLease(7)
+                                .build())));
         assertBroken("watch-is-true", () -> receive(6, event(MadeUpHistory.put("a", 6, 6, 1))));
     }
 
@@ -119,7 +137,9 @@ class WatchPromiseTest {
     @Test
     void a_fragment_nobody_asked_for() {
         create(all(4), 5);
-        assertBroken("watch-in-whole", () -> stream.received(response(4, event(a4)).setFragment(true).build()));
+        assertBroken(
+                "watch-in-whole",
+                () -> stream.received(response(4, event(a4)).setFragment(true).build()));
     }
 
     @Test
@@ -159,7 +179,9 @@ class WatchPromiseTest {
     void progress_beyond_an_undelivered_event() {
         create(all(4), 5);
         assertBroken("watch-progress", () -> receive(4));
-        assertBroken("watch-progress", () -> stream.received(response(4).setWatchId(-1).build()));
+        assertBroken(
+                "watch-progress",
+                () -> stream.received(response(4).setWatchId(-1).build()));
     }
 
     @Test
@@ -170,7 +192,11 @@ class WatchPromiseTest {
 
     @Test
     void progress_where_nothing_is_missing_moves_on() {
-        create(WatchCreateRequest.newBuilder().setKey(ByteString.copyFromUtf8("b")).setStartRevision(2), 5);
+        create(
+                WatchCreateRequest.newBuilder()
+                        .setKey(ByteString.copyFromUtf8("b"))
+                        .setStartRevision(2),
+                5);
         receive(3, event(b3));
         stream.received(response(5).setWatchId(-1).build());
         assertThat(stream.resumeAt(0)).contains(6L);
@@ -189,13 +215,18 @@ class WatchPromiseTest {
         create(all(3), 5);
         stream.received(response(0).setCanceled(true).setCompactRevision(4).build());
         stream.received(response(5).setCanceled(true).build());
-        assertBroken("watch-is-asked-for", () -> stream.received(response(5).setCanceled(true).build()));
+        assertBroken(
+                "watch-is-asked-for",
+                () -> stream.received(response(5).setCanceled(true).build()));
     }
 
     @Test
     void cancelled_as_compacted_only_when_that_is_so() {
         create(all(3), 5);
-        assertBroken("watch-compacted", () -> stream.received(response(0).setCanceled(true).setCompactRevision(4).build()));
+        assertBroken(
+                "watch-compacted",
+                () -> stream.received(
+                        response(0).setCanceled(true).setCompactRevision(4).build()));
         made.history.compacted(4);
         stream.received(response(0).setCanceled(true).setCompactRevision(4).build());
         assertThat(stream.resumeAt(0)).isEmpty();
@@ -205,12 +236,17 @@ class WatchPromiseTest {
     void not_cancelled_for_a_compaction_behind_it() {
         made.history.compacted(4);
         create(all(4), 5);
-        assertBroken("watch-compacted", () -> stream.received(response(0).setCanceled(true).setCompactRevision(4).build()));
+        assertBroken(
+                "watch-compacted",
+                () -> stream.received(
+                        response(0).setCanceled(true).setCompactRevision(4).build()));
     }
 
     @Test
     void a_response_for_a_watcher_that_is_not_there() {
         assertBroken("watch-is-asked-for", () -> receive(2, event(a2)));
-        assertBroken("watch-is-asked-for", () -> stream.received(response(2).setCreated(true).build()));
+        assertBroken(
+                "watch-is-asked-for",
+                () -> stream.received(response(2).setCreated(true).build()));
     }
 }

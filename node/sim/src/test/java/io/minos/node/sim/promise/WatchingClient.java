@@ -27,11 +27,13 @@ final class WatchingClient {
     private final long readNanos;
     /** Where it goes on: after what it has seen, or at the compaction that made it miss something. */
     private long next = 1;
+
     private int events;
     private boolean settles;
     private Optional<Stream> open = Optional.empty();
 
-    WatchingClient(SimulatedCluster cluster, Clients clients, AppliedHistory history, RandomGenerator random, String name) {
+    WatchingClient(
+            SimulatedCluster cluster, Clients clients, AppliedHistory history, RandomGenerator random, String name) {
         this.cluster = cluster;
         this.clients = clients;
         this.history = history;
@@ -42,11 +44,15 @@ final class WatchingClient {
     }
 
     private WatchCreateRequest wants() {
-        WatchCreateRequest.Builder wants = WatchCreateRequest.newBuilder().setWatchId(WATCH_ID).setPrevKv(random.nextBoolean()).setFragment(random.nextBoolean());
+        WatchCreateRequest.Builder wants = WatchCreateRequest.newBuilder()
+                .setWatchId(WATCH_ID)
+                .setPrevKv(random.nextBoolean())
+                .setFragment(random.nextBoolean());
         if (random.nextInt(3) == 0) {
             wants.setKey(ByteString.copyFromUtf8("k" + random.nextInt(Writers.KEYS)));
         } else {
-            wants.setKey(ByteString.copyFromUtf8("k")).setRangeEnd(ByteString.copyFromUtf8("m")); // with what hangs on leases
+            wants.setKey(ByteString.copyFromUtf8("k"))
+                    .setRangeEnd(ByteString.copyFromUtf8("m")); // with what hangs on leases
         }
         return random.nextInt(4) == 0 ? wants.addFilters(FilterType.NOPUT).build() : wants.build();
     }
@@ -95,9 +101,11 @@ final class WatchingClient {
             }
             number = opened.get();
             open = Optional.of(this);
-            WatchCreateRequest request = wants.toBuilder().setStartRevision(next).build();
+            WatchCreateRequest request =
+                    wants.toBuilder().setStartRevision(next).build();
             promise.asked(request);
-            member.requestWatch(number, WatchRequest.newBuilder().setCreateRequest(request).build());
+            member.requestWatch(
+                    number, WatchRequest.newBuilder().setCreateRequest(request).build());
             askForProgress();
             growTired();
         }
@@ -105,7 +113,11 @@ final class WatchingClient {
         private void askForProgress() {
             cluster.agenda().after(random.nextLong(1_000 * MILLI), () -> {
                 if (!over) {
-                    member.requestWatch(number, WatchRequest.newBuilder().setProgressRequest(WatchProgressRequest.getDefaultInstance()).build());
+                    member.requestWatch(
+                            number,
+                            WatchRequest.newBuilder()
+                                    .setProgressRequest(WatchProgressRequest.getDefaultInstance())
+                                    .build());
                     askForProgress();
                 }
             });

@@ -40,7 +40,9 @@ final class Writers {
 
     void write() {
         switch (random.nextInt(8)) {
-            case 0 -> propose(Command.newBuilder().setDeleteRange(DeleteRangeRequest.newBuilder().setKey(key())));
+            case 0 ->
+                propose(Command.newBuilder()
+                        .setDeleteRange(DeleteRangeRequest.newBuilder().setKey(key())));
             case 1, 2 -> propose(Command.newBuilder().setTxn(twoKeysAtOnce()));
             default -> propose(Command.newBuilder().setPut(put()));
         }
@@ -51,16 +53,31 @@ final class Writers {
     }
 
     private PutRequest put() {
-        return PutRequest.newBuilder().setKey(key()).setValue(ByteString.copyFromUtf8("v" + ++values)).build();
+        return PutRequest.newBuilder()
+                .setKey(key())
+                .setValue(ByteString.copyFromUtf8("v" + ++values))
+                .build();
     }
 
     private TxnRequest twoKeysAtOnce() {
-        PutRequest first = put().toBuilder().setKey(ByteString.copyFromUtf8("k0")).build();
-        PutRequest second = put().toBuilder().setKey(ByteString.copyFromUtf8("k1")).build();
-        Compare exists = Compare.newBuilder().setKey(ByteString.copyFromUtf8("k2")).setTarget(Compare.CompareTarget.VERSION).setResult(Compare.CompareResult.GREATER).setVersion(0).build();
-        return TxnRequest.newBuilder().addCompare(exists)
-                .addSuccess(RequestOp.newBuilder().setRequestPut(first)).addSuccess(RequestOp.newBuilder().setRequestPut(second))
-                .addFailure(RequestOp.newBuilder().setRequestDeleteRange(DeleteRangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("k")).setRangeEnd(ByteString.copyFromUtf8("l"))))
+        PutRequest first =
+                put().toBuilder().setKey(ByteString.copyFromUtf8("k0")).build();
+        PutRequest second =
+                put().toBuilder().setKey(ByteString.copyFromUtf8("k1")).build();
+        Compare exists = Compare.newBuilder()
+                .setKey(ByteString.copyFromUtf8("k2"))
+                .setTarget(Compare.CompareTarget.VERSION)
+                .setResult(Compare.CompareResult.GREATER)
+                .setVersion(0)
+                .build();
+        return TxnRequest.newBuilder()
+                .addCompare(exists)
+                .addSuccess(RequestOp.newBuilder().setRequestPut(first))
+                .addSuccess(RequestOp.newBuilder().setRequestPut(second))
+                .addFailure(RequestOp.newBuilder()
+                        .setRequestDeleteRange(DeleteRangeRequest.newBuilder()
+                                .setKey(ByteString.copyFromUtf8("k"))
+                                .setRangeEnd(ByteString.copyFromUtf8("l"))))
                 .build();
     }
 
@@ -83,18 +100,30 @@ final class Writers {
         if (answer instanceof PutResponse put) {
             return put.getHeader().getRevision();
         }
-        return answer instanceof TxnResponse txn ? txn.getHeader().getRevision() : ((DeleteRangeResponse) answer).getHeader().getRevision();
+        return answer instanceof TxnResponse txn
+                ? txn.getHeader().getRevision()
+                : ((DeleteRangeResponse) answer).getHeader().getRevision();
     }
 
     void compact(long keep) {
-        clients.propose(Command.newBuilder().setCompaction(CompactionRequest.newBuilder().setRevision(promise.floor() - keep)).build(), outcome -> { });
+        clients.propose(
+                Command.newBuilder()
+                        .setCompaction(CompactionRequest.newBuilder().setRevision(promise.floor() - keep))
+                        .build(),
+                outcome -> {});
     }
 
     /** What an operator does once there is room. */
     void disarm(Iterable<Long> members) {
         for (long member : members) {
-            clients.propose(Command.newBuilder().setAlarm(AlarmRequest.newBuilder()
-                    .setAction(AlarmRequest.AlarmAction.DEACTIVATE).setMemberID(member).setAlarm(AlarmType.NOSPACE)).build(), outcome -> { });
+            clients.propose(
+                    Command.newBuilder()
+                            .setAlarm(AlarmRequest.newBuilder()
+                                    .setAction(AlarmRequest.AlarmAction.DEACTIVATE)
+                                    .setMemberID(member)
+                                    .setAlarm(AlarmType.NOSPACE))
+                            .build(),
+                    outcome -> {});
         }
     }
 }

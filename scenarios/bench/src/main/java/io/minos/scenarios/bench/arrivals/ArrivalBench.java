@@ -30,11 +30,13 @@ public record ArrivalBench(int rate, int open, Duration duration, Duration warmU
     public static final String STORE = "none";
     /** The load gets a quarter more clients than it needs, since arrivals are not evenly spaced. */
     public static final int OPEN_MAX = Scenario.OPEN_LOOP_CONCURRENCY_MAX * 4 / 5;
+
     private static final int RATE_MAX = 1_000_000;
     /** A longer delay would outlast the usual warm-up and measurement. */
     private static final int DELAY_SECONDS_MAX = 10;
     /** Requests arrive at random times, so their count may fall short by chance, by so many standard deviations. */
     private static final int DEVIATIONS = 3;
+
     private static final double BYTES_PER_MB = 1e6;
 
     public ArrivalBench {
@@ -47,13 +49,18 @@ public record ArrivalBench(int rate, int open, Duration duration, Duration warmU
     /** Measures, and prints a table. The loads come in the order of their memory, whose peak is that of the process. */
     public void run(Consumer<String> out) throws IOException, InterruptedException {
         Duration delay = Duration.ofSeconds(open).dividedBy(rate);
-        out.accept(String.format(Locale.ROOT, "%,d arrivals a second against a store that does nothing; %s for each"
-                + " load, after %s of warm-up; heap limit %,.0f MB", rate, Quantities.duration(duration),
-                Quantities.duration(warmUp), Runtime.getRuntime().maxMemory() / BYTES_PER_MB));
+        out.accept(String.format(
+                Locale.ROOT,
+                "%,d arrivals a second against a store that does nothing; %s for each"
+                        + " load, after %s of warm-up; heap limit %,.0f MB",
+                rate,
+                Quantities.duration(duration),
+                Quantities.duration(warmUp),
+                Runtime.getRuntime().maxMemory() / BYTES_PER_MB));
         out.accept("clients       response    sent/s  open max  late p99  late max   ms/op  heap MB  resident MB");
         List<String> shortfalls = new ArrayList<>();
-        for (NullCluster store : List.of(new NullCluster(Duration.ZERO, false), new NullCluster(delay, false),
-                new NullCluster(delay, true))) {
+        for (NullCluster store : List.of(
+                new NullCluster(Duration.ZERO, false), new NullCluster(delay, false), new NullCluster(delay, true))) {
             measure(store, out).ifPresent(shortfalls::add);
         }
         if (shortfalls.isEmpty()) {
@@ -80,17 +87,31 @@ public record ArrivalBench(int rate, int open, Duration duration, Duration warmU
             ArrivalMeter.Reading reading = meter.read();
             double seconds = (System.nanoTime() - startNanos) / 1e9;
             double sentPerSecond = reading.sent() / seconds;
-            double processorMillis = Rounds.ownProcessorTime().minus(processorBefore).toMillis();
+            double processorMillis =
+                    Rounds.ownProcessorTime().minus(processorBefore).toMillis();
             long heapBytes = liveHeapBytes();
             driver.finish();
-            out.accept(String.format(Locale.ROOT, "%-12s %,6d ms %,9.0f %,9d %6.1f ms %6.1f ms %7.3f %,8.0f %,12.0f",
-                    clients(store), store.delay().toMillis(), sentPerSecond, reading.openMax(), reading.lateMillisP99(),
-                    reading.lateMillisMax(), processorMillis / Math.max(1, reading.sent()), heapBytes / BYTES_PER_MB,
+            out.accept(String.format(
+                    Locale.ROOT,
+                    "%-12s %,6d ms %,9.0f %,9d %6.1f ms %6.1f ms %7.3f %,8.0f %,12.0f",
+                    clients(store),
+                    store.delay().toMillis(),
+                    sentPerSecond,
+                    reading.openMax(),
+                    reading.lateMillisP99(),
+                    reading.lateMillisMax(),
+                    processorMillis / Math.max(1, reading.sent()),
+                    heapBytes / BYTES_PER_MB,
                     peakResidentBytes() / BYTES_PER_MB));
             if (isOnSchedule(reading, rate * seconds)) return Optional.empty();
-            return Optional.of(String.format(Locale.ROOT, "Minos fell behind its schedule with %s clients and"
-                    + " responses after %,d ms: it sent %.1f%% of the arrivals, up to %,.0f ms late.", clients(store),
-                    store.delay().toMillis(), 100 * sentPerSecond / rate, reading.lateMillisMax()));
+            return Optional.of(String.format(
+                    Locale.ROOT,
+                    "Minos fell behind its schedule with %s clients and"
+                            + " responses after %,d ms: it sent %.1f%% of the arrivals, up to %,.0f ms late.",
+                    clients(store),
+                    store.delay().toMillis(),
+                    100 * sentPerSecond / rate,
+                    reading.lateMillisMax()));
         }
     }
 
@@ -100,8 +121,10 @@ public record ArrivalBench(int rate, int open, Duration duration, Duration warmU
     }
 
     private Scenario scenario() {
-        return ScenarioFile.parse("bench driver", "{name: arrivals, workloads: [{kind: register}], arrivals: open-loop,"
-                + " rate: " + rate + ", concurrency: " + (open + (open + 3) / 4) + "}");
+        return ScenarioFile.parse(
+                "bench driver",
+                "{name: arrivals, workloads: [{kind: register}], arrivals: open-loop," + " rate: " + rate
+                        + ", concurrency: " + (open + (open + 3) / 4) + "}");
     }
 
     private static String clients(NullCluster store) {
@@ -114,8 +137,11 @@ public record ArrivalBench(int rate, int open, Duration duration, Duration warmU
     }
 
     private static long peakResidentBytes() throws IOException {
-        return 1024 * Files.readAllLines(Path.of("/proc/self/status")).stream()
-                .filter(line -> line.startsWith("VmHWM:")).map(line -> Long.parseLong(line.replaceAll("\\D", "")))
-                .findFirst().orElseThrow(() -> new IOException("/proc/self/status has no VmHWM"));
+        return 1024
+                * Files.readAllLines(Path.of("/proc/self/status")).stream()
+                        .filter(line -> line.startsWith("VmHWM:"))
+                        .map(line -> Long.parseLong(line.replaceAll("\\D", "")))
+                        .findFirst()
+                        .orElseThrow(() -> new IOException("/proc/self/status has no VmHWM"));
     }
 }

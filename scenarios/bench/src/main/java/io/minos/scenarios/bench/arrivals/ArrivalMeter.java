@@ -35,8 +35,8 @@ final class ArrivalMeter {
 
     /** Returns what has happened since the last reading. */
     synchronized Reading read() {
-        var reading = new Reading(sent, openMax, lateNanos.getValueAtPercentile(99) / 1e6,
-                lateNanos.getMaxValue() / 1e6);
+        var reading =
+                new Reading(sent, openMax, lateNanos.getValueAtPercentile(99) / 1e6, lateNanos.getMaxValue() / 1e6);
         lateNanos.reset();
         sent = 0;
         openMax = 0;

@@ -29,8 +29,10 @@ import java.util.stream.Stream;
 record NullCluster(Duration delay, boolean blocks) implements SystemUnderTest, Store {
     @Override
     public CompletableFuture<Outcome<Answer>> perform(Operation operation) {
-        Outcome<Answer> response = Outcome.ok(new Answer(operation.asked() instanceof Action.Read read
-                ? new Action.Read(read.key(), read.serializable(), Seen.MISSING) : operation.asked()));
+        Outcome<Answer> response = Outcome.ok(new Answer(
+                operation.asked() instanceof Action.Read read
+                        ? new Action.Read(read.key(), read.serializable(), Seen.MISSING)
+                        : operation.asked()));
         if (delay.isZero()) return CompletableFuture.completedFuture(response);
         CompletableFuture<Outcome<Answer>> later = new CompletableFuture<Outcome<Answer>>()
                 .completeOnTimeout(response, delay.toNanos(), TimeUnit.NANOSECONDS);

@@ -16,7 +16,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "overhead",
+@Command(
+        name = "overhead",
         description = {
             "Measures how long Minos itself makes you wait, and how much heap it needs.",
             "It runs whole commands. 'minos bench driver' measures the load."
@@ -25,23 +26,37 @@ import picocli.CommandLine.Parameters;
 final class BenchOverheadCommand extends Subcommand {
     private static final Duration LOAD_MIN = Duration.ofSeconds(10);
 
-    @Parameters(arity = "0..1", defaultValue = "etcd", paramLabel = "STORE",
+    @Parameters(
+            arity = "0..1",
+            defaultValue = "etcd",
+            paramLabel = "STORE",
             description = "Store to run against, as for --target of 'minos run' (default: ${DEFAULT-VALUE}).")
     private String target;
 
-    @Option(names = "--against", paramLabel = "LAUNCHER",
+    @Option(
+            names = "--against",
+            paramLabel = "LAUNCHER",
             description = "Also measure the Minos that this launcher starts, in alternating rounds.")
     private List<Path> others = List.of();
 
-    @Option(names = "--rounds", defaultValue = "3", paramLabel = "N",
+    @Option(
+            names = "--rounds",
+            defaultValue = "3",
+            paramLabel = "N",
             description = "Rounds per measurement; the median is reported (default: ${DEFAULT-VALUE}).")
     private int rounds;
 
-    @Option(names = "--round", defaultValue = "30s", paramLabel = "TIME",
+    @Option(
+            names = "--round",
+            defaultValue = "30s",
+            paramLabel = "TIME",
             description = "Duration of each load at rate max (default: ${DEFAULT-VALUE}).")
     private String round;
 
-    @Option(names = "--out", defaultValue = "runs", paramLabel = "DIR",
+    @Option(
+            names = "--out",
+            defaultValue = "runs",
+            paramLabel = "DIR",
             description = "Directory for the temporary runs (default: ${DEFAULT-VALUE}).")
     private Path out;
 
@@ -49,13 +64,16 @@ final class BenchOverheadCommand extends Subcommand {
     public Integer call() throws Exception {
         Duration load = RunOptions.duration(round);
         if (rounds < 1 || load.compareTo(LOAD_MIN) < 0) {
-            throw new ScenarioException("--rounds must be positive, and --round at least " + LOAD_MIN.toSeconds() + "s");
+            throw new ScenarioException(
+                    "--rounds must be positive, and --round at least " + LOAD_MIN.toSeconds() + "s");
         }
-        List<Path> launchers = new ArrayList<>(List.of(Path.of(System.getProperty(Launcher.HOME_PROPERTY, "."), "minos")));
+        List<Path> launchers =
+                new ArrayList<>(List.of(Path.of(System.getProperty(Launcher.HOME_PROPERTY, "."), "minos")));
         others.forEach(other -> launchers.add(other.toAbsolutePath().normalize()));
         for (Path launcher : launchers) {
             if (!Files.isRegularFile(launcher) || !Files.isExecutable(launcher)) {
-                throw new ScenarioException(launcher + " is not a launcher; name the file minos of a checkout or a package");
+                throw new ScenarioException(
+                        launcher + " is not a launcher; name the file minos of a checkout or a package");
             }
         }
         StoreProgram program = ENVIRONMENT.program(StoreTarget.parse(target));

@@ -18,21 +18,35 @@ import picocli.CommandLine.Parameters;
 abstract class StoreBenchCommand extends Subcommand {
     private static final Set<String> SPEAK_ETCD = Set.of("reference", "etcd");
 
-    @Parameters(arity = "0..*", defaultValue = "node etcd", split = " ", paramLabel = "STORE",
+    @Parameters(
+            arity = "0..*",
+            defaultValue = "node etcd",
+            split = " ",
+            paramLabel = "STORE",
             description = "Stores to measure: node (the reference node), etcd (from the PATH) or etcd:PATH "
                     + "(default: ${DEFAULT-VALUE}).")
     List<String> stores;
 
-    @Option(names = "--nodes", split = ",", defaultValue = "1,3", paramLabel = "N",
+    @Option(
+            names = "--nodes",
+            split = ",",
+            defaultValue = "1,3",
+            paramLabel = "N",
             description = "Cluster sizes to measure (default: ${DEFAULT-VALUE}).")
     List<Integer> nodes;
 
-    @Option(names = "--out", defaultValue = "runs", paramLabel = "DIR",
+    @Option(
+            names = "--out",
+            defaultValue = "runs",
+            paramLabel = "DIR",
             description = "Directory for the nodes' temporary data; put it on the disk you want to measure "
                     + "(default: ${DEFAULT-VALUE}).")
     Path out;
 
-    @Option(names = "--seed", defaultValue = "1", paramLabel = "N",
+    @Option(
+            names = "--seed",
+            defaultValue = "1",
+            paramLabel = "N",
             description = "Random seed for the keys (default: ${DEFAULT-VALUE}).")
     long seed;
 

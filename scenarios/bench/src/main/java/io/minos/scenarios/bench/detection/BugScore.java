@@ -14,8 +14,14 @@ import org.jspecify.annotations.Nullable;
  * @param control null if the bug was not found, or if no release with the fix was given
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-record BugScore(String bug, String group, String method, @Nullable FirstFinding found, List<MissedHunt> missed,
-        @Nullable FirstFinding apart, @Nullable ControlHunt control) {
+record BugScore(
+        String bug,
+        String group,
+        String method,
+        @Nullable FirstFinding found,
+        List<MissedHunt> missed,
+        @Nullable FirstFinding apart,
+        @Nullable ControlHunt control) {
     /**
      * @param runs up to and including the one with the finding
      * @param run its directory
@@ -26,7 +32,12 @@ record BugScore(String bug, String group, String method, @Nullable FirstFinding 
 
     /** @param run the directory of the first run with the symptom; null if there is none */
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    record ControlHunt(String subject, ControlState state, long millis, int runs, @Nullable String run) {}
+    record ControlHunt(
+            String subject,
+            ControlState state,
+            long millis,
+            int runs,
+            @Nullable String run) {}
 
     enum ControlState {
         /** The symptom has not appeared in at least the time that the finding took. */

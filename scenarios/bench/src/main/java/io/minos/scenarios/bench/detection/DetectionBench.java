@@ -27,6 +27,7 @@ public final class DetectionBench {
     private final HuntSession.Timeouts timeouts;
     /** The directories of the ledgers that a job is working on. */
     private final Set<String> busy = new HashSet<>();
+
     private final Set<String> givenUp = new HashSet<>();
     private volatile boolean isStopped;
 
@@ -70,7 +71,9 @@ public final class DetectionBench {
     private void runJobs(DetectionDirectory directory, int jobs) throws IOException, InterruptedException {
         ExecutorService threads = Executors.newFixedThreadPool(jobs);
         try {
-            List<Callable<Boolean>> work = IntStream.range(0, jobs).<Callable<Boolean>>mapToObj(job -> () -> work(directory)).toList();
+            List<Callable<Boolean>> work = IntStream.range(0, jobs)
+                    .<Callable<Boolean>>mapToObj(job -> () -> work(directory))
+                    .toList();
             for (Future<Boolean> job : threads.invokeAll(work)) {
                 job.get();
             }
@@ -85,8 +88,15 @@ public final class DetectionBench {
         try {
             for (Optional<HuntLedger> next = take(directory); next.isPresent(); next = take(directory)) {
                 console.accept(next.get().subject().title() + ": hunting");
-                release(new HuntSession(launcher, directory, next.get(), timeouts, ledger -> isWanted(directory, ledger))
-                        .run(plan.timeLimit()), directory);
+                release(
+                        new HuntSession(
+                                        launcher,
+                                        directory,
+                                        next.get(),
+                                        timeouts,
+                                        ledger -> isWanted(directory, ledger))
+                                .run(plan.timeLimit()),
+                        directory);
             }
             return true;
         } finally {
@@ -98,7 +108,8 @@ public final class DetectionBench {
     private synchronized Optional<HuntLedger> take(DetectionDirectory directory) throws InterruptedException {
         while (!isStopped) {
             Optional<HuntLedger> next = plan.due(directory.ledgers()).stream()
-                    .filter(ledger -> !busy.contains(ledger.directory()) && !givenUp.contains(ledger.directory())).findFirst();
+                    .filter(ledger -> !busy.contains(ledger.directory()) && !givenUp.contains(ledger.directory()))
+                    .findFirst();
             if (next.isPresent() || busy.isEmpty()) {
                 next.ifPresent(ledger -> busy.add(ledger.directory()));
                 return next;
@@ -122,9 +133,14 @@ public final class DetectionBench {
             console.accept(title + ": given up, because " + ledger.problem());
             return;
         }
-        List<String> found = new DetectionScores(plan.method(), directory.ledgers()).all().stream()
-                .filter(score -> score.found() != null && score.found().subject().equals(title)).map(BugScore::bug).toList();
-        console.accept(title + ": " + Quantity.of(ledger.runs().size(), "run") + " in " + DetectionTable.minutes(ledger.huntedMillis())
-                + " min; found " + (found.isEmpty() ? "no bug that is sought" : String.join(", ", found)));
+        List<String> found = new DetectionScores(plan.method(), directory.ledgers())
+                .all().stream()
+                        .filter(score ->
+                                score.found() != null && score.found().subject().equals(title))
+                        .map(BugScore::bug)
+                        .toList();
+        console.accept(title + ": " + Quantity.of(ledger.runs().size(), "run") + " in "
+                + DetectionTable.minutes(ledger.huntedMillis()) + " min; found "
+                + (found.isEmpty() ? "no bug that is sought" : String.join(", ", found)));
     }
 }

@@ -25,7 +25,8 @@ final class DetectionDirectory implements AutoCloseable {
     static final String TABLE = "detection.json";
     static final String LEDGER = "ledger.json";
     private static final String LOCK = "detection.lock";
-    private static final ObjectMapper JSON = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT)
+    private static final ObjectMapper JSON = new ObjectMapper()
+            .enable(SerializationFeature.INDENT_OUTPUT)
             .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES);
 
     private final Path root;
@@ -59,7 +60,8 @@ final class DetectionDirectory implements AutoCloseable {
         FileChannel channel;
         try (Stream<Path> entries = Files.list(Files.isDirectory(root) ? root : Files.createDirectories(root))) {
             if (!Files.exists(root.resolve(LOCK)) && entries.findAny().isPresent()) {
-                throw new ScenarioException(root + " holds other files; give --out a new directory, or one of this benchmark");
+                throw new ScenarioException(
+                        root + " holds other files; give --out a new directory, or one of this benchmark");
             }
             channel = FileChannel.open(root.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         } catch (IOException e) {
@@ -84,10 +86,15 @@ final class DetectionDirectory implements AutoCloseable {
             ledger = null;
         }
         if (ledger == null || !root.resolve(ledger.directory()).equals(file.getParent())) {
-            throw new ScenarioException(file + " is damaged or was moved; remove its directory to begin that hunt again");
+            throw new ScenarioException(
+                    file + " is damaged or was moved; remove its directory to begin that hunt again");
         }
         DetectionSubject subject = ledger.subject();
-        ledgers.put(ledger.directory(), ledger.withRuns(ledger.runs().stream().map(run -> run.recognisedAgain(root, subject)).toList()));
+        ledgers.put(
+                ledger.directory(),
+                ledger.withRuns(ledger.runs().stream()
+                        .map(run -> run.recognisedAgain(root, subject))
+                        .toList()));
     }
 
     Path root() {

@@ -32,7 +32,8 @@ public final class DetectionPlan {
      * @param timeLimit for each bug
      * @throws ScenarioException no release has one of the published bugs, or two have the same version
      */
-    public DetectionPlan(SearchMethod method, List<DetectionSubject> given, Collection<String> published, Duration timeLimit) {
+    public DetectionPlan(
+            SearchMethod method, List<DetectionSubject> given, Collection<String> published, Duration timeLimit) {
         this.method = method;
         this.timeLimit = timeLimit;
         if (given.stream().anyMatch(DetectionSubject::hasPlantedBug)) {
@@ -47,7 +48,11 @@ public final class DetectionPlan {
                 huntedOn.put(subject.name(), subject.title());
             }
         }
-        assign(subjects.stream().filter(subject -> subject.kind() == DetectionSubject.Kind.RELEASE).toList(), published);
+        assign(
+                subjects.stream()
+                        .filter(subject -> subject.kind() == DetectionSubject.Kind.RELEASE)
+                        .toList(),
+                published);
     }
 
     /** Covers the bugs with few hunts: the release with the most bugs that are left comes next. */
@@ -57,10 +62,11 @@ public final class DetectionPlan {
             releases.forEach(release -> left.addAll(DetectionScores.bugsOf(release)));
         }
         while (!left.isEmpty()) {
-            DetectionSubject best = releases.stream().filter(release -> !among(left, release).isEmpty())
+            DetectionSubject best = releases.stream()
+                    .filter(release -> !among(left, release).isEmpty())
                     .max(Comparator.comparingInt(release -> among(left, release).size()))
-                    .orElseThrow(() -> new ScenarioException("no given release can show " + left.iterator().next()
-                            + "; add one with --release or --releases"));
+                    .orElseThrow(() -> new ScenarioException("no given release can show "
+                            + left.iterator().next() + "; add one with --release or --releases"));
             for (String bug : among(left, best)) {
                 huntedOn.put(bug, best.title());
                 left.remove(bug);
@@ -90,12 +96,16 @@ public final class DetectionPlan {
      */
     List<HuntLedger> due(Collection<HuntLedger> all) {
         Map<String, HuntLedger> ledgers = new HashMap<>();
-        all.stream().filter(ledger -> ledger.method().equals(method)).forEach(ledger -> ledgers.put(ledger.subject().title(), ledger));
+        all.stream()
+                .filter(ledger -> ledger.method().equals(method))
+                .forEach(ledger -> ledgers.put(ledger.subject().title(), ledger));
         long controlMillisMin = timeLimit.toMillis() / CONTROL_SHARE;
         Set<HuntLedger> hunts = new LinkedHashSet<>();
         Set<HuntLedger> controls = new LinkedHashSet<>();
         HuntLedger unchanged = ledgers.get(DetectionSubject.UNCHANGED_NODE.title());
-        if (unchanged != null && subjects.contains(DetectionSubject.UNCHANGED_NODE) && fallsShort(unchanged, controlMillisMin)) {
+        if (unchanged != null
+                && subjects.contains(DetectionSubject.UNCHANGED_NODE)
+                && fallsShort(unchanged, controlMillisMin)) {
             hunts.add(unchanged);
         }
         Map<String, BugScore> scores = new HashMap<>();
@@ -107,9 +117,12 @@ public final class DetectionPlan {
                 throw new IllegalArgumentException("there is no ledger for " + title);
             } else if (score.found() == null && ledger.huntedMillis() < timeLimit.toMillis()) {
                 hunts.add(ledger);
-            } else if (score.found() != null && score.control() != null && !score.hasControl(ControlState.SHOWS_SYMPTOM)) {
+            } else if (score.found() != null
+                    && score.control() != null
+                    && !score.hasControl(ControlState.SHOWS_SYMPTOM)) {
                 HuntLedger control = ledgers.get(score.control().subject());
-                if (control != null && fallsShort(control, Math.max(score.found().millis(), controlMillisMin))) {
+                if (control != null
+                        && fallsShort(control, Math.max(score.found().millis(), controlMillisMin))) {
                     controls.add(control);
                 }
             }

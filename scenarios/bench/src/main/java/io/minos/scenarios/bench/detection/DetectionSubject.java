@@ -24,7 +24,10 @@ public record DetectionSubject(Kind kind, String name, String version, String ta
 
     /** In the order of the table. */
     public enum Kind {
-        PLANTED("planted"), SET_ASIDE("set aside"), RELEASE("published"), UNCHANGED("");
+        PLANTED("planted"),
+        SET_ASIDE("set aside"),
+        RELEASE("published"),
+        UNCHANGED("");
 
         /** What the table calls the bugs of such subjects. */
         final String group;
@@ -52,7 +55,8 @@ public record DetectionSubject(Kind kind, String name, String version, String ta
             throw new ScenarioException(String.valueOf(e.getMessage()));
         }
         if (KnownBugs.namesOf(program.name()).isEmpty()) {
-            throw new ScenarioException("Minos knows no published bugs of " + target + "; give a release of etcd or ZooKeeper");
+            throw new ScenarioException(
+                    "Minos knows no published bugs of " + target + "; give a release of etcd or ZooKeeper");
         }
         if (!program.version().matches("\\d+\\.\\d+\\.\\d+([-+][\\w.]+)?")) {
             throw new ScenarioException(target + " does not report a version such as 3.5.5, so its bugs are not known");
@@ -70,7 +74,10 @@ public record DetectionSubject(Kind kind, String name, String version, String ta
             throw new ScenarioException("--releases: there is no directory " + directory);
         }
         try (Stream<Path> entries = Files.list(directory.toAbsolutePath())) {
-            List<DetectionSubject> releases = entries.sorted().flatMap(DetectionSubject::targetIn).map(DetectionSubject::release).toList();
+            List<DetectionSubject> releases = entries.sorted()
+                    .flatMap(DetectionSubject::targetIn)
+                    .map(DetectionSubject::release)
+                    .toList();
             if (releases.isEmpty()) {
                 throw new ScenarioException("--releases: there is no release in " + directory
                         + "; unpack each into a directory of its own, such as etcd-3.5.5/etcd or zookeeper-3.9.3/lib");
@@ -83,7 +90,8 @@ public record DetectionSubject(Kind kind, String name, String version, String ta
         if (Files.isRegularFile(entry.resolve("etcd"))) {
             return Stream.of("etcd:" + entry.resolve("etcd"));
         }
-        boolean isZooKeeper = entry.getFileName().toString().contains("zookeeper") && Files.isDirectory(entry.resolve("lib"));
+        boolean isZooKeeper =
+                entry.getFileName().toString().contains("zookeeper") && Files.isDirectory(entry.resolve("lib"));
         return isZooKeeper ? Stream.of("zookeeper:" + entry) : Stream.empty();
     }
 

@@ -11,8 +11,14 @@ import java.util.stream.Stream;
  * @param runs in the order in which they ended
  * @param problem why the last invocation gave up on it; empty if it did not
  */
-record HuntLedger(SearchMethod method, DetectionSubject subject, long huntedMillis, int processesStarted, int processesEnded,
-        List<ObservedRun> runs, String problem) {
+record HuntLedger(
+        SearchMethod method,
+        DetectionSubject subject,
+        long huntedMillis,
+        int processesStarted,
+        int processesEnded,
+        List<ObservedRun> runs,
+        String problem) {
     HuntLedger {
         runs = List.copyOf(runs);
         problem = problem.strip();

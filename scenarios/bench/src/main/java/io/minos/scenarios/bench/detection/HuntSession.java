@@ -31,7 +31,8 @@ final class HuntSession {
      */
     record Timeouts(Duration poll, Duration silence, Duration grace) {
         /** The silence outlasts a hunt's own deadline for a run, since a restarted hunt repeats the slow run. */
-        static final Timeouts DEFAULT = new Timeouts(Duration.ofMillis(500), Duration.ofMinutes(15), Duration.ofSeconds(30));
+        static final Timeouts DEFAULT =
+                new Timeouts(Duration.ofMillis(500), Duration.ofMinutes(15), Duration.ofSeconds(30));
     }
 
     private final Path launcher;
@@ -42,7 +43,12 @@ final class HuntSession {
     private final Set<Path> seen = new HashSet<>();
     private HuntLedger ledger;
 
-    HuntSession(Path launcher, DetectionDirectory directory, HuntLedger ledger, Timeouts timeouts, Predicate<HuntLedger> isWanted) {
+    HuntSession(
+            Path launcher,
+            DetectionDirectory directory,
+            HuntLedger ledger,
+            Timeouts timeouts,
+            Predicate<HuntLedger> isWanted) {
         this.launcher = launcher;
         this.directory = directory;
         this.ledger = ledger;
@@ -79,7 +85,8 @@ final class HuntSession {
         ledger = ledger.afterStart();
         directory.save(ledger);
         List<String> command = new ArrayList<>(List.of(launcher.toString()));
-        command.addAll(ledger.method().arguments(ledger, out, LIMIT_SLACK.plusMillis(Math.max(before, timeLimit.toMillis()))));
+        command.addAll(
+                ledger.method().arguments(ledger, out, LIMIT_SLACK.plusMillis(Math.max(before, timeLimit.toMillis()))));
         long startNanos = System.nanoTime();
         long savedMillis = before;
         try (var process = new BenchProcess(command, Map.of(), out.resolveSibling(LOG), timeouts.grace())) {
@@ -96,22 +103,29 @@ final class HuntSession {
                 if (!isWanted.test(ledger)) {
                     return awaitReport(process, before);
                 }
-                if (ledger.huntedMillis() - Math.max(before, ledger.judgedMillis()) > timeouts.silence().toMillis()) {
-                    return Optional.of("it gave no result for " + timeouts.silence().toSeconds() + " s");
+                if (ledger.huntedMillis() - Math.max(before, ledger.judgedMillis())
+                        > timeouts.silence().toMillis()) {
+                    return Optional.of(
+                            "it gave no result for " + timeouts.silence().toSeconds() + " s");
                 }
             }
         }
     }
 
     /** A run writes its result first. Its report is what somebody will want to read about the finding. */
-    private Optional<String> awaitReport(BenchProcess process, long startMillis) throws IOException, InterruptedException {
+    private Optional<String> awaitReport(BenchProcess process, long startMillis)
+            throws IOException, InterruptedException {
         if (ledger.judgedMillis() <= startMillis) {
             return Optional.empty();
         }
-        Path run = directory.root().resolve(ledger.runs().get(ledger.runs().size() - 1).directory());
+        Path run = directory
+                .root()
+                .resolve(ledger.runs().get(ledger.runs().size() - 1).directory());
         Deadline deadline = Deadline.after(timeouts.grace());
         boolean hasEnded = false;
-        while (!hasEnded && ledger.judgedMillis() == ledger.huntedMillis() && !Files.exists(run.resolve(Reports.HTML))
+        while (!hasEnded
+                && ledger.judgedMillis() == ledger.huntedMillis()
+                && !Files.exists(run.resolve(Reports.HTML))
                 && !deadline.hasPassed()) {
             hasEnded = process.awaitEnd(timeouts.poll());
         }
@@ -123,8 +137,11 @@ final class HuntSession {
         int before = ledger.runs().size();
         for (Path run : newResults()) {
             try {
-                ledger = ledger.with(ObservedRun.read(directory.root(), directory.root().relativize(run).toString(),
-                        ledger.huntedMillis(), ledger.subject()));
+                ledger = ledger.with(ObservedRun.read(
+                        directory.root(),
+                        directory.root().relativize(run).toString(),
+                        ledger.huntedMillis(),
+                        ledger.subject()));
             } catch (HarnessFailure damaged) {
                 // Results are written atomically, so this one will stay unreadable. It is no evidence of anything.
             }
@@ -134,7 +151,8 @@ final class HuntSession {
 
     private List<Path> newResults() throws IOException {
         List<Path> runs = FileTrees.entries(out.resolve("runs")).stream()
-                .filter(run -> !seen.contains(run) && Files.exists(run.resolve(Reports.RESULT))).toList();
+                .filter(run -> !seen.contains(run) && Files.exists(run.resolve(Reports.RESULT)))
+                .toList();
         seen.addAll(runs);
         return runs;
     }

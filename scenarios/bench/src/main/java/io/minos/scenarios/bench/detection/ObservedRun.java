@@ -35,8 +35,8 @@ import java.util.stream.Stream;
  * @param symptoms for each published bug whose symptom it shows, the first check that shows it. The release's version
  *     is not considered, or a control would be clean by definition.
  */
-record ObservedRun(String directory, long atMillis, Verdict verdict, List<Fingerprint> unexplained,
-        Map<String, String> symptoms) {
+record ObservedRun(
+        String directory, long atMillis, Verdict verdict, List<Fingerprint> unexplained, Map<String, String> symptoms) {
     ObservedRun {
         unexplained = List.copyOf(unexplained);
         symptoms = new TreeMap<>(symptoms);
@@ -53,7 +53,8 @@ record ObservedRun(String directory, long atMillis, Verdict verdict, List<Finger
 
     /** Returns the same run by today's knowledge of bugs, if its files are still there. */
     ObservedRun recognisedAgain(Path root, DetectionSubject subject) {
-        if (verdict != Verdict.INVALID || subject.kind() != DetectionSubject.Kind.RELEASE
+        if (verdict != Verdict.INVALID
+                || subject.kind() != DetectionSubject.Kind.RELEASE
                 || !Files.exists(root.resolve(directory).resolve(Reports.HISTORY))) {
             return this;
         }
@@ -64,25 +65,41 @@ record ObservedRun(String directory, long atMillis, Verdict verdict, List<Finger
         }
     }
 
-    private static ObservedRun read(Path root, String directory, long atMillis, DetectionSubject subject, boolean renames) {
+    private static ObservedRun read(
+            Path root, String directory, long atMillis, DetectionSubject subject, boolean renames) {
         Judgement judgement = JudgementFile.read(root.resolve(directory).resolve(Reports.RESULT));
-        List<Fingerprint> violations = Violation.of(judgement).stream().map(Violation::fingerprint).toList();
+        List<Fingerprint> violations =
+                Violation.of(judgement).stream().map(Violation::fingerprint).toList();
         if (violations.isEmpty() || subject.kind() != DetectionSubject.Kind.RELEASE) {
             return new ObservedRun(directory, atMillis, judgement.verdict(), violations, Map.of());
         }
-        List<CheckResult> violated = judgement.checks().stream().filter(check -> check.verdict() == Verdict.INVALID).toList();
+        List<CheckResult> violated = judgement.checks().stream()
+                .filter(check -> check.verdict() == Verdict.INVALID)
+                .toList();
         Circumstances circumstances = circumstances(root.resolve(directory));
         KnownBugs known = subject.knownBugs();
         List<CheckResult> named = renames ? known.namedIn(violated, circumstances) : violated;
         Map<String, String> symptoms = new TreeMap<>();
         for (String bug : KnownBugs.namesOf(subject.name())) {
-            (known.names().contains(bug) ? named : known.suspecting(bug).namedIn(violated, circumstances)).stream()
-                    .filter(check -> shows(check, bug)).findFirst().ifPresent(check -> symptoms.put(bug, check.check()));
+            (known.names().contains(bug) ? named : known.suspecting(bug).namedIn(violated, circumstances))
+                    .stream()
+                            .filter(check -> shows(check, bug))
+                            .findFirst()
+                            .ifPresent(check -> symptoms.put(bug, check.check()));
         }
-        List<Fingerprint> explained = named.stream().flatMap(check -> Exhibit.of(check).stream())
-                .filter(ObservedRun::isExplained).map(Exhibit::fingerprint).toList();
-        return new ObservedRun(directory, atMillis, judgement.verdict(),
-                violations.stream().filter(fingerprint -> !explained.contains(fingerprint)).toList(), symptoms);
+        List<Fingerprint> explained = named.stream()
+                .flatMap(check -> Exhibit.of(check).stream())
+                .filter(ObservedRun::isExplained)
+                .map(Exhibit::fingerprint)
+                .toList();
+        return new ObservedRun(
+                directory,
+                atMillis,
+                judgement.verdict(),
+                violations.stream()
+                        .filter(fingerprint -> !explained.contains(fingerprint))
+                        .toList(),
+                symptoms);
     }
 
     /** A hunt deletes the history and the logs of a run whose violations it has seen often, perhaps at this moment. */
@@ -93,13 +110,15 @@ record ObservedRun(String directory, long atMillis, Verdict verdict, List<Finger
         } catch (IOException | UncheckedIOException deleted) {
             logs = Map.of();
         }
-        return new Circumstances(() -> {
-            try {
-                return HistoryReader.read(run.resolve(Reports.HISTORY));
-            } catch (HarnessFailure deleted) {
-                return History.of(List.of());
-            }
-        }, logs);
+        return new Circumstances(
+                () -> {
+                    try {
+                        return HistoryReader.read(run.resolve(Reports.HISTORY));
+                    } catch (HarnessFailure deleted) {
+                        return History.of(List.of());
+                    }
+                },
+                logs);
     }
 
     /** All panics share one fingerprint, for example, so a known one must not stand for the others. */
@@ -111,6 +130,8 @@ record ObservedRun(String directory, long atMillis, Verdict verdict, List<Finger
     }
 
     private static boolean shows(CheckResult check, String bug) {
-        return check.anomalies().stream().anyMatch(anomaly -> anomaly.looksLike() != null && anomaly.looksLike().name().equals(bug));
+        return check.anomalies().stream()
+                .anyMatch(anomaly -> anomaly.looksLike() != null
+                        && anomaly.looksLike().name().equals(bug));
     }
 }

@@ -23,11 +23,14 @@ public record SearchMethod(boolean fixed, long seed, List<String> options) {
 
     /** Returns what the table calls it, such as {@code hunt --avoid-known-bugs}. */
     String title() {
-        return ((fixed ? "fixed" : "hunt") + (seed == 1 ? "" : " --seed " + seed) + " " + String.join(" ", options)).strip();
+        return ((fixed ? "fixed" : "hunt") + (seed == 1 ? "" : " --seed " + seed) + " " + String.join(" ", options))
+                .strip();
     }
 
     String directoryName() {
-        return title().contains(" ") ? (fixed ? "fixed-" : "hunt-") + Sha256.ofText(title()).substring(0, 8) : title();
+        return title().contains(" ")
+                ? (fixed ? "fixed-" : "hunt-") + Sha256.ofText(title()).substring(0, 8)
+                : title();
     }
 
     /** Returns how many processes in a row may end without a result. A store may refuse several fixed scenarios. */
@@ -49,11 +52,24 @@ public record SearchMethod(boolean fixed, long seed, List<String> options) {
             List<String> names = Catalogue.names();
             String scenario = names.get(ledger.processesEnded() % names.size());
             Path run = out.resolve("runs").resolve(ledger.processesStarted() + "-" + scenario);
-            arguments.addAll(List.of("run", scenario, "--seed", Long.toString(seed + ledger.processesEnded() / names.size()),
-                    "--out", run.toString()));
+            arguments.addAll(List.of(
+                    "run",
+                    scenario,
+                    "--seed",
+                    Long.toString(seed + ledger.processesEnded() / names.size()),
+                    "--out",
+                    run.toString()));
         } else {
-            arguments.addAll(List.of("hunt", "--time-limit", timeLimit.toSeconds() + "s", "--shrink", "0s",
-                    "--seed", Long.toString(seed), "--out", out.toString()));
+            arguments.addAll(List.of(
+                    "hunt",
+                    "--time-limit",
+                    timeLimit.toSeconds() + "s",
+                    "--shrink",
+                    "0s",
+                    "--seed",
+                    Long.toString(seed),
+                    "--out",
+                    out.toString()));
         }
         arguments.addAll(List.of("--target", ledger.subject().target()));
         arguments.addAll(options);

@@ -39,8 +39,14 @@ import java.util.stream.Stream;
  * @param warmUp how long each load runs before the rounds
  * @param directory gets the nodes' data and the history
  */
-public record DriverBench(StoreProgram program, Scenario scenario, int rounds, Duration round, Duration warmUp,
-        Path directory, long seed) {
+public record DriverBench(
+        StoreProgram program,
+        Scenario scenario,
+        int rounds,
+        Duration round,
+        Duration warmUp,
+        Path directory,
+        long seed) {
     private static final int PLAIN_CONNECTIONS = 6;
 
     /** Loads a cluster for a time. */
@@ -83,31 +89,51 @@ public record DriverBench(StoreProgram program, Scenario scenario, int rounds, D
 
         String text() {
             double operations = Math.max(1, ok);
-            return String.format(Locale.ROOT, "%-28s %,8.0f %12.3f %12.3f %,7d", name, median(),
-                    ownNanos / 1e6 / operations, storeNanos / 1e6 / operations, errors);
+            return String.format(
+                    Locale.ROOT,
+                    "%-28s %,8.0f %12.3f %12.3f %,7d",
+                    name,
+                    median(),
+                    ownNanos / 1e6 / operations,
+                    storeNanos / 1e6 / operations,
+                    errors);
         }
     }
 
     /** Measures, and prints a table. */
     public void run(Consumer<String> out) throws IOException, InterruptedException {
-        out.accept(String.format(Locale.ROOT, "%s, %s, workloads %s; %s of %s for each load, after %s of warm-up",
-                Quantity.of(scenario.cluster().nodes(), "node"), Quantity.of(scenario.concurrency(), "client"),
+        out.accept(String.format(
+                Locale.ROOT,
+                "%s, %s, workloads %s; %s of %s for each load, after %s of warm-up",
+                Quantity.of(scenario.cluster().nodes(), "node"),
+                Quantity.of(scenario.concurrency(), "client"),
                 scenario.workloads().stream().map(WorkloadDefinition::kind).collect(Collectors.joining(", ")),
-                Quantity.of(rounds, "round"), Quantities.duration(round), Quantities.duration(warmUp)));
-        var spec = new ClusterSpec(program, scenario, directory.resolve(RunLogs.NODES), Optional.empty(),
-                new SplittableRandom(seed));
+                Quantity.of(rounds, "round"),
+                Quantities.duration(round),
+                Quantities.duration(warmUp)));
+        var spec = new ClusterSpec(
+                program, scenario, directory.resolve(RunLogs.NODES), Optional.empty(), new SplittableRandom(seed));
         try (var connections = new Connections(false);
-                var bare = PlainCluster.start(program, scenario.cluster().nodes(), directory.resolve("plain"), false,
+                var bare = PlainCluster.start(
+                        program,
+                        scenario.cluster().nodes(),
+                        directory.resolve("plain"),
+                        false,
                         connections::takesAWrite);
                 var cluster = new ManagedCluster(spec);
                 var driver = new DriverSession(scenario, cluster, directory, seed)) {
-            List<String> endpoints = cluster.nodes().stream().map(cluster::address).map(EtcdProgram::url).toList();
+            List<String> endpoints = cluster.nodes().stream()
+                    .map(cluster::address)
+                    .map(EtcdProgram::url)
+                    .toList();
             List<ManagedChannel> toSame = connections.open(endpoints, PLAIN_CONNECTIONS);
             List<ManagedChannel> toBare = connections.open(bare.endpoints(), PLAIN_CONNECTIONS);
             try {
-                compare(new Line("driver", driver::work, cluster::processorTime),
+                compare(
+                        new Line("driver", driver::work, cluster::processorTime),
                         new Line("plain load, same cluster", puts(toSame), cluster::processorTime),
-                        new Line("plain load, plain cluster", puts(toBare), bare::processorTime), out);
+                        new Line("plain load, plain cluster", puts(toBare), bare::processorTime),
+                        out);
             } finally {
                 Stream.concat(toSame.stream(), toBare.stream()).forEach(ManagedChannel::shutdownNow);
             }
@@ -117,8 +143,8 @@ public record DriverBench(StoreProgram program, Scenario scenario, int rounds, D
     private Task puts(List<ManagedChannel> channels) {
         var seeds = new SplittableRandom(seed);
         return duration -> {
-            Round.Result result = Load.run(List.copyOf(channels), scenario.concurrency(), Work.PUT, duration,
-                    seeds.nextLong());
+            Round.Result result =
+                    Load.run(List.copyOf(channels), scenario.concurrency(), Work.PUT, duration, seeds.nextLong());
             return new Count(result.latencyNanos().getTotalCount(), result.errors());
         };
     }
@@ -133,13 +159,15 @@ public record DriverBench(StoreProgram program, Scenario scenario, int rounds, D
                 line.measure(round);
             }
         }
-        out.accept(String.format(Locale.ROOT, "%-28s %8s %12s %12s %7s", "load", "op/s", "Minos ms/op", "store ms/op",
-                "errors"));
+        out.accept(String.format(
+                Locale.ROOT, "%-28s %8s %12s %12s %7s", "load", "op/s", "Minos ms/op", "store ms/op", "errors"));
         Stream.of(driver, same, bare).map(Line::text).forEach(out);
-        out.accept(String.format(Locale.ROOT,
+        out.accept(String.format(
+                Locale.ROOT,
                 "The driver reaches %.0f%% of the plain load's throughput on the same cluster, and %.0f%% of that "
                         + "on the plain cluster.",
-                100 * driver.median() / same.median(), 100 * driver.median() / bare.median()));
+                100 * driver.median() / same.median(),
+                100 * driver.median() / bare.median()));
         out.accept("ms/op is processor time for each successful operation. That of Minos is the whole JVM's.");
     }
 }

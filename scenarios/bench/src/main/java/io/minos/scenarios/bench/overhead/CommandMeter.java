@@ -19,8 +19,10 @@ record CommandMeter(Path scratch, Duration timeout) {
     private static final int TAIL_BYTES = 1 << 14;
     private static final int WORST_VERDICT = 2;
     /** G1 collects the whole heap if it has made no collection for 200 ms, and so large a nursery needs none. */
-    private static final String FULL_COLLECTIONS = "-XX:+UseG1GC -Xms2g -Xmn1g -XX:G1PeriodicGCInterval=200 -XX:-G1PeriodicGCInvokesConcurrent "
-            + "-XX:MaxHeapFreeRatio=100 -XX:MarkSweepDeadRatio=0 -XX:TieredStopAtLevel=1 -Xlog:gc";
+    private static final String FULL_COLLECTIONS =
+            "-XX:+UseG1GC -Xms2g -Xmn1g -XX:G1PeriodicGCInterval=200 -XX:-G1PeriodicGCInvokesConcurrent "
+                    + "-XX:MaxHeapFreeRatio=100 -XX:MarkSweepDeadRatio=0 -XX:TieredStopAtLevel=1 -Xlog:gc";
+
     private static final Pattern LIVE_MEBIBYTES = Pattern.compile("Pause Full .*M->(\\d+)M");
 
     /** Returns the seconds from the start of a command to its end. */
@@ -60,8 +62,11 @@ record CommandMeter(Path scratch, Duration timeout) {
         try (BenchProcess process = start(command, Map.of("MINOS_JAVA_OPTS", FULL_COLLECTIONS))) {
             awaitVerdict(process, command);
         }
-        return LIVE_MEBIBYTES.matcher(Files.readString(log(), StandardCharsets.ISO_8859_1)).results()
-                .mapToLong(match -> Long.parseLong(match.group(1)) << 20).max()
+        return LIVE_MEBIBYTES
+                .matcher(Files.readString(log(), StandardCharsets.ISO_8859_1))
+                .results()
+                .mapToLong(match -> Long.parseLong(match.group(1)) << 20)
+                .max()
                 .orElseThrow(() -> new IOException("the JVM logged no full collection, so its heap is not known"));
     }
 
@@ -87,7 +92,10 @@ record CommandMeter(Path scratch, Duration timeout) {
     }
 
     private static long processorNanos(List<ProcessHandle> processes) {
-        return processes.stream().mapToLong(one -> one.info().totalCpuDuration().orElse(Duration.ZERO).toNanos()).sum();
+        return processes.stream()
+                .mapToLong(one ->
+                        one.info().totalCpuDuration().orElse(Duration.ZERO).toNanos())
+                .sum();
     }
 
     /** Only the nodes' exits and their Raft logs follow the last phase, so it shows near the end of the file. */

@@ -62,12 +62,20 @@ public final class OverheadBench {
     public void run(int rounds) throws IOException, InterruptedException {
         List<String> emptyJvm = emptyJvm();
         Path tiny = Files.writeString(scratch.resolve("tiny.edn"), TINY_HISTORY);
-        measure("Check of a tiny history, over the start of an empty JVM", rounds * CHECKS_PER_ROUND, launcher ->
-                ratio(meter.seconds(List.of(launcher, "check", tiny.toString(), "--model", "register")),
-                        meter.seconds(emptyJvm), ""));
-        measure("Command to verdict, over a short load", rounds, launcher -> ratio(
-                meter.seconds(smoke(launcher, shortRun, "--time-limit", SHORT_LOAD_SECONDS + "s")),
-                SHORT_LOAD_SECONDS, ""));
+        measure(
+                "Check of a tiny history, over the start of an empty JVM",
+                rounds * CHECKS_PER_ROUND,
+                launcher -> ratio(
+                        meter.seconds(List.of(launcher, "check", tiny.toString(), "--model", "register")),
+                        meter.seconds(emptyJvm),
+                        ""));
+        measure(
+                "Command to verdict, over a short load",
+                rounds,
+                launcher -> ratio(
+                        meter.seconds(smoke(launcher, shortRun, "--time-limit", SHORT_LOAD_SECONDS + "s")),
+                        SHORT_LOAD_SECONDS,
+                        ""));
         measure("Processor time to judge and report, over a load at rate max", rounds, this::judging);
         measure("Peak heap while judging and reporting, in KB for each operation", 1, this::heap);
     }
@@ -76,16 +84,23 @@ public final class OverheadBench {
         double seconds = meter.secondsToJudge(
                 smoke(launcher, fullRun, "--rate", "max", "--time-limit", load.toMillis() + "ms"),
                 fullRun.resolve(Reports.HISTORY));
-        return ratio(seconds, load.toMillis() / 1e3, String.format(Locale.ROOT, ", %,d operations", operations(fullRun)));
+        return ratio(
+                seconds, load.toMillis() / 1e3, String.format(Locale.ROOT, ", %,d operations", operations(fullRun)));
     }
 
     /** The short run shows how much of the heap does not depend on the history. */
     private Sample heap(String launcher) throws IOException, InterruptedException {
         long small = meter.liveBytesMax(List.of(launcher, "recheck", shortRun.toString()));
         long large = meter.liveBytesMax(List.of(launcher, "recheck", fullRun.toString()));
-        return new Sample((large - small) / 1024.0 / (operations(fullRun) - operations(shortRun)),
-                String.format(Locale.ROOT, "%d MiB for %,d operations, %d MiB for %,d", large >> 20,
-                        operations(fullRun), small >> 20, operations(shortRun)));
+        return new Sample(
+                (large - small) / 1024.0 / (operations(fullRun) - operations(shortRun)),
+                String.format(
+                        Locale.ROOT,
+                        "%d MiB for %,d operations, %d MiB for %,d",
+                        large >> 20,
+                        operations(fullRun),
+                        small >> 20,
+                        operations(shortRun)));
     }
 
     private void measure(String title, int rounds, Measurement measurement) throws IOException, InterruptedException {
@@ -99,8 +114,13 @@ public final class OverheadBench {
         samples.forEach((launcher, all) -> {
             all.sort(Comparator.comparingDouble(Sample::value));
             Sample median = all.get(all.size() / 2);
-            out.accept(String.format(Locale.ROOT, "%8.2f  %-48s %s", median.value(), median.detail(),
-                    samples.size() > 1 ? launcher : "").stripTrailing());
+            out.accept(String.format(
+                            Locale.ROOT,
+                            "%8.2f  %-48s %s",
+                            median.value(),
+                            median.detail(),
+                            samples.size() > 1 ? launcher : "")
+                    .stripTrailing());
         });
     }
 
@@ -110,8 +130,19 @@ public final class OverheadBench {
 
     private List<String> smoke(String launcher, Path directory, String... options) throws IOException {
         FileTrees.delete(directory);
-        return Stream.concat(Stream.of(launcher, "run", "smoke", "--target", target, "--seed", "1", "--out",
-                directory.toString()), Stream.of(options)).toList();
+        return Stream.concat(
+                        Stream.of(
+                                launcher,
+                                "run",
+                                "smoke",
+                                "--target",
+                                target,
+                                "--seed",
+                                "1",
+                                "--out",
+                                directory.toString()),
+                        Stream.of(options))
+                .toList();
     }
 
     private static long operations(Path run) {
@@ -125,7 +156,6 @@ public final class OverheadBench {
         try (InputStream in = EmptyProgram.class.getResourceAsStream("/" + file)) {
             Files.copy(in, scratch.resolve(file));
         }
-        return JavaCommand.of("-cp", scratch.toString(),
-                EmptyProgram.class.getName());
+        return JavaCommand.of("-cp", scratch.toString(), EmptyProgram.class.getName());
     }
 }

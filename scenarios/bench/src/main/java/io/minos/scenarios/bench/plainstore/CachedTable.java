@@ -21,7 +21,8 @@ final class CachedTable {
     private final NavigableMap<String, String> rows = new TreeMap<>();
     private final Map<Integer, Cached> cache = new HashMap<>();
 
-    @Nullable Object get(String row) {
+    @Nullable
+    Object get(String row) {
         Cached cached = cache.get(slot(row));
         if (cached != null && cached.row.equals(row)) return cached.value;
         if (!rows.containsKey(row)) return null;

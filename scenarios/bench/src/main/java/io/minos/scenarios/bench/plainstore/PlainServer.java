@@ -56,20 +56,22 @@ public final class PlainServer {
         var server = new ServerSocket();
         server.bind(address, 1_000);
         new Thread(() -> {
-            try {
-                while (true) {
-                    Socket socket = server.accept();
-                    new Thread(() -> serve(socket, node, primary)).start();
-                }
-            } catch (IOException e) {
-                crash(e);
-            }
-        }).start();
+                    try {
+                        while (true) {
+                            Socket socket = server.accept();
+                            new Thread(() -> serve(socket, node, primary)).start();
+                        }
+                    } catch (IOException e) {
+                        crash(e);
+                    }
+                })
+                .start();
         return server.getLocalPort();
     }
 
     private static void serve(Socket socket, PlainNode node, @Nullable InetSocketAddress primary) {
-        try (socket; var session = new PlainSession(node, new JsonSocket(socket), primary)) {
+        try (socket;
+                var session = new PlainSession(node, new JsonSocket(socket), primary)) {
             while (true) session.serveRequest();
         } catch (IOException | InterruptedException e) {
             // The client is gone.

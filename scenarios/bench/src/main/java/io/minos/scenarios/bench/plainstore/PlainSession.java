@@ -21,6 +21,7 @@ final class PlainSession implements Closeable {
     private final JsonSocket client;
     /** Null on the primary itself. */
     private final @Nullable InetSocketAddress primary;
+
     private @Nullable JsonSocket upstream;
 
     PlainSession(PlainNode node, JsonSocket client, @Nullable InetSocketAddress primary) {

@@ -24,6 +24,7 @@ final class WriteBatch {
 
     /** Pairs of a row and its new value, which is null for a deletion. */
     final List<List<Object>> changes = new ArrayList<>();
+
     final CachedTable committed;
     private final Map<String, Object> written = new HashMap<>();
 
@@ -31,7 +32,8 @@ final class WriteBatch {
         this.committed = committed;
     }
 
-    @Nullable Object get(String row) {
+    @Nullable
+    Object get(String row) {
         return written.containsKey(row) ? written.get(row) : committed.get(row);
     }
 

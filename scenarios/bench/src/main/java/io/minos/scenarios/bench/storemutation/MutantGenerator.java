@@ -26,8 +26,8 @@ import org.pitest.reloc.asm.Opcodes;
 /** Writes all mutants with PIT's engine. It runs in a JVM of its own, the only one with PIT on its class path. */
 final class MutantGenerator {
     /** All of the store but its JSON, sockets and threads. No mutant can choose another address or path. */
-    private static final List<String> TYPES = List.of("CachedTable", "WriteBatch", "DataRequest", "LeaseKeeper",
-            "DurableFiles", "PlainNode", "PlainSession");
+    private static final List<String> TYPES = List.of(
+            "CachedTable", "WriteBatch", "DataRequest", "LeaseKeeper", "DurableFiles", "PlainNode", "PlainSession");
     /** PIT's mutators, by the word that they give to a mutant's name. */
     private static final Map<String, List<String>> KINDS = Map.of(
             "condition", List.of("REMOVE_CONDITIONALS"),
@@ -50,7 +50,10 @@ final class MutantGenerator {
         for (String type : TYPES) {
             List<String> source = Files.readAllLines(Path.of(args[0], type + ".java"));
             var name = ClassName.fromString(StoreMutant.PACKAGE + type);
-            write(out.resolve(StoreBuilds.PROBED), type, probed(type, classes.getBytes(name.asJavaName()).get()));
+            write(
+                    out.resolve(StoreBuilds.PROBED),
+                    type,
+                    probed(type, classes.getBytes(name.asJavaName()).get()));
             for (var kind : mutators().entrySet()) {
                 var mutater = new GregorMutater(classes, method -> !method.isConstructor(), kind.getValue());
                 Map<Integer, Integer> ordinals = new HashMap<>();
@@ -58,9 +61,17 @@ final class MutantGenerator {
                     int line = found.getLineNumber();
                     String text = source.get(line - 1).strip();
                     if (!isWanted(found, text)) continue;
-                    var mutant = new StoreMutant(type, line, kind.getKey(), ordinals.merge(line, 1, Integer::sum),
-                            found.getDescription().replaceAll("\\w+/", ""), text);
-                    write(out.resolve(mutant.name()), type, mutater.getMutation(found.getId()).getBytes());
+                    var mutant = new StoreMutant(
+                            type,
+                            line,
+                            kind.getKey(),
+                            ordinals.merge(line, 1, Integer::sum),
+                            found.getDescription().replaceAll("\\w+/", ""),
+                            text);
+                    write(
+                            out.resolve(mutant.name()),
+                            type,
+                            mutater.getMutation(found.getId()).getBytes());
                     mutants.add(mutant);
                 }
             }
@@ -76,8 +87,9 @@ final class MutantGenerator {
     }
 
     private static boolean isWanted(MutationDetails mutation, String line) {
-        return !SUGAR.matcher(line).matches() && (!mutation.getMutator().contains("NonVoid")
-                || STATEMENT.matcher(mutation.getDescription()).matches());
+        return !SUGAR.matcher(line).matches()
+                && (!mutation.getMutator().contains("NonVoid")
+                        || STATEMENT.matcher(mutation.getDescription()).matches());
     }
 
     private static void write(Path root, String type, byte[] bytes) throws IOException {
@@ -87,16 +99,22 @@ final class MutantGenerator {
     /** Returns the class with probes that record its coverage. */
     private static byte[] probed(String type, byte[] original) {
         var writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
-        new ClassReader(original).accept(new ClassVisitor(Opcodes.ASM9, writer) {
-            @Override
-            public MethodVisitor visitMethod(int access, String name, String descriptor, String generic, String[] all) {
-                MethodVisitor out = super.visitMethod(access, name, descriptor, generic, all);
-                var lines = new LineProbes(type, out);
-                MethodVisitor chain = lines;
-                for (TypeNarrowing one : TypeNarrowing.values()) chain = one.probing(chain, out, () -> lines.place);
-                return chain;
-            }
-        }, 0);
+        new ClassReader(original)
+                .accept(
+                        new ClassVisitor(Opcodes.ASM9, writer) {
+                            @Override
+                            public MethodVisitor visitMethod(
+                                    int access, String name, String descriptor, String generic, String[] all) {
+                                MethodVisitor out = super.visitMethod(access, name, descriptor, generic, all);
+                                var lines = new LineProbes(type, out);
+                                MethodVisitor chain = lines;
+                                for (TypeNarrowing one : TypeNarrowing.values()) {
+                                    chain = one.probing(chain, out, () -> lines.place);
+                                }
+                                return chain;
+                            }
+                        },
+                        0);
         return writer.toByteArray();
     }
 

@@ -37,7 +37,8 @@ final class PlainCluster implements AutoCloseable {
 
     /** Returns why a primary and a replica do not respond to their first requests. Wrong values are left to Minos. */
     Optional<String> startFailure() throws InterruptedException {
-        try (JsonSocket primary = start(); JsonSocket replica = start()) {
+        try (JsonSocket primary = start();
+                JsonSocket replica = start()) {
             for (JsonSocket node : List.of(primary, replica)) {
                 for (String type : List.of("write", "read", "cas")) {
                     var response = node.call(Map.of("type", type, "key", "a", "value", 1, "from", 1, "to", 2));
@@ -54,9 +55,25 @@ final class PlainCluster implements AutoCloseable {
     JsonSocket start() throws IOException, InterruptedException {
         String id = Integer.toString(nodes.size() + 1);
         Path log = Files.writeString(directory.resolve("n" + id + ".log"), "");
-        var node = new BenchProcess(JavaCommand.of("-Xmx256m", "-Xrs", "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1", "-cp", classPath, PlainServer.class.getName(), id,
-                directory.resolve("n" + id).toString(), HOST, "0", "0", HOST, primaryPort), Map.of(), log, START_MAX);
+        var node = new BenchProcess(
+                JavaCommand.of(
+                        "-Xmx256m",
+                        "-Xrs",
+                        "-XX:+UseSerialGC",
+                        "-XX:TieredStopAtLevel=1",
+                        "-cp",
+                        classPath,
+                        PlainServer.class.getName(),
+                        id,
+                        directory.resolve("n" + id).toString(),
+                        HOST,
+                        "0",
+                        "0",
+                        HOST,
+                        primaryPort),
+                Map.of(),
+                log,
+                START_MAX);
         nodes.add(node);
         Deadline deadline = Deadline.after(START_MAX);
         while (!node.process().waitFor(10, TimeUnit.MILLISECONDS) && !deadline.hasPassed()) {

@@ -40,8 +40,13 @@ final class StageRunner {
         var whole = new StoreStage("plan", StoreStage.read("store.yaml"), List.of(), 0);
         Path file = Files.createDirectories(runs).resolve("plan.yaml");
         for (String feature : StoreStage.newerFeatures()) {
-            write(file, StoreBuilds.ORIGINAL, whole,
-                    StoreStage.newerFeatures().stream().filter(other -> !other.equals(feature)).toList());
+            write(
+                    file,
+                    StoreBuilds.ORIGINAL,
+                    whole,
+                    StoreStage.newerFeatures().stream()
+                            .filter(other -> !other.equals(feature))
+                            .toList());
             List<String> command = List.of("run", file.toString(), "--dry-run");
             OptionalInt code = minos.execute(runs.resolve("plan.log"), command, () -> false);
             if (code.equals(OptionalInt.of(ExitCodes.USAGE))) omitted.add(feature);
@@ -55,7 +60,8 @@ final class StageRunner {
     }
 
     Optional<String> startFailure(String build) throws IOException, InterruptedException {
-        try (var cluster = new PlainCluster(builds.classPath(build), emptied(runs.resolve(build)).resolve("start"))) {
+        try (var cluster = new PlainCluster(
+                builds.classPath(build), emptied(runs.resolve(build)).resolve("start"))) {
             return cluster.startFailure();
         }
     }
@@ -66,8 +72,10 @@ final class StageRunner {
         Path file = directory.resolve("scenario.yaml");
         Path console = directory.resolve("console.log");
         write(file, build, stage, omitted);
-        List<String> command = new ArrayList<>(stage.sweepStates() == 0 ? List.of("run")
-                : List.of("sweep", "--states=" + stage.sweepStates(), "--time-limit=2m"));
+        List<String> command = new ArrayList<>(
+                stage.sweepStates() == 0
+                        ? List.of("run")
+                        : List.of("sweep", "--states=" + stage.sweepStates(), "--time-limit=2m"));
         // Each stage has a seed of its own, and so other draws.
         long stageSeed = Math.floorMod(31 * seed + stage.name().hashCode(), 1_000_000_000);
         command.addAll(List.of(file.toString(), "--fail-fast", "--seed=" + stageSeed, "--out=" + directory + "/run"));
@@ -87,22 +95,29 @@ final class StageRunner {
             FileTrees.delete(directory.resolve("run"));
             return new Result(fate, "");
         }
-        String said = Files.readAllLines(console).stream().filter(line -> line.matches("(minos|" + fate + "): .*"))
-                .map(line -> line.split(": ", 2)[1]).findFirst().orElse("see " + console);
+        String said = Files.readAllLines(console).stream()
+                .filter(line -> line.matches("(minos|" + fate + "): .*"))
+                .map(line -> line.split(": ", 2)[1])
+                .findFirst()
+                .orElse("see " + console);
         return new Result(fate, stage.name() + ": " + said.replaceFirst("(.{" + DETAIL_CHARACTERS_MAX + "}).+", "$1…"));
     }
 
     private void write(Path file, String build, StoreStage stage, List<String> without) throws IOException {
         ObjectNode scenario = stage.without(without);
-        scenario.putObject("parameters").put("java", JavaCommand.PROGRAM).put("classes", builds.classPath(build))
-                .put("adapter", builds.adapter().toString()).put("coverage", coverage(stage).toString());
+        scenario.putObject("parameters")
+                .put("java", JavaCommand.PROGRAM)
+                .put("classes", builds.classPath(build))
+                .put("adapter", builds.adapter().toString())
+                .put("coverage", coverage(stage).toString());
         StoreStage.YAML.writeValue(file.toFile(), scenario);
     }
 
     private static boolean hasCrashed(Path run) {
         return Stream.of("n1.log", "n2.log").anyMatch(log -> {
             try {
-                return Files.readString(run.resolve("nodes").resolve(log), ISO_8859_1).contains("\n\tat ");
+                return Files.readString(run.resolve("nodes").resolve(log), ISO_8859_1)
+                        .contains("\n\tat ");
             } catch (IOException notStarted) {
                 return false;
             }

@@ -41,10 +41,13 @@ final class StoreBuilds {
         }
         Files.write(directory.resolve("gson.jar"), Files.readAllBytes(libraries.resolve("gson.jar")));
         Files.write(adapter(), resource("adapter.pl"));
-        List<String> command = JavaCommand.of("-XX:TieredStopAtLevel=1", "-cp",
+        List<String> command = JavaCommand.of(
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
                 libraries.resolve("pitest.jar") + ":" + System.getProperty("java.class.path"),
                 getClass().getPackageName() + ".MutantGenerator",
-                module.resolve("src/main/java/" + StoreMutant.PACKAGE).toString(), directory.toString());
+                module.resolve("src/main/java/" + StoreMutant.PACKAGE).toString(),
+                directory.toString());
         try (var pit = new BenchProcess(command, Map.of(), directory.resolve("generator.log"), Duration.ZERO)) {
             if (!pit.awaitEnd(Duration.ofMinutes(5)) || pit.process().exitValue() != 0) {
                 throw new IOException("could not generate the mutants: see " + directory.resolve("generator.log"));
@@ -66,8 +69,11 @@ final class StoreBuilds {
     }
 
     StoreMutant named(String name) {
-        return mutants.stream().filter(mutant -> mutant.name().equals(name)).findFirst().orElseThrow(
-                () -> new ScenarioException("there is no mutant \"" + name + "\": --list prints their names"));
+        return mutants.stream()
+                .filter(mutant -> mutant.name().equals(name))
+                .findFirst()
+                .orElseThrow(
+                        () -> new ScenarioException("there is no mutant \"" + name + "\": --list prints their names"));
     }
 
     String classPath(String build) {

@@ -33,8 +33,8 @@ public final class StoreMutationBench implements AutoCloseable {
             throws IOException, InterruptedException {
         for (Path home : List.of(checkout, judge)) {
             if (!Files.isDirectory(home.resolve("scenarios/target/lib"))) {
-                throw new ScenarioException("bench store-mutations needs a built checkout of Minos, and " + home
-                        + " is none");
+                throw new ScenarioException(
+                        "bench store-mutations needs a built checkout of Minos, and " + home + " is none");
             }
         }
         claim(out, "--minos " + judge + " --seed " + seed);
@@ -79,7 +79,8 @@ public final class StoreMutationBench implements AutoCloseable {
         }
         terminal.accept("");
         for (StoreMutant mutant : chosen) {
-            ledger.get(mutant.name()).map(Result::fate)
+            ledger.get(mutant.name())
+                    .map(Result::fate)
                     .filter(fate -> fate != Fate.INVALID && fate != Fate.DOES_NOT_START)
                     .ifPresent(fate -> terminal.accept(fate + " " + mutant.describe()));
         }
@@ -94,7 +95,8 @@ public final class StoreMutationBench implements AutoCloseable {
             String name = "coverage of " + stage.name();
             if (!hasPassed(name)) note(name, runner.run(StoreBuilds.PROBED, stage));
             if (!hasPassed(name)) {
-                throw new HarnessFailure("the unchanged store did not pass: see " + runner.coverage(stage).getParent());
+                throw new HarnessFailure("the unchanged store did not pass: see "
+                        + runner.coverage(stage).getParent());
             }
             coverage.put(stage, Set.copyOf(Files.readAllLines(runner.coverage(stage))));
         }
@@ -104,9 +106,11 @@ public final class StoreMutationBench implements AutoCloseable {
     /** Returns the stages in which a mutant can differ from the original. */
     static List<StoreStage> stages(StoreMutant mutant, Map<StoreStage, Set<String>> coverage) {
         if (coverage.values().stream().noneMatch(reached -> reached.contains(mutant.trigger()))) return List.of();
-        List<StoreStage> reaching =
-                coverage.keySet().stream().filter(stage -> coverage.get(stage).contains(mutant.place())).toList();
-        List<StoreStage> fitting = reaching.stream().filter(stage -> stage.tries(mutant)).toList();
+        List<StoreStage> reaching = coverage.keySet().stream()
+                .filter(stage -> coverage.get(stage).contains(mutant.place()))
+                .toList();
+        List<StoreStage> fitting =
+                reaching.stream().filter(stage -> stage.tries(mutant)).toList();
         return fitting.isEmpty() ? reaching : fitting;
     }
 
@@ -160,7 +164,8 @@ public final class StoreMutationBench implements AutoCloseable {
 
     private void show(String name) {
         Result result = ledger.get(name).orElseThrow();
-        terminal.accept(String.format(Locale.ROOT, "%-15s %-30s %s", result.fate(), name, result.detail()).strip());
+        terminal.accept(String.format(Locale.ROOT, "%-15s %-30s %s", result.fate(), name, result.detail())
+                .strip());
     }
 
     @Override

@@ -30,7 +30,10 @@ record StoreStage(String name, ObjectNode scenario, List<String> classes, int sw
             ObjectNode scenario = read("store.yaml").setAll((ObjectNode) stage.get("scenario"));
             if (stage.has("nodes")) scenario.withObject("/cluster").set("nodes", stage.get("nodes"));
             keepWorkloads(scenario, kind -> !words(stage.path("without")).contains(kind));
-            stages.add(new StoreStage(stage.get("name").asText(), scenario, words(stage.path("classes")),
+            stages.add(new StoreStage(
+                    stage.get("name").asText(),
+                    scenario,
+                    words(stage.path("classes")),
                     stage.path("sweepStates").asInt()));
         }
         return stages;
@@ -58,7 +61,8 @@ record StoreStage(String name, ObjectNode scenario, List<String> classes, int sw
     /** Returns each fault that the control cannot have, with the reason. */
     static List<String> inapplicable() throws IOException {
         return read("runs.yaml").at("/control/inapplicable").properties().stream()
-                .map(fault -> fault.getKey() + ": " + fault.getValue().asText()).toList();
+                .map(fault -> fault.getKey() + ": " + fault.getValue().asText())
+                .toList();
     }
 
     static List<String> newerFeatures() throws IOException {
@@ -79,7 +83,9 @@ record StoreStage(String name, ObjectNode scenario, List<String> classes, int sw
 
     private static ObjectNode under(String kind, JsonNode control) throws IOException {
         ObjectNode scenario = read("store.yaml").put("duration", "5s");
-        if (words(control.get("namespaces")).contains(kind)) scenario.withObject("/cluster").put("hosts", "namespaces");
+        if (words(control.get("namespaces")).contains(kind)) {
+            scenario.withObject("/cluster").put("hosts", "namespaces");
+        }
         ObjectNode fault = YAML.createObjectNode().put("kind", kind).put("for", "1s");
         if (control.get("fields").get(kind) instanceof ObjectNode fields) fault.setAll(fields);
         ArrayNode faults = scenario.putArray("faults");
@@ -93,7 +99,8 @@ record StoreStage(String name, ObjectNode scenario, List<String> classes, int sw
     }
 
     private static void keepWorkloads(ObjectNode scenario, Predicate<String> wanted) {
-        scenario.withArray("/workloads").removeIf(workload -> !wanted.test(workload.get("kind").asText()));
+        scenario.withArray("/workloads")
+                .removeIf(workload -> !wanted.test(workload.get("kind").asText()));
     }
 
     private static List<String> words(JsonNode list) {

@@ -16,7 +16,9 @@ import java.util.stream.Stream;
 /** The results so far, one on each line of a file. A later result replaces an earlier one of the same name. */
 final class TrialLedger {
     enum Fate {
-        INVALID, VALID, UNKNOWN,
+        INVALID,
+        VALID,
+        UNKNOWN,
         /** No stage executes the mutant's line, or has a value that its narrowed type cannot hold. */
         UNREACHED,
         DOES_NOT_START,
@@ -33,9 +35,11 @@ final class TrialLedger {
         this.file = file;
         for (String line : Files.exists(file) ? Files.readAllLines(file) : List.<String>of()) {
             String[] fields = line.split("\t", 3);
-            Fate fate = Stream.of(Fate.values()).filter(one -> fields.length == 3 && one.name().equals(fields[1]))
-                    .findFirst().orElseThrow(() -> new ScenarioException(
-                            file + " has the damaged line \"" + line + "\": delete it"));
+            Fate fate = Stream.of(Fate.values())
+                    .filter(one -> fields.length == 3 && one.name().equals(fields[1]))
+                    .findFirst()
+                    .orElseThrow(
+                            () -> new ScenarioException(file + " has the damaged line \"" + line + "\": delete it"));
             results.put(fields[0], new Result(fate, fields[2]));
         }
     }
@@ -45,15 +49,22 @@ final class TrialLedger {
     }
 
     void put(String name, Result result) throws IOException {
-        Files.writeString(file, name + "\t" + result.fate + "\t" + result.detail.replaceAll("\\s+", " ") + "\n",
-                StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        Files.writeString(
+                file,
+                name + "\t" + result.fate + "\t" + result.detail.replaceAll("\\s+", " ") + "\n",
+                StandardOpenOption.CREATE,
+                StandardOpenOption.APPEND);
         results.put(name, result);
     }
 
     /** Counts the results of these names by their fate. */
     String tally(List<String> names) {
-        return names.stream().flatMap(name -> get(name).stream())
-                .collect(Collectors.groupingBy(Result::fate, TreeMap::new, Collectors.counting())).entrySet().stream()
-                .map(fate -> fate.getValue() + " " + fate.getKey()).collect(Collectors.joining(", "));
+        return names.stream()
+                .flatMap(name -> get(name).stream())
+                .collect(Collectors.groupingBy(Result::fate, TreeMap::new, Collectors.counting()))
+                .entrySet()
+                .stream()
+                .map(fate -> fate.getValue() + " " + fate.getKey())
+                .collect(Collectors.joining(", "));
     }
 }

@@ -55,8 +55,8 @@ enum TypeNarrowing implements MethodMutatorFactory {
             out.visitInsn(duplicate);
             narrow(out);
             out.visitLdcInsn(line.get() + "-" + getName());
-            out.visitMethodInsn(Opcodes.INVOKESTATIC, HOOKS, "reachIfChanged",
-                    "(" + type + type + "Ljava/lang/String;)V", false);
+            out.visitMethodInsn(
+                    Opcodes.INVOKESTATIC, HOOKS, "reachIfChanged", "(" + type + type + "Ljava/lang/String;)V", false);
         });
     }
 

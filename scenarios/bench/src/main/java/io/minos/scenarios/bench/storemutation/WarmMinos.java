@@ -28,11 +28,20 @@ final class WarmMinos implements AutoCloseable {
         Files.createDirectories(loop.getParent());
         Files.write(loop, StoreBuilds.resource(loop.getFileName().toString()));
         // An older Minos needs minos.untilEvidence to go on with a load until it has its evidence.
-        builder = new ProcessBuilder(JavaCommand.of("-XX:TieredStopAtLevel=1", "-XX:ReservedCodeCacheSize=240m",
-                "-XX:+UseSerialGC", "-XX:+ExitOnOutOfMemoryError", "-XX:+DisplayVMOutputToStderr", "-Xlog:disable",
-                "-Dminos.home=" + checkout, "-Dminos.untilEvidence=true", "-cp", directory + ":" + jars + "/*",
-                CommandLoop.class.getName()))
-                .redirectError(ProcessBuilder.Redirect.appendTo(directory.resolve("errors.log").toFile()));
+        builder = new ProcessBuilder(JavaCommand.of(
+                        "-XX:TieredStopAtLevel=1",
+                        "-XX:ReservedCodeCacheSize=240m",
+                        "-XX:+UseSerialGC",
+                        "-XX:+ExitOnOutOfMemoryError",
+                        "-XX:+DisplayVMOutputToStderr",
+                        "-Xlog:disable",
+                        "-Dminos.home=" + checkout,
+                        "-Dminos.untilEvidence=true",
+                        "-cp",
+                        directory + ":" + jars + "/*",
+                        CommandLoop.class.getName()))
+                .redirectError(ProcessBuilder.Redirect.appendTo(
+                        directory.resolve("errors.log").toFile()));
     }
 
     /** Returns the exit code, or nothing if Minos died or had to be ended. */
@@ -40,7 +49,9 @@ final class WarmMinos implements AutoCloseable {
             throws IOException, InterruptedException {
         if (process == null) process = builder.start();
         Files.writeString(console, "");
-        process.outputWriter(UTF_8).append(console + "\0" + String.join("\0", arguments) + "\n").flush();
+        process.outputWriter(UTF_8)
+                .append(console + "\0" + String.join("\0", arguments) + "\n")
+                .flush();
         BufferedReader codes = process.inputReader(UTF_8);
         Deadline deadline = Deadline.after(COMMAND_MAX);
         while (!process.waitFor(100, TimeUnit.MILLISECONDS) && !deadline.hasPassed()) {

@@ -20,16 +20,31 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Timeout(120)
 class ArrivalBenchTest {
     private static Event event(Event.Type type, long millis, @Nullable Long arrivedNanos, @Nullable String error) {
-        return new Event(0, millis * 1_000_000, "0", "n1", type, F.READ, new Action.Read("k"), error, null, null,
-                arrivedNanos, null);
+        return new Event(
+                0,
+                millis * 1_000_000,
+                "0",
+                "n1",
+                type,
+                F.READ,
+                new Action.Read("k"),
+                error,
+                null,
+                null,
+                arrivedNanos,
+                null);
     }
 
     @Test
     void a_request_that_was_not_sent_is_neither_sent_nor_open() {
         var meter = new ArrivalMeter();
-        List.of(event(Event.Type.INVOKE, 1, 0L, null), event(Event.Type.INVOKE, 2, 0L, null),
-                event(Event.Type.INVOKE, 30, 0L, null), event(Event.Type.FAIL, 30, null, ArrivalAccount.NO_FREE_CLIENT),
-                event(Event.Type.INFO, 40, null, "timeout")).forEach(meter::observe);
+        List.of(
+                        event(Event.Type.INVOKE, 1, 0L, null),
+                        event(Event.Type.INVOKE, 2, 0L, null),
+                        event(Event.Type.INVOKE, 30, 0L, null),
+                        event(Event.Type.FAIL, 30, null, ArrivalAccount.NO_FREE_CLIENT),
+                        event(Event.Type.INFO, 40, null, "timeout"))
+                .forEach(meter::observe);
 
         ArrivalMeter.Reading reading = meter.read();
 
@@ -41,8 +56,8 @@ class ArrivalBenchTest {
 
     @ParameterizedTest
     @CsvSource({"50000, 49800, 99, true", "50000, 49000, 1, false", "50000, 50000, 100, false", "100, 90, 1, true"})
-    void a_load_is_on_schedule_if_no_request_is_late_and_chance_explains_the_missing_ones(int planned, long sent,
-            double lateMillisMax, boolean expected) {
+    void a_load_is_on_schedule_if_no_request_is_late_and_chance_explains_the_missing_ones(
+            int planned, long sent, double lateMillisMax, boolean expected) {
         assertThat(ArrivalBench.isOnSchedule(new ArrivalMeter.Reading(sent, 1, 1, lateMillisMax), planned))
                 .isEqualTo(expected);
     }
@@ -53,7 +68,11 @@ class ArrivalBenchTest {
 
         new ArrivalBench(1_000_000, 4, Duration.ofMillis(150), Duration.ofMillis(50), directory, 1).run(lines::add);
 
-        assertThat(lines).filteredOn(line -> line.matches("(asynchronous|blocking) +0 ms .* [1-9][\\d,]*")).hasSize(3);
-        assertThat(lines).filteredOn(line -> line.startsWith("Minos fell behind its schedule")).hasSize(3);
+        assertThat(lines)
+                .filteredOn(line -> line.matches("(asynchronous|blocking) +0 ms .* [1-9][\\d,]*"))
+                .hasSize(3);
+        assertThat(lines)
+                .filteredOn(line -> line.startsWith("Minos fell behind its schedule"))
+                .hasSize(3);
     }
 }

@@ -44,13 +44,18 @@ class DetectionBenchTest {
 
     @TempDir
     private Path home;
+
     private final List<String> console = new CopyOnWriteArrayList<>();
 
     @BeforeEach
     void results() throws IOException {
         result("valid", "set", List.of());
         result("lost", "set", List.of(new Anomaly("lost", "A write is lost.", null, List.of(), List.of())));
-        result("gap", "watch", List.of(new Anomaly("reliable", "An event is missing.", null, List.of(), List.of()).shaped(Shapes.GAP_BELOW_COMPACTION)));
+        result(
+                "gap",
+                "watch",
+                List.of(new Anomaly("reliable", "An event is missing.", null, List.of(), List.of())
+                        .shaped(Shapes.GAP_BELOW_COMPACTION)));
     }
 
     @Test
@@ -67,8 +72,10 @@ class DetectionBenchTest {
         List<String> commands = commands();
         String table = Files.readString(out().resolve(DetectionDirectory.TABLE));
 
-        assertThat(commands).anyMatch(command -> command.matches(
-                "--mutant some-bug hunt --time-limit \\d+s --shrink 0s --seed 1 --out .*/hunt/some-bug/out --target reference"));
+        assertThat(commands)
+                .anyMatch(
+                        command -> command.matches(
+                                "--mutant some-bug hunt --time-limit \\d+s --shrink 0s --seed 1 --out .*/hunt/some-bug/out --target reference"));
         assertThat(out().resolve(DetectionDirectory.MARKDOWN)).content().contains("| 1 | set | reference: clean in");
         bench(launcher, limit).run(out(), 1);
         assertThat(commands()).isEqualTo(commands);
@@ -81,13 +88,15 @@ class DetectionBenchTest {
 
         assertThat(bench(launcher, Duration.ofHours(1)).run(out(), 1)).isFalse();
         assertThat(commands()).hasSize(6);
-        assertThat(console).contains("some-bug, hunt: given up, because it ended with exit code 254: minos: no such option "
-                + "(see hunt/some-bug/console.log)");
+        assertThat(console)
+                .contains("some-bug, hunt: given up, because it ended with exit code 254: minos: no such option "
+                        + "(see hunt/some-bug/console.log)");
     }
 
     @Test
     void a_hunt_that_hangs_is_started_again_and_then_given_up() throws Exception {
-        HuntLedger ledger = session(launcher("exec sleep 100"), HUNT, BUG, new HuntSession.Timeouts(POLL, POLL, LONG), any -> true);
+        HuntLedger ledger =
+                session(launcher("exec sleep 100"), HUNT, BUG, new HuntSession.Timeouts(POLL, POLL, LONG), any -> true);
 
         assertThat(ledger.processesStarted()).isEqualTo(3);
         assertThat(ledger.problem()).startsWith("it gave no result for");
@@ -97,11 +106,18 @@ class DetectionBenchTest {
     void no_process_is_left_even_if_it_ignores_sigterm() throws Exception {
         Path launcher = launcher("trap '' TERM; sleep 100 & echo $$ $! >pids; result valid \"$out/runs/1\"; wait");
 
-        session(launcher, HUNT, BUG, new HuntSession.Timeouts(POLL, LONG, POLL), ledger -> ledger.runs().isEmpty());
+        session(
+                launcher,
+                HUNT,
+                BUG,
+                new HuntSession.Timeouts(POLL, LONG, POLL),
+                ledger -> ledger.runs().isEmpty());
 
         for (String pid : Files.readString(home.resolve("pids")).strip().split(" ")) {
             // A zombie that nobody reaps has no command any more.
-            while (ProcessHandle.of(Long.parseLong(pid)).flatMap(process -> process.info().command()).isPresent()) {
+            while (ProcessHandle.of(Long.parseLong(pid))
+                    .flatMap(process -> process.info().command())
+                    .isPresent()) {
                 Thread.sleep(POLL.toMillis());
             }
         }
@@ -114,10 +130,21 @@ class DetectionBenchTest {
         SearchMethod fixed = new SearchMethod(true, 1, List.of());
         List<String> names = Catalogue.names();
 
-        session(launcher, fixed, DetectionSubject.UNCHANGED_NODE, PATIENT, ledger -> ledger.runs().size() < 2);
-        session(launcher, fixed, DetectionSubject.UNCHANGED_NODE, PATIENT, ledger -> ledger.runs().size() <= names.size());
+        session(
+                launcher,
+                fixed,
+                DetectionSubject.UNCHANGED_NODE,
+                PATIENT,
+                ledger -> ledger.runs().size() < 2);
+        session(
+                launcher,
+                fixed,
+                DetectionSubject.UNCHANGED_NODE,
+                PATIENT,
+                ledger -> ledger.runs().size() <= names.size());
 
-        List<String> expected = new ArrayList<>(names.stream().map(name -> "run " + name + " --seed 1").toList());
+        List<String> expected = new ArrayList<>(
+                names.stream().map(name -> "run " + name + " --seed 1").toList());
         expected.add("run " + names.get(0) + " --seed 2");
         assertThat(commands()).map(command -> command.split(" --out")[0]).isEqualTo(expected);
     }
@@ -126,7 +153,12 @@ class DetectionBenchTest {
     void a_fixed_release_is_seen_to_have_the_symptom_of_a_bug_that_its_report_does_not_name() throws Exception {
         DetectionSubject fixed = new DetectionSubject(DetectionSubject.Kind.RELEASE, "etcd", "3.5.36", "etcd:x");
 
-        HuntLedger ledger = session(launcher("result gap \"$out/runs/1\""), HUNT, fixed, PATIENT, now -> now.runs().isEmpty());
+        HuntLedger ledger = session(
+                launcher("result gap \"$out/runs/1\""),
+                HUNT,
+                fixed,
+                PATIENT,
+                now -> now.runs().isEmpty());
 
         assertThat(ledger.runs().get(0).symptoms()).isEqualTo(Map.of("etcd issue 17529", "watch"));
         assertThat(ledger.runs().get(0).unexplained()).hasSize(1);
@@ -136,21 +168,33 @@ class DetectionBenchTest {
     void a_directory_that_is_in_use_foreign_or_damaged_is_refused() throws Exception {
         try (DetectionDirectory directory = DetectionDirectory.open(out())) {
             directory.enter(HUNT, BUG);
-            assertThatThrownBy(() -> DetectionDirectory.open(out())).isInstanceOf(ScenarioException.class).hasMessageContaining("is running");
+            assertThatThrownBy(() -> DetectionDirectory.open(out()))
+                    .isInstanceOf(ScenarioException.class)
+                    .hasMessageContaining("is running");
         }
-        assertThatThrownBy(() -> DetectionDirectory.open(home)).isInstanceOf(ScenarioException.class).hasMessageContaining("other files");
+        assertThatThrownBy(() -> DetectionDirectory.open(home))
+                .isInstanceOf(ScenarioException.class)
+                .hasMessageContaining("other files");
         for (String damaged : List.of("", "{", "{}", "null")) {
             Files.writeString(out().resolve("hunt/some-bug").resolve(DetectionDirectory.LEDGER), damaged);
-            assertThatThrownBy(() -> DetectionDirectory.open(out())).isInstanceOf(ScenarioException.class).hasMessageContaining("is damaged");
+            assertThatThrownBy(() -> DetectionDirectory.open(out()))
+                    .isInstanceOf(ScenarioException.class)
+                    .hasMessageContaining("is damaged");
         }
     }
 
     private DetectionBench bench(Path launcher, Duration limit) {
-        return new DetectionBench(launcher, new DetectionPlan(HUNT, List.of(BUG), List.of(), limit), console::add, PATIENT);
+        return new DetectionBench(
+                launcher, new DetectionPlan(HUNT, List.of(BUG), List.of(), limit), console::add, PATIENT);
     }
 
-    private HuntLedger session(Path launcher, SearchMethod method, DetectionSubject subject, HuntSession.Timeouts timeouts,
-            Predicate<HuntLedger> isWanted) throws IOException, InterruptedException {
+    private HuntLedger session(
+            Path launcher,
+            SearchMethod method,
+            DetectionSubject subject,
+            HuntSession.Timeouts timeouts,
+            Predicate<HuntLedger> isWanted)
+            throws IOException, InterruptedException {
         try (DetectionDirectory directory = DetectionDirectory.open(out())) {
             directory.enter(method, subject);
             return new HuntSession(launcher, directory, directory.ledgers().get(0), timeouts, isWanted).run(LONG);
@@ -173,9 +217,18 @@ class DetectionBenchTest {
 
     private void result(String name, String check, List<Anomaly> anomalies) throws IOException {
         Verdict verdict = anomalies.isEmpty() ? Verdict.VALID : Verdict.INVALID;
-        CheckResult result = new CheckResult(check, "It holds.", verdict, "It was checked.", anomalies, anomalies.size(), Map.of(), 0);
-        Files.writeString(home.resolve(name + ".json"), JudgementFile.toJson(new Judgement(Judgement.FORMAT_VERSION, verdict, "It was judged.",
-                Map.of(), List.of(result), List.of(), new Judgement.Availability(List.of(), List.of(), List.of()),
-                new Judgement.Counts(1, 1, 0, 0, Map.of()))));
+        CheckResult result = new CheckResult(
+                check, "It holds.", verdict, "It was checked.", anomalies, anomalies.size(), Map.of(), 0);
+        Files.writeString(
+                home.resolve(name + ".json"),
+                JudgementFile.toJson(new Judgement(
+                        Judgement.FORMAT_VERSION,
+                        verdict,
+                        "It was judged.",
+                        Map.of(),
+                        List.of(result),
+                        List.of(),
+                        new Judgement.Availability(List.of(), List.of(), List.of()),
+                        new Judgement.Counts(1, 1, 0, 0, Map.of()))));
     }
 }

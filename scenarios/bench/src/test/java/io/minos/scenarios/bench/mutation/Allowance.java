@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param fault is in force from the first event of a history to its last, so that it may excuse anything
  */
-record Allowance(String name, Guarantees guarantees, @Nullable FaultKind fault) {
+record Allowance(
+        String name, Guarantees guarantees, @Nullable FaultKind fault) {
     private static final String FAULT_ID = "excusing";
 
     /** Returns the excuses, the weaker reads and the weaker isolation levels. */
@@ -39,7 +40,8 @@ record Allowance(String name, Guarantees guarantees, @Nullable FaultKind fault) 
             }
         }
         all.add(new Allowance("durable: false", strongest.losingUnder(List.of()), FaultKind.KILL));
-        all.add(new Allowance("reads: eventual, durable: false",
+        all.add(new Allowance(
+                "reads: eventual, durable: false",
                 strongest.at(Reads.EVENTUAL, Reads.EVENTUAL.defaultIsolation()).losingUnder(List.of("kill")),
                 FaultKind.KILL));
         for (Reads reads : EnumSet.complementOf(EnumSet.of(strongest.reads()))) {
@@ -52,7 +54,9 @@ record Allowance(String name, Guarantees guarantees, @Nullable FaultKind fault) 
     }
 
     private static Set<FaultTrait> traits(FaultKind kind) {
-        return Set.copyOf(Stream.of(FaultTrait.values()).filter(trait -> kind.definition().has(trait)).toList());
+        return Set.copyOf(Stream.of(FaultTrait.values())
+                .filter(trait -> kind.definition().has(trait))
+                .toList());
     }
 
     boolean has(FaultTrait trait) {
@@ -67,18 +71,31 @@ record Allowance(String name, Guarantees guarantees, @Nullable FaultKind fault) 
         guarantees.writeTo(run);
         List<Event> copy = new ArrayList<>(List.of(note(0, first.timeNanos(), Event.RUNNER, F.RUN, run)));
         if (fault != null) {
-            ObjectNode injection = JsonNodeFactory.instance.objectNode().put("id", FAULT_ID).put("kind", fault.text());
+            ObjectNode injection =
+                    JsonNodeFactory.instance.objectNode().put("id", FAULT_ID).put("kind", fault.text());
             injection.putArray("target").add(run.path("nodes").path(0).asText("n1"));
             new FaultFacts(traits(fault), List.of()).writeTo(injection);
             copy.add(note(1, first.timeNanos(), Event.NEMESIS, F.FAULT_INJECT, injection));
         }
         for (Event event : events.subList(hasRun ? 1 : 0, events.size())) {
-            copy.add(new Event(event.index() + 2, event.timeNanos(), event.process(), event.node(), event.type(),
-                    event.f(), event.said(), event.error(), event.facts()));
+            copy.add(new Event(
+                    event.index() + 2,
+                    event.timeNanos(),
+                    event.process(),
+                    event.node(),
+                    event.type(),
+                    event.f(),
+                    event.said(),
+                    event.error(),
+                    event.facts()));
         }
         if (fault != null) {
             Event last = copy.get(copy.size() - 1);
-            copy.add(note(last.index() + 1, last.timeNanos(), Event.NEMESIS, F.FAULT_HEALED,
+            copy.add(note(
+                    last.index() + 1,
+                    last.timeNanos(),
+                    Event.NEMESIS,
+                    F.FAULT_HEALED,
                     JsonNodeFactory.instance.objectNode().put("id", FAULT_ID).put("effective", true)));
         }
         return copy;

@@ -47,7 +47,11 @@ final class ApiCallRules {
         for (Operation operation : history.operations(ApiCall.class)) {
             ApiCall call = (ApiCall) operation.action();
             NavigableSet<Long> reads = fullReads.computeIfAbsent(call.space(), absent -> new TreeSet<>(Set.of(1L)));
-            if (operation.ok() && call.request().equals(((ApiCall) FinalReads.ofKeySpace(call.space()).asked()).request())) {
+            if (operation.ok()
+                    && call.request()
+                            .equals(((ApiCall)
+                                            FinalReads.ofKeySpace(call.space()).asked())
+                                    .request())) {
                 reads.add(operation.revision());
             }
         }
@@ -58,29 +62,40 @@ final class ApiCallRules {
         return switch (site.field()) {
             case "ApiCall.space" -> KeyValueRules.byType(site);
             case "ApiCall.rpc" -> List.of(site.to("changed", call.rpc().equals("Put") ? "Range" : "Put"));
-            case "ApiCall.request" -> List.of(site.to("changed", call.request().<ObjectNode>deepCopy().put("key", call.space() + "?")));
-            case "ApiCall.response" -> isCertain(call, site.operation().revision()) ? ofResponse(site, call, random) : List.of();
-            case "Event.type" -> call.rpc().equals("Range") && !call.request().has("revision") ? refusals(site) : List.of();
+            case "ApiCall.request" ->
+                List.of(site.to("changed", call.request().<ObjectNode>deepCopy().put("key", call.space() + "?")));
+            case "ApiCall.response" ->
+                isCertain(call, site.operation().revision()) ? ofResponse(site, call, random) : List.of();
+            case "Event.type" ->
+                call.rpc().equals("Range") && !call.request().has("revision") ? refusals(site) : List.of();
             default -> List.of();
         };
     }
 
     private static List<HistoryMutation> refusals(FieldSite site) {
-        return Stream.of("compacted", "future-revision", "empty-key", "request-too-large").map(site::refused).toList();
+        return Stream.of("compacted", "future-revision", "empty-key", "request-too-large")
+                .map(site::refused)
+                .toList();
     }
 
     /** Returns whether no indeterminate write can have come between an earlier full read and what the call shows. */
     private boolean isCertain(ApiCall call, long revision) {
-        return LongStream.concat(LongStream.of(revision), call.request().findValues("revision").stream().mapToLong(JsonNode::asLong))
+        return LongStream.concat(
+                        LongStream.of(revision),
+                        call.request().findValues("revision").stream().mapToLong(JsonNode::asLong))
                 .filter(at -> at > 0 && at <= revision)
                 .allMatch(at -> isCertain(call.space(), at));
     }
 
     /** Returns the same of a revision, in the key space that contains this key or prefix. */
     boolean isCertain(String key, long revision) {
-        long read = fullReads.entrySet().stream().filter(space -> key.startsWith(space.getKey()))
-                .mapToLong(space -> Objects.requireNonNullElse(space.getValue().lower(revision), 1L)).max().orElse(1);
-        return LongStream.rangeClosed(read + 1, revision).allMatch(between -> writes.owner(between).isPresent());
+        long read = fullReads.entrySet().stream()
+                .filter(space -> key.startsWith(space.getKey()))
+                .mapToLong(space -> Objects.requireNonNullElse(space.getValue().lower(revision), 1L))
+                .max()
+                .orElse(1);
+        return LongStream.rangeClosed(read + 1, revision)
+                .allMatch(between -> writes.owner(between).isPresent());
     }
 
     private static List<HistoryMutation> ofResponse(FieldSite site, ApiCall call, RandomGenerator random) {
@@ -88,12 +103,18 @@ final class ApiCallRules {
         return edits(type, (ObjectNode) Objects.requireNonNull(call.response()), true, random).stream()
                 // The server may choose any id, and etcd 3.7 leaves the leases out of a keys-only range.
                 .filter(edit -> call.request().has("ID") || !edit.field().endsWith(".ID"))
-                .filter(edit -> !(edit.field().endsWith(".lease") && edit.what().equals("cleared")
+                .filter(edit -> !(edit.field().endsWith(".lease")
+                        && edit.what().equals("cleared")
                         && call.request().findValue("keys_only") != null))
                 // Keys that sort as equal may come in any order, and a limit may cut between them.
                 .filter(edit -> !edit.what().equals("swapped") || call.request().findValue("sort_target") == null)
-                .map(edit -> new HistoryMutation(site.field(), site.event().f() + "." + edit.field(), edit.what(),
-                        site.operation().index(), site.event().index(), Optional.of(site.replace().apply(edit.response()))))
+                .map(edit -> new HistoryMutation(
+                        site.field(),
+                        site.event().f() + "." + edit.field(),
+                        edit.what(),
+                        site.operation().index(),
+                        site.event().index(),
+                        Optional.of(site.replace().apply(edit.response()))))
                 .toList();
     }
 
@@ -119,8 +140,13 @@ final class ApiCallRules {
             }
             if (value.isContainerNode() && field.getJavaType() == JavaType.MESSAGE) {
                 int at = random.nextInt(Math.max(1, value.size()));
-                for (Edit inner : edits(field.getMessageType(), (ObjectNode) (value.isArray() ? value.get(at) : value), false, random)) {
-                    JsonNode other = value.isArray() ? replaced((ArrayNode) value, at, inner.response()) : inner.response();
+                for (Edit inner : edits(
+                        field.getMessageType(),
+                        (ObjectNode) (value.isArray() ? value.get(at) : value),
+                        false,
+                        random)) {
+                    JsonNode other =
+                            value.isArray() ? replaced((ArrayNode) value, at, inner.response()) : inner.response();
                     edits.add(new Edit(inner.field(), inner.what(), with.apply(other)));
                 }
             }

@@ -43,7 +43,8 @@ final class ExcusedMutations {
             List<HistoryMutation> chosen = new ArrayList<>();
             for (HistoryMutation mutation : mutations) {
                 String kind = InexcusableRules.kind(mutation);
-                if (Math.floorMod(kind.hashCode() + i, oneIn) == 0 && history.isImpossible(mutation, allowance)
+                if (Math.floorMod(kind.hashCode() + i, oneIn) == 0
+                        && history.isImpossible(mutation, allowance)
                         && judged.add(allowance.name() + " " + kind)) {
                     chosen.add(mutation);
                 }
@@ -66,7 +67,12 @@ final class ExcusedMutations {
 
     /** Returns a sentence with the totals. */
     String summary() {
-        return String.format(Locale.ROOT, "Under %d excuses and weaker guarantees: %,d copies that no loss, repetition"
-                + " or delay explains, and %,d wrong verdicts.", allowances.size(), copies, wrong.size());
+        return String.format(
+                Locale.ROOT,
+                "Under %d excuses and weaker guarantees: %,d copies that no loss, repetition"
+                        + " or delay explains, and %,d wrong verdicts.",
+                allowances.size(),
+                copies,
+                wrong.size());
     }
 }

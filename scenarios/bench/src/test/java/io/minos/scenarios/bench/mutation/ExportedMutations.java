@@ -26,11 +26,14 @@ public final class ExportedMutations {
         for (int h = 0; h < HistoryMutationTest.HISTORIES.size(); h++) {
             History history = withRunEvent(HistoryMutationTest.HISTORIES.get(h));
             write(group, h + "", history.events());
-            List<HistoryMutation> mutations = new ArrayList<>(TrueHistory.of("", history).mutations(1, seed));
+            List<HistoryMutation> mutations =
+                    new ArrayList<>(TrueHistory.of("", history).mutations(1, seed));
             Collections.shuffle(mutations, new Random(seed));
             for (int i = 0; i < Math.min(eachMax, mutations.size()); i++) {
                 HistoryMutation mutation = mutations.get(i);
-                write(group, h + "." + i + "." + mutation.describe().replaceAll("[^\\w.-]+", "_"),
+                write(
+                        group,
+                        h + "." + i + "." + mutation.describe().replaceAll("[^\\w.-]+", "_"),
                         mutation.applyTo(history.events()));
             }
         }
@@ -40,11 +43,19 @@ public final class ExportedMutations {
     private static History withRunEvent(History history) {
         if (history.events().get(0).f().equals(F.RUN)) return history;
         List<Event> events = new ArrayList<>();
-        events.add(new Event(0, 0, "runner", null, Event.Type.INFO, F.RUN, JsonNodeFactory.instance.objectNode(), null,
-                null));
+        events.add(new Event(
+                0, 0, "runner", null, Event.Type.INFO, F.RUN, JsonNodeFactory.instance.objectNode(), null, null));
         for (Event event : history.events()) {
-            events.add(new Event(event.index() + 1, event.timeNanos(), event.process(), event.node(), event.type(),
-                    event.f(), event.value(), event.error(), event.facts()));
+            events.add(new Event(
+                    event.index() + 1,
+                    event.timeNanos(),
+                    event.process(),
+                    event.node(),
+                    event.type(),
+                    event.f(),
+                    event.value(),
+                    event.error(),
+                    event.facts()));
         }
         return History.of(events);
     }

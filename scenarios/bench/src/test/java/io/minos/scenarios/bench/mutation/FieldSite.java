@@ -17,12 +17,21 @@ import org.jspecify.annotations.Nullable;
  * @param parents the values that contain the field, the innermost last
  * @param replace returns the event with another value in this field
  */
-record FieldSite(Event event, Operation operation, String field, String path, List<Object> parents, @Nullable Object value,
+record FieldSite(
+        Event event,
+        Operation operation,
+        String field,
+        String path,
+        List<Object> parents,
+        @Nullable Object value,
         Function<@Nullable Object, Event> replace) {
 
     /** Returns the innermost value of this type that contains the field. */
     <T> Optional<T> within(Class<T> type) {
-        return parents.stream().filter(type::isInstance).reduce((outer, inner) -> inner).map(type::cast);
+        return parents.stream()
+                .filter(type::isInstance)
+                .reduce((outer, inner) -> inner)
+                .map(type::cast);
     }
 
     <T> T parent(Class<T> type) {
@@ -35,15 +44,24 @@ record FieldSite(Event event, Operation operation, String field, String path, Li
 
     /** Returns the mutation that puts this value into the field. */
     HistoryMutation to(String edit, @Nullable Object other) {
-        return new HistoryMutation(field, path, edit, operation.index(), event.index(), Optional.of(replace.apply(other)));
+        return new HistoryMutation(
+                field, path, edit, operation.index(), event.index(), Optional.of(replace.apply(other)));
     }
 
     /** Returns the mutation that turns the response into a refusal with this error. */
     HistoryMutation refused(String error) {
-        Event refusal = new Event(event.index(), event.timeNanos(), event.process(), event.node(), Event.Type.FAIL,
-                event.f(), event.said(), error, null);
-        return new HistoryMutation(field, path, "ok to " + error, operation.index(), event.index(),
-                Optional.of(refusal));
+        Event refusal = new Event(
+                event.index(),
+                event.timeNanos(),
+                event.process(),
+                event.node(),
+                Event.Type.FAIL,
+                event.f(),
+                event.said(),
+                error,
+                null);
+        return new HistoryMutation(
+                field, path, "ok to " + error, operation.index(), event.index(), Optional.of(refusal));
     }
 
     /** Returns the mutations to the neighbouring numbers. */

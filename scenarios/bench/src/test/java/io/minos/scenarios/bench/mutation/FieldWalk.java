@@ -34,32 +34,63 @@ record FieldWalk(Event event, Operation operation, RandomGenerator random, Consu
 
     /** @param body the event's value, as a record or as JSON */
     void walk(Object body) {
-        visitor.accept(new FieldSite(event, operation, "Event.type", event.f() + ".type", List.of(body), event.type(),
+        visitor.accept(new FieldSite(
+                event,
+                operation,
+                "Event.type",
+                event.f() + ".type",
+                List.of(body),
+                event.type(),
                 type -> with((Event.Type) Objects.requireNonNull(type), event.said(), event.facts())));
-        Function<@Nullable Object, Event> withBody = changed ->
-                with(event.type(), changed instanceof JsonNode json ? new Value.Json(json) : (Value) changed, event.facts());
+        Function<@Nullable Object, Event> withBody = changed -> with(
+                event.type(), changed instanceof JsonNode json ? new Value.Json(json) : (Value) changed, event.facts());
         if (body instanceof JsonNode) visit(event.f(), event.f(), List.of(), body, withBody);
         else descend("", event.f(), List.of(), body, withBody);
         if (event.facts() != null) {
-            descend("", event.f() + ".facts", List.of(body), event.facts(), changed -> with(event.type(), event.said(), (Event.Facts) changed));
+            descend(
+                    "",
+                    event.f() + ".facts",
+                    List.of(body),
+                    event.facts(),
+                    changed -> with(event.type(), event.said(), (Event.Facts) changed));
         }
     }
 
     private Event with(Event.Type type, @Nullable Value value, Event.@Nullable Facts facts) {
-        return new Event(event.index(), event.timeNanos(), event.process(), event.node(), type, event.f(), value, event.error(), facts);
+        return new Event(
+                event.index(),
+                event.timeNanos(),
+                event.process(),
+                event.node(),
+                type,
+                event.f(),
+                value,
+                event.error(),
+                facts);
     }
 
-    private void visit(String field, String path, List<Object> parents, @Nullable Object value, Function<@Nullable Object, Event> replace) {
+    private void visit(
+            String field,
+            String path,
+            List<Object> parents,
+            @Nullable Object value,
+            Function<@Nullable Object, Event> replace) {
         visitor.accept(new FieldSite(event, operation, field, path, parents, value, replace));
         if (value != null) descend(field, path, parents, value, replace);
     }
 
-    private void descend(String field, String path, List<Object> outer, Object value, Function<@Nullable Object, Event> replace) {
+    private void descend(
+            String field, String path, List<Object> outer, Object value, Function<@Nullable Object, Event> replace) {
         List<Object> parents = Stream.concat(outer.stream(), Stream.of(value)).toList();
         if (value instanceof Record record) {
             for (RecordComponent component : COMPONENTS.get(record.getClass())) {
                 String name = component.getName();
-                visit(name(component), path + "." + name, parents, get(record, component), changed -> replace.apply(with(record, name, changed)));
+                visit(
+                        name(component),
+                        path + "." + name,
+                        parents,
+                        get(record, component),
+                        changed -> replace.apply(with(record, name, changed)));
             }
         } else if (value instanceof List<?> list && !list.isEmpty()) {
             int at = random.nextInt(list.size());
@@ -69,15 +100,25 @@ record FieldWalk(Event event, Operation operation, RandomGenerator random, Consu
                 return replace.apply(copy);
             });
         } else if (value instanceof ObjectNode object) {
-            object.properties().forEach(property -> visit(field + "." + property.getKey(), path + "." + property.getKey(), parents, property.getValue(),
-                    changed -> replace.apply(object.deepCopy().set(property.getKey(), (JsonNode) changed))));
+            object.properties()
+                    .forEach(property -> visit(
+                            field + "." + property.getKey(),
+                            path + "." + property.getKey(),
+                            parents,
+                            property.getValue(),
+                            changed -> replace.apply(object.deepCopy().set(property.getKey(), (JsonNode) changed))));
         } else if (value instanceof ArrayNode array && !array.isEmpty()) {
             int at = random.nextInt(array.size());
-            visit(field + "[]", path + "[]", Stream.concat(parents.stream(), Stream.of(at)).toList(), array.get(at), changed -> {
-                ArrayNode copy = array.deepCopy();
-                copy.set(at, (JsonNode) changed);
-                return replace.apply(copy);
-            });
+            visit(
+                    field + "[]",
+                    path + "[]",
+                    Stream.concat(parents.stream(), Stream.of(at)).toList(),
+                    array.get(at),
+                    changed -> {
+                        ArrayNode copy = array.deepCopy();
+                        copy.set(at, (JsonNode) changed);
+                        return replace.apply(copy);
+                    });
         }
     }
 
@@ -88,7 +129,9 @@ record FieldWalk(Event event, Operation operation, RandomGenerator random, Consu
 
     /** Returns the values of a record's components that are not null. */
     static Stream<Object> components(Record record) {
-        return Arrays.stream(COMPONENTS.get(record.getClass())).map(component -> get(record, component)).filter(Objects::nonNull);
+        return Arrays.stream(COMPONENTS.get(record.getClass()))
+                .map(component -> get(record, component))
+                .filter(Objects::nonNull);
     }
 
     private static @Nullable Object get(Record record, RecordComponent component) {
@@ -101,9 +144,15 @@ record FieldWalk(Event event, Operation operation, RandomGenerator random, Consu
 
     private static Object with(Record record, String name, @Nullable Object value) {
         RecordComponent[] components = COMPONENTS.get(record.getClass());
-        Object[] values = Arrays.stream(components).map(component -> component.getName().equals(name) ? value : get(record, component)).toArray();
+        Object[] values = Arrays.stream(components)
+                .map(component -> component.getName().equals(name) ? value : get(record, component))
+                .toArray();
         try {
-            return record.getClass().getDeclaredConstructor(Arrays.stream(components).map(RecordComponent::getType).toArray(Class<?>[]::new)).newInstance(values);
+            return record.getClass()
+                    .getDeclaredConstructor(Arrays.stream(components)
+                            .map(RecordComponent::getType)
+                            .toArray(Class<?>[]::new))
+                    .newInstance(values);
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(e);
         }

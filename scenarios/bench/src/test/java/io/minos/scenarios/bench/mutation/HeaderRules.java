@@ -28,14 +28,20 @@ final class HeaderRules {
         this.writes = writes;
         for (Operation operation : history.operations()) {
             if (operation.ok() && operation.revision() > 0 && !isForLeader(operation.action())) {
-                byNode.computeIfAbsent(String.valueOf(operation.node()), absent -> new ArrayList<>()).add(operation);
+                byNode.computeIfAbsent(String.valueOf(operation.node()), absent -> new ArrayList<>())
+                        .add(operation);
             }
         }
-        unknownMembers = history.operations(Action.Administration.MemberAdd.class).stream().anyMatch(Operation::indefinite)
+        unknownMembers = history.operations(Action.Administration.MemberAdd.class).stream()
+                        .anyMatch(Operation::indefinite)
                 || history.notes(F.LEADER).stream()
-                        .anyMatch(note -> !byNode.containsKey(Objects.requireNonNull(note.value()).path("node").asText()));
+                        .anyMatch(note -> !byNode.containsKey(Objects.requireNonNull(note.value())
+                                .path("node")
+                                .asText()));
         for (Event note : history.notes(F.NODE_STATE)) {
-            restarts.computeIfAbsent(Objects.requireNonNull(note.value()).path("node").asText(), absent -> new TreeSet<>()).add(note.index());
+            restarts.computeIfAbsent(
+                            Objects.requireNonNull(note.value()).path("node").asText(), absent -> new TreeSet<>())
+                    .add(note.index());
         }
     }
 
@@ -46,16 +52,33 @@ final class HeaderRules {
         List<Operation> sameLife = sameLife(site);
         long invoked = site.operation().index();
         long answered = site.event().index();
-        Predicate<Operation> sameTerm = other -> Objects.requireNonNull(other.facts()).raftTerm() == facts.raftTerm()
-                && Objects.equals(other.facts().memberId(), facts.memberId());
+        Predicate<Operation> sameTerm =
+                other -> Objects.requireNonNull(other.facts()).raftTerm() == facts.raftTerm()
+                        && Objects.equals(other.facts().memberId(), facts.memberId());
         return switch (site.field()) {
             case "Facts.revision" -> revision(site);
             case "Facts.replica" -> List.of();
-            case "Facts.memberId" -> when(facts.memberId() != null && !sameLife.isEmpty() && !mayBeOfUnknownLeader(site), site.to("changed", "c4a26ed"));
-            case "Facts.raftTerm" -> facts.raftTerm() == 0 ? List.of() : Stream.of(
-                    when(facts.raftTerm() > 1 && sameLife.stream().filter(sameTerm).anyMatch(other -> other.completed() < invoked), site.to("-1", site.number() - 1)),
-                    when(sameLife.stream().filter(sameTerm).anyMatch(other -> other.index() > answered), site.to("+1", site.number() + 1)))
-                    .flatMap(List::stream).toList();
+            case "Facts.memberId" ->
+                when(
+                        facts.memberId() != null && !sameLife.isEmpty() && !mayBeOfUnknownLeader(site),
+                        site.to("changed", "c4a26ed"));
+            case "Facts.raftTerm" ->
+                facts.raftTerm() == 0
+                        ? List.of()
+                        : Stream.of(
+                                        when(
+                                                facts.raftTerm() > 1
+                                                        && sameLife.stream()
+                                                                .filter(sameTerm)
+                                                                .anyMatch(other -> other.completed() < invoked),
+                                                site.to("-1", site.number() - 1)),
+                                        when(
+                                                sameLife.stream()
+                                                        .filter(sameTerm)
+                                                        .anyMatch(other -> other.index() > answered),
+                                                site.to("+1", site.number() + 1)))
+                                .flatMap(List::stream)
+                                .toList();
             default -> KeyValueRules.byType(site);
         };
     }
@@ -77,7 +100,8 @@ final class HeaderRules {
         long died = Objects.requireNonNullElse(ofNode.higher(site.event().index()), Long.MAX_VALUE);
         if (operation.index() < born) return List.of();
         return byNode.getOrDefault(String.valueOf(operation.node()), List.of()).stream()
-                .filter(other -> other.index() != operation.index() && other.index() > born && other.completed() < died).toList();
+                .filter(other -> other.index() != operation.index() && other.index() > born && other.completed() < died)
+                .toList();
     }
 
     private List<HistoryMutation> revision(FieldSite site) {
@@ -103,6 +127,7 @@ final class HeaderRules {
 
     /** The others are answered from the member's own state. */
     private static boolean isLinearizable(Action action) {
-        return !action.serializable() && !(action instanceof Action.Watch || isForLeader(action) || action instanceof Action.Administration);
+        return !action.serializable()
+                && !(action instanceof Action.Watch || isForLeader(action) || action instanceof Action.Administration);
     }
 }

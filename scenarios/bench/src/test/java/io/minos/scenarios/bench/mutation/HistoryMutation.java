@@ -16,7 +16,8 @@ import java.util.Optional;
  * @param line the index of the event
  * @param replacement empty if the event is dropped
  */
-public record HistoryMutation(String field, String path, String edit, long operation, long line, Optional<Event> replacement) {
+public record HistoryMutation(
+        String field, String path, String edit, long operation, long line, Optional<Event> replacement) {
     /** Returns a copy of the events with this change. */
     public List<Event> applyTo(List<Event> events) {
         List<Event> copy = new ArrayList<>(events);

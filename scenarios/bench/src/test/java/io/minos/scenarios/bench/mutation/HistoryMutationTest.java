@@ -50,6 +50,7 @@ import org.junit.jupiter.api.Test;
 class HistoryMutationTest {
     /** The true histories of this class, which {@link ExportedMutations} mutates too. */
     static final List<History> HISTORIES = new ArrayList<>();
+
     private static final long SEED = Long.getLong("minos.seed", 1);
     private static final Map<TrueHistory, List<HistoryMutation>> MUTATIONS = new IdentityHashMap<>();
     private static final String LOAD = """
@@ -68,12 +69,17 @@ class HistoryMutationTest {
             duration: 8s
             """;
     private static final TrueHistory CALM = simulated(LOAD + "faults: [{kind: member-add-learner, at: 1s, for: 5s}]");
-    private static final TrueHistory WITH_TIMEOUTS = simulated(LOAD + "faults: [{kind: partition, target: leader, at: 1s, for: 2s}, {kind: disk-full, target: all, at: 5s, for: 2s}]");
+    private static final TrueHistory WITH_TIMEOUTS = simulated(
+            LOAD
+                    + "faults: [{kind: partition, target: leader, at: 1s, for: 2s}, {kind: disk-full, target: all, at: 5s, for: 2s}]");
 
-    private static final String OBJECTS = "workloads: [{kind: bank}, {kind: list-append}, {kind: counter}]\nduration: 2s\n";
+    private static final String OBJECTS =
+            "workloads: [{kind: bank}, {kind: list-append}, {kind: counter}]\nduration: 2s\n";
     /** Lists, counters and accounts, built from guarded transactions and as a store's own. */
-    private static final List<TrueHistory> OF_OBJECTS = List.of(simulated("name: objects\nrate: 100\n" + OBJECTS),
-            listed("an adapter", InMemoryRun.correct(OBJECTS)), serialSelects());
+    private static final List<TrueHistory> OF_OBJECTS = List.of(
+            simulated("name: objects\nrate: 100\n" + OBJECTS),
+            listed("an adapter", InMemoryRun.correct(OBJECTS)),
+            serialSelects());
 
     /** Neither the simulator nor an adapter has selects, so one client performs them on a list of rows. */
     private static TrueHistory serialSelects() {
@@ -87,12 +93,24 @@ class HistoryMutationTest {
             var txn = (PredicateTxn) step.request();
             List<Rows> results = new ArrayList<>();
             for (RowOp op : txn.ops()) {
-                if (op.insert() != null) table.add(op.insert());
-                else results.add(new Rows(table.stream().filter(op.select()::matches).toList()));
+                if (op.insert() != null) {
+                    table.add(op.insert());
+                } else {
+                    results.add(
+                            new Rows(table.stream().filter(op.select()::matches).toList()));
+                }
             }
             events.add(new Event(i, i, "0", null, Event.Type.INVOKE, txn.f(), txn, null, null));
-            events.add(new Event(i + 1, i + 1, "0", null, Event.Type.OK, txn.f(),
-                    new PredicateTxn(txn.group(), txn.ops(), results), null, null));
+            events.add(new Event(
+                    i + 1,
+                    i + 1,
+                    "0",
+                    null,
+                    Event.Type.OK,
+                    txn.f(),
+                    new PredicateTxn(txn.group(), txn.ops(), results),
+                    null,
+                    null));
         }
         return listed("selects", History.of(events));
     }
@@ -123,19 +141,27 @@ class HistoryMutationTest {
     void every_impossible_response_to_a_drawn_watch_is_invalid() {
         assertThat(OF_WATCHES.judgement().verdict()).isNotEqualTo(Verdict.INVALID);
         List<HistoryMutation> mutations = mutationsOf(OF_WATCHES).stream()
-                .filter(mutation -> mutation.path().startsWith(F.WATCH_RESPONSE)).toList();
+                .filter(mutation -> mutation.path().startsWith(F.WATCH_RESPONSE))
+                .toList();
 
         MutationScore score = OF_WATCHES.score(mutations);
 
-        assertThat(mutations).extracting(mutation -> mutation.field() + " " + mutation.edit()).contains("Message.watchId far",
-                "Message.watchId of no watch", "Message.fragment set", "Message.fragment cleared", "WatchEvent.prev not asked for");
+        assertThat(mutations)
+                .extracting(mutation -> mutation.field() + " " + mutation.edit())
+                .contains(
+                        "Message.watchId far",
+                        "Message.watchId of no watch",
+                        "Message.fragment set",
+                        "Message.fragment cleared",
+                        "WatchEvent.prev not asked for");
         assertThat(score.survivors()).isEmpty();
         assertThat(score.passes()).as("not named: %s", score.unnamed()).isTrue();
     }
 
     @Test
     void an_event_is_not_dropped_if_the_store_may_have_skipped_its_value() {
-        History history = History.of(SimulatedRun.play(SimulatedScenarioFile.parse("test", """
+        History history = History.of(
+                SimulatedRun.play(SimulatedScenarioFile.parse("test", """
                 name: skipping
                 workloads: [{kind: register, keys: 2}, {kind: watch, streams: 1, old: 0}]
                 rate: 50
@@ -152,7 +178,9 @@ class HistoryMutationTest {
 
     private static List<HistoryMutation> droppedEvents(TrueHistory history) {
         return history.mutations(15, 1).stream()
-                .filter(mutation -> mutation.path().equals(F.WATCH_RESPONSE) && mutation.edit().equals("dropped")).toList();
+                .filter(mutation -> mutation.path().equals(F.WATCH_RESPONSE)
+                        && mutation.edit().equals("dropped"))
+                .toList();
     }
 
     /** A run of services.yaml on etcd 3.7.4: the simulator has no lock or election service, and changes members only by its own operator. */
@@ -170,8 +198,18 @@ class HistoryMutationTest {
     }
 
     private static List<HistoryMutation> ofServices() {
-        return mutationsOf(OF_SERVICES).stream().filter(mutation -> Stream.of("lease-time", "lease-revoke", "service-", "election-",
-                "hash-kv", "status", "member-update", "member-list").anyMatch(mutation.path()::startsWith)).toList();
+        return mutationsOf(OF_SERVICES).stream()
+                .filter(mutation -> Stream.of(
+                                "lease-time",
+                                "lease-revoke",
+                                "service-",
+                                "election-",
+                                "hash-kv",
+                                "status",
+                                "member-update",
+                                "member-list")
+                        .anyMatch(mutation.path()::startsWith))
+                .toList();
     }
 
     @Test
@@ -180,13 +218,17 @@ class HistoryMutationTest {
 
         MutationScore score = OF_SERVICES.score(ofServices());
 
-        assertThat(ofServices()).extracting(HistoryMutation::field).contains("HashKv.hash", "TimeToLive.ttl", "Status.raftIndex");
+        assertThat(ofServices())
+                .extracting(HistoryMutation::field)
+                .contains("HashKv.hash", "TimeToLive.ttl", "Status.raftIndex");
         assertThat(score.survivors()).isEmpty();
         assertThat(score.passes()).as("not named: %s", score.unnamed()).isTrue();
     }
 
     private static List<HistoryMutation> ofCalls() {
-        return mutationsOf(OF_CALLS).stream().filter(mutation -> mutation.path().startsWith("api-")).toList();
+        return mutationsOf(OF_CALLS).stream()
+                .filter(mutation -> mutation.path().startsWith("api-"))
+                .toList();
     }
 
     @Test
@@ -196,17 +238,27 @@ class HistoryMutationTest {
 
         MutationScore score = OF_CALLS.score(ofCalls());
 
-        assertThat(ofCalls()).extracting(HistoryMutation::path).contains("api-range.RangeResponse.more", "api-txn.KeyValue.lease",
-                "api-txn.TxnResponse.succeeded", "api-delete-range.DeleteRangeResponse.prev_kvs", "api-lease-grant.LeaseGrantResponse.TTL");
+        assertThat(ofCalls())
+                .extracting(HistoryMutation::path)
+                .contains(
+                        "api-range.RangeResponse.more",
+                        "api-txn.KeyValue.lease",
+                        "api-txn.TxnResponse.succeeded",
+                        "api-delete-range.DeleteRangeResponse.prev_kvs",
+                        "api-lease-grant.LeaseGrantResponse.TTL");
         assertThat(score.survivors()).isEmpty();
         assertThat(score.passes()).as("not named: %s", score.unnamed()).isTrue();
     }
 
-    private static final TrueHistory OF_USERS = simulated("name: users\nworkloads: [{kind: auth, changePercent: 10}]\nrate: 200\nduration: 3s");
+    private static final TrueHistory OF_USERS =
+            simulated("name: users\nworkloads: [{kind: auth, changePercent: 10}]\nrate: 200\nduration: 3s");
 
     private static List<HistoryMutation> ofUsers() {
-        return mutationsOf(OF_USERS).stream().filter(mutation -> mutation.path().startsWith("auth-") || mutation.path().contains(".as.")
-                || mutation.describe().contains("permission-denied")).toList();
+        return mutationsOf(OF_USERS).stream()
+                .filter(mutation -> mutation.path().startsWith("auth-")
+                        || mutation.path().contains(".as.")
+                        || mutation.describe().contains("permission-denied"))
+                .toList();
     }
 
     @Test
@@ -215,14 +267,18 @@ class HistoryMutationTest {
 
         MutationScore score = OF_USERS.score(ofUsers());
 
-        assertThat(ofUsers()).extracting(HistoryMutation::path).contains("auth-login.response", "auth-get.response", "api-range.type");
+        assertThat(ofUsers())
+                .extracting(HistoryMutation::path)
+                .contains("auth-login.response", "auth-get.response", "api-range.type");
         assertThat(score.survivors()).isEmpty();
         assertThat(score.passes()).as("not named: %s", score.unnamed()).isTrue();
     }
 
     private static List<HistoryMutation> ofObjects(TrueHistory history) {
         return mutationsOf(history).stream()
-                .filter(mutation -> Stream.of(F.TXN, F.FINAL_READ, F.READ, F.WRITE, "member", F.ALARMS, F.LEASES).noneMatch(mutation.path()::startsWith)).toList();
+                .filter(mutation -> Stream.of(F.TXN, F.FINAL_READ, F.READ, F.WRITE, "member", F.ALARMS, F.LEASES)
+                        .noneMatch(mutation.path()::startsWith))
+                .toList();
     }
 
     @Test
@@ -241,7 +297,8 @@ class HistoryMutationTest {
     }
 
     private static TrueHistory simulated(String yaml) {
-        List<Event> events = SimulatedRun.play(SimulatedScenarioFile.parse("test", yaml), 1).history();
+        List<Event> events =
+                SimulatedRun.play(SimulatedScenarioFile.parse("test", yaml), 1).history();
         return listed("simulator", History.of(events));
     }
 
@@ -268,9 +325,11 @@ class HistoryMutationTest {
     /** A check that faults can excuse also judges what came before the first of them, with many requests still open. */
     @Test
     void no_beginning_of_a_true_history_is_invalid() {
-        for (TrueHistory history : List.of(CALM, WITH_TIMEOUTS, OF_CALLS, OF_WATCHES, OF_USERS, OF_SERVICES, OF_OBJECTS.get(1))) {
+        for (TrueHistory history :
+                List.of(CALM, WITH_TIMEOUTS, OF_CALLS, OF_WATCHES, OF_USERS, OF_SERVICES, OF_OBJECTS.get(1))) {
             for (int percent = 10; percent < 100; percent += 10) {
-                assertThat(history.judgementOfBeginning(percent).checks()).as("%d%% of %s", percent, history.name())
+                assertThat(history.judgementOfBeginning(percent).checks())
+                        .as("%d%% of %s", percent, history.name())
                         .noneMatch(check -> check.verdict() == Verdict.INVALID);
             }
         }
@@ -296,7 +355,9 @@ class HistoryMutationTest {
         int copies = 0;
         for (TrueHistory history : List.of(OF_WATCHES, OF_SERVICES, CALM, WITH_TIMEOUTS)) {
             List<HistoryMutation> moved = history.inexcusableMutations(1).stream()
-                    .filter(one -> one.field().equals("Message.compactRevision") && one.edit().equals("+1")).toList();
+                    .filter(one -> one.field().equals("Message.compactRevision")
+                            && one.edit().equals("+1"))
+                    .toList();
             copies += moved.size();
             assertThat(history.survivors(moved, killed)).isEmpty();
         }
@@ -308,7 +369,9 @@ class HistoryMutationTest {
     void no_loss_explains_an_observed_leader_that_no_request_named() {
         var killed = new Allowance("except: [kill]", Guarantees.UNSTATED.without("kill"), FaultKind.KILL);
         List<HistoryMutation> renamed = OF_SERVICES.inexcusableMutations(1_053_497_868).stream()
-                .filter(one -> one.path().startsWith("election-observe") && one.field().equals("Kv.key")).toList();
+                .filter(one ->
+                        one.path().startsWith("election-observe") && one.field().equals("Kv.key"))
+                .toList();
 
         assertThat(renamed).anyMatch(one -> one.describe().contains("#1243"));
         assertThat(OF_SERVICES.survivors(renamed, killed)).isEmpty();
@@ -317,7 +380,9 @@ class HistoryMutationTest {
     @Test
     void a_copy_that_a_loss_explains_passes_under_its_excuse() {
         List<HistoryMutation> stale = mutationsOf(CALM).stream()
-                .filter(mutation -> mutation.path().equals("read.seen") && mutation.edit().equals("stale")).toList();
+                .filter(mutation ->
+                        mutation.path().equals("read.seen") && mutation.edit().equals("stale"))
+                .toList();
         var killed = new Allowance("except: [kill]", Guarantees.UNSTATED.without("kill"), FaultKind.KILL);
 
         assertThat(CALM.score(stale).survivors()).isEmpty();
@@ -339,8 +404,14 @@ class HistoryMutationTest {
     void every_field_of_the_history_format_is_mutated_or_listed_as_not_guaranteed() {
         Set<String> fields = new TreeSet<>();
         Stream.of(Action.class, WatchStream.Message.class, Event.Facts.class).forEach(type -> collect(type, fields));
-        Stream.of(CALM, WITH_TIMEOUTS).flatMap(history -> mutationsOf(history).stream()).map(HistoryMutation::field).forEach(fields::remove);
-        OF_OBJECTS.stream().flatMap(history -> ofObjects(history).stream()).map(HistoryMutation::field).forEach(fields::remove);
+        Stream.of(CALM, WITH_TIMEOUTS)
+                .flatMap(history -> mutationsOf(history).stream())
+                .map(HistoryMutation::field)
+                .forEach(fields::remove);
+        OF_OBJECTS.stream()
+                .flatMap(history -> ofObjects(history).stream())
+                .map(HistoryMutation::field)
+                .forEach(fields::remove);
         ofCalls().stream().map(HistoryMutation::field).forEach(fields::remove);
         ofUsers().stream().map(HistoryMutation::field).forEach(fields::remove);
         ofServices().stream().map(HistoryMutation::field).forEach(fields::remove);
@@ -354,8 +425,11 @@ class HistoryMutationTest {
         if (type.isSealed()) {
             Stream.of(type.getPermittedSubclasses()).forEach(permitted -> collect(permitted, fields));
         }
-        for (RecordComponent component : type.isRecord() && type != Action.Other.class ? type.getRecordComponents() : new RecordComponent[0]) {
-            Class<?> inner = component.getGenericType() instanceof ParameterizedType list ? (Class<?>) list.getActualTypeArguments()[0] : component.getType();
+        for (RecordComponent component :
+                type.isRecord() && type != Action.Other.class ? type.getRecordComponents() : new RecordComponent[0]) {
+            Class<?> inner = component.getGenericType() instanceof ParameterizedType list
+                    ? (Class<?>) list.getActualTypeArguments()[0]
+                    : component.getType();
             if (inner.isRecord() || inner.isSealed() && inner != String.class) collect(inner, fields);
             else fields.add(FieldWalk.name(component));
         }
@@ -365,6 +439,7 @@ class HistoryMutationTest {
     void the_manual_has_the_table_of_fields_that_no_store_guarantees() throws IOException {
         String manual = Files.readString(Path.of("..", "..", "checker", "docs", "checks.md"));
 
-        UnguaranteedField.ALL.forEach(field -> assertThat(manual).contains("| " + field.what() + " | " + field.source() + " |"));
+        UnguaranteedField.ALL.forEach(
+                field -> assertThat(manual).contains("| " + field.what() + " | " + field.source() + " |"));
     }
 }

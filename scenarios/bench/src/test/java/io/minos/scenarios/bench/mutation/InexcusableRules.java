@@ -36,26 +36,40 @@ final class InexcusableRules implements MutationRules {
     /** Patterns for a field and its edit. */
     private static final Pattern EXPLAINED = any(
             // A loss or a delay shows an older state, or none.
-            "\\w+\\.(seen|prev|kvs|owner) (stale|missing|dropped)", "WatchEvent\\.prev phantom", "Kv\\.lease removed",
-            "Balances\\.balances dropped", "KeepAlive\\.ttl gone", "Event\\.type dropped", "Disarm\\.disarmed dropped",
-            "\\w+\\.(kvs|prev_kvs?) (cleared|dropped)", "KeyValue\\.(value|lease) cleared",
+            "\\w+\\.(seen|prev|kvs|owner) (stale|missing|dropped)",
+            "WatchEvent\\.prev phantom",
+            "Kv\\.lease removed",
+            "Balances\\.balances dropped",
+            "KeepAlive\\.ttl gone",
+            "Event\\.type dropped",
+            "Disarm\\.disarmed dropped",
+            "\\w+\\.(kvs|prev_kvs?) (cleared|dropped)",
+            "KeyValue\\.(value|lease) cleared",
             "AuthCall\\.response \\w+ (dropped|type changed)",
             // In another state, a request has another outcome.
             "\\w+\\.(succeeded|deleted|entered|count|more) (flipped|to true|changed|cleared)",
-            "Event\\.type ok to (login-failed|permission-.*|role-.*|user-.*)", "HashKv\\.hash .*",
+            "Event\\.type ok to (login-failed|permission-.*|role-.*|user-.*)",
+            "HashKv\\.hash .*",
             // Lost and repeated writes move revisions, versions and sums a little.
-            REVISIONS + " (.1|stale|future|zero)", REVISIONS_OF_CALLS + " changed", "Balance\\.balance .1",
+            REVISIONS + " (.1|stale|future|zero)",
+            REVISIONS_OF_CALLS + " changed",
+            "Balance\\.balance .1",
             // They also repeat and reorder elements and events, and move where a response is split.
             "(Elements\\.elements|Message\\.events|Observe\\.responses) (duplicated|dropped|swapped)",
             "Message\\.fragment cleared",
             // A new leader extends a lease, and a server may grant more time than was requested.
-            "TimeToLive\\.ttl (.1|above the grant)", "LeaseGrantResponse\\.TTL changed",
+            "TimeToLive\\.ttl (.1|above the grant)",
+            "LeaseGrantResponse\\.TTL changed",
             // No store guarantees these numbers, or only other responses can contradict them.
             "(Facts\\.raftTerm|Status\\.\\w+|HashKv\\.compactRevision) far (above|below)",
-            "(Grant\\.granted|Message\\.watchId) far above", "LeaseGrantResponse\\.error changed");
+            "(Grant\\.granted|Message\\.watchId) far above",
+            "LeaseGrantResponse\\.error changed");
     /** Another writer may have made any number of revisions, and compacted them. */
-    private static final Pattern OF_REVISIONS = any(REVISIONS + " far.*", "\\w+\\.header far",
-            "ApiCall\\.response (create_|mod_|version).*", "Message\\.compactRevision .1");
+    private static final Pattern OF_REVISIONS = any(
+            REVISIONS + " far.*",
+            "\\w+\\.header far",
+            "ApiCall\\.response (create_|mod_|version).*",
+            "Message\\.compactRevision .1");
 
     private final KeyValueRules strict;
 
@@ -93,7 +107,8 @@ final class InexcusableRules implements MutationRules {
 
     /** Returns the field with its edit. A field within etcd's messages has its name from etcd's schema. */
     private static String name(HistoryMutation mutation) {
-        boolean ofSchema = mutation.field().equals("ApiCall.response") && !mutation.path().endsWith(".response");
+        boolean ofSchema =
+                mutation.field().equals("ApiCall.response") && !mutation.path().endsWith(".response");
         return (ofSchema ? mutation.path().substring(mutation.path().indexOf('.') + 1) : mutation.field()) + " "
                 + mutation.edit();
     }
@@ -111,12 +126,14 @@ final class InexcusableRules implements MutationRules {
             return false;
         }
         String name = name(mutation);
-        boolean hasOtherWriter = allowance.has(FaultTrait.FILLS_DISK) || allowance.has(FaultTrait.RUNS_COMMAND)
+        boolean hasOtherWriter = allowance.has(FaultTrait.FILLS_DISK)
+                || allowance.has(FaultTrait.RUNS_COMMAND)
                 || ForeignWrites.of(history).mayHaveWritten(-1, mutation.line());
         boolean mayHaveGaps = !guarantees.hasLinearizableReads()
                 || history.run().path(RevisionMonotonic.SPARSE).asBoolean();
         boolean maySkewClock = allowance.has(FaultTrait.SKEWS_CLOCK) || allowance.has(FaultTrait.RUNS_COMMAND);
-        boolean mayReadAborted = !guarantees.hasLinearizableReads() && !guarantees.isolation().forbids(Phenomenon.G1A);
+        boolean mayReadAborted =
+                !guarantees.hasLinearizableReads() && !guarantees.isolation().forbids(Phenomenon.G1A);
         return !(hasOtherWriter && OF_REVISIONS.matcher(name).matches())
                 && !(mayReadAborted && kind(mutation).equals("txn Event.type ok to fail"))
                 && !(mayHaveGaps && name.matches("(Facts|Message)\\.revision far.*"))

@@ -35,17 +35,23 @@ final class KnownWrites {
     private final NavigableMap<Long, Operation> byRevision = new TreeMap<>();
     /** For each value, the first response that shows it, and how many do. */
     private final Map<KeyAndValue, Kv> firstShown = new HashMap<>();
+
     private final Map<Kv, Integer> timesShown = new HashMap<>();
 
     KnownWrites(History history) {
         for (Operation operation : history.operations()) {
             if (!operation.failed()) writes(operation).forEach(this::add);
-            if (operation.action() instanceof ApiCall call && call.madeRevision()) byRevision.put(operation.revision(), operation);
-            boolean putsByService = operation.action() instanceof ElectionAction.Campaign || operation.action() instanceof ElectionAction.Proclaim;
+            if (operation.action() instanceof ApiCall call && call.madeRevision()) {
+                byRevision.put(operation.revision(), operation);
+            }
+            boolean putsByService = operation.action() instanceof ElectionAction.Campaign
+                    || operation.action() instanceof ElectionAction.Proclaim;
             if (operation.ok() && putsByService) byRevision.put(operation.revision(), operation);
             if (operation.ok() && !(operation.action() instanceof Action.Other)) shown(operation.action());
         }
-        history.watches().forEach(stream -> stream.responses().forEach(response -> response.events().forEach(this::shown)));
+        history.watches()
+                .forEach(stream ->
+                        stream.responses().forEach(response -> response.events().forEach(this::shown)));
     }
 
     private static Map<String, Write> writes(Operation operation) {
@@ -53,14 +59,26 @@ final class KnownWrites {
         Map<String, Write> writes = new LinkedHashMap<>();
         BiConsumer<String, @Nullable String> add = (key, value) -> writes.put(key, new Write(operation, value));
         if (action instanceof Action.Write write) add.accept(write.key(), write.value());
-        if (action instanceof Action.Cas cas && !Boolean.FALSE.equals(cas.succeeded())) add.accept(cas.key(), cas.value());
-        if (action instanceof Action.Delete delete && !Long.valueOf(0).equals(delete.deleted())) add.accept(delete.key(), null);
+        if (action instanceof Action.Cas cas && !Boolean.FALSE.equals(cas.succeeded())) {
+            add.accept(cas.key(), cas.value());
+        }
+        if (action instanceof Action.Delete delete && !Long.valueOf(0).equals(delete.deleted())) {
+            add.accept(delete.key(), null);
+        }
         if (action instanceof LeaseAction.Put put) add.accept(put.key(), put.value());
-        if (action instanceof LockAction.Try attempt && (attempt.entered() || !operation.ok())) add.accept(attempt.key(), "");
-        if (action instanceof LockAction.Release release && !Long.valueOf(0).equals(release.deleted())) add.accept(release.key(), null);
-        if (action instanceof LockAction.GuardedWrite write && !Boolean.FALSE.equals(write.succeeded())) add.accept(write.key(), write.value());
+        if (action instanceof LockAction.Try attempt && (attempt.entered() || !operation.ok())) {
+            add.accept(attempt.key(), "");
+        }
+        if (action instanceof LockAction.Release release && !Long.valueOf(0).equals(release.deleted())) {
+            add.accept(release.key(), null);
+        }
+        if (action instanceof LockAction.GuardedWrite write && !Boolean.FALSE.equals(write.succeeded())) {
+            add.accept(write.key(), write.value());
+        }
         for (Action.Micro micro : action instanceof Action.Txn txn ? txn.micros() : List.<Action.Micro>of()) {
-            if (!(micro instanceof Action.Micro.Read)) add.accept(micro.key(), micro instanceof Action.Micro.Write write ? write.value() : null);
+            if (!(micro instanceof Action.Micro.Read)) {
+                add.accept(micro.key(), micro instanceof Action.Micro.Write write ? write.value() : null);
+            }
         }
         return writes;
     }
@@ -68,7 +86,9 @@ final class KnownWrites {
     private void add(String key, Write write) {
         Operation operation = write.operation();
         byKey.computeIfAbsent(key, absent -> new ArrayList<>()).add(write);
-        if (operation.action() instanceof LeaseAction.Put || operation.action() instanceof LockAction.Try) leased.add(key);
+        if (operation.action() instanceof LeaseAction.Put || operation.action() instanceof LockAction.Try) {
+            leased.add(key);
+        }
         boolean certain = write.value() != null || !(operation.action() instanceof Action.Txn);
         if (operation.ok() && operation.revision() > 0 && certain) byRevision.put(operation.revision(), operation);
     }
@@ -76,7 +96,8 @@ final class KnownWrites {
     /** Finds the keys that a response shows, wherever its record keeps them. */
     private void shown(@Nullable Object part) {
         if (part instanceof Kv kv) {
-            firstShown.merge(new KeyAndValue(kv.key(), kv.value()), kv, (first, later) -> first.version() == 0 ? later : first);
+            firstShown.merge(
+                    new KeyAndValue(kv.key(), kv.value()), kv, (first, later) -> first.version() == 0 ? later : first);
             timesShown.merge(kv, 1, Integer::sum);
         } else if (part instanceof List<?> list) {
             list.forEach(this::shown);
@@ -100,9 +121,13 @@ final class KnownWrites {
 
     /** Returns whether, before this line of the history, the value may have expired or had so many successors. */
     boolean mayBeReplaced(Kv kv, int times, long index) {
-        return leased.contains(kv.key()) || of(kv.key()).stream().map(Write::operation)
-                .filter(write -> write.index() < index && (write.revision() == 0 || write.revision() > kv.mod()))
-                .count() >= times;
+        return leased.contains(kv.key())
+                || of(kv.key()).stream()
+                                .map(Write::operation)
+                                .filter(write ->
+                                        write.index() < index && (write.revision() == 0 || write.revision() > kv.mod()))
+                                .count()
+                        >= times;
     }
 
     /** Returns whether a second response shows exactly the same. */
@@ -112,17 +137,22 @@ final class KnownWrites {
 
     /** Returns the only request for this value, if there is just one and it was acknowledged. */
     Optional<Operation> acknowledgedWrite(String key, String value) {
-        List<Write> writes = of(key).stream().filter(write -> value.equals(write.value())).toList();
+        List<Write> writes =
+                of(key).stream().filter(write -> value.equals(write.value())).toList();
         return writes.size() == 1 ? Optional.of(writes.get(0).operation()).filter(Operation::ok) : Optional.empty();
     }
 
     /** Returns whether the operation wrote a value that no other request wrote, and another response shows it. */
     boolean isObserved(Operation operation) {
-        boolean readsItself = operation.action() instanceof Action.Txn txn && txn.reads() || operation.action() instanceof LockAction.Try;
-        return !readsItself && writes(operation).entrySet().stream().anyMatch(write -> {
-            String value = write.getValue().value();
-            return value != null && acknowledgedWrite(write.getKey(), value).isPresent() && firstShown.containsKey(new KeyAndValue(write.getKey(), value));
-        });
+        boolean readsItself = operation.action() instanceof Action.Txn txn && txn.reads()
+                || operation.action() instanceof LockAction.Try;
+        return !readsItself
+                && writes(operation).entrySet().stream().anyMatch(write -> {
+                    String value = write.getValue().value();
+                    return value != null
+                            && acknowledgedWrite(write.getKey(), value).isPresent()
+                            && firstShown.containsKey(new KeyAndValue(write.getKey(), value));
+                });
     }
 
     Optional<Operation> owner(long revision) {
@@ -131,12 +161,20 @@ final class KnownWrites {
 
     /** Returns the greatest revision that was acknowledged before this event, or 0. */
     long newestBefore(long index) {
-        return byRevision.descendingMap().values().stream().filter(write -> write.completed() < index).findFirst().map(Operation::revision).orElse(0L);
+        return byRevision.descendingMap().values().stream()
+                .filter(write -> write.completed() < index)
+                .findFirst()
+                .map(Operation::revision)
+                .orElse(0L);
     }
 
     /** Returns the least revision that a write made which was sent after this event, or 0. */
     long oldestAfter(long index) {
-        return byRevision.values().stream().filter(write -> write.index() > index).findFirst().map(Operation::revision).orElse(0L);
+        return byRevision.values().stream()
+                .filter(write -> write.index() > index)
+                .findFirst()
+                .map(Operation::revision)
+                .orElse(0L);
     }
 
     /**
@@ -146,9 +184,13 @@ final class KnownWrites {
      */
     boolean mustExist(Kv kv, Operation response, long revision) {
         if (leased.contains(kv.key())) return false;
-        Stream<Operation> deletions = of(kv.key()).stream().filter(write -> write.value() == null).map(Write::operation);
-        if (revision > 0) return acknowledgedWrite(kv.key(), kv.value()).isPresent() && deletions.allMatch(Operation::ok);
-        return deletions.findAny().isEmpty() && of(kv.key()).stream().anyMatch(write -> precedes(write.operation(), response, 0));
+        Stream<Operation> deletions =
+                of(kv.key()).stream().filter(write -> write.value() == null).map(Write::operation);
+        if (revision > 0) {
+            return acknowledgedWrite(kv.key(), kv.value()).isPresent() && deletions.allMatch(Operation::ok);
+        }
+        return deletions.findAny().isEmpty()
+                && of(kv.key()).stream().anyMatch(write -> precedes(write.operation(), response, 0));
     }
 
     /** Returns the newest value of the key that was certainly overwritten for this response, as other responses showed it. */
@@ -163,12 +205,17 @@ final class KnownWrites {
     }
 
     boolean isOverwritten(String key, String value, Operation response, long revision) {
-        return acknowledgedWrite(key, value).filter(old -> of(key).stream()
-                .anyMatch(write -> old.completed() < write.operation().index() && precedes(write.operation(), response, revision))).isPresent();
+        return acknowledgedWrite(key, value)
+                .filter(old -> of(key).stream()
+                        .anyMatch(write -> old.completed() < write.operation().index()
+                                && precedes(write.operation(), response, revision)))
+                .isPresent();
     }
 
     private static boolean precedes(Operation write, Operation response, long revision) {
         if (!write.ok() || write.index() == response.index()) return false;
-        return revision > 0 ? write.revision() <= revision : !response.action().serializable() && write.completed() < response.index();
+        return revision > 0
+                ? write.revision() <= revision
+                : !response.action().serializable() && write.completed() < response.index();
     }
 }

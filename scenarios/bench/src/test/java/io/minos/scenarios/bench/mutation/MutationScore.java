@@ -26,14 +26,20 @@ public record MutationScore(int mutations, List<String> survivors, List<String> 
 
     static MutationScore of(HistoryMutation mutation, Judgement judgement) {
         boolean invalid = judgement.verdict() == Verdict.INVALID;
-        boolean named = judgement.checks().stream().flatMap(check -> check.anomalies().stream())
+        boolean named = judgement.checks().stream()
+                .flatMap(check -> check.anomalies().stream())
                 .anyMatch(anomaly -> anomaly.operations().contains(mutation.operation()));
-        return new MutationScore(1, invalid ? List.of() : List.of(mutation.describe() + " is " + judgement.verdict()),
-                invalid && !named ? List.of(mutation.describe()) : List.of(), Set.of(mutation.path()));
+        return new MutationScore(
+                1,
+                invalid ? List.of() : List.of(mutation.describe() + " is " + judgement.verdict()),
+                invalid && !named ? List.of(mutation.describe()) : List.of(),
+                Set.of(mutation.path()));
     }
 
     public MutationScore and(MutationScore other) {
-        return new MutationScore(mutations + other.mutations, Stream.concat(survivors.stream(), other.survivors.stream()).toList(),
+        return new MutationScore(
+                mutations + other.mutations,
+                Stream.concat(survivors.stream(), other.survivors.stream()).toList(),
                 Stream.concat(unnamed.stream(), other.unnamed.stream()).toList(),
                 Stream.concat(fields.stream(), other.fields.stream()).collect(Collectors.toSet()));
     }

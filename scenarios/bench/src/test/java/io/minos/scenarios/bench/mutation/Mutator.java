@@ -34,14 +34,21 @@ final class Mutator {
         return drawn;
     }
 
-    private static void draw(List<Response> responses, MutationRules rules, int each, RandomGenerator random, List<HistoryMutation> into) {
+    private static void draw(
+            List<Response> responses,
+            MutationRules rules,
+            int each,
+            RandomGenerator random,
+            List<HistoryMutation> into) {
         List<Response> left = new ArrayList<>(responses);
         Map<String, Integer> counts = new HashMap<>();
         for (int tried = 0; tried < RESPONSES_TRIED_MAX && !left.isEmpty(); tried++) {
             Response response = left.remove(random.nextInt(left.size()));
             FieldWalk walk = new FieldWalk(response.event(), response.operation(), random, site -> {
                 for (HistoryMutation mutation : rules.mutations(site, random)) {
-                    if (counts.merge(mutation.path() + " " + mutation.edit(), 1, Integer::sum) <= each) into.add(mutation);
+                    if (counts.merge(mutation.path() + " " + mutation.edit(), 1, Integer::sum) <= each) {
+                        into.add(mutation);
+                    }
                 }
             });
             rules.body(response.event(), response.operation()).ifPresent(walk::walk);
@@ -63,7 +70,9 @@ final class Mutator {
             history.operation(event.index()).ifPresent(operation -> open.put(event.process(), operation));
             Operation operation = open.get(event.process());
             if (operation != null && (event.type() == Event.Type.OK || event.f().equals(F.WATCH_RESPONSE))) {
-                String kind = event.f() + (operation.action().serializable() ? " serializable" : "") + variety(event, operation);
+                String kind = event.f()
+                        + (operation.action().serializable() ? " serializable" : "")
+                        + variety(event, operation);
                 byKind.computeIfAbsent(kind, absent -> new ArrayList<>()).add(new Response(event, operation));
             }
         }

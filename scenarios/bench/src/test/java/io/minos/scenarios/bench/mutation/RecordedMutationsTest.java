@@ -29,13 +29,16 @@ class RecordedMutationsTest {
     Stream<DynamicTest> every_mutation_of_a_recorded_run_is_invalid() throws IOException {
         return TrueRuns.planned(directory).entrySet().stream()
                 .filter(run -> Boolean.getBoolean("minos.deep") || run.getKey().equals("maelstrom kafka, partitioned"))
-                .map(run -> dynamicTest(run.getKey(), () -> mutate(run.getKey(), run.getValue().apply(SEED))));
+                .map(run -> dynamicTest(
+                        run.getKey(), () -> mutate(run.getKey(), run.getValue().apply(SEED))));
     }
 
     private void mutate(String name, PlannedRun planned) throws IOException {
         Path run = Files.createTempDirectory(directory, "run");
         var printed = new StringWriter();
-        assertThat(planned.perform(Destination.empty(run), new PrintWriter(printed)).exitCode()).as("%s", printed)
+        assertThat(planned.perform(Destination.empty(run), new PrintWriter(printed))
+                        .exitCode())
+                .as("%s", printed)
                 .isZero();
         TrueHistory history = TrueHistory.recorded(name, run);
 

@@ -47,9 +47,17 @@ public final class SerialNode {
         if (message.type().equals("init")) first = body.path("node_ids").path(0).asText();
         return switch (message.type()) {
             case "init", "topology" -> message.answer(Message.body(message.type() + "_ok"));
-            case "forward" -> message.answer(Message.body("relay").put("line", serve(Message.parse(body.path("line").asText())).line()));
+            case "forward" ->
+                message.answer(Message.body("relay")
+                        .put(
+                                "line",
+                                serve(Message.parse(body.path("line").asText())).line()));
             case "relay" -> Message.parse(body.path("line").asText());
-            default -> message.dest().equals(first) ? serve(message) : new Message(message.dest(), first, Message.body("forward").put("line", message.line()));
+            default ->
+                message.dest().equals(first)
+                        ? serve(message)
+                        : new Message(
+                                message.dest(), first, Message.body("forward").put("line", message.line()));
         };
     }
 
@@ -64,7 +72,8 @@ public final class SerialNode {
             case "g-counter", "pn-counter" -> count(request, response);
             case "lin-kv" -> register(message.type(), request, response);
             case "kafka" -> log(message.type(), request, response);
-            default -> request.get("txn").forEach(micro -> response.withArray("txn").add(transact((ArrayNode) micro)));
+            default ->
+                request.get("txn").forEach(micro -> response.withArray("txn").add(transact((ArrayNode) micro)));
         }
         return message.answer(response);
     }
@@ -100,11 +109,30 @@ public final class SerialNode {
 
     private void log(String type, ObjectNode request, ObjectNode response) {
         switch (type) {
-            case "send" -> response.put("offset", values.withArrayProperty(request.get("key").asText()).add(request.get("msg")).size() - 1);
+            case "send" ->
+                response.put(
+                        "offset",
+                        values.withArrayProperty(request.get("key").asText())
+                                        .add(request.get("msg"))
+                                        .size()
+                                - 1);
             case "poll" -> poll(request.get("offsets"), response.putObject("msgs"));
-            case "commit_offsets" -> request.get("offsets").properties().forEach(offset ->
-                    committed.put(offset.getKey(), Math.max(offset.getValue().asLong(), committed.path(offset.getKey()).asLong())));
-            default -> response.set("offsets", committed.deepCopy().retain(StreamSupport.stream(request.get("keys").spliterator(), false).map(JsonNode::asText).toList()));
+            case "commit_offsets" ->
+                request.get("offsets")
+                        .properties()
+                        .forEach(offset -> committed.put(
+                                offset.getKey(),
+                                Math.max(
+                                        offset.getValue().asLong(),
+                                        committed.path(offset.getKey()).asLong())));
+            default ->
+                response.set(
+                        "offsets",
+                        committed
+                                .deepCopy()
+                                .retain(StreamSupport.stream(request.get("keys").spliterator(), false)
+                                        .map(JsonNode::asText)
+                                        .toList()));
         }
     }
 
@@ -113,7 +141,8 @@ public final class SerialNode {
             JsonNode log = values.path(offset.getKey());
             ArrayNode polled = into.putArray(offset.getKey());
             int from = offset.getValue().asInt();
-            IntStream.range(from, Math.min(log.size(), from + POLLED_MAX)).forEach(at -> polled.addArray().add(at).add(log.get(at)));
+            IntStream.range(from, Math.min(log.size(), from + POLLED_MAX))
+                    .forEach(at -> polled.addArray().add(at).add(log.get(at)));
         });
     }
 }

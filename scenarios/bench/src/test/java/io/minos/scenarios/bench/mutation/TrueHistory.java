@@ -49,20 +49,26 @@ public final class TrueHistory {
 
     /** Takes a history in Minos's own format. */
     public static TrueHistory of(String name, History history) {
-        return new TrueHistory(name, history, new KeyValueRules(history),
+        return new TrueHistory(
+                name,
+                history,
+                new KeyValueRules(history),
                 events -> JUDGE.judgeRun(History.of(events), CheckContext.NONE));
     }
 
     /** Plays a seed of the simulator. */
     public static TrueHistory simulated(SimulatedScenario scenario, long seed) {
-        return of("simulator, seed " + seed, History.of(SimulatedRun.play(scenario, seed).history()));
+        return of(
+                "simulator, seed " + seed,
+                History.of(SimulatedRun.play(scenario, seed).history()));
     }
 
     /** Reads the directory of a run. */
     public static TrueHistory recorded(String name, Path directory) {
         History history = HistoryReader.read(directory.resolve(Reports.HISTORY));
         return MaelstromHistory.isDescribedBy(history.run())
-                ? new TrueHistory(name, history, new MaelstromRules(history), events -> MaelstromJudge.judge(events, JUDGE))
+                ? new TrueHistory(
+                        name, history, new MaelstromRules(history), events -> MaelstromJudge.judge(events, JUDGE))
                 : of(name, history);
     }
 
@@ -72,7 +78,9 @@ public final class TrueHistory {
 
     /** Returns the number of operations whose outcome is indeterminate. */
     public long timeouts() {
-        return history.operations().stream().filter(operation -> operation.indefinite() && !operation.f().equals(F.WATCH)).count();
+        return history.operations().stream()
+                .filter(operation -> operation.indefinite() && !operation.f().equals(F.WATCH))
+                .count();
     }
 
     /** Returns the judgement on the history as it is. A history that is INVALID by itself says nothing about its mutations. */
@@ -112,12 +120,14 @@ public final class TrueHistory {
     List<String> survivors(List<HistoryMutation> mutations, Allowance allowance) {
         return mutations.parallelStream()
                 .filter(mutation -> !isInvalid(History.of(allowance.applyTo(mutation.applyTo(history.events())))))
-                .map(mutation -> mutation.describe() + " under " + allowance.name()).toList();
+                .map(mutation -> mutation.describe() + " under " + allowance.name())
+                .toList();
     }
 
     /** One violation decides the verdict, so the check that finds most of them runs first. */
     private static boolean isInvalid(History copy) {
-        List<Check> checks = new ArrayList<>(CheckSelection.forRun(copy, CheckContext.NONE).checks());
+        List<Check> checks =
+                new ArrayList<>(CheckSelection.forRun(copy, CheckContext.NONE).checks());
         checks.sort(Comparator.comparing(check -> !check.name().equals(Responses.NAME)));
         return Stream.of(checks.subList(0, 1), checks)
                 .anyMatch(some -> JUDGE.judge(copy, some).verdict() == Verdict.INVALID);
@@ -125,7 +135,8 @@ public final class TrueHistory {
 
     /** Judges a copy of the history for each mutation, on all processors. */
     public MutationScore score(List<HistoryMutation> mutations) {
-        return mutations.parallelStream().map(mutation -> MutationScore.of(mutation, judge.apply(mutation.applyTo(history.events()))))
+        return mutations.parallelStream()
+                .map(mutation -> MutationScore.of(mutation, judge.apply(mutation.applyTo(history.events()))))
                 .reduce(MutationScore.NONE, MutationScore::and);
     }
 }

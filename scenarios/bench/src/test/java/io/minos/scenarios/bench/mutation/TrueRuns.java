@@ -60,9 +60,14 @@ final class TrueRuns {
     static Map<String, LongFunction<PlannedRun>> planned(Path directory) throws IOException {
         Map<String, LongFunction<PlannedRun>> runs = new LinkedHashMap<>();
         Path example = Path.of("../../examples/http-store").toAbsolutePath().normalize();
-        String adapter = Stream.of("start: python3 " + NextCommands.quoted(example.resolve("store.py").toString())
-                        + " --name {name} --port {port} --peer-port {peer-port} --cluster {cluster} --data {data}",
-                "adapter: python3 " + NextCommands.quoted(example.resolve("adapter.py").toString()) + " {host} {port}")
+        String adapter = Stream.of(
+                        "start: python3 "
+                                + NextCommands.quoted(
+                                        example.resolve("store.py").toString())
+                                + " --name {name} --port {port} --peer-port {peer-port} --cluster {cluster} --data {data}",
+                        "adapter: python3 "
+                                + NextCommands.quoted(
+                                        example.resolve("adapter.py").toString()) + " {host} {port}")
                 .collect(Collectors.joining("\n  ", "cluster:\n  ", "\n"));
         for (boolean timeouts : new boolean[] {false, true}) {
             String suffix = timeouts ? ", paused" : "";
@@ -83,22 +88,43 @@ final class TrueRuns {
     }
 
     private static String file(String cluster, String paused, Path directory) throws IOException {
-        return Files.writeString(Files.createTempFile(directory, "scenario", ".yaml"),
-                "name: mutations\n" + cluster + LOAD + (paused.isEmpty() ? "" : TIMEOUTS.formatted(paused))).toString();
+        return Files.writeString(
+                        Files.createTempFile(directory, "scenario", ".yaml"),
+                        "name: mutations\n" + cluster + LOAD + (paused.isEmpty() ? "" : TIMEOUTS.formatted(paused)))
+                .toString();
     }
 
     private static LongFunction<PlannedRun> run(String file, String target, Integer nodes) {
-        return seed -> new RunPlanner(CommandLineEnvironment.INSTANCE, RunOptions.NONE.with(RunOption.TARGET, target).with(RunOption.NODES, nodes))
+        return seed -> new RunPlanner(
+                        CommandLineEnvironment.INSTANCE,
+                        RunOptions.NONE.with(RunOption.TARGET, target).with(RunOption.NODES, nodes))
                 .unsegmented(file, seed);
     }
 
     private static LongFunction<PlannedRun> maelstrom(String workload, boolean partitions) {
-        String program = JavaCommand.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC",
-                "-cp", System.getProperty("java.class.path"), SerialNode.class.getName(), workload).stream().map(NextCommands::quoted).collect(Collectors.joining(" "));
-        var nodes = new MaelstromProgram(program, Template.words(program), Path.of("").toAbsolutePath(),
-                MaelstromProgram.numbered(0, 2), Weather.FAIR, Duration.ofSeconds(1),
+        String program = JavaCommand.of(
+                        "-XX:TieredStopAtLevel=1",
+                        "-XX:+UseSerialGC",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        SerialNode.class.getName(),
+                        workload)
+                .stream()
+                .map(NextCommands::quoted)
+                .collect(Collectors.joining(" "));
+        var nodes = new MaelstromProgram(
+                program,
+                Template.words(program),
+                Path.of("").toAbsolutePath(),
+                MaelstromProgram.numbered(0, 2),
+                Weather.FAIR,
+                Duration.ofSeconds(1),
                 MaelstromFront.test(workload, WorkloadOptions.DEFAULT, List.of(), 0));
-        var front = new MaelstromFront(nodes, 4, 100, Duration.ofSeconds(3),
+        var front = new MaelstromFront(
+                nodes,
+                4,
+                100,
+                Duration.ofSeconds(3),
                 Duration.ofMillis(partitions ? 400 : 5_000),
                 Optional.of(new RandomPartitions(Duration.ofMillis(700), false)).filter(any -> partitions),
                 MaelstromSession.Logging.NONE);

@@ -41,20 +41,31 @@ final class WatchRules {
         history.watches().forEach(stream -> streams.put(stream.request().index(), stream));
         valuesKept = WatchLimits.of(name -> history.run().path(name).asText()).history();
         compactions = history.operations(Action.Compact.class);
-        compactsItself = history.run().has(Compactions.COMPACTS_ITSELF) || history.run().has(RevisionMonotonic.SHARED);
+        compactsItself =
+                history.run().has(Compactions.COMPACTS_ITSELF) || history.run().has(RevisionMonotonic.SHARED);
     }
 
     /** The result is empty if the field has no rule here. */
     Optional<List<HistoryMutation>> mutations(FieldSite site, RandomGenerator random) {
         return site.within(WatchStream.Message.class).map(message -> switch (site.field()) {
             case "Message.cancelReason" -> List.of();
-            case "Message.revision" -> message.events().isEmpty() ? headers.future(site)
-                    : Stream.concat(headers.future(site).stream(), Stream.of(site.to("below its event", message.events().get(0).revision() - 1))).toList();
-            case "Message.canceled" -> when(message.canceled() ? message.compactRevision() > 0 || message.watchId() != null : goesOn(site),
-                    site.to("flipped", !message.canceled()));
+            case "Message.revision" ->
+                message.events().isEmpty()
+                        ? headers.future(site)
+                        : Stream.concat(
+                                        headers.future(site).stream(),
+                                        Stream.of(site.to(
+                                                "below its event",
+                                                message.events().get(0).revision() - 1)))
+                                .toList();
+            case "Message.canceled" ->
+                when(
+                        message.canceled() ? message.compactRevision() > 0 || message.watchId() != null : goesOn(site),
+                        site.to("flipped", !message.canceled()));
             case "Message.watchId" -> watchId(site, message);
             case "Message.fragment" -> fragment(site, message);
-            case "Message.compactRevision" -> when(!message.canceled() || !isCompactedAt(site.number() + 1), site.to("+1", site.number() + 1));
+            case "Message.compactRevision" ->
+                when(!message.canceled() || !isCompactedAt(site.number() + 1), site.to("+1", site.number() + 1));
             case "Message.events" -> events(site, message.events(), random);
             case "WatchEvent.prev" -> prev(site, site.parent(WatchEvent.class));
             default -> KeyValueRules.byType(site);
@@ -62,17 +73,34 @@ final class WatchRules {
     }
 
     List<HistoryMutation> dropResponse(FieldSite site) {
-        boolean missed = goesOn(site) && site.parent(WatchStream.Message.class).events().stream().anyMatch(event -> isMissed(site, event));
-        return when(missed, new HistoryMutation(site.field(), F.WATCH_RESPONSE, "dropped", site.operation().index(), site.event().index(), Optional.empty()));
+        boolean missed = goesOn(site)
+                && site.parent(WatchStream.Message.class).events().stream().anyMatch(event -> isMissed(site, event));
+        return when(
+                missed,
+                new HistoryMutation(
+                        site.field(),
+                        F.WATCH_RESPONSE,
+                        "dropped",
+                        site.operation().index(),
+                        site.event().index(),
+                        Optional.empty()));
     }
 
     /** The server may choose any id, so only a later response can contradict its choice. */
     private List<HistoryMutation> watchId(FieldSite site, WatchStream.Message message) {
         if (message.watchId() == null) return List.of();
-        boolean isChoice = message.created() && !message.canceled() && stream(site).watch().id() == 0;
+        boolean isChoice =
+                message.created() && !message.canceled() && stream(site).watch().id() == 0;
         return Stream.concat(
-                when(!isChoice || later(site).anyMatch(response -> !response.isOfNoWatch()), site.to("far", site.number() + FAR)).stream(),
-                when(!message.progress() && site.number() != WatchStream.NO_WATCH_ID, site.to("of no watch", WatchStream.NO_WATCH_ID)).stream()).toList();
+                        when(
+                                !isChoice || later(site).anyMatch(response -> !response.isOfNoWatch()),
+                                site.to("far", site.number() + FAR))
+                                .stream(),
+                        when(
+                                !message.progress() && site.number() != WatchStream.NO_WATCH_ID,
+                                site.to("of no watch", WatchStream.NO_WATCH_ID))
+                                .stream())
+                .toList();
     }
 
     /** Where a response is split is the server's choice, unless that is within a revision. */
@@ -80,18 +108,26 @@ final class WatchRules {
         Optional<WatchStream.Response> next = later(site).findFirst();
         List<WatchEvent> events = message.events();
         if (message.fragment()) {
-            return when(next.filter(response -> response.events().get(0).revision() == events.get(events.size() - 1).revision()).isPresent(),
+            return when(
+                    next.filter(response -> response.events().get(0).revision()
+                                    == events.get(events.size() - 1).revision())
+                            .isPresent(),
                     site.to("cleared", false));
         }
         if (message.watchId() == null) return List.of();
-        return !stream(site).watch().fragment() || events.isEmpty() ? List.of(site.to("set", true))
-                : when(next.filter(response -> response.revision() != message.revision()).isPresent(), site.to("set at the end", true));
+        return !stream(site).watch().fragment() || events.isEmpty()
+                ? List.of(site.to("set", true))
+                : when(
+                        next.filter(response -> response.revision() != message.revision())
+                                .isPresent(),
+                        site.to("set at the end", true));
     }
 
     private List<HistoryMutation> events(FieldSite site, List<WatchEvent> events, RandomGenerator random) {
         if (events.isEmpty()) return List.of();
         int at = random.nextInt(events.size());
-        List<HistoryMutation> mutations = new ArrayList<>(List.of(site.to("duplicated", KeyValueRules.duplicated(events, at))));
+        List<HistoryMutation> mutations =
+                new ArrayList<>(List.of(site.to("duplicated", KeyValueRules.duplicated(events, at))));
         if (events.size() > 1 && isMissed(site, events.get(at)) && (at + 1 < events.size() || goesOn(site))) {
             mutations.add(site.to("dropped", KeyValueRules.without(events, at)));
         }
@@ -111,19 +147,27 @@ final class WatchRules {
     private List<HistoryMutation> prev(FieldSite site, WatchEvent event) {
         Kv kv = event.kv();
         if (!stream(site).watch().prevKv()) {
-            return List.of(site.to("not asked for", new Kv(kv.key(), kv.value(), kv.create(), kv.mod() - 1, kv.version() - 1, kv.lease())));
+            return List.of(site.to(
+                    "not asked for",
+                    new Kv(kv.key(), kv.value(), kv.create(), kv.mod() - 1, kv.version() - 1, kv.lease())));
         }
         if (event.prev() == null) {
-            return when(kv.version() == 1, site.to("phantom", new Kv(kv.key(), kv.value(), kv.mod() - 1, kv.mod() - 1, 1, kv.lease())));
+            return when(
+                    kv.version() == 1,
+                    site.to("phantom", new Kv(kv.key(), kv.value(), kv.mod() - 1, kv.mod() - 1, 1, kv.lease())));
         }
-        boolean removed = compactsItself || compactions.stream()
-                .anyMatch(request -> request.index() < site.event().index() && ((Action.Compact) request.action()).revision() >= event.revision());
-        boolean canceled = !stream(site).watch().stream().isEmpty() && site.operation().completed() < site.event().index();
+        boolean removed = compactsItself
+                || compactions.stream()
+                        .anyMatch(request -> request.index() < site.event().index()
+                                && ((Action.Compact) request.action()).revision() >= event.revision());
+        boolean canceled = !stream(site).watch().stream().isEmpty()
+                && site.operation().completed() < site.event().index();
         return when(!removed && !canceled, site.to("dropped", null));
     }
 
     private boolean isCompactedAt(long revision) {
-        return compactsItself || compactions.stream().anyMatch(request -> ((Action.Compact) request.action()).revision() == revision);
+        return compactsItself
+                || compactions.stream().anyMatch(request -> ((Action.Compact) request.action()).revision() == revision);
     }
 
     /** In a key space of calls, an indeterminate write may leave open what a revision changed. */
@@ -138,9 +182,15 @@ final class WatchRules {
 
     /** ZooKeeper and NATS keep only the last values of a key, so a watch may skip one that has been replaced. */
     private boolean mayBeSkipped(FieldSite site, WatchEvent event) {
-        return valuesKept > 0 && writes.mayBeReplaced(event.kv(), valuesKept, later(site)
-                .filter(response -> !response.events().isEmpty()).mapToLong(WatchStream.Response::index)
-                .findFirst().orElse(site.event().index()));
+        return valuesKept > 0
+                && writes.mayBeReplaced(
+                        event.kv(),
+                        valuesKept,
+                        later(site)
+                                .filter(response -> !response.events().isEmpty())
+                                .mapToLong(WatchStream.Response::index)
+                                .findFirst()
+                                .orElse(site.event().index()));
     }
 
     private WatchStream stream(FieldSite site) {
@@ -148,7 +198,8 @@ final class WatchRules {
     }
 
     private Stream<WatchStream.Response> later(FieldSite site) {
-        return stream(site).responses().stream().filter(response -> response.index() > site.event().index());
+        return stream(site).responses().stream()
+                .filter(response -> response.index() > site.event().index());
     }
 
     /** Returns whether the stream delivers events after this response. */

@@ -26,10 +26,12 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("long")
 class StoreMutationBenchTest {
-    private static final Path HOME = Path.of(System.getProperty("minos.home")).toAbsolutePath().normalize();
+    private static final Path HOME =
+            Path.of(System.getProperty("minos.home")).toAbsolutePath().normalize();
 
     @TempDir
     static Path out;
+
     private static StoreBuilds builds;
 
     @TempDir
@@ -42,8 +44,10 @@ class StoreMutationBenchTest {
     }
 
     private static StoreMutant mutant(String kind, String source) {
-        return builds.shuffled(1).stream().filter(one -> one.kind().equals(kind) && one.source().contains(source))
-                .findFirst().orElseThrow();
+        return builds.shuffled(1).stream()
+                .filter(one -> one.kind().equals(kind) && one.source().contains(source))
+                .findFirst()
+                .orElseThrow();
     }
 
     @Test
@@ -63,8 +67,17 @@ class StoreMutationBenchTest {
 
     @Test
     void the_store_keeps_edge_values_across_a_restart_and_sends_them_to_a_new_replica() throws Exception {
-        Map<String, Object> values = new HashMap<>(Map.of("", "", "a", Long.MIN_VALUE, "A", Long.MAX_VALUE - 1,
-                "a\0\n\"", "é😀\0\r\n", "😀".repeat(300), "ü".repeat(100_000)));
+        Map<String, Object> values = new HashMap<>(Map.of(
+                "",
+                "",
+                "a",
+                Long.MIN_VALUE,
+                "A",
+                Long.MAX_VALUE - 1,
+                "a\0\n\"",
+                "é😀\0\r\n",
+                "😀".repeat(300),
+                "ü".repeat(100_000)));
         for (long i = 0; i < 1_200; i++) values.put("many/" + i, -i);
         List<Object> steps = new ArrayList<>(List.of(List.of("w", "a", 1)));
         values.forEach((key, value) -> steps.add(List.of("w", key, value)));
@@ -75,11 +88,12 @@ class StoreMutationBenchTest {
             values.put("A", Long.MAX_VALUE - 3);
         }
         try (var cluster = new PlainCluster(builds.classPath(StoreBuilds.ORIGINAL), directory);
-                JsonSocket primary = cluster.start(); JsonSocket replica = cluster.start()) {
+                JsonSocket primary = cluster.start();
+                JsonSocket replica = cluster.start()) {
             Map<String, String> list = Map.of("type", "list", "prefix", "");
             assertThat(primary.call(list)).containsEntry("value", values);
-            await().atMost(Duration.ofMinutes(1)).until(() -> replica.call(Map.of("type", "index")).get("value"),
-                    Long.valueOf(2)::equals);
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> replica.call(Map.of("type", "index")).get("value"), Long.valueOf(2)::equals);
             assertThat(replica.call(list)).containsEntry("value", values);
         }
     }
@@ -92,8 +106,11 @@ class StoreMutationBenchTest {
             var runner = new StageRunner(builds, minos, directory.resolve("runs"), 1);
 
             assertThat(runner.run(StoreBuilds.PROBED, load)).isEqualTo(new Result(Fate.VALID, ""));
-            assertThat(Files.readAllLines(runner.coverage(load))).contains(mutant.place())
-                    .doesNotContain(mutant("int", "reached + 1").trigger(), mutant("drop", "watches.put").place());
+            assertThat(Files.readAllLines(runner.coverage(load)))
+                    .contains(mutant.place())
+                    .doesNotContain(
+                            mutant("int", "reached + 1").trigger(),
+                            mutant("drop", "watches.put").place());
             assertThat(runner.run(mutant.name(), load).fate()).isEqualTo(Fate.INVALID);
             assertThat(runner.startFailure(mutant("drop", "Files.move").name())).isPresent();
         }
@@ -107,8 +124,10 @@ class StoreMutationBenchTest {
         StoreMutant narrowed = mutant("int", "long amount");
         Set<String> lines = Set.of(dropped.place(), narrowed.place());
 
-        assertThat(StoreMutationBench.stages(dropped, Map.of(load, lines, faults, lines))).containsExactly(faults);
-        assertThat(StoreMutationBench.stages(dropped, Map.of(load, lines, faults, Set.of()))).containsExactly(load);
+        assertThat(StoreMutationBench.stages(dropped, Map.of(load, lines, faults, lines)))
+                .containsExactly(faults);
+        assertThat(StoreMutationBench.stages(dropped, Map.of(load, lines, faults, Set.of())))
+                .containsExactly(load);
         assertThat(StoreMutationBench.stages(narrowed, Map.of(load, lines))).isEmpty();
         assertThat(StoreMutationBench.stages(narrowed, Map.of(load, Set.of(narrowed.place(), narrowed.trigger()))))
                 .containsExactly(load);
@@ -129,7 +148,8 @@ class StoreMutationBenchTest {
             assertThatThrownBy(() -> bench.mutate(List.of("none"), 2)).hasMessageContaining("no mutant \"none\"");
         }
 
-        assertThat(String.join("\n", lines)).contains(builds.shuffled(1).get(1).source())
+        assertThat(String.join("\n", lines))
+                .contains(builds.shuffled(1).get(1).source())
                 .endsWith("1 INVALID, 1 UNREACHED.");
         assertThatThrownBy(() -> new StoreMutationBench(HOME, HOME, out, 2, lines::add))
                 .hasMessageContaining("--seed 1: choose another --out");
@@ -139,7 +159,9 @@ class StoreMutationBenchTest {
     void the_control_has_every_pair_of_workload_and_applicable_fault_and_a_sweep() throws IOException {
         int faults = FaultKind.values().length - StoreStage.inapplicable().size();
 
-        assertThat(StoreStage.forControl(true)).extracting(StoreStage::name).contains("kill+lock", "sweep")
+        assertThat(StoreStage.forControl(true))
+                .extracting(StoreStage::name)
+                .contains("kill+lock", "sweep")
                 .hasSize(faults * StoreStage.read("store.yaml").get("workloads").size() + 1);
     }
 }

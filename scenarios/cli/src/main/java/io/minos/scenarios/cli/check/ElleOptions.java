@@ -18,12 +18,17 @@ import picocli.CommandLine.Option;
 
 /** The options of elle-cli 0.1.10 that are more than another name for one of Minos's. */
 final class ElleOptions {
-    enum Output { TEXT, JSON }
+    enum Output {
+        TEXT,
+        JSON
+    }
 
     @Option(names = "--verbose", description = "The same as --output json.")
     private boolean verbose;
 
-    @Option(names = "--output", paramLabel = "O",
+    @Option(
+            names = "--output",
+            paramLabel = "O",
             description = "Print what elle-cli does. With text, that is a line with each file, a tab, and true, false "
                     + "or unknown. With json, it is --json with the field \"valid?\".")
     private @Nullable Output output;
@@ -31,21 +36,29 @@ final class ElleOptions {
     @Option(names = "-v", hidden = true, preprocessor = JsonUnlessNamed.class)
     private @Nullable Output shortOutput;
 
-    @Option(names = {"--directory", "-d"}, paramLabel = "DIR",
+    @Option(
+            names = {"--directory", "-d"},
+            paramLabel = "DIR",
             description = "Write the reports of each history that is not VALID to a new subdirectory of DIR.")
     private @Nullable Path directory;
 
-    @Option(names = {"--anomalies", "-a"}, split = ",", paramLabel = "A",
+    @Option(
+            names = {"--anomalies", "-a"},
+            split = ",",
+            paramLabel = "A",
             description = "Elle's names of anomalies that must not occur. Minos refuses one that the consistency "
                     + "models allow, and names a level that forbids it.")
     private List<String> anomalies = List.of();
 
     /** These shape Elle's plots, or describe a workload that Minos reads from the history. None changes a verdict. */
-    @Option(names = {"--plot-timeout", "-t", "--max-plot-bytes", "-b", "--group-size", "-g", "--max-transfer"},
+    @Option(
+            names = {"--plot-timeout", "-t", "--max-plot-bytes", "-b", "--group-size", "-g", "--max-transfer"},
             hidden = true)
     private List<Long> unusedNumbers = List.of();
 
-    @Option(names = {"--plot-format", "-p"}, hidden = true)
+    @Option(
+            names = {"--plot-format", "-p"},
+            hidden = true)
     private String unusedPlotFormat = "";
 
     /** Before elle-cli 0.1.10, {@code -v} took no value. */
@@ -79,10 +92,12 @@ final class ElleOptions {
         for (String anomaly : anomalies) {
             Predicate<ConsistencyModel> forbids = forbidding(anomaly.strip());
             if (anomaly.isBlank() || levels.stream().anyMatch(forbids)) continue;
-            List<ConsistencyModel> enough = Stream.of(ConsistencyModel.values()).filter(forbids).toList();
+            List<ConsistencyModel> enough =
+                    Stream.of(ConsistencyModel.values()).filter(forbids).toList();
             String remedy = enough.stream()
                     .filter(level -> enough.stream().noneMatch(other -> other != level && level.contains(other)))
-                    .findFirst().map(level -> "add " + level + ", which forbids it, to --consistency-models")
+                    .findFirst()
+                    .map(level -> "add " + level + ", which forbids it, to --consistency-models")
                     .orElse("Minos knows no anomaly of this name");
             throw new ScenarioException("--anomalies " + anomaly + " cannot be checked by itself: " + remedy);
         }

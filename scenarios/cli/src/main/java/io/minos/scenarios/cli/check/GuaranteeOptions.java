@@ -29,28 +29,40 @@ import picocli.CommandLine.Option;
 public final class GuaranteeOptions {
     static final String LEVEL = "--consistency-model";
 
-    @Option(names = {LEVEL, "--consistency-models", "-c"}, paramLabel = "C",
+    @Option(
+            names = {LEVEL, "--consistency-models", "-c"},
+            paramLabel = "C",
             description = "Isolation level of transactions, such as serializable or snapshot-isolation (default: that "
                     + "of the run). With --model list-append or rw-register: comma-separated levels (default: "
                     + "strict-serializable). A bank or a counter takes one level, and a register takes sequential.")
     private @Nullable String consistency;
 
-    @Option(names = "--reads", paramLabel = "R",
+    @Option(
+            names = "--reads",
+            paramLabel = "R",
             description = "For a run of Minos: linearizable, sequential, read-your-writes or eventual (default: that "
                     + "of the run).")
     private @Nullable String reads;
 
-    @Option(names = "--durable", arity = "1", paramLabel = "true|false",
+    @Option(
+            names = "--durable",
+            arity = "1",
+            paramLabel = "true|false",
             description = "For a run of Minos: whether acknowledged writes must survive faults (default: that of the "
                     + "run).")
     private @Nullable Boolean durable;
 
-    @Option(names = "--lost-under", split = ",", paramLabel = "KIND",
+    @Option(
+            names = "--lost-under",
+            split = ",",
+            paramLabel = "KIND",
             description = "With writes that are not durable: the kinds or traits of the faults that may lose them "
                     + "(default: those of the run).")
     private @Nullable List<String> lostUnder;
 
-    @Option(names = "--settle", paramLabel = "TIME",
+    @Option(
+            names = "--settle",
+            paramLabel = "TIME",
             description = "For a run of Minos: how long the store may take to catch up (default: that of the run).")
     private @Nullable String settle;
 
@@ -59,7 +71,8 @@ public final class GuaranteeOptions {
     }
 
     /** Returns the names of the isolation levels as they were typed; null if there are none. */
-    @Nullable String consistency() {
+    @Nullable
+    String consistency() {
         return consistency;
     }
 
@@ -89,17 +102,30 @@ public final class GuaranteeOptions {
             run.put(MaelstromJudge.CONSISTENCY_MODELS, names(levels(), ","));
             return;
         }
-        requireTransactions(!history.operations(Action.Txn.class, ObjectAction.class).isEmpty());
+        requireTransactions(
+                !history.operations(Action.Txn.class, ObjectAction.class).isEmpty());
         Reads wanted = reads == null ? stated.reads() : reads(reads);
         // As in a scenario, a level that was not named follows from the reads.
-        ConsistencyModel isolation = consistency != null ? strongest(levels())
-                : stated.isolation() == stated.reads().defaultIsolation() ? wanted.defaultIsolation()
-                : stated.isolation();
+        ConsistencyModel isolation = consistency != null
+                ? strongest(levels())
+                : stated.isolation() == stated.reads().defaultIsolation()
+                        ? wanted.defaultIsolation()
+                        : stated.isolation();
         boolean isUnstated = consistency == null && (stated.isolationUnstated() || isolation != stated.isolation());
         boolean isDurable = Objects.requireNonNullElse(durable, stated.durable());
-        new Guarantees(wanted, isolation, isDurable, stated.faults(),
-                settle == null ? stated.settle() : RunOptions.durationOrZero(settle), true, List.of(), stated.replicas(),
-                losingKinds(stated, isDurable), List.of(), isUnstated).writeTo(run);
+        new Guarantees(
+                        wanted,
+                        isolation,
+                        isDurable,
+                        stated.faults(),
+                        settle == null ? stated.settle() : RunOptions.durationOrZero(settle),
+                        true,
+                        List.of(),
+                        stated.replicas(),
+                        losingKinds(stated, isDurable),
+                        List.of(),
+                        isUnstated)
+                .writeTo(run);
         if (!isolation.forbids(Phenomenon.LOST_UPDATE)) skipGuardedUpdates(history, run);
     }
 
@@ -120,11 +146,17 @@ public final class GuaranteeOptions {
      */
     private static void skipGuardedUpdates(History history, ObjectNode run) {
         List<String> guarded = history.operations(Action.Txn.class).stream()
-                .filter(txn -> txn.f().equals(F.GUARDED_TXN)).map(txn -> txn.action().firstKey()).distinct().toList();
+                .filter(txn -> txn.f().equals(F.GUARDED_TXN))
+                .map(txn -> txn.action().firstKey())
+                .distinct()
+                .toList();
         run.path(PlannedWorkloads.PREFIXES).properties().stream()
                 .filter(workload -> guarded.stream().anyMatch(key -> key.startsWith(workload.getKey())))
-                .map(workload -> workload.getValue().asText()).filter(Set.of("list-append", "counter")::contains)
-                .toList().forEach(check -> run.withArrayProperty(CheckSelection.NOT_JUDGED).add(check));
+                .map(workload -> workload.getValue().asText())
+                .filter(Set.of("list-append", "counter")::contains)
+                .toList()
+                .forEach(check ->
+                        run.withArrayProperty(CheckSelection.NOT_JUDGED).add(check));
     }
 
     /** A VALID would otherwise seem to say something about the level. */
@@ -140,7 +172,9 @@ public final class GuaranteeOptions {
     }
 
     private static ConsistencyModel strongest(List<ConsistencyModel> levels) {
-        return levels.stream().filter(level -> levels.stream().allMatch(level::contains)).findFirst()
+        return levels.stream()
+                .filter(level -> levels.stream().allMatch(level::contains))
+                .findFirst()
                 .orElseThrow(() -> new ScenarioException("a run is checked at one level, and none of "
                         + names(levels, ", ") + " includes the others; name one, or use the command levels"));
     }
@@ -149,8 +183,8 @@ public final class GuaranteeOptions {
         try {
             return Reads.named(name);
         } catch (IllegalArgumentException e) {
-            throw new ScenarioException("--reads cannot be \"" + name + "\"; allowed are "
-                    + names(Arrays.asList(Reads.values()), ", "));
+            throw new ScenarioException(
+                    "--reads cannot be \"" + name + "\"; allowed are " + names(Arrays.asList(Reads.values()), ", "));
         }
     }
 

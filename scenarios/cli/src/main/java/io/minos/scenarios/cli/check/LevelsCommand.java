@@ -34,7 +34,8 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "levels",
+@Command(
+        name = "levels",
         description = {
             "Shows which isolation levels a history or a database satisfies.",
             "It checks transactions on lists, registers and rows, in any format that check reads. With --target or "
@@ -58,15 +59,21 @@ public final class LevelsCommand extends StoreCommand {
     @Parameters(arity = "0..1", paramLabel = "FILE", description = "History file or run directory.")
     private @Nullable Path path;
 
-    @Option(names = "--model", paramLabel = "M",
+    @Option(
+            names = "--model",
+            paramLabel = "M",
             description = "list-append, rw-register or predicate (default: whichever the history has).")
     private @Nullable String model;
 
-    @Option(names = "--initial", paramLabel = "VALUE",
+    @Option(
+            names = "--initial",
+            paramLabel = "VALUE",
             description = "Initial value of each register, such as 0 or '{x 0, y 1}'.")
     private @Nullable String initial;
 
-    @Option(names = "--time-limit", paramLabel = "TIME",
+    @Option(
+            names = "--time-limit",
+            paramLabel = "TIME",
             description = "Time to check all levels of a file (default: " + CHECK_TIME + "). For a store, the duration "
                     + "of the load at each level (default: from the scenario).")
     private @Nullable String timeLimit;
@@ -80,8 +87,11 @@ public final class LevelsCommand extends StoreCommand {
     @Override
     protected int perform() throws IOException {
         if (path != null) {
-            spec.mixins().get("store").options().stream().map(OptionSpec::longestName)
-                    .filter(spec.commandLine().getParseResult()::hasMatchedOption).findFirst().ifPresent(option -> {
+            spec.mixins().get("store").options().stream()
+                    .map(OptionSpec::longestName)
+                    .filter(spec.commandLine().getParseResult()::hasMatchedOption)
+                    .findFirst()
+                    .ifPresent(option -> {
                         throw new ScenarioException(option + " is for a store; give either a file or a store");
                     });
             return ofFile(path, budget(Objects.requireNonNullElse(timeLimit, CHECK_TIME)));
@@ -90,7 +100,9 @@ public final class LevelsCommand extends StoreCommand {
         } else if (model != null || initial != null) {
             throw new ScenarioException("--model and --initial are for a file, and not for --target or --attach");
         }
-        StoreLevelsText text = store.run(timeLimit, run -> ofRun(HistoryFile.in(run), budget(CHECK_TIME)),
+        StoreLevelsText text = store.run(
+                timeLimit,
+                run -> ofRun(HistoryFile.in(run), budget(CHECK_TIME)),
                 spec.commandLine().getErr());
         text.summarize(this::warn);
         print(text.json(), text.lines());
@@ -98,7 +110,9 @@ public final class LevelsCommand extends StoreCommand {
     }
 
     private static Budget budget(String time) {
-        return new Budget(System::nanoTime, RunOptions.duration(time).toNanos(),
+        return new Budget(
+                System::nanoTime,
+                RunOptions.duration(time).toNanos(),
                 Runtime.getRuntime().maxMemory() / Long.BYTES / 4);
     }
 
@@ -138,7 +152,9 @@ public final class LevelsCommand extends StoreCommand {
         if (run.events().size() < whole.events().size()) {
             remarks.add("the table is without the reads at replicas; with them, the strongest levels that hold are "
                     + LevelTable.of(whole, List.copyOf(checksOf(whole).values()), budget).strongestSatisfied().stream()
-                            .map(Object::toString).reduce((one, other) -> one + ", " + other).orElse("none"));
+                            .map(Object::toString)
+                            .reduce((one, other) -> one + ", " + other)
+                            .orElse("none"));
         }
         return new LevelsText(file.toString(), List.copyOf(checks.keySet()), table, remarks, anomalies);
     }
@@ -160,11 +176,17 @@ public final class LevelsCommand extends StoreCommand {
             throw new ScenarioException("--initial is for registers; lists begin empty");
         }
         ModelSpec chosen = new ModelSpec(name, initial, List.of(), NamedCheck.Terms.NONE, Recording.Keys.AUTO, null);
-        Recording recording = chosen.prepare(chosen.ambiguousScalar(whole).map(text -> whole.withRemark(
-                "it has both \"" + text + "\" and " + text + ", which are different values")).orElse(whole));
+        Recording recording = chosen.prepare(chosen.ambiguousScalar(whole)
+                .map(text ->
+                        whole.withRemark("it has both \"" + text + "\" and " + text + ", which are different values"))
+                .orElse(whole));
         if (recording.operations().isEmpty()) throw noTransactions(file);
-        return new LevelsText(file.toString(), List.of(name), LevelTable.of(recording, chosen, budget),
-                recording.remarks(), Map.of());
+        return new LevelsText(
+                file.toString(),
+                List.of(name),
+                LevelTable.of(recording, chosen, budget),
+                recording.remarks(),
+                Map.of());
     }
 
     private static boolean appends(Recording recording) {

@@ -26,7 +26,11 @@ import java.util.stream.Collectors;
  * @param remarks what the reader should know about the file
  * @param anomalies an example of each that a run of Minos shows
  */
-record LevelsText(String file, List<String> models, LevelTable table, List<String> remarks,
+record LevelsText(
+        String file,
+        List<String> models,
+        LevelTable table,
+        List<String> remarks,
         Map<IsolationAnomaly, Anomaly> anomalies) {
     private static final List<String> COLUMNS = List.of("by itself", "with session order", "with real time");
     private static final int COLUMN_GAP = 3;
@@ -42,18 +46,28 @@ record LevelsText(String file, List<String> models, LevelTable table, List<Strin
         lines.addAll(grid());
         lines.add("");
         List<ConsistencyModel> strongest = table.strongestSatisfied();
-        lines.add("Strongest levels that hold: " + (strongest.isEmpty() ? "none" : strongest.stream()
-                .map(level -> level + " (" + cell(result(level)) + ")").collect(Collectors.joining(", "))));
-        strongest.stream().map(this::result).filter(result -> result.lostWriteCount() > 0).limit(1)
+        lines.add("Strongest levels that hold: "
+                + (strongest.isEmpty()
+                        ? "none"
+                        : strongest.stream()
+                                .map(level -> level + " (" + cell(result(level)) + ")")
+                                .collect(Collectors.joining(", "))));
+        strongest.stream()
+                .map(this::result)
+                .filter(result -> result.lostWriteCount() > 0)
+                .limit(1)
                 .forEach(result -> lines.add(PlainText.line(Caveats.lostWrites(result))));
         Map<String, List<String>> byReason = new LinkedHashMap<>();
-        table.weakestViolated().forEach(level ->
-                byReason.computeIfAbsent(example(result(level).anomalies().get(0)),
-                        first -> new ArrayList<>()).add(level.toString()));
+        table.weakestViolated()
+                .forEach(level -> byReason.computeIfAbsent(
+                                example(result(level).anomalies().get(0)), first -> new ArrayList<>())
+                        .add(level.toString()));
         byReason.forEach((reason, levels) ->
                 lines.add("Violated: " + String.join(", ", levels) + ". " + PlainText.line(reason)));
-        table.with(Verdict.UNKNOWN).stream().limit(1)
-                .forEach(level -> lines.add("Undecided: " + level + ": " + PlainText.line(result(level).reason())));
+        table.with(Verdict.UNKNOWN).stream()
+                .limit(1)
+                .forEach(level -> lines.add("Undecided: " + level + ": "
+                        + PlainText.line(result(level).reason())));
         anomalies.forEach((kind, anomaly) -> {
             lines.addAll(List.of("", kind + " (" + kind.commonName() + "), for example:"));
             lines.addAll(wrapped("  ", example(anomaly)));
@@ -62,7 +76,10 @@ record LevelsText(String file, List<String> models, LevelTable table, List<Strin
     }
 
     static List<String> wrapped(String indent, String text) {
-        return LINE.matcher(PlainText.line(text)).results().map(line -> indent + line.group()).toList();
+        return LINE.matcher(PlainText.line(text))
+                .results()
+                .map(line -> indent + line.group())
+                .toList();
     }
 
     /** Returns the strongest levels that hold, among those without session order or real time. */
@@ -71,8 +88,12 @@ record LevelsText(String file, List<String> models, LevelTable table, List<Strin
     }
 
     private static String example(Anomaly first) {
-        return first.summary() + (first.operations().isEmpty() ? "" : first.operations().stream()
-                .map(index -> "#" + index).collect(Collectors.joining(", ", " (", ")")));
+        return first.summary()
+                + (first.operations().isEmpty()
+                        ? ""
+                        : first.operations().stream()
+                                .map(index -> "#" + index)
+                                .collect(Collectors.joining(", ", " (", ")")));
     }
 
     private CheckResult result(ConsistencyModel level) {
@@ -81,14 +102,24 @@ record LevelsText(String file, List<String> models, LevelTable table, List<Strin
 
     private List<String> grid() {
         Map<String, List<String>> rows = new LinkedHashMap<>(Map.of("level", COLUMNS));
-        table.results().forEach((level, result) -> rows
-                .computeIfAbsent(row(level), first -> new ArrayList<>(List.of("", "", "")))
-                .set(column(level), cell(result)));
+        table.results()
+                .forEach((level, result) -> rows.computeIfAbsent(
+                                row(level), first -> new ArrayList<>(List.of("", "", "")))
+                        .set(column(level), cell(result)));
         int nameWidth = rows.keySet().stream().mapToInt(String::length).max().orElse(0) + COLUMN_GAP;
-        int cellWidth = rows.values().stream().flatMap(List::stream).mapToInt(String::length).max().orElse(0)
+        int cellWidth = rows.values().stream()
+                        .flatMap(List::stream)
+                        .mapToInt(String::length)
+                        .max()
+                        .orElse(0)
                 + COLUMN_GAP;
-        return rows.entrySet().stream().map(row -> ("  " + padded(row.getKey(), nameWidth) + row.getValue().stream()
-                .map(cell -> padded(cell, cellWidth)).collect(Collectors.joining())).stripTrailing()).toList();
+        return rows.entrySet().stream()
+                .map(row -> ("  " + padded(row.getKey(), nameWidth)
+                                + row.getValue().stream()
+                                        .map(cell -> padded(cell, cellWidth))
+                                        .collect(Collectors.joining()))
+                        .stripTrailing())
+                .toList();
     }
 
     static String padded(String text, int width) {
@@ -116,17 +147,24 @@ record LevelsText(String file, List<String> models, LevelTable table, List<Strin
     ObjectNode json() {
         ObjectNode all = JsonNodeFactory.instance.objectNode().put("file", file).putPOJO("models", models);
         if (!remarks.isEmpty()) all.putPOJO("remarks", remarks);
-        all.putPOJO("strongestSatisfied", table.strongestSatisfied().stream().map(Object::toString).toList());
-        all.putPOJO("weakestViolated", table.weakestViolated().stream().map(Object::toString).toList());
-        anomalies.forEach((kind, anomaly) -> all.withObjectProperty("anomalies").putObject(kind.toString())
-                .put("summary", anomaly.summary()).putPOJO("operations", anomaly.operations()));
+        all.putPOJO(
+                "strongestSatisfied",
+                table.strongestSatisfied().stream().map(Object::toString).toList());
+        all.putPOJO(
+                "weakestViolated",
+                table.weakestViolated().stream().map(Object::toString).toList());
+        anomalies.forEach((kind, anomaly) -> all.withObjectProperty("anomalies")
+                .putObject(kind.toString())
+                .put("summary", anomaly.summary())
+                .putPOJO("operations", anomaly.operations()));
         ArrayNode levels = all.putArray("levels");
         table.results().forEach((level, result) -> {
             ObjectNode one = levels.addObject().put("level", level.toString()).putPOJO("verdict", result.verdict());
             if (result.verdict() == Verdict.VALID) one.put("passed", result.passed());
             else one.put("reason", result.reason());
             if (result.lostWriteCount() > 0) one.put("lostWriteCount", result.lostWriteCount());
-            result.anomalies().stream().limit(1)
+            result.anomalies().stream()
+                    .limit(1)
                     .forEach(first -> one.put("anomaly", first.kind()).putPOJO("operations", first.operations()));
         });
         return all;

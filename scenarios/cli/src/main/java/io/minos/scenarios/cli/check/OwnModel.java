@@ -49,9 +49,11 @@ record OwnModel(String name, List<String> command, Supplier<Specification> speci
     List<WorkloadDefinition> workloadsOf(History history, Path file) {
         List<String> kinds = command.isEmpty() ? List.of() : CustomChecks.kindsForPrograms(history);
         if (kinds.isEmpty()) {
-            throw new HarnessFailure(file + " is a run of Minos, which names its workloads' " + (command.isEmpty() ? "classes" : "models")
-                    + " itself: omit --model");
+            throw new HarnessFailure(file + " is a run of Minos, which names its workloads' "
+                    + (command.isEmpty() ? "classes" : "models") + " itself: omit --model");
         }
-        return kinds.stream().<WorkloadDefinition>map(kind -> AdapterWorkload.judging(kind, command)).toList();
+        return kinds.stream()
+                .<WorkloadDefinition>map(kind -> AdapterWorkload.judging(kind, command))
+                .toList();
     }
 }

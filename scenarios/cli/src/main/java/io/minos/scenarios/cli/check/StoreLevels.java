@@ -37,7 +37,9 @@ final class StoreLevels {
     private static final String SETTING = "isolation";
     private static final String SCENARIO = "isolation";
 
-    @Option(names = "--target", paramLabel = "TARGET",
+    @Option(
+            names = "--target",
+            paramLabel = "TARGET",
             description = "Start this store, such as postgres or mariadb, once for each of its isolation levels.")
     private @Nullable String target;
 
@@ -47,7 +49,9 @@ final class StoreLevels {
     @Option(names = "--seed", paramLabel = "N", description = "Random seed of the runs (default: random).")
     private @Nullable Long seed;
 
-    @Option(names = "--out", paramLabel = "DIR",
+    @Option(
+            names = "--out",
+            paramLabel = "DIR",
             description = "New or empty directory for the runs (default: runs/<time>-levels-<seed>).")
     private @Nullable Path out;
 
@@ -81,7 +85,8 @@ final class StoreLevels {
             Path directory = Destination.fresh(parent, level.replaceAll("[^\\w-]", "-"));
             PlannedRun run = planned.run(used);
             var silent = new PrintWriter(Writer.nullWriter());
-            Judgement judgement = run instanceof AttachedRun attached ? attached.perform(directory, silent, progress)
+            Judgement judgement = run instanceof AttachedRun attached
+                    ? attached.perform(directory, silent, progress)
                     : run.perform(directory, silent);
             runs.add(new StoreLevelsText.LevelRun(level, directory, judgement, analysis.apply(directory)));
         });
@@ -93,9 +98,13 @@ final class StoreLevels {
     private List<String> levels() {
         RunPlanner planner = planner(RunOptions.NONE.setting(set.values()));
         planner.scenario(SCENARIO); // This refuses an unknown target and options that exclude each other.
-        List<String> offered = planner.store().stream().flatMap(store -> store.settingRanges().stream())
-                .flatMap(range -> range.choices().stream()).map(flags -> flags.get(SETTING)).filter(Objects::nonNull)
-                .distinct().collect(Collectors.toCollection(ArrayList::new));
+        List<String> offered = planner.store().stream()
+                .flatMap(store -> store.settingRanges().stream())
+                .flatMap(range -> range.choices().stream())
+                .map(flags -> flags.get(SETTING))
+                .filter(Objects::nonNull)
+                .distinct()
+                .collect(Collectors.toCollection(ArrayList::new));
         if (offered.isEmpty()) {
             throw new ScenarioException(Objects.requireNonNullElse(target, "this cluster") + " has no setting "
                     + SETTING + "; run the scenario " + SCENARIO + " on it, and give levels the run's directory");
@@ -105,14 +114,19 @@ final class StoreLevels {
     }
 
     private RunPlanner planner(RunOptions options) {
-        return new RunPlanner(Subcommand.ENVIRONMENT, options.with(RunOption.TARGET, target)
-                .with(RunOption.NODES, nodes == null && target != null ? Integer.valueOf(1) : nodes), attach);
+        return new RunPlanner(
+                Subcommand.ENVIRONMENT,
+                options.with(RunOption.TARGET, target)
+                        .with(RunOption.NODES, nodes == null && target != null ? Integer.valueOf(1) : nodes),
+                attach);
     }
 
     private RunPlanner planner(String level, @Nullable String load) {
         Map<String, String> settings = new TreeMap<>(set.values());
         settings.put(SETTING, level);
-        return planner(RunOptions.NONE.setting(settings).with(RunOption.TIME_LIMIT, load)
+        return planner(RunOptions.NONE
+                .setting(settings)
+                .with(RunOption.TIME_LIMIT, load)
                 .with(RunOption.SEGMENT, load == null ? null : "none"));
     }
 }

@@ -25,38 +25,52 @@ import picocli.CommandLine.Option;
 
 /** The cluster that runs already: where it is, how to enter it, and whether it may be broken. Its variables are etcdctl's too. */
 public final class AttachOptions implements ClusterAttachment {
-    @Option(names = "--attach", paramLabel = "URL[,URL...]",
+    @Option(
+            names = "--attach",
+            paramLabel = "URL[,URL...]",
             description = "Test an existing cluster instead of starting one. Give for each member a URL of etcd, "
                     + "a JDBC URL, or HOST:PORT for your own adapter or class.")
     private @Nullable String urls;
 
-    @Option(names = "--cacert", paramLabel = "FILE",
+    @Option(
+            names = "--cacert",
+            paramLabel = "FILE",
             description = "With --attach: verify the members' certificates with this CA bundle "
                     + "(default: $ETCDCTL_CACERT).")
     private @Nullable String cacert;
 
-    @Option(names = "--cert", paramLabel = "FILE",
+    @Option(
+            names = "--cert",
+            paramLabel = "FILE",
             description = "With --attach: identify the client with this TLS certificate (default: $ETCDCTL_CERT).")
     private @Nullable String cert;
 
-    @Option(names = "--key", paramLabel = "FILE",
+    @Option(
+            names = "--key",
+            paramLabel = "FILE",
             description = "With --attach: private key of the client certificate (default: $ETCDCTL_KEY).")
     private @Nullable String key;
 
-    @Option(names = "--insecure-skip-tls-verify",
+    @Option(
+            names = "--insecure-skip-tls-verify",
             description = "With --attach: do not verify the members' certificates.")
     private boolean unverified;
 
-    @Option(names = "--user", paramLabel = "NAME[:PASSWORD]",
+    @Option(
+            names = "--user",
+            paramLabel = "NAME[:PASSWORD]",
             description = "With --attach: authenticate as this user (default: $ETCDCTL_USER).")
     private @Nullable String user;
 
-    @Option(names = "--password", paramLabel = "PASSWORD",
+    @Option(
+            names = "--password",
+            paramLabel = "PASSWORD",
             description = "With --attach: password for --user (default: $ETCDCTL_PASSWORD, or $MINOS_PASSWORD "
                     + "for a database).")
     private @Nullable String password;
 
-    @Option(names = "--yes",
+    @Option(
+            names = "--yes",
             description = "With --attach: inject the scenario's faults without asking for confirmation.")
     private boolean yes;
 
@@ -76,23 +90,34 @@ public final class AttachOptions implements ClusterAttachment {
         String[] who = given(user, "ETCDCTL_USER", variables).split(":", 2);
         String secret = who.length > 1 && password == null ? who[1] : given(password, "ETCDCTL_PASSWORD", variables);
         if (!who[0].isEmpty() && secret.isEmpty()) {
-            throw new ScenarioException("--user " + who[0] + " has no password: write " + who[0] + ":PASSWORD, or set ETCDCTL_PASSWORD");
+            throw new ScenarioException(
+                    "--user " + who[0] + " has no password: write " + who[0] + ":PASSWORD, or set ETCDCTL_PASSWORD");
         }
-        SSLContext tls = Access.tls(given(cacert, "ETCDCTL_CACERT", variables), given(cert, "ETCDCTL_CERT", variables), given(key, "ETCDCTL_KEY", variables), !unverified);
+        SSLContext tls = Access.tls(
+                given(cacert, "ETCDCTL_CACERT", variables),
+                given(cert, "ETCDCTL_CERT", variables),
+                given(key, "ETCDCTL_KEY", variables),
+                !unverified);
         return new Access(tls, who[0], secret);
     }
 
     @Override
     public AttachableStore.Request request(Endpoints endpoints, Map<String, String> flags) {
         if (cacert != null || cert != null || key != null || unverified) {
-            throw new ScenarioException("the options for TLS apply only to https URLs; set TLS up in the URL's properties");
+            throw new ScenarioException(
+                    "the options for TLS apply only to https URLs; set TLS up in the URL's properties");
         }
         Map<String, String> byNode = new LinkedHashMap<>();
         StoreUrls.split(urls == null ? endpoints.toString() : urls)
                 .forEach(url -> byNode.put(endpoints.nodes().get(byNode.size()), url));
         String[] who = Objects.requireNonNullElse(user, "").split(":", 2);
-        return new AttachableStore.Request(byNode, who[0], who.length > 1 && password == null ? who[1]
-                : given(password, StoreUrls.PASSWORD_VARIABLE, System.getenv()), flags);
+        return new AttachableStore.Request(
+                byNode,
+                who[0],
+                who.length > 1 && password == null
+                        ? who[1]
+                        : given(password, StoreUrls.PASSWORD_VARIABLE, System.getenv()),
+                flags);
     }
 
     private static String given(@Nullable String option, String variable, Map<String, String> variables) {
@@ -103,7 +128,10 @@ public final class AttachOptions implements ClusterAttachment {
     @Override
     public RunLine in(RunLine line) {
         return line.with("--attach", urls == null ? null : StoreUrls.withoutSecrets(urls))
-                .with("--cacert", cacert).with("--cert", cert).with("--key", key).flag("--insecure-skip-tls-verify", unverified)
+                .with("--cacert", cacert)
+                .with("--cert", cert)
+                .with("--key", key)
+                .flag("--insecure-skip-tls-verify", unverified)
                 .with("--user", user == null ? null : user.replaceFirst(":.*", ""));
     }
 
@@ -113,20 +141,32 @@ public final class AttachOptions implements ClusterAttachment {
      * @throws ScenarioException there is none
      */
     public void confirm(List<Scenario> runs, PrintWriter terminal) {
-        List<Scenario> breaking = runs.stream().filter(run -> !run.faults().isEmpty()
-                || TestCommandsWorkload.in(run.workloads()).isPresent()).toList();
+        List<Scenario> breaking = runs.stream()
+                .filter(run -> !run.faults().isEmpty()
+                        || TestCommandsWorkload.in(run.workloads()).isPresent())
+                .toList();
         if (breaking.isEmpty()) {
             return;
         }
         for (Scenario run : breaking) {
-            terminal.println(run.name() + " breaks the cluster at " + run.cluster().target().endpoints().orElseThrow() + ", which Minos has not started:");
+            terminal.println(run.name() + " breaks the cluster at "
+                    + run.cluster().target().endpoints().orElseThrow() + ", which Minos has not started:");
             TimeLine.faults(terminal, run);
-            TestCommandsWorkload.in(run.workloads()).ifPresent(commands -> terminal.println("  the test commands in "
-                    + commands.directory() + " run as written; only their keys under $MINOS_PREFIX are removed"));
-            run.cluster().hosts().ifPresent(hosts ->
-                    terminal.println("  its hosts are reached through: " + String.join(", ", hosts.places().stream().map(Hosts.Place::run).toList())));
-            if (run.faults().stream().anyMatch(fault -> fault.kind() == FaultKind.COMMAND && !fault.runsOnHost()
-                    && !fault.value("heal", String.class).startsWith("kube-fault "))) {
+            TestCommandsWorkload.in(run.workloads())
+                    .ifPresent(commands -> terminal.println("  the test commands in " + commands.directory()
+                            + " run as written; only their keys under $MINOS_PREFIX are removed"));
+            run.cluster()
+                    .hosts()
+                    .ifPresent(hosts -> terminal.println("  its hosts are reached through: "
+                            + String.join(
+                                    ", ",
+                                    hosts.places().stream()
+                                            .map(Hosts.Place::run)
+                                            .toList())));
+            if (run.faults().stream()
+                    .anyMatch(fault -> fault.kind() == FaultKind.COMMAND
+                            && !fault.runsOnHost()
+                            && !fault.value("heal", String.class).startsWith("kube-fault "))) {
                 terminal.println("  heal runs on this machine: if it loses the network, the fault stays;"
                         + " with parameters: {where: host} and --hosts, the host heals itself");
             }

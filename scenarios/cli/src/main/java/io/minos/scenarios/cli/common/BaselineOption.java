@@ -9,7 +9,9 @@ import picocli.CommandLine.Option;
 /** The findings that do not fail a command. */
 public final class BaselineOption {
 
-    @Option(names = "--baseline", paramLabel = "FILE",
+    @Option(
+            names = "--baseline",
+            paramLabel = "FILE",
             description = "Exit with 1 only for a finding that this file does not accept (see 'minos accept').")
     private @Nullable Path file;
 

@@ -8,7 +8,9 @@ import picocli.CommandLine.Option;
 
 /** The time that a check of a run may take. */
 public final class CheckTimeOption {
-    @Option(names = "--check-time", paramLabel = "TIME",
+    @Option(
+            names = "--check-time",
+            paramLabel = "TIME",
             description = "Time that each check may take for every 100,000 operations, before it reports UNKNOWN "
                     + "(default: 60s).")
     private @Nullable String text;

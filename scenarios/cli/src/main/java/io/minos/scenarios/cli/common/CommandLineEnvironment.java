@@ -38,8 +38,8 @@ public record CommandLineEnvironment(Baseline baseline, Optional<HoldOption> hol
     public StoreProgram program(StoreTarget target) {
         StoreProgram program = RunEnvironment.super.program(target);
         if (mutant().isPresent() && !(program instanceof ReferenceNode)) {
-            throw new ScenarioException("--mutant " + mutant().get() + " requires --target reference (got "
-                    + program.name() + ")");
+            throw new ScenarioException(
+                    "--mutant " + mutant().get() + " requires --target reference (got " + program.name() + ")");
         }
         return program;
     }

@@ -22,10 +22,15 @@ import java.util.Optional;
  * in the same directory. That pointer needs no network, and still works in a colleague's checkout.
  */
 public enum FileFormat {
-    SCENARIO, SUITE, PROFILE, POLICY, BASELINE;
+    SCENARIO,
+    SUITE,
+    PROFILE,
+    POLICY,
+    BASELINE;
 
     /** The directory of the schemas, in a checkout and in a package alike. */
     public static final String SHIPPED = "docs/reference/schemas";
+
     private static final String POINTER = "# yaml-language-server: $schema=";
 
     /** Returns the declarations of the format's keys. */
@@ -55,7 +60,8 @@ public enum FileFormat {
     /** Returns the first line of a text whose directory is not known, which points to the schema of this Minos. */
     public String pointerToInstallation() {
         return Optional.ofNullable(System.getProperty(Launcher.HOME_PROPERTY))
-                .map(home -> POINTER + Path.of(home, SHIPPED, schemaName()).normalize().toUri() + "\n")
+                .map(home -> POINTER
+                        + Path.of(home, SHIPPED, schemaName()).normalize().toUri() + "\n")
                 .orElse(pointer());
     }
 

@@ -15,7 +15,11 @@ import picocli.CommandLine.Option;
 
 /** The option {@code --hold} of {@code run} and {@code hunt}. */
 public final class HoldFlag {
-    @Option(names = "--hold", paramLabel = "TIME", arity = "0..1", fallbackValue = HoldOption.DEFAULT_TIME,
+    @Option(
+            names = "--hold",
+            paramLabel = "TIME",
+            arity = "0..1",
+            fallbackValue = HoldOption.DEFAULT_TIME,
             preprocessor = OnlyTimes.class,
             description = "At the first violation, stop the load and the faults, and leave the nodes running for a "
                     + "debugger. Enter, Ctrl-C or this time releases them (default: " + HoldOption.DEFAULT_TIME + ").")
@@ -25,7 +29,9 @@ public final class HoldFlag {
     static final class OnlyTimes implements IParameterPreprocessor {
         @Override
         public boolean preprocess(Stack<String> words, CommandSpec command, ArgSpec option, Map<String, Object> info) {
-            if (!"=".equals(info.get("separator")) && !words.isEmpty() && !words.peek().matches("-?[\\d.]+[a-z]*")) {
+            if (!"=".equals(info.get("separator"))
+                    && !words.isEmpty()
+                    && !words.peek().matches("-?[\\d.]+[a-z]*")) {
                 words.push(HoldOption.DEFAULT_TIME);
             }
             return false;
@@ -38,7 +44,9 @@ public final class HoldFlag {
 
     /** Returns the environment of the command's runs. */
     public CommandLineEnvironment environment(Baseline baseline, Supplier<PrintWriter> terminal) {
-        return new CommandLineEnvironment(baseline, Optional.ofNullable(time)
-                .map(given -> new HoldOption("--hold", given, baseline, terminal.get(), true)));
+        return new CommandLineEnvironment(
+                baseline,
+                Optional.ofNullable(time)
+                        .map(given -> new HoldOption("--hold", given, baseline, terminal.get(), true)));
     }
 }

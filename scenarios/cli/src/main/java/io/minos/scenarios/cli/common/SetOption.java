@@ -7,7 +7,9 @@ import picocli.CommandLine.Option;
 
 /** The option that gives values to a scenario's parameters and to a store's settings. */
 public final class SetOption {
-    @Option(names = "--set", paramLabel = "NAME=VALUE",
+    @Option(
+            names = "--set",
+            paramLabel = "NAME=VALUE",
             description = "Set a parameter of the scenario or a setting of the store. Repeat it for several.")
     private List<String> assignments = List.of();
 

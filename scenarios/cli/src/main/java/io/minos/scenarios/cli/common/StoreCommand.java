@@ -11,7 +11,9 @@ import picocli.CommandLine.Option;
 
 /** A command that finds stores and workloads in the user's jars too. */
 public abstract class StoreCommand extends Subcommand {
-    @Option(names = "--classpath", paramLabel = "JAR[:JAR...]",
+    @Option(
+            names = "--classpath",
+            paramLabel = "JAR[:JAR...]",
             description = "JARs and directories with custom stores, workloads or JDBC drivers. "
                     + "DIR/* stands for all its JARs.")
     protected String classpath = "";
@@ -19,8 +21,11 @@ public abstract class StoreCommand extends Subcommand {
     @Override
     public final Integer call() throws Exception {
         if (classpath.isEmpty()) {
-            classpath = storedRun().map(run -> run.resolve(Reports.RESULT)).filter(Files::isRegularFile)
-                    .map(result -> ClassPath.storedIn(JudgementFile.read(result).run())).orElse("");
+            classpath = storedRun()
+                    .map(run -> run.resolve(Reports.RESULT))
+                    .filter(Files::isRegularFile)
+                    .map(result -> ClassPath.storedIn(JudgementFile.read(result).run()))
+                    .orElse("");
         }
         try (var stores = new ClassPath(classpath)) {
             return perform();

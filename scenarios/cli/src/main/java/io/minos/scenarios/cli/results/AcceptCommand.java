@@ -29,7 +29,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "accept",
+@Command(
+        name = "accept",
         description = {
             "Adds the findings of runs to a baseline.",
             "They then no longer fail a command that is given the baseline. Without --reason, it only lists the findings."
@@ -46,18 +47,25 @@ public final class AcceptCommand extends Subcommand {
     @Parameters(arity = "1..*", paramLabel = "DIR", description = "Directories of runs, campaigns or hunts.")
     private List<Path> directories = List.of();
 
-    @Option(names = "--baseline", paramLabel = "FILE", required = true,
+    @Option(
+            names = "--baseline",
+            paramLabel = "FILE",
+            required = true,
             description = "The baseline, which is created if it does not exist.")
     private Path file;
 
     @Option(names = "--reason", paramLabel = "TEXT", description = "Why the findings are accepted.")
     private @Nullable String reason;
 
-    @Option(names = "--until", paramLabel = "DAY",
+    @Option(
+            names = "--until",
+            paramLabel = "DAY",
             description = "The last day on which they are accepted, such as 2030-06-30 (default: no expiry).")
     private @Nullable String until;
 
-    @Option(names = "--only", paramLabel = "FINDING",
+    @Option(
+            names = "--only",
+            paramLabel = "FINDING",
             description = "Accept only the finding of this name. Repeat it for several.")
     private List<String> only = List.of();
 
@@ -69,11 +77,15 @@ public final class AcceptCommand extends Subcommand {
         String lastDay = until == null ? "" : lastDay(until);
         Baseline baseline = BaselineFile.readOrEmpty(file);
         Map<String, List<RunFinding>> runs = findings();
-        List<RunFinding> chosen = chosen(runs.values().stream().flatMap(List::stream).toList(), baseline);
+        List<RunFinding> chosen =
+                chosen(runs.values().stream().flatMap(List::stream).toList(), baseline);
         TriageText.console(Triage.of(runs, baseline)).forEach(line -> terminal().println(PlainText.line(line)));
         if (reason == null) {
-            terminal().println(chosen.stream().allMatch(baseline::accepts) ? "Nothing is new."
-                    : "Nothing was written. To accept the new findings, add --reason TEXT.");
+            terminal()
+                    .println(
+                            chosen.stream().allMatch(baseline::accepts)
+                                    ? "Nothing is new."
+                                    : "Nothing was written. To accept the new findings, add --reason TEXT.");
             return 0;
         }
         List<Baseline.Accepted> added = baseline.missing(chosen, reason.strip(), lastDay);
@@ -83,14 +95,23 @@ public final class AcceptCommand extends Subcommand {
                 BaselineFile.append(file, FileFormat.BASELINE.pointer(), added);
                 if (isNew) FileFormat.BASELINE.writeSchemaBeside(file, terminal());
             } catch (IOException e) {
-                throw new ScenarioException("cannot write " + file + ": " + FileProblem.in(e).orElse(e.toString()));
+                throw new ScenarioException(
+                        "cannot write " + file + ": " + FileProblem.in(e).orElse(e.toString()));
             }
         }
-        terminal().println(added.isEmpty() ? "There is nothing to add to " + file + "." : "Added to " + file + ": "
-                + added.stream().map(entry -> entry.finding()
-                        + (entry.with().isEmpty() ? "" : " with " + String.join(", ", entry.with()))
-                        + (entry.until().isEmpty() ? "" : ", until " + entry.until()))
-                        .collect(Collectors.joining("; ")) + ".");
+        terminal()
+                .println(
+                        added.isEmpty()
+                                ? "There is nothing to add to " + file + "."
+                                : "Added to " + file + ": "
+                                        + added.stream()
+                                                .map(entry -> entry.finding()
+                                                        + (entry.with().isEmpty()
+                                                                ? ""
+                                                                : " with " + String.join(", ", entry.with()))
+                                                        + (entry.until().isEmpty() ? "" : ", until " + entry.until()))
+                                                .collect(Collectors.joining("; "))
+                                        + ".");
         if (BaselineFile.read(file).entries().size() < baseline.entries().size() + added.size()) {
             terminal().println("An entry that was extended keeps its reason.");
         }
@@ -131,10 +152,14 @@ public final class AcceptCommand extends Subcommand {
         for (RunFinding finding : findings) {
             Triage own = Triage.of(Map.of("", List.of(finding)), baseline);
             own.all().forEach(item -> names.add(item.id()));
-            List<String> aliases = finding.aliases().stream().filter(only::contains)
-                    .filter(name -> findings.stream().noneMatch(other -> other.id().equals(name))).toList();
+            List<String> aliases = finding.aliases().stream()
+                    .filter(only::contains)
+                    .filter(name ->
+                            findings.stream().noneMatch(other -> other.id().equals(name)))
+                    .toList();
             names.addAll(aliases);
-            if (only.isEmpty() || !aliases.isEmpty()
+            if (only.isEmpty()
+                    || !aliases.isEmpty()
                     || own.fresh().stream().anyMatch(item -> only.contains(item.id()))) {
                 chosen.add(finding);
             }

@@ -24,7 +24,8 @@ record BuildPair(Candidate a, Candidate b) {
         if (names.size() == 2) {
             BuildPair named = new BuildPair(named(names.get(0), builds), named(names.get(1), builds));
             if (named.a.equals(named.b)) {
-                throw new ScenarioException("--builds names " + named.a.id() + " twice; the runs are of " + ids(builds));
+                throw new ScenarioException(
+                        "--builds names " + named.a.id() + " twice; the runs are of " + ids(builds));
             }
             return named;
         } else if (!names.isEmpty()) {
@@ -33,21 +34,27 @@ record BuildPair(Candidate a, Candidate b) {
             throw new ScenarioException("compare needs runs of two builds, and these are of " + ids(builds) + "; "
                     + (builds.size() < 2 ? "name a second directory" : "pick two with --builds OLD,NEW"));
         }
-        return isNewer(builds.get(0), builds.get(1)) ? new BuildPair(builds.get(1), builds.get(0))
+        return isNewer(builds.get(0), builds.get(1))
+                ? new BuildPair(builds.get(1), builds.get(0))
                 : new BuildPair(builds.get(0), builds.get(1));
     }
 
     /** Returns the builds in the order of their first runs. */
     static List<Candidate> builds(RecordedRuns runs) {
-        return runs.runs().stream().map(Provenance::new)
+        return runs.runs().stream()
+                .map(Provenance::new)
                 .sorted(Comparator.comparing(run -> run.started().orElse(Instant.MAX)))
-                .map(Provenance::candidate).distinct().toList();
+                .map(Provenance::candidate)
+                .distinct()
+                .toList();
     }
 
     private static Candidate named(String name, List<Candidate> builds) {
         List<Candidate> fitting;
         try {
-            fitting = builds.stream().filter(CandidatePattern.parse(name)::matches).toList();
+            fitting = builds.stream()
+                    .filter(CandidatePattern.parse(name)::matches)
+                    .toList();
         } catch (IllegalArgumentException e) {
             fitting = List.of();
         }
@@ -59,14 +66,18 @@ record BuildPair(Candidate a, Candidate b) {
     }
 
     private static String ids(List<Candidate> builds) {
-        return builds.isEmpty() ? "no build" : builds.stream().map(Candidate::id).collect(Collectors.joining(", "));
+        return builds.isEmpty()
+                ? "no build"
+                : builds.stream().map(Candidate::id).collect(Collectors.joining(", "));
     }
 
     /** The JDK's order of module versions compares numbers as numbers, and puts a pre-release before its release. */
     private static boolean isNewer(Candidate one, Candidate other) {
         try {
-            return one.store().equals(other.store()) && ModuleDescriptor.Version.parse(one.version())
-                    .compareTo(ModuleDescriptor.Version.parse(other.version())) > 0;
+            return one.store().equals(other.store())
+                    && ModuleDescriptor.Version.parse(one.version())
+                                    .compareTo(ModuleDescriptor.Version.parse(other.version()))
+                            > 0;
         } catch (IllegalArgumentException e) {
             return false;
         }
@@ -74,11 +85,14 @@ record BuildPair(Candidate a, Candidate b) {
 
     /** Runs that cannot be read are of no known build, so they are listed once, with the new one. */
     Comparison compare(RecordedRuns runs) {
-        return Comparison.of(new RecordedRuns(of(a, runs), List.of(), 0),
+        return Comparison.of(
+                new RecordedRuns(of(a, runs), List.of(), 0),
                 new RecordedRuns(of(b, runs), runs.unusable(), runs.copies()));
     }
 
     private static List<RecordedRun> of(Candidate build, RecordedRuns runs) {
-        return runs.runs().stream().filter(run -> new Provenance(run).candidate().equals(build)).toList();
+        return runs.runs().stream()
+                .filter(run -> new Provenance(run).candidate().equals(build))
+                .toList();
     }
 }

@@ -35,7 +35,9 @@ record CandidateOption(List<Given> builds, List<CandidatePattern> names) {
                     || (hasClassPath && text.contains(".") && !isYaml(text) && Stores.isTarget(text))) {
                 builds.add(given(cluster(StoreTarget.parse(text), Map.of()), text));
             } else if (isYaml(text)) {
-                clustersIn(Path.of(text)).map(stated -> cluster(stated.target(), stated.flags())).distinct()
+                clustersIn(Path.of(text))
+                        .map(stated -> cluster(stated.target(), stated.flags()))
+                        .distinct()
                         .forEach(cluster -> builds.add(given(cluster, text)));
             } else if (text.contains("/") && new File(text).exists()) {
                 // A path has a slash, so that a file named etcd in the working directory is not taken for the store.
@@ -55,7 +57,8 @@ record CandidateOption(List<Given> builds, List<CandidatePattern> names) {
     /** Returns the settings that a target's file gives now; nothing if it is gone, or no longer describes a store. */
     static Optional<Map<String, String>> settingsOf(String target) {
         try {
-            return Optional.of(TargetBuilds.settings(Subcommand.ENVIRONMENT, cluster(StoreTarget.parse(target), Map.of())));
+            return Optional.of(
+                    TargetBuilds.settings(Subcommand.ENVIRONMENT, cluster(StoreTarget.parse(target), Map.of())));
         } catch (ScenarioException unreadable) {
             return Optional.empty();
         }

@@ -37,7 +37,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "compare",
+@Command(
+        name = "compare",
         description = {
             "Compares two stores, or two releases of one store.",
             "It compares runs of the same scenarios with the same seeds. A is the baseline and B is the candidate."
@@ -52,30 +53,45 @@ import picocli.CommandLine.Parameters;
             "  2 not enough evidence, 254 usage error, 255 harness error."
         })
 public final class CompareCommand extends Subcommand {
-    @Parameters(arity = "1..*", paramLabel = "A B | DIR | SCENARIO",
+    @Parameters(
+            arity = "1..*",
+            paramLabel = "A B | DIR | SCENARIO",
             description = "Two directories to search for runs, the baseline first; or one directory with runs of two "
                     + "builds; or, with --targets, the scenarios to run.")
     private List<String> names = List.of();
 
-    @Option(names = "--targets", split = ",", paramLabel = "A,B",
+    @Option(
+            names = "--targets",
+            split = ",",
+            paramLabel = "A,B",
             description = "Run the scenarios on these two targets in turn and compare them, such as "
                     + "etcd:OLD,etcd:NEW. See 'minos targets' for the stores.")
     private List<String> targets = List.of();
 
-    @Option(names = "--builds", split = ",", paramLabel = "OLD,NEW",
+    @Option(
+            names = "--builds",
+            split = ",",
+            paramLabel = "OLD,NEW",
             description = "With one directory: the two builds to compare, such as 'etcd 3.5,etcd 3.6'.")
     private List<String> builds = List.of();
 
-    @Option(names = "--seeds", paramLabel = "A..B", defaultValue = "1..5",
+    @Option(
+            names = "--seeds",
+            paramLabel = "A..B",
+            defaultValue = "1..5",
             description = "With --targets: run each scenario once per seed in this range (default: ${DEFAULT-VALUE}).")
     private String seeds;
 
-    @Option(names = "--time-limit", paramLabel = "TIME",
+    @Option(
+            names = "--time-limit",
+            paramLabel = "TIME",
             description = "With --targets: duration of the load in each run, such as 90s or 2m (default: from the "
                     + "scenario).")
     private @Nullable String timeLimit;
 
-    @Option(names = "--out", paramLabel = "DIR",
+    @Option(
+            names = "--out",
+            paramLabel = "DIR",
             description = "Write " + ComparisonPage.NAME + " and " + ComparisonFile.NAME + " to this new or empty "
                     + "directory (default: no files; with --targets, runs/<time>-compare).")
     private @Nullable Path out;
@@ -92,21 +108,25 @@ public final class CompareCommand extends Subcommand {
             return inTurn();
         }
         if (names.size() > 2 || names.size() == 1 && !Files.isDirectory(Path.of(names.get(0)))) {
-            throw new ScenarioException("compare takes two directories with runs, A and B, or one with runs of two builds; to run scenarios, name --targets");
+            throw new ScenarioException(
+                    "compare takes two directories with runs, A and B, or one with runs of two builds; to run scenarios, name --targets");
         }
         RecordedRuns first = runs(names.get(0));
         RecordedRuns second = names.size() == 1 ? first : runs(names.get(1));
         // A campaign that is named twice would otherwise be compared with itself.
         boolean twice = names.size() == 2 && Files.isSameFile(Path.of(names.get(0)), Path.of(names.get(1)));
-        Comparison comparison = names.size() == 1 || twice && BuildPair.builds(first).size() > 1 ? byBuild(first)
-                : Comparison.of(first, second);
+        Comparison comparison =
+                names.size() == 1 || twice && BuildPair.builds(first).size() > 1
+                        ? byBuild(first)
+                        : Comparison.of(first, second);
         return concluded(comparison, out == null ? Optional.empty() : Optional.of(Destination.empty(out)), false);
     }
 
     private Comparison byBuild(RecordedRuns runs) {
         BuildPair pair = BuildPair.in(runs, builds);
-        terminal().println(PlainText.line("A is " + pair.a().id() + " and B is " + pair.b().id()
-                + (builds.isEmpty() ? "; --builds OLD,NEW chooses otherwise." : ".")));
+        terminal()
+                .println(PlainText.line("A is " + pair.a().id() + " and B is "
+                        + pair.b().id() + (builds.isEmpty() ? "; --builds OLD,NEW chooses otherwise." : ".")));
         return pair.compare(runs);
     }
 
@@ -117,10 +137,19 @@ public final class CompareCommand extends Subcommand {
         List<PlannedRun> runs = new RunsInTurn(targets, names, SeedRange.parse(seeds), timeLimit).planned(ENVIRONMENT);
         Path directory = RunSeries.directory("compare", out);
         List<Path> sides = RunsInTurn.SIDES.stream().map(directory::resolve).toList();
-        RunSeries series = new RunSeries(runs, name -> Destination.fresh(directory.resolve(name).getParent(), Path.of(name).getFileName().toString()), Optional.empty(), terminal()).perform();
+        RunSeries series = new RunSeries(
+                        runs,
+                        name -> Destination.fresh(
+                                directory.resolve(name).getParent(),
+                                Path.of(name).getFileName().toString()),
+                        Optional.empty(),
+                        terminal())
+                .perform();
         terminal().println();
-        return concluded(Comparison.of(RecordedRuns.asFound(sides.subList(0, 1)), RecordedRuns.asFound(sides.subList(1, 2))),
-                Optional.of(directory), series.hasFailed());
+        return concluded(
+                Comparison.of(RecordedRuns.asFound(sides.subList(0, 1)), RecordedRuns.asFound(sides.subList(1, 2))),
+                Optional.of(directory),
+                series.hasFailed());
     }
 
     private int concluded(Comparison comparison, Optional<Path> directory, boolean hasFailed) throws IOException {
@@ -130,13 +159,18 @@ public final class CompareCommand extends Subcommand {
             Artifacts.replace(directory.get().resolve(ComparisonFile.NAME), ComparisonFile.json(comparison));
             Artifacts.replace(directory.get().resolve(ComparisonPage.NAME), ComparisonPage.html(comparison));
             String word = CommandSummary.word(code);
-            String reason = comparison.sentence() + comparison.findings(News.NEW).stream()
-                    .map(finding -> " New: " + finding.id() + " – " + finding.bug().title() + ".").collect(Collectors.joining());
-            new CommandSummary("compare").add("no new violation", word, code, reason, directory.get().resolve(ComparisonPage.NAME))
+            String reason = comparison.sentence()
+                    + comparison.findings(News.NEW).stream()
+                            .map(finding -> " New: " + finding.id() + " – "
+                                    + finding.bug().title() + ".")
+                            .collect(Collectors.joining());
+            new CommandSummary("compare")
+                    .add("no new violation", word, code, reason, directory.get().resolve(ComparisonPage.NAME))
                     .write(directory.get(), word, code, ComparisonText.conclusion(comparison), this::warn);
         }
         PrintWriter terminal = terminal();
-        ComparisonText.rows(comparison).forEach(row -> Screen.row(terminal, String.format(Locale.ROOT, "  %-9s ", row.mark()), row.says()));
+        ComparisonText.rows(comparison)
+                .forEach(row -> Screen.row(terminal, String.format(Locale.ROOT, "  %-9s ", row.mark()), row.says()));
         terminal.println();
         Screen.row(terminal, "", ComparisonText.conclusion(comparison));
         directory.ifPresent(written -> terminal.println("report " + written.resolve(ComparisonPage.NAME)));
@@ -148,10 +182,14 @@ public final class CompareCommand extends Subcommand {
             RecordedRuns runs = RecordedRuns.in(List.of(Path.of(directory)));
             List<CampaignPlan> campaigns = CampaignPlans.of(List.of(Path.of(directory)), runs);
             for (CampaignPlan campaign : campaigns) {
-                campaign.runs().stream().filter(CampaignPlan.Slot::violationLost)
-                        .map(slot -> campaign.directory().resolve("runs").resolve(slot.name())).filter(Files::notExists)
-                        .findFirst().ifPresent(lost -> {
-                            throw new ScenarioException("the campaign recorded " + lost + " as invalid, and that run is gone; restore it");
+                campaign.runs().stream()
+                        .filter(CampaignPlan.Slot::violationLost)
+                        .map(slot -> campaign.directory().resolve("runs").resolve(slot.name()))
+                        .filter(Files::notExists)
+                        .findFirst()
+                        .ifPresent(lost -> {
+                            throw new ScenarioException(
+                                    "the campaign recorded " + lost + " as invalid, and that run is gone; restore it");
                         });
             }
             return MissingRuns.addedTo(runs, campaigns);

@@ -37,7 +37,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "gate",
+@Command(
+        name = "gate",
         description = "Decides whether a build can ship, from a policy and its runs.",
         footer = {
             "  minos gate policy.yaml runs --candidate bin/etcd --out gate",
@@ -49,24 +50,31 @@ import picocli.CommandLine.Parameters;
             "  254 usage error or invalid policy, 255 harness error."
         })
 public final class GateCommand extends StoreCommand {
-    @Parameters(arity = "1..*", paramLabel = "FILE",
+    @Parameters(
+            arity = "1..*",
+            paramLabel = "FILE",
             description = "The policy (a YAML file), then the directories to search for runs. With --init, give only "
                     + "the directories.")
     private List<Path> files = List.of();
 
-    @Option(names = "--out", paramLabel = "DIR",
+    @Option(
+            names = "--out",
+            paramLabel = "DIR",
             description = "Write reports to this directory, replacing earlier ones (default: no reports). With "
                     + "--init: write the policy to this new file, and its schema beside it (default: standard "
                     + "output).")
     private @Nullable Path out;
 
-    @Option(names = "--candidate", paramLabel = "BUILD",
+    @Option(
+            names = "--candidate",
+            paramLabel = "BUILD",
             description = "The build that ships: the path of its program, a scenario or suite file that starts it, a "
                     + "target such as etcd:PATH, or a store's name with an optional version and @SHA-256. Repeat it "
                     + "for each target.")
     private List<String> candidates = List.of();
 
-    @Option(names = "--init",
+    @Option(
+            names = "--init",
             description = "Generate a policy that these runs, and future campaigns like them, satisfy.")
     private boolean init;
 
@@ -85,7 +93,8 @@ public final class GateCommand extends StoreCommand {
             GateReports.withdraw(out);
         }
         if (files.size() < 2) {
-            throw new ScenarioException("gate needs a policy and at least one directory with runs; --init writes a policy");
+            throw new ScenarioException(
+                    "gate needs a policy and at least one directory with runs; --init writes a policy");
         }
         if (Files.isDirectory(files.get(0))) {
             throw new ScenarioException(files.get(0) + " is a directory; give the policy first, and then the runs");
@@ -104,7 +113,10 @@ public final class GateCommand extends StoreCommand {
         Decision decision = Gate.decide(policy, runs.evidence(), runs.picks(), Clock.systemUTC());
         GateText.print(terminal(), decision);
         if (out != null) {
-            GateReports.write(out, decision, finding -> PolicyFile.line(yaml, finding),
+            GateReports.write(
+                    out,
+                    decision,
+                    finding -> PolicyFile.line(yaml, finding),
                     warning -> spec.commandLine().getErr().println("minos: " + warning));
             terminal().println("report " + out.resolve(GateReports.HTML));
         }
@@ -121,22 +133,33 @@ public final class GateCommand extends StoreCommand {
     }
 
     private static boolean hasRun(String check, List<Path> directories) {
-        return RecordedRuns.asFound(directories.stream().filter(Files::isDirectory).toList()).runs().stream()
-                .flatMap(run -> run.judgement().checks().stream()).anyMatch(result -> result.check().equals(check));
+        return RecordedRuns.asFound(
+                        directories.stream().filter(Files::isDirectory).toList())
+                .runs()
+                .stream()
+                .flatMap(run -> run.judgement().checks().stream())
+                .anyMatch(result -> result.check().equals(check));
     }
 
     private record Attributed(Evidence evidence, List<CandidatePattern> picks) {}
 
     /** Reads the runs, and compares their builds with the candidates' files. */
-    private static Attributed attribute(CandidateOption given, Collection<String> targets, List<Path> directories,
-            List<RecordedRun> baseline) {
+    private static Attributed attribute(
+            CandidateOption given, Collection<String> targets, List<Path> directories, List<RecordedRun> baseline) {
         RecordedRuns found = GateEvidence.runsIn(directories);
-        var attribution = new BuildAttribution(given.builds(),
-                Stream.concat(targets.stream().map(CandidatePattern::parse), given.names().stream()).toList(),
-                found.runs(), CandidateOption::settingsOf);
-        return new Attributed(GateEvidence.of(attribution.applyTo(found, CampaignPlans.of(directories, found)),
-                directories, attribution.applyTo(baseline)),
-                Stream.concat(attribution.picks().stream(), given.names().stream()).toList());
+        var attribution = new BuildAttribution(
+                given.builds(),
+                Stream.concat(targets.stream().map(CandidatePattern::parse), given.names().stream())
+                        .toList(),
+                found.runs(),
+                CandidateOption::settingsOf);
+        return new Attributed(
+                GateEvidence.of(
+                        attribution.applyTo(found, CampaignPlans.of(directories, found)),
+                        directories,
+                        attribution.applyTo(baseline)),
+                Stream.concat(attribution.picks().stream(), given.names().stream())
+                        .toList());
     }
 
     private int drafted() throws IOException {
@@ -148,17 +171,19 @@ public final class GateCommand extends StoreCommand {
             draft = Draft.of(GateEvidence.in(files, List.of()), List.of());
         }
         if (draft.candidates().isEmpty()) {
-            throw new ScenarioException("--init found no run that counts" + (candidates.isEmpty() ? "" : " for "
-                    + String.join(", ", candidates)) + ": give it VALID or INVALID runs without a planted bug, and for "
+            throw new ScenarioException("--init found no run that counts"
+                    + (candidates.isEmpty() ? "" : " for " + String.join(", ", candidates))
+                    + ": give it VALID or INVALID runs without a planted bug, and for "
                     + "simulations --candidate simulator");
         }
-        if (draft.candidates().size() > 1 && draft.policy().scenarios().isEmpty()
+        if (draft.candidates().size() > 1
+                && draft.policy().scenarios().isEmpty()
                 && draft.policy().hunt().runs() == 0) {
             throw new ScenarioException("--init found no scenario that every target has run, and a policy's demands "
                     + "hold for each target: draft one policy for each, with --candidate");
         }
-        draft.warnings().forEach(warning ->
-                spec.commandLine().getErr().println("minos: warning: " + PlainText.line(warning)));
+        draft.warnings()
+                .forEach(warning -> spec.commandLine().getErr().println("minos: warning: " + PlainText.line(warning)));
         String policy = PolicyText.of(draft, accepted.read());
         if (out == null) {
             PlainText.document(terminal(), FileFormat.POLICY.pointerToInstallation() + policy);
@@ -187,7 +212,8 @@ public final class GateCommand extends StoreCommand {
         Path baseline = Path.of(performance.baseline());
         for (Path directory : directories) {
             if (absolute(baseline).startsWith(absolute(directory))) {
-                throw new ScenarioException("the baseline " + baseline + " lies in " + directory + ", so its runs would count for the new release: name the directories of the new runs");
+                throw new ScenarioException("the baseline " + baseline + " lies in " + directory
+                        + ", so its runs would count for the new release: name the directories of the new runs");
             }
         }
         return RecordedRuns.asFound(List.of(baseline)).runs();

@@ -27,8 +27,9 @@ final class GateText {
         decision.blockingBugs().forEach(bug -> row(out, "AGAINST", "bug", text(decision, bug)));
         decision.waivedBugs().forEach(bug -> row(out, "waived", "bug", text(decision, bug)));
         decision.caveats().forEach(doubt -> row(out, "waived", doubt.rule(), about(doubt) + doubt.text()));
-        Map<Boolean, List<Finding>> byRoutine = shown(decision).stream().collect(Collectors.partitioningBy(
-                finding -> Screen.brief(out).isPresent() && finding.verdict() == Verdict.VALID));
+        Map<Boolean, List<Finding>> byRoutine = shown(decision).stream()
+                .collect(Collectors.partitioningBy(
+                        finding -> Screen.brief(out).isPresent() && finding.verdict() == Verdict.VALID));
         for (Finding finding : byRoutine.get(false)) {
             String mark = switch (finding.verdict()) {
                 case VALID -> finding.ranAndFailed() ? "ran" : "ok";
@@ -38,12 +39,24 @@ final class GateText {
             row(out, mark, finding.rule(), about(finding) + finding.text());
         }
         if (!byRoutine.get(true).isEmpty()) {
-            row(out, "ok", Units.count(byRoutine.get(true).size(), "demand"), "on " + byRoutine.get(true).stream()
-                    .map(Finding::rule).distinct().collect(Collectors.joining(", ")) + "; --verbose lists them");
+            row(
+                    out,
+                    "ok",
+                    Units.count(byRoutine.get(true).size(), "demand"),
+                    "on "
+                            + byRoutine.get(true).stream()
+                                    .map(Finding::rule)
+                                    .distinct()
+                                    .collect(Collectors.joining(", "))
+                            + "; --verbose lists them");
         }
         for (WaiverUse use : decision.waivers()) {
-            if (use.state() != WaiverUse.State.IN_FORCE || use.waiver().finding().isEmpty()) {
-                row(out, use.state() == WaiverUse.State.IN_FORCE ? "waiver" : "WAIVER", use.waiver().owner(),
+            if (use.state() != WaiverUse.State.IN_FORCE
+                    || use.waiver().finding().isEmpty()) {
+                row(
+                        out,
+                        use.state() == WaiverUse.State.IN_FORCE ? "waiver" : "WAIVER",
+                        use.waiver().owner(),
                         use.waiver().subject() + ": " + use.says());
             }
         }
@@ -58,33 +71,47 @@ final class GateText {
     }
 
     private static void runs(PrintWriter out, Decision decision) {
-        List<ListedRun> uncounted = decision.runs().stream().filter(run -> !run.counted()).toList();
-        uncounted.stream().limit(RUNS_MAX)
-                .forEach(run -> Screen.row(out, "not counted: ", run.directory() + ": " + run.why()
-                        + (run.outcome() == ListedRun.Outcome.INVALID ? " That run is INVALID." : "")));
+        List<ListedRun> uncounted =
+                decision.runs().stream().filter(run -> !run.counted()).toList();
+        uncounted.stream()
+                .limit(RUNS_MAX)
+                .forEach(run -> Screen.row(
+                        out,
+                        "not counted: ",
+                        run.directory() + ": " + run.why()
+                                + (run.outcome() == ListedRun.Outcome.INVALID ? " That run is INVALID." : "")));
         if (uncounted.size() > RUNS_MAX) {
             out.println("not counted: " + (uncounted.size() - RUNS_MAX) + " more, which the reports of --out list");
         }
         for (CandidateSummary summary : decision.candidates()) {
-            Screen.row(out, "candidate ", summary.candidate().id()
-                    + (summary.files().isEmpty() ? "" : " (" + summary.files() + ")")
-                    + (summary.tested().isEmpty() ? "" : ", tested " + summary.testedText()));
-            summary.extent().forEach((label, text) ->
-                    Screen.row(out, String.format(Locale.ROOT, "  %-10s ", label.toLowerCase(Locale.ROOT)), text));
+            Screen.row(
+                    out,
+                    "candidate ",
+                    summary.candidate().id()
+                            + (summary.files().isEmpty() ? "" : " (" + summary.files() + ")")
+                            + (summary.tested().isEmpty() ? "" : ", tested " + summary.testedText()));
+            summary.extent()
+                    .forEach((label, text) -> Screen.row(
+                            out, String.format(Locale.ROOT, "  %-10s ", label.toLowerCase(Locale.ROOT)), text));
         }
         decision.rareBugs().ifPresent(sentence -> Screen.row(out, "", sentence));
     }
 
     private static String text(Decision decision, Triage.Item bug) {
-        return bug.finding().title() + ". " + decision.describe(bug) + " Example: " + bug.runs().get(0)
-                + ". Name for a waiver: " + bug.id();
+        return bug.finding().title() + ". " + decision.describe(bug) + " Example: "
+                + bug.runs().get(0) + ". Name for a waiver: " + bug.id();
     }
 
     /** The bugs stand for their violations, which the reports list. */
     private static List<Finding> shown(Decision decision) {
         List<Finding> caveats = decision.caveats();
-        return Stream.concat(decision.otherReasons().stream(), decision.findings().stream().filter(finding ->
-                finding.verdict() == Verdict.VALID && !finding.isViolation() && !caveats.contains(finding))).toList();
+        return Stream.concat(
+                        decision.otherReasons().stream(),
+                        decision.findings().stream()
+                                .filter(finding -> finding.verdict() == Verdict.VALID
+                                        && !finding.isViolation()
+                                        && !caveats.contains(finding)))
+                .toList();
     }
 
     private static void row(PrintWriter out, String mark, String rule, String text) {

@@ -17,7 +17,8 @@ final class MissingRuns {
     static RecordedRuns addedTo(RecordedRuns runs, List<CampaignPlan> campaigns) {
         Set<String> accounted = new HashSet<>();
         for (CampaignPlan campaign : campaigns) {
-            campaign.runs().stream().filter(slot -> slot.run().isPresent() || isUnusable(place(campaign, slot), runs))
+            campaign.runs().stream()
+                    .filter(slot -> slot.run().isPresent() || isUnusable(place(campaign, slot), runs))
                     .forEach(slot -> accounted.add(campaign.suiteSha256() + slot.name()));
         }
         List<Unusable> unusable = new ArrayList<>(runs.unusable());
@@ -25,10 +26,14 @@ final class MissingRuns {
             if (!campaign.unreadable().isEmpty()) {
                 unusable.add(new Unusable(campaign.directory(), campaign.unreadable()));
             }
-            campaign.runs().stream().filter(slot -> accounted.add(campaign.suiteSha256() + slot.name())).forEach(slot ->
-                    unusable.add(new Unusable(place(campaign, slot), "The campaign plans this run, and it is missing.")));
-            campaign.missingShards().stream().filter(shard -> accounted.add(campaign.suiteSha256() + shard)).forEach(
-                    shard -> unusable.add(new Unusable(campaign.directory(), "Its shard " + shard + " is missing.")));
+            campaign.runs().stream()
+                    .filter(slot -> accounted.add(campaign.suiteSha256() + slot.name()))
+                    .forEach(slot -> unusable.add(
+                            new Unusable(place(campaign, slot), "The campaign plans this run, and it is missing.")));
+            campaign.missingShards().stream()
+                    .filter(shard -> accounted.add(campaign.suiteSha256() + shard))
+                    .forEach(shard ->
+                            unusable.add(new Unusable(campaign.directory(), "Its shard " + shard + " is missing.")));
         }
         return new RecordedRuns(runs.runs(), unusable, runs.copies(), runs.copied());
     }

@@ -16,7 +16,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "serve",
+@Command(
+        name = "serve",
         description = {
             "Serves a web UI for finished and ongoing runs.",
             "The server is read-only and listens only on 127.0.0.1. Press Ctrl-C to stop it."
@@ -30,11 +31,18 @@ import picocli.CommandLine.Parameters;
 public final class ServeCommand extends Subcommand {
     private static final int PORT_MAX = 65_535;
 
-    @Parameters(index = "0", arity = "0..1", defaultValue = "runs", paramLabel = "DIR",
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            defaultValue = "runs",
+            paramLabel = "DIR",
             description = "Directory to search for runs, recursively (default: ${DEFAULT-VALUE}).")
     private Path directory;
 
-    @Option(names = "--port", paramLabel = "N", defaultValue = "8640",
+    @Option(
+            names = "--port",
+            paramLabel = "N",
+            defaultValue = "8640",
             description = "Port to listen on; 0 picks a free port (default: ${DEFAULT-VALUE}).")
     private int port;
 
@@ -44,9 +52,12 @@ public final class ServeCommand extends Subcommand {
             throw new ScenarioException("--port " + port + " is not a port; give a number from 0 to " + PORT_MAX);
         }
         if (!Files.isDirectory(directory)) {
-            throw new ScenarioException("there is no directory " + directory + "; " + NextCommands.launcher() + " run makes the first run in runs");
+            throw new ScenarioException("there is no directory " + directory + "; " + NextCommands.launcher()
+                    + " run makes the first run in runs");
         }
-        Thread ending = new Thread(() -> Runtime.getRuntime().halt(LauncherProcess.exitCode(0)), "ending"); // a signal is how it is meant to end
+        Thread ending = new Thread(
+                () -> Runtime.getRuntime().halt(LauncherProcess.exitCode(0)),
+                "ending"); // a signal is how it is meant to end
         try (ReportServer server = started()) {
             Runtime.getRuntime().addShutdownHook(ending);
             PrintWriter out = terminal();
@@ -65,7 +76,8 @@ public final class ServeCommand extends Subcommand {
             return ReportServer.start(directory, port);
         } catch (IOException e) {
             if (e.getCause() instanceof BindException taken) {
-                throw new ScenarioException("port " + port + " cannot be had: " + taken.getMessage() + "; give another --port, or 0 for any free one");
+                throw new ScenarioException("port " + port + " cannot be had: " + taken.getMessage()
+                        + "; give another --port, or 0 for any free one");
             }
             throw e;
         }

@@ -18,7 +18,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "campaign",
+@Command(
+        name = "campaign",
         description = {
             "Runs a suite of scenarios across targets and seeds.",
             "Repeat the command to resume an unfinished campaign."
@@ -32,11 +33,16 @@ import picocli.CommandLine.Parameters;
             "  255 harness error."
         })
 public final class CampaignCommand extends StoreCommand {
-    @Parameters(index = "0", paramLabel = "SUITE",
+    @Parameters(
+            index = "0",
+            paramLabel = "SUITE",
             description = "YAML file that lists the scenarios, targets and seeds.")
     private Path suite;
 
-    @Option(names = "--out", required = true, paramLabel = "DIR",
+    @Option(
+            names = "--out",
+            required = true,
+            paramLabel = "DIR",
             description = "Campaign directory: new, empty, or that of the campaign to resume. Each shard writes to "
                     + "its own subdirectory.")
     private Path out;
@@ -44,17 +50,23 @@ public final class CampaignCommand extends StoreCommand {
     @Mixin
     private SetOption set = new SetOption();
 
-    @Option(names = "--shard", paramLabel = "K/N",
+    @Option(
+            names = "--shard",
+            paramLabel = "K/N",
             description = "Run only shard K of N, such as 3/8. With auto, read K and N from the environment of a CI "
                     + "matrix, Kubernetes Indexed Job or Slurm array (default: the whole suite).")
     private @Nullable String shard;
 
-    @Option(names = "--time-limit", paramLabel = "TIME",
+    @Option(
+            names = "--time-limit",
+            paramLabel = "TIME",
             description = "Time budget for this invocation, such as 2h. A run that is not expected to finish within "
                     + "it is not started (default: no limit).")
     private @Nullable String timeLimit;
 
-    @Option(names = "--jobs", paramLabel = "N",
+    @Option(
+            names = "--jobs",
+            paramLabel = "N",
             description = "Run this many clusters at once, up to 32. Allow about two processors for each. A run "
                     + "with service limits still runs alone (default: 1, since a gate may judge any run's latency).")
     private int jobs = 1;
@@ -72,8 +84,14 @@ public final class CampaignCommand extends StoreCommand {
         var environment = new CommandLineEnvironment(baseline.read());
         CampaignRuns.requireJobs(jobs, read, environment);
         CampaignRuns.requireSameBuilds(read, CampaignRuns.directory(out, part), environment);
-        return CampaignRuns.perform(read, part, CampaignRuns.directory(out, part),
-                Optional.ofNullable(timeLimit).map(RunOptions::duration), environment.baseline(),
-                CampaignRuns.planner(environment), jobs, terminal());
+        return CampaignRuns.perform(
+                read,
+                part,
+                CampaignRuns.directory(out, part),
+                Optional.ofNullable(timeLimit).map(RunOptions::duration),
+                environment.baseline(),
+                CampaignRuns.planner(environment),
+                jobs,
+                terminal());
     }
 }

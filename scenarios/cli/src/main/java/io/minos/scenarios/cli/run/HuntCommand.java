@@ -29,7 +29,8 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "hunt",
+@Command(
+        name = "hunt",
         description = {
             "Searches for bugs with randomly generated scenarios.",
             "It generates a scenario from each seed, runs it, and shrinks the failures. Repeat the command with the "
@@ -44,22 +45,31 @@ import picocli.CommandLine.Parameters;
             "  254 usage error, 255 harness error."
         })
 public final class HuntCommand extends StoreCommand {
-    @Parameters(arity = "0..1", paramLabel = "FILE",
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "FILE",
             description = "Scenario file that describes the store. Generated scenarios keep its cluster, guarantees "
                     + "and service limits on outages, and include its workloads and faults.")
     private @Nullable String file;
 
-    @Option(names = "--target", paramLabel = "TARGET", split = ",",
+    @Option(
+            names = "--target",
+            paramLabel = "TARGET",
+            split = ",",
             description = "Store to test (default: from FILE, otherwise reference). Add other versions, separated "
                     + "by commas, to test mixed-version clusters; for a Compose file, image:NAME:TAG. " + TARGETS_HELP)
     private List<String> targets = List.of();
 
-    @Option(names = "--time-limit", paramLabel = "TIME",
+    @Option(
+            names = "--time-limit",
+            paramLabel = "TIME",
             description = "End the hunt after this much time, summed over all invocations (default: 30m; no limit "
                     + "with --runs).")
     private @Nullable String timeLimit;
 
-    @Option(names = "--extend", paramLabel = "TIME",
+    @Option(
+            names = "--extend",
+            paramLabel = "TIME",
             description = "Hunt for this much longer in --out, as a nightly job does. A hunt of another build, file or "
                     + "options is first moved to DIR.previous.")
     private @Nullable String extend;
@@ -67,14 +77,18 @@ public final class HuntCommand extends StoreCommand {
     @Option(names = "--runs", paramLabel = "N", description = "Stop after this many runs, summed over all invocations.")
     private @Nullable Integer runs;
 
-    @Option(names = "--jobs", paramLabel = "N",
+    @Option(
+            names = "--jobs",
+            paramLabel = "N",
             description = "Run this many clusters at once, up to 32. With 2 or more, a cluster that has been stuck "
                     + "for 15 s does not count, and the next run starts beside it "
                     + "(default: one more while a processor is idle and memory suffices, if the clusters keep to "
                     + "their own ports and directories).")
     private @Nullable Integer jobs;
 
-    @Option(names = "--out", paramLabel = "DIR",
+    @Option(
+            names = "--out",
+            paramLabel = "DIR",
             description = "Hunt directory: new, empty, or that of the hunt to resume (default: runs/<time>-hunt). "
                     + "Each shard writes to its own subdirectory.")
     private @Nullable Path out;
@@ -82,12 +96,17 @@ public final class HuntCommand extends StoreCommand {
     @Option(names = "--seed", paramLabel = "FIRST", description = "First seed (default: random).")
     private @Nullable Long seed;
 
-    @Option(names = "--shard", paramLabel = "K/N",
+    @Option(
+            names = "--shard",
+            paramLabel = "K/N",
             description = "Run only shard K of N of the seeds, such as 3/8. With auto, read K and N from the "
                     + "environment of a CI matrix, Kubernetes Indexed Job or Slurm array (default: all seeds).")
     private @Nullable String shard;
 
-    @Option(names = "--shrink", paramLabel = "TIME", defaultValue = "5m",
+    @Option(
+            names = "--shrink",
+            paramLabel = "TIME",
+            defaultValue = "5m",
             description = "Maximum time to shrink each new finding; 0s disables shrinking "
                     + "(default: ${DEFAULT-VALUE}). All shrinking together takes at most a third of --time-limit.")
     private String shrink;
@@ -98,11 +117,13 @@ public final class HuntCommand extends StoreCommand {
     @Mixin
     private BaselineOption baseline = new BaselineOption();
 
-    @Option(names = "--avoid-known-bugs",
+    @Option(
+            names = "--avoid-known-bugs",
             description = "Skip requests that trigger a known bug in this version of the store.")
     private boolean avoidKnownBugs;
 
-    @Option(names = "--fail-fast",
+    @Option(
+            names = "--fail-fast",
             description = "Stop the hunt at the first new finding. Without --baseline, also stop each run at its first "
                     + "violation.")
     private boolean failFast;
@@ -110,11 +131,14 @@ public final class HuntCommand extends StoreCommand {
     @Mixin
     private HoldFlag hold = new HoldFlag();
 
-    @Option(names = "--keep-histories",
+    @Option(
+            names = "--keep-histories",
             description = "Keep the history, timeline and logs of every run, also of VALID ones, for 'minos recheck'.")
     private boolean keepHistories;
 
-    @Option(names = "--hosts", paramLabel = "HOSTS",
+    @Option(
+            names = "--hosts",
+            paramLabel = "HOSTS",
             description = "Where to run the nodes, as for 'minos run' (default: from FILE, otherwise this machine).")
     private @Nullable String hosts;
 
@@ -133,34 +157,57 @@ public final class HuntCommand extends StoreCommand {
             throw new ScenarioException(DrawnRuns.NO_EXISTING_CLUSTER);
         } else if (extend != null && (out == null || timeLimit != null)) {
             throw new ScenarioException("--extend needs --out, and takes the place of --time-limit");
-        } else if (hold.isGiven() && spec.commandLine().getParseResult().hasMatchedOption("--shrink")
+        } else if (hold.isGiven()
+                && spec.commandLine().getParseResult().hasMatchedOption("--shrink")
                 && !RunOptions.durationOrZero(shrink).isZero()) {
             throw new ScenarioException("a hunt with --hold does not shrink; resume it without --hold for that");
         }
         var environment = hold.environment(baseline.read(), this::terminal);
-        HuntLimits limits = DrawnRuns.limits(environment, seed,
-                Optional.ofNullable(extend != null ? extend : timeLimit).map(RunOptions::duration),
-                runs, RunOptions.durationOrZero(shrink), failFast).withKeepHistories(keepHistories);
+        HuntLimits limits = DrawnRuns.limits(
+                        environment,
+                        seed,
+                        Optional.ofNullable(extend != null ? extend : timeLimit).map(RunOptions::duration),
+                        runs,
+                        RunOptions.durationOrZero(shrink),
+                        failFast)
+                .withKeepHistories(keepHistories);
         Shard part = shard == null ? Shard.WHOLE : Shard.parse(shard, System.getenv());
-        var drawn = DrawnRuns.of(environment, Optional.ofNullable(file), targets,
-                RunOptions.NONE.setting(set.values()).with(RunOption.HOSTS, hosts)
-                        .with(RunOption.AVOID_KNOWN_BUGS, avoidKnownBugs).with(RunOption.FAIL_FAST, failFast));
+        var drawn = DrawnRuns.of(
+                environment,
+                Optional.ofNullable(file),
+                targets,
+                RunOptions.NONE
+                        .setting(set.values())
+                        .with(RunOption.HOSTS, hosts)
+                        .with(RunOption.AVOID_KNOWN_BUGS, avoidKnownBugs)
+                        .with(RunOption.FAIL_FAST, failFast));
         if (jobs != null) drawn.jobs(jobs);
         if (dryRun) {
             Optional.ofNullable(out).ifPresent(given -> drawn.useIoPoints(CampaignRuns.directory(given, part)));
-            long first = Hunt.seeds(seed != null ? seed : RunPlanner.freshSeed(), part).findFirst().orElseThrow();
-            PlainText.document(terminal(), drawn.drawForIdleMachine(first).text().stripTrailing());
+            long first = Hunt.seeds(seed != null ? seed : RunPlanner.freshSeed(), part)
+                    .findFirst()
+                    .orElseThrow();
+            PlainText.document(
+                    terminal(), drawn.drawForIdleMachine(first).text().stripTrailing());
             return 0;
         }
         Path given = out != null ? out : RunSeries.directory("hunt", null);
         if (extend != null) {
             drawn.extend(CampaignRuns.directory(Path.of(given.toAbsolutePath().normalize() + ".previous"), part));
         }
-        drawn.continuedBy(withoutLimits().with("--shard", shard == null ? null : part).with("--out", given).toString());
+        drawn.continuedBy(withoutLimits()
+                .with("--shard", shard == null ? null : part)
+                .with("--out", given)
+                .toString());
         String resumption = (out != null ? "" : "with --out " + NextCommands.quoted(given.toString()) + ", ")
                 + "the same command resumes where it stopped";
-        return drawn.hunt(CampaignRuns.directory(given, part), part,
-                seed == null ? OptionalLong.empty() : OptionalLong.of(seed), limits, resumption, terminal());
+        return drawn.hunt(
+                CampaignRuns.directory(given, part),
+                part,
+                seed == null ? OptionalLong.empty() : OptionalLong.of(seed),
+                limits,
+                resumption,
+                terminal());
     }
 
     /** Returns this command line without the options that say where the hunt is and when it ends. */
@@ -170,7 +217,8 @@ public final class HuntCommand extends StoreCommand {
             String name = option.longestName();
             if (option.arity().max() == 0) {
                 line.flag(name, true);
-            } else if (!List.of("--time-limit", "--extend", "--runs", "--shard", "--out", "--hold").contains(name)) {
+            } else if (!List.of("--time-limit", "--extend", "--runs", "--shard", "--out", "--hold")
+                    .contains(name)) {
                 option.originalStringValues().forEach(value -> line.with(name, value));
             }
         }

@@ -16,7 +16,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "merge",
+@Command(
+        name = "merge",
         description = {
             "Merges the shards of a campaign or a hunt.",
             "The order does not matter, and duplicate runs count once."
@@ -29,11 +30,16 @@ import picocli.CommandLine.Parameters;
             "  255 harness error."
         })
 public final class MergeCommand extends Subcommand {
-    @Parameters(arity = "1..*", paramLabel = "DIR",
+    @Parameters(
+            arity = "1..*",
+            paramLabel = "DIR",
             description = "Shard directories, or directories that contain them.")
     private List<Path> directories;
 
-    @Option(names = "--out", required = true, paramLabel = "DIR",
+    @Option(
+            names = "--out",
+            required = true,
+            paramLabel = "DIR",
             description = "Directory for the merged result: new, empty, or that of an earlier merge.")
     private Path out;
 
@@ -46,7 +52,8 @@ public final class MergeCommand extends Subcommand {
         HuntMerge.requireMergeable(directories);
         CampaignState joined = Merge.into(out, directories);
         if (joined.isHunt()) {
-            return HuntMerge.complete(out, joined, directories, accepted, terminal()::println).exitCode();
+            return HuntMerge.complete(out, joined, directories, accepted, terminal()::println)
+                    .exitCode();
         }
         try (var campaign = CampaignDirectory.open(out, joined, accepted)) {
             return CampaignRuns.concluded(campaign, out, terminal());

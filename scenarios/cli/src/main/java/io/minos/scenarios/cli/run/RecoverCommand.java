@@ -20,7 +20,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The command {@code minos recover}. */
-@Command(name = "recover",
+@Command(
+        name = "recover",
         description = {
             "Starts a store on the files that a crash has left.",
             "The nodes get copies, so the run's files stay as they are. No load runs."
@@ -33,15 +34,22 @@ import picocli.CommandLine.Parameters;
             "  255 harness error."
         })
 public final class RecoverCommand extends StoreCommand {
-    @Parameters(index = "0", paramLabel = "RUN",
+    @Parameters(
+            index = "0",
+            paramLabel = "RUN",
             description = "Directory of a sweep's state, of an INVALID run with a power cut, or of either when shrunk.")
     private Path run;
 
-    @Option(names = "--for", paramLabel = "TIME", defaultValue = "10m",
+    @Option(
+            names = "--for",
+            paramLabel = "TIME",
+            defaultValue = "10m",
             description = "Leave the nodes running for this long (default: ${DEFAULT-VALUE}).")
     private String time;
 
-    @Option(names = "--out", paramLabel = "DIR",
+    @Option(
+            names = "--out",
+            paramLabel = "DIR",
             description = "New or empty directory for the logs (default: runs/<time>-recover).")
     private @Nullable Path out;
 

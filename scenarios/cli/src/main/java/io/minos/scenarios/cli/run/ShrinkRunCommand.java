@@ -58,7 +58,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "shrink",
+@Command(
+        name = "shrink",
         description = {
             "Shrinks an INVALID run to a smaller scenario.",
             "It looks for a few explicit faults that bring the violation about on real processes, measures how often "
@@ -75,30 +76,43 @@ public final class ShrinkRunCommand extends StoreCommand {
     @Parameters(index = "0", paramLabel = "RUN", description = "Directory of an INVALID run or sweep.")
     private Path run;
 
-    @Option(names = "--finding", paramLabel = "NAME",
+    @Option(
+            names = "--finding",
+            paramLabel = "NAME",
             description = "Name of the finding to reproduce, or a part of it (default: the gravest new finding).")
     private @Nullable String finding;
 
-    @Option(names = "--fingerprint", paramLabel = "TEXT",
+    @Option(
+            names = "--fingerprint",
+            paramLabel = "TEXT",
             description = "Reproduce a violation with this fingerprint, or a prefix of it, instead of a finding.")
     private String wanted = "";
 
-    @Option(names = "--matching", paramLabel = "TEXT",
+    @Option(
+            names = "--matching",
+            paramLabel = "TEXT",
             description = "Text that a node must log when it crashes, or '' for any (default: the message of the run's "
                     + "first crash).")
     private @Nullable String matching;
 
-    @Option(names = "--time-limit", paramLabel = "TIME", defaultValue = "10m",
+    @Option(
+            names = "--time-limit",
+            paramLabel = "TIME",
+            defaultValue = "10m",
             description = "Total time for shrinking, including the runs that measure the reproduction rate "
                     + "(default: ${DEFAULT-VALUE}).")
     private String timeLimit;
 
-    @Option(names = "--jobs", paramLabel = "N",
+    @Option(
+            names = "--jobs",
+            paramLabel = "N",
             description = "Run this many clusters at once, up to 32 (default: one more while a processor is idle, if "
                     + "the clusters keep to their own ports and directories).")
     private @Nullable Integer jobs;
 
-    @Option(names = "--out", paramLabel = "DIR",
+    @Option(
+            names = "--out",
+            paramLabel = "DIR",
             description = "New or empty directory for the result (default: runs/<time>-shrink-<scenario>).")
     private @Nullable Path out;
 
@@ -134,13 +148,18 @@ public final class ShrinkRunCommand extends StoreCommand {
             return Optional.empty();
         }
         try (Stream<Path> all = Files.isDirectory(states) ? Files.list(states) : Stream.empty()) {
-            return Optional.of(Stream.concat(Stream.of(run.resolve(RecoverySweep.RECORDING)), all.sorted(
-                            Comparator.comparing((Path state) -> state.toString().length()).thenComparing(state -> state)))
+            return Optional.of(Stream.concat(
+                            Stream.of(run.resolve(RecoverySweep.RECORDING)),
+                            all.sorted(Comparator.comparing(
+                                            (Path state) -> state.toString().length())
+                                    .thenComparing(state -> state)))
                     .filter(state -> Files.exists(state.resolve(Reports.RESULT)))
                     .filter(state -> RunFindings.of(JudgementFile.read(state.resolve(Reports.RESULT))).stream()
                             .anyMatch(this::isWanted))
-                    .findFirst().orElseThrow(() -> new ScenarioException("no crash state of the sweep " + run + " has "
-                            + (finding == null ? "a violation" : "the finding " + finding) + "; its report lists them")));
+                    .findFirst()
+                    .orElseThrow(() -> new ScenarioException("no crash state of the sweep " + run + " has "
+                            + (finding == null ? "a violation" : "the finding " + finding)
+                            + "; its report lists them")));
         }
     }
 
@@ -154,23 +173,35 @@ public final class ShrinkRunCommand extends StoreCommand {
         Scenario scenario = scenario(judgement);
         Shrinking shrinking = subject.shrinking().apply(scenario);
         new ShrinkRuns(ENVIRONMENT).requireRunnable(scenario, judgement);
-        var runs = new SideBySide(ENVIRONMENT, scenario, jobs == null ? OptionalInt.empty() : OptionalInt.of(jobs),
+        var runs = new SideBySide(
+                ENVIRONMENT,
+                scenario,
+                jobs == null ? OptionalInt.empty() : OptionalInt.of(jobs),
                 notice -> terminal().println(PlainText.line(notice)));
         Path directory = RunSeries.directory("shrink-" + scenario.name(), out);
         PrintWriter terminal = terminal();
-        Screen.row(terminal, "", "shrinking " + subject.name() + " for up to " + timeLimit + ": "
-                + ScenarioSize.of(scenario).line());
+        Screen.row(
+                terminal,
+                "",
+                "shrinking " + subject.name() + " for up to " + timeLimit + ": "
+                        + ScenarioSize.of(scenario).line());
         subject.notes().forEach(note -> Screen.row(terminal, "", note));
         ShrinkResult result;
         try (var interruption = new Interruption(terminal, () -> "the smallest scenario so far is in " + directory);
                 var progress = ProgressLine.of("repeating the run", terminal)) {
-            result = shrinking.within(budget).sideBySide(runs).reportingTo(line -> show(line, progress))
+            result = shrinking
+                    .within(budget)
+                    .sideBySide(runs)
+                    .reportingTo(line -> show(line, progress))
                     .into(directory, runs);
         }
-        Screen.brief(terminal).ifPresentOrElse(screen -> screen.show(brief -> conclude(result, subject, brief)),
-                () -> conclude(result, subject, terminal));
+        Screen.brief(terminal)
+                .ifPresentOrElse(
+                        screen -> screen.show(brief -> conclude(result, subject, brief)),
+                        () -> conclude(result, subject, terminal));
         if (result.failure().isPresent()) {
-            throw new HarnessFailure("shrinking ended early, since its runs failed: " + result.failure().get());
+            throw new HarnessFailure("shrinking ended early, since its runs failed: "
+                    + result.failure().get());
         }
         return (result.repeated() ? Verdict.INVALID : Verdict.UNKNOWN).exitCode();
     }
@@ -187,12 +218,17 @@ public final class ShrinkRunCommand extends StoreCommand {
     }
 
     private Subject byFinding(Judgement judgement) {
-        List<RunFinding> all = Triage.of(judgement).all().stream().map(Triage.Item::finding).toList();
+        List<RunFinding> all =
+                Triage.of(judgement).all().stream().map(Triage.Item::finding).toList();
         String ids = all.stream().map(each -> NextCommands.quoted(each.id())).collect(Collectors.joining(", "));
-        String id = all.stream().filter(this::isWanted)
+        String id = all.stream()
+                .filter(this::isWanted)
                 .min(Comparator.comparing(each -> !each.id().equals(finding)))
-                .orElseThrow(() -> new ScenarioException(run + " has no finding " + finding + "; it has " + ids)).id();
-        return new Subject(id, "--finding " + NextCommands.quoted(id),
+                .orElseThrow(() -> new ScenarioException(run + " has no finding " + finding + "; it has " + ids))
+                .id();
+        return new Subject(
+                id,
+                "--finding " + NextCommands.quoted(id),
                 all.size() > 1 ? List.of("--finding chooses among the run's findings: " + ids) : List.of(),
                 scenario -> Shrinking.ofFinding(run, id, scenario));
     }
@@ -212,8 +248,11 @@ public final class ShrinkRunCommand extends StoreCommand {
         if (!symptom.message().isEmpty()) {
             notes.add("only crashes with this message count (--matching): " + symptom.message());
         }
-        return new Subject(name, "--fingerprint " + NextCommands.quoted(name)
-                + (symptom.message().isEmpty() ? "" : " --matching " + NextCommands.quoted(symptom.message())), notes,
+        return new Subject(
+                name,
+                "--fingerprint " + NextCommands.quoted(name)
+                        + (symptom.message().isEmpty() ? "" : " --matching " + NextCommands.quoted(symptom.message())),
+                notes,
                 scenario -> Shrinking.of(run, symptom, scenario));
     }
 
@@ -222,13 +261,19 @@ public final class ShrinkRunCommand extends StoreCommand {
             throw new ScenarioException(run + " lists no fingerprints; 'minos recheck' adds them");
         } else if (matching == null) {
             var any = new Symptom(chosen(all), "");
-            return any.exampleIn(judgement).map(example -> Symptom.of(any.fingerprint(), example.summary())).orElse(any);
+            return any.exampleIn(judgement)
+                    .map(example -> Symptom.of(any.fingerprint(), example.summary()))
+                    .orElse(any);
         }
         String text = matching;
         List<Violations> withText = all.stream()
-                .filter(each -> new Symptom(each.fingerprint(), text).exampleIn(judgement).isPresent()).toList();
+                .filter(each -> new Symptom(each.fingerprint(), text)
+                        .exampleIn(judgement)
+                        .isPresent())
+                .toList();
         if (withText.isEmpty()) {
-            throw new ScenarioException(run + " has no crash whose message contains '" + text + "'; its report lists the crashes");
+            throw new ScenarioException(
+                    run + " has no crash whose message contains '" + text + "'; its report lists the crashes");
         }
         return new Symptom(chosen(withText), text);
     }
@@ -238,16 +283,22 @@ public final class ShrinkRunCommand extends StoreCommand {
      * has more lines than its crash, but says less.
      */
     private Fingerprint chosen(List<Violations> all) {
-        List<Violations> named = all.stream().filter(each -> each.fingerprint().toString().startsWith(wanted))
+        List<Violations> named = all.stream()
+                .filter(each -> each.fingerprint().toString().startsWith(wanted))
                 .toList();
         return named.stream()
-                .filter(each -> each.fingerprint().promise().equals(named.get(0).fingerprint().promise()))
-                .max(Comparator.<Violations, Boolean>comparing(each -> each.fingerprint().toString().equals(wanted))
+                .filter(each -> each.fingerprint()
+                        .promise()
+                        .equals(named.get(0).fingerprint().promise()))
+                .max(Comparator.<Violations, Boolean>comparing(
+                                each -> each.fingerprint().toString().equals(wanted))
                         .thenComparing(each -> !Symptom.isStackTrace(each.fingerprint()))
                         .thenComparingLong(Violations::count))
                 .map(Violations::fingerprint)
                 .orElseThrow(() -> new ScenarioException(run + " has no violation " + wanted + "; it has "
-                        + all.stream().map(each -> each.fingerprint().toString()).collect(Collectors.joining(", "))));
+                        + all.stream()
+                                .map(each -> each.fingerprint().toString())
+                                .collect(Collectors.joining(", "))));
     }
 
     /** A run that has no scenario in its directory may still name it in its command, with a digest to check it by. */
@@ -268,13 +319,17 @@ public final class ShrinkRunCommand extends StoreCommand {
             if (words.size() <= verb || !words.get(verb).equals("run")) {
                 throw new IllegalArgumentException("it was not made by 'minos run'");
             }
-            new CommandLine(command).setExpandAtFiles(false)
+            new CommandLine(command)
+                    .setExpandAtFiles(false)
                     .parseArgs(words.subList(verb + 1, words.size()).toArray(String[]::new));
-            Plan plan = command.planner().plan(command.firstSource(), notice -> { }).plan();
+            Plan plan =
+                    command.planner().plan(command.firstSource(), notice -> {}).plan();
             scenario = plan.scenario();
-            String digest = Sha256.ofText(ScenarioContent.of(command.planner().written(command.firstSource()),
+            String digest = Sha256.ofText(ScenarioContent.of(
+                    command.planner().written(command.firstSource()),
                     scenario.with(plan.asked().workloads())));
-            if (!provenance.scenarioSha256().isEmpty() && !provenance.scenarioSha256().equals(digest)) {
+            if (!provenance.scenarioSha256().isEmpty()
+                    && !provenance.scenarioSha256().equals(digest)) {
                 throw new IllegalArgumentException("the scenario " + scenario.name() + " has changed since");
             }
         } catch (IllegalArgumentException | CommandLine.ParameterException | ScenarioException e) {
@@ -284,7 +339,8 @@ public final class ShrinkRunCommand extends StoreCommand {
     }
 
     private Optional<String> continuation(ShrinkResult result, Subject subject) {
-        return !result.repeated() || result.finished() || result.failure().isPresent() ? Optional.empty()
+        return !result.repeated() || result.finished() || result.failure().isPresent()
+                ? Optional.empty()
                 : Optional.of(NextCommands.withClassPath(classpath).line("shrink", result.failingRun()) + " "
                         + subject.options() + " --time-limit " + NextCommands.quoted(timeLimit));
     }
@@ -292,11 +348,15 @@ public final class ShrinkRunCommand extends StoreCommand {
     private void conclude(ShrinkResult result, Subject subject, Brief brief) {
         brief.gap().paragraph(result.sentence());
         result.knownBug().ifPresent(bug -> brief.row("known", bug.sentence()));
-        brief.file("scenario", result.scenario()).file("report", result.report()).file("draft", result.issue());
+        brief.file("scenario", result.scenario())
+                .file("report", result.report())
+                .file("draft", result.issue());
         continuation(result, subject).ifPresent(command -> brief.literal("continue", command));
         if (result.repeated()) {
-            brief.literal("next", NextCommands.withClassPath(classpath)
-                    .line("regression", Brief.fromHere(result.directory()), "ci/regressions"));
+            brief.literal(
+                    "next",
+                    NextCommands.withClassPath(classpath)
+                            .line("regression", Brief.fromHere(result.directory()), "ci/regressions"));
         }
     }
 

@@ -28,7 +28,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "sweep",
+@Command(
+        name = "sweep",
         description = {
             "Tests a store's recovery on many crash states.",
             "It records one short run, restarts the cluster on states that a crash around each rename, sync and "
@@ -44,19 +45,26 @@ import picocli.CommandLine.Parameters;
 public final class SweepCommand extends StoreCommand {
     private static final int STATES_MAX = RecoverySweep.STATES_MAX;
 
-    @Parameters(arity = "0..1", paramLabel = "FILE",
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "FILE",
             description = "Scenario file that describes the store. The sweep takes its cluster, guarantees and "
                     + "workloads.")
     private @Nullable String file;
 
-    @Option(names = "--target", paramLabel = "TARGET",
+    @Option(
+            names = "--target",
+            paramLabel = "TARGET",
             description = "Store to test (default: from FILE, otherwise reference). " + TARGETS_HELP)
     private @Nullable String target;
 
     @Option(names = "--nodes", paramLabel = "N", description = "Number of nodes (default: from FILE, otherwise 3).")
     private @Nullable Integer nodes;
 
-    @Option(names = "--time-limit", paramLabel = "TIME", defaultValue = "10m",
+    @Option(
+            names = "--time-limit",
+            paramLabel = "TIME",
+            defaultValue = "10m",
             description = "Begin no state after this much time, not counting the recorded run "
                     + "(default: ${DEFAULT-VALUE}).")
     private String timeLimit;
@@ -67,11 +75,14 @@ public final class SweepCommand extends StoreCommand {
     @Option(names = "--fail-fast", description = "Stop at the first new finding.")
     private boolean failFast;
 
-    @Option(names = "--posix",
+    @Option(
+            names = "--posix",
             description = "Let a crash lose the name of a synced file until its directory is synced, as POSIX allows.")
     private boolean posix;
 
-    @Option(names = "--jobs", paramLabel = "N",
+    @Option(
+            names = "--jobs",
+            paramLabel = "N",
             description = "Run this many clusters at once, up to 32. Each records a run of its own (default: 1, and "
                     + "for a built-in --target one more while a processor is idle).")
     private @Nullable Integer jobs;
@@ -96,25 +107,41 @@ public final class SweepCommand extends StoreCommand {
         if (states != null && (states < 1 || states > STATES_MAX)) {
             throw new ScenarioException("--states must be from 1 to " + STATES_MAX + ", not " + states);
         }
-        var limits = new RecoverySweep.Limits(RunOptions.duration(timeLimit), states == null ? STATES_MAX : states,
-                failFast, posix);
+        var limits = new RecoverySweep.Limits(
+                RunOptions.duration(timeLimit), states == null ? STATES_MAX : states, failFast, posix);
         RunOptions options = RunOptions.NONE.with(RunOption.TARGET, target).with(RunOption.NODES, nodes);
         ENVIRONMENT.require(options);
-        String source = file != null ? file : options.target().map(StoreTarget::parse).flatMap(StoreTarget::file).map(ConfiguredFile::file)
-                .filter(Catalogue::isFile).orElse("smoke");
+        String source = file != null
+                ? file
+                : options.target()
+                        .map(StoreTarget::parse)
+                        .flatMap(StoreTarget::file)
+                        .map(ConfiguredFile::file)
+                        .filter(Catalogue::isFile)
+                        .orElse("smoke");
         Scenario subject = Catalogue.find(source, options.setting(set.values()));
         Baseline accepted = baseline.read();
         PlannedSweep sweep = PlannedSweep.of(new CommandLineEnvironment(accepted), subject);
-        var sideBySide = new SideBySide(ENVIRONMENT, sweep.plan().scenario(),
-                jobs == null ? OptionalInt.empty() : OptionalInt.of(jobs), terminal()::println);
+        var sideBySide = new SideBySide(
+                ENVIRONMENT,
+                sweep.plan().scenario(),
+                jobs == null ? OptionalInt.empty() : OptionalInt.of(jobs),
+                terminal()::println);
         long chosen = seed != null ? seed : RunPlanner.freshSeed();
-        RunLine again = ENVIRONMENT.line("sweep", file).with("--target", target).with("--nodes", nodes)
-                .with("--classpath", ClassPath.option(() -> subject)).with("--seed", chosen)
-                .with("--time-limit", timeLimit).with("--states", states).flag("--fail-fast", failFast)
-                .flag("--posix", posix).with("--jobs", jobs)
+        RunLine again = ENVIRONMENT
+                .line("sweep", file)
+                .with("--target", target)
+                .with("--nodes", nodes)
+                .with("--classpath", ClassPath.option(() -> subject))
+                .with("--seed", chosen)
+                .with("--time-limit", timeLimit)
+                .with("--states", states)
+                .flag("--fail-fast", failFast)
+                .flag("--posix", posix)
+                .with("--jobs", jobs)
                 .with("--baseline", accepted.given() ? accepted.file() : null);
         set.values().forEach((name, value) -> again.with("--set", name + "=" + value));
-        return sweep.perform(RunSeries.directory("sweep", out), chosen, again.toString(), limits, sideBySide,
-                terminal());
+        return sweep.perform(
+                RunSeries.directory("sweep", out), chosen, again.toString(), limits, sideBySide, terminal());
     }
 }

@@ -37,7 +37,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "doctor",
+@Command(
+        name = "doctor",
         description = {
             "Verifies that Minos can start and control your store.",
             "It tries each step once: startup, each request, finding the leader, a kill, a partition and the operator "
@@ -60,15 +61,21 @@ public final class DoctorCommand extends StoreCommand {
     @Parameters(arity = "0..1", paramLabel = "FILE", description = "Scenario file that describes the store.")
     private @Nullable String file;
 
-    @Option(names = "--hosts", paramLabel = "HOSTS",
+    @Option(
+            names = "--hosts",
+            paramLabel = "HOSTS",
             description = "Where to run the nodes, as for 'minos run' (default: from the scenario).")
     private @Nullable String hosts;
 
-    @Option(names = "--out", paramLabel = "DIR",
+    @Option(
+            names = "--out",
+            paramLabel = "DIR",
             description = "New or empty directory for the logs (default: runs/<time>-doctor-<scenario>).")
     private @Nullable Path out;
 
-    @Option(names = "--target", paramLabel = "TARGET",
+    @Option(
+            names = "--target",
+            paramLabel = "TARGET",
             description = "Store to try, such as a class on --classpath (default: from the scenario).")
     private @Nullable String target;
 
@@ -102,7 +109,12 @@ public final class DoctorCommand extends StoreCommand {
     }
 
     private Scenario scenario(@Nullable String where) {
-        Scenario scenario = new RunPlanner(ENVIRONMENT, RunOptions.NONE.with(RunOption.TARGET, target).with(RunOption.HOSTS, where).setting(set.values()))
+        Scenario scenario = new RunPlanner(
+                        ENVIRONMENT,
+                        RunOptions.NONE
+                                .with(RunOption.TARGET, target)
+                                .with(RunOption.HOSTS, where)
+                                .setting(set.values()))
                 .scenario(file == null ? "smoke" : file);
         if (scenario.cluster().isMaelstrom()) {
             throw new ScenarioException((target == null ? file : target) + " describes a Maelstrom program, which has"
@@ -117,16 +129,23 @@ public final class DoctorCommand extends StoreCommand {
     private int conclude(Scenario scenario, @Nullable String where, Path directory)
             throws IOException, InterruptedException {
         if (RootlessRun.isNeededFor(scenario.cluster())) {
-            RunLine line = new RunLine("doctor", file).with("--hosts", where).with("--target", target)
+            RunLine line = new RunLine("doctor", file)
+                    .with("--hosts", where)
+                    .with("--target", target)
                     .with("--classpath", classpath.isEmpty() ? null : classpath);
             set.values().forEach((name, value) -> line.with("--set", name + "=" + value));
             return RootlessRun.repeat(line.toString(), "", directory, terminal());
         }
         StoreProgram program = ENVIRONMENT.program(scenario.cluster().target());
-        if (NamespacePrivileges.areHeld() && (program instanceof ComposeProgram
-                || scenario.cluster().hosts().filter(Hosts::areNamespaces).isPresent())) {
+        if (NamespacePrivileges.areHeld()
+                && (program instanceof ComposeProgram
+                        || scenario.cluster()
+                                .hosts()
+                                .filter(Hosts::areNamespaces)
+                                .isPresent())) {
             // A start would fail for these with no more than nft's "No such file or directory".
-            KernelProbes.ofNetworks().filter(one -> one.status() == Diagnosis.Status.FAILED)
+            KernelProbes.ofNetworks()
+                    .filter(one -> one.status() == Diagnosis.Status.FAILED)
                     .forEach(one -> print(new Diagnosis(Diagnosis.Status.SKIPPED, one.subject(), one.text())));
         }
         Optional<Boolean> healthy = examine(new Doctor(scenario, program, this::print), directory);
@@ -134,18 +153,25 @@ public final class DoctorCommand extends StoreCommand {
         if (healthy.isEmpty()) {
             retryInNamespaces(directory);
         } else {
-            Screen.row(terminal(), "", (healthy.get() ? "Everything that was tried works." : "Something does not work.")
-                    + " The logs are in " + directory + ".");
+            Screen.row(
+                    terminal(),
+                    "",
+                    (healthy.get() ? "Everything that was tried works." : "Something does not work.")
+                            + " The logs are in " + directory + ".");
         }
         // 1 means INVALID, and the doctor judges nothing. A store that fails here gets no verdict.
         return healthy.orElse(false) ? 0 : Verdict.UNKNOWN.exitCode();
     }
 
     private void retryInNamespaces(Path directory) throws IOException, InterruptedException {
-        Screen.row(terminal(), "", "Trying network namespaces, where a node listens at the address that its peers dial:");
+        Screen.row(
+                terminal(), "", "Trying network namespaces, where a node listens at the address that its peers dial:");
         int code = conclude(scenario(NAMESPACES), NAMESPACES, Destination.fresh(directory, NAMESPACES));
-        Screen.row(terminal(), "", (code == 0 ? "This store needs" : "If its start worked only there, this store needs")
-                + " namespaces: add 'hosts: namespaces' to its cluster, or give --hosts namespaces.");
+        Screen.row(
+                terminal(),
+                "",
+                (code == 0 ? "This store needs" : "If its start worked only there, this store needs")
+                        + " namespaces: add 'hosts: namespaces' to its cluster, or give --hosts namespaces.");
     }
 
     private Optional<Boolean> examine(Doctor doctor, Path directory) {
@@ -162,10 +188,16 @@ public final class DoctorCommand extends StoreCommand {
 
     private void print(Diagnosis diagnosis) {
         String status = diagnosis.status().name();
-        List<String> lines = Stream.of(diagnosis.text().split("\n")).map(PlainText::line).toList();
-        Screen.row(terminal(), String.format(Locale.ROOT, "  %-8s %-15s ",
-                diagnosis.status() == Diagnosis.Status.FAILED ? status : status.toLowerCase(Locale.ROOT),
-                diagnosis.subject()), lines.get(0));
+        List<String> lines =
+                Stream.of(diagnosis.text().split("\n")).map(PlainText::line).toList();
+        Screen.row(
+                terminal(),
+                String.format(
+                        Locale.ROOT,
+                        "  %-8s %-15s ",
+                        diagnosis.status() == Diagnosis.Status.FAILED ? status : status.toLowerCase(Locale.ROOT),
+                        diagnosis.subject()),
+                lines.get(0));
         lines.stream().skip(1).forEach(line -> terminal().println(INDENT + line));
         terminal().flush();
     }

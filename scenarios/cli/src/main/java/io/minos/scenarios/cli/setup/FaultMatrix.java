@@ -45,7 +45,8 @@ public final class FaultMatrix {
     /** Only the reference node can be simulated, and {@code --attach} speaks etcd's API. */
     private static List<Column> columns(StoreKind store) {
         return switch (store.name()) {
-            case "reference" -> Stream.concat(STARTED.stream(), Stream.of(SIMULATED)).toList();
+            case "reference" ->
+                Stream.concat(STARTED.stream(), Stream.of(SIMULATED)).toList();
             case "etcd" -> Stream.concat(STARTED.stream(), ATTACHED.stream()).toList();
             default -> STARTED;
         };
@@ -58,10 +59,16 @@ public final class FaultMatrix {
         lines.add(row("", stores, StoreKind::name) + "maelstrom");
         lines.add(row("", stores, store -> cells(store, Column::heading)) + IN_MEMORY.heading());
         for (FaultKind kind : FaultKind.values()) {
-            Function<Offer, String> cell =
-                    offer -> offer.lacks(kind).map(lack -> footnote(lack.reason(), reasons)).orElse("+");
-            lines.add(row(kind.text(), stores, store -> cells(store,
-                    column -> cell.apply(StoreOffer.declaredBy(store).and(column.place()))))
+            Function<Offer, String> cell = offer -> offer.lacks(kind)
+                    .map(lack -> footnote(lack.reason(), reasons))
+                    .orElse("+");
+            lines.add(row(
+                            kind.text(),
+                            stores,
+                            store -> cells(
+                                    store,
+                                    column -> cell.apply(
+                                            StoreOffer.declaredBy(store).and(column.place()))))
                     + cell.apply(IN_MEMORY.place()));
         }
         lines.add("");
@@ -82,12 +89,16 @@ public final class FaultMatrix {
     /** Returns a line up to the last column, which belongs to no store. */
     private static String row(String name, List<StoreKind> stores, Function<StoreKind, String> text) {
         return stores.stream()
-                .map(store -> pad(text.apply(store), Math.max(store.name().length(), columns(store).size() * CELL_WIDTH)))
+                .map(store -> pad(
+                        text.apply(store),
+                        Math.max(store.name().length(), columns(store).size() * CELL_WIDTH)))
                 .collect(Collectors.joining("  ", pad(name, NAME_WIDTH), "  "));
     }
 
     private static String cells(StoreKind store, Function<Column, String> cell) {
-        return columns(store).stream().map(column -> pad(cell.apply(column), CELL_WIDTH)).collect(Collectors.joining());
+        return columns(store).stream()
+                .map(column -> pad(cell.apply(column), CELL_WIDTH))
+                .collect(Collectors.joining());
     }
 
     private static String pad(String text, int width) {
@@ -96,7 +107,9 @@ public final class FaultMatrix {
 
     /** Returns, in words, the places that allow this kind. */
     static String places(FaultKind kind) {
-        return allColumns().filter(column -> column.place().lacks(kind).isEmpty()).map(Column::words)
+        return allColumns()
+                .filter(column -> column.place().lacks(kind).isEmpty())
+                .map(Column::words)
                 .collect(Collectors.joining(", "));
     }
 

@@ -34,7 +34,8 @@ import picocli.CommandLine.Help.TextTable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "faults",
+@Command(
+        name = "faults",
         description = {
             "Lists the faults that Minos can inject.",
             "The list shows each fault's default parameters, and any requirement that this machine does not meet."
@@ -44,60 +45,84 @@ public final class FaultsCommand extends Subcommand {
     private static final int NAME_WIDTH = 22;
     private static final int WIDTH = 120;
 
-    @Parameters(index = "0", arity = "0..1", paramLabel = "KIND",
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            paramLabel = "KIND",
             description = "Show this fault in detail, with an example.")
     private @Nullable String name;
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "FILE",
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "FILE",
             description = "With --learn: scenario file that describes the store (default: the smoke scenario).")
     private @Nullable String file;
 
-    @Option(names = "--learn",
+    @Option(
+            names = "--learn",
             description = "For io-point: run the store briefly and list the calls with which it modifies its files.")
     private boolean learn;
 
-    @Option(names = "--target", paramLabel = "T",
+    @Option(
+            names = "--target",
+            paramLabel = "T",
             description = "With --learn: the store to run (default: from the scenario). " + TARGETS_HELP)
     private @Nullable String target;
 
-    @Option(names = "--classpath", paramLabel = "JAR[:JAR...]",
+    @Option(
+            names = "--classpath",
+            paramLabel = "JAR[:JAR...]",
             description = "With --learn: JARs that provide custom stores.")
     private String classpath = "";
 
-    @Option(names = "--out", paramLabel = "DIR",
+    @Option(
+            names = "--out",
+            paramLabel = "DIR",
             description = "With --learn: new or empty output directory (default: runs/<time>-io-points).")
     private @Nullable Path out;
 
     @Override
     public Integer call() throws IOException {
-        if (learn ? !FaultKind.IO_POINT.text().equals(name) : file != null || target != null || out != null || !classpath.isEmpty()) {
-            throw new ScenarioException("a file, --learn, --target, --classpath and --out are only for 'minos faults io-point --learn'");
+        if (learn
+                ? !FaultKind.IO_POINT.text().equals(name)
+                : file != null || target != null || out != null || !classpath.isEmpty()) {
+            throw new ScenarioException(
+                    "a file, --learn, --target, --classpath and --out are only for 'minos faults io-point --learn'");
         }
-        PlainText.document(terminal(),
-                learn ? learned() : Optional.ofNullable(name).map(FaultsCommand::one).orElseGet(FaultsCommand::all));
+        PlainText.document(
+                terminal(),
+                learn
+                        ? learned()
+                        : Optional.ofNullable(name).map(FaultsCommand::one).orElseGet(FaultsCommand::all));
         terminal().flush();
         return 0;
     }
 
     private String learned() throws IOException {
         try (var stores = new ClassPath(classpath)) {
-            Scenario subject = new RunPlanner(ENVIRONMENT, RunOptions.NONE.with(RunOption.TARGET, target)).scenario(file == null ? "smoke" : file);
+            Scenario subject = new RunPlanner(ENVIRONMENT, RunOptions.NONE.with(RunOption.TARGET, target))
+                    .scenario(file == null ? "smoke" : file);
             Path directory = RunSeries.directory("io-points", out);
             terminal().println("Recording the calls of one node.");
             terminal().flush();
-            return IoPointLearning.table(IoPointLearning.cached(ENVIRONMENT, subject, directory))
-                    + "\nThey are in " + PlainText.line(directory.resolve(IoPointLearning.FILE).toString()) + ".\n";
+            return IoPointLearning.table(IoPointLearning.cached(ENVIRONMENT, subject, directory)) + "\nThey are in "
+                    + PlainText.line(directory.resolve(IoPointLearning.FILE).toString()) + ".\n";
         }
     }
 
     private static String all() {
-        Map<String, List<FaultKind>> byHeading = Stream.of(FaultKind.values()).collect(Collectors.groupingBy(FaultKind::heading, LinkedHashMap::new, Collectors.toList()));
+        Map<String, List<FaultKind>> byHeading = Stream.of(FaultKind.values())
+                .collect(Collectors.groupingBy(FaultKind::heading, LinkedHashMap::new, Collectors.toList()));
         TextTable table = table();
         byHeading.forEach((heading, kinds) -> {
             table.addRowValues(heading);
             for (FaultKind kind : kinds) {
-                String parameters = kind.parameters().stream().map(FaultsCommand::text).collect(Collectors.joining(", ", " (", ")"));
-                table.addRowValues("  " + kind.text(), kind.deed() + (kind.parameters().isEmpty() ? "" : parameters));
+                String parameters = kind.parameters().stream()
+                        .map(FaultsCommand::text)
+                        .collect(Collectors.joining(", ", " (", ")"));
+                table.addRowValues(
+                        "  " + kind.text(), kind.deed() + (kind.parameters().isEmpty() ? "" : parameters));
                 remark(kind).ifPresent(remark -> table.addRowValues("", remark));
             }
         });
@@ -105,7 +130,10 @@ public final class FaultsCommand extends Subcommand {
     }
 
     private static TextTable table() {
-        return TextTable.forColumns(Help.defaultColorScheme(Help.Ansi.OFF), new Column(NAME_WIDTH, 0, Column.Overflow.SPAN), new Column(WIDTH - NAME_WIDTH, 2, Column.Overflow.WRAP));
+        return TextTable.forColumns(
+                Help.defaultColorScheme(Help.Ansi.OFF),
+                new Column(NAME_WIDTH, 0, Column.Overflow.SPAN),
+                new Column(WIDTH - NAME_WIDTH, 2, Column.Overflow.WRAP));
     }
 
     private static String text(Parameter<?> parameter) {
@@ -114,7 +142,10 @@ public final class FaultsCommand extends Subcommand {
 
     /** Why it does not work in a run without options; empty: it does. */
     private static Optional<String> remark(FaultKind kind) {
-        return Place.LOCAL.and(new MachineOffer(Optional.empty(), false)).lacks(kind).map(Lack::reason);
+        return Place.LOCAL
+                .and(new MachineOffer(Optional.empty(), false))
+                .lacks(kind)
+                .map(Lack::reason);
     }
 
     private static String one(String name) {
@@ -130,13 +161,14 @@ public final class FaultsCommand extends Subcommand {
         table.toString().lines().forEach(lines::add);
         lines.add("");
         for (String paragraph : kind.definition().help()) {
-            TextTable wrapped = TextTable.forColumns(Help.defaultColorScheme(Help.Ansi.OFF),
-                    new Column(WIDTH, 0, Column.Overflow.WRAP));
+            TextTable wrapped = TextTable.forColumns(
+                    Help.defaultColorScheme(Help.Ansi.OFF), new Column(WIDTH, 0, Column.Overflow.WRAP));
             wrapped.indentWrappedLines = 0;
             wrapped.addRowValues(paragraph);
             lines.add(wrapped.toString());
         }
-        lines.add("Works " + FaultMatrix.places(kind) + FaultMatrix.missingHere(kind).map("; here it "::concat).orElse("") + ".");
+        lines.add("Works " + FaultMatrix.places(kind)
+                + FaultMatrix.missingHere(kind).map("; here it "::concat).orElse("") + ".");
         lines.add("");
         lines.add(ScenarioText.faults(List.of(kind.example())));
         return String.join("\n", lines);
@@ -145,7 +177,8 @@ public final class FaultsCommand extends Subcommand {
     private static FaultKind kind(String name) {
         List<String> names = Stream.of(FaultKind.values()).map(FaultKind::text).toList();
         if (!names.contains(name)) {
-            throw new ScenarioException("there is no fault " + name + "; there are " + String.join(", ", names) + Typos.hint(name, names));
+            throw new ScenarioException(
+                    "there is no fault " + name + "; there are " + String.join(", ", names) + Typos.hint(name, names));
         }
         return FaultKind.parse(name);
     }

@@ -30,15 +30,19 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "init",
+@Command(
+        name = "init",
         description = {
             "Creates a starter project for testing your own store.",
             "It writes a scenario, an adapter and a placeholder store, which run as they are. Existing files are "
                     + "never overwritten."
         },
-        footer = {"  minos init mystore", "  minos init stores/mystore --language go",
+        footer = {
+            "  minos init mystore",
+            "  minos init stores/mystore --language go",
             "  minos init --compose compose.yaml",
-            "  minos init --kubernetes experiment.yaml --image registry.example/minos > job.yaml"})
+            "  minos init --kubernetes experiment.yaml --image registry.example/minos > job.yaml"
+        })
 public final class InitCommand extends Subcommand {
     private static final String TEMPLATES = "/io/minos/scenarios/cli/init/";
     /** The languages that have templates. */
@@ -46,8 +50,11 @@ public final class InitCommand extends Subcommand {
         PYTHON("adapter.py", "store.py"),
         GO("adapter/main.go", "store/main.go", "go.mod"),
         JAVA("Adapter.java", "Store.java"),
-        MAVEN("src/main/java/com/example/Server.java", "src/test/java/com/example/MyStore.java",
-                "src/test/java/com/example/Tally.java", "src/test/java/com/example/StoreTest.java");
+        MAVEN(
+                "src/main/java/com/example/Server.java",
+                "src/test/java/com/example/MyStore.java",
+                "src/test/java/com/example/Tally.java",
+                "src/test/java/com/example/StoreTest.java");
 
         @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable
         private final List<String> files;
@@ -62,26 +69,35 @@ public final class InitCommand extends Subcommand {
         }
     }
 
-    @Parameters(paramLabel = "NAME", arity = "0..1",
+    @Parameters(
+            paramLabel = "NAME",
+            arity = "0..1",
             description = "Directory to write to. Its last path component becomes the store's name.")
     private Path directory = Path.of("");
 
-    @Option(names = "--language", paramLabel = "LANGUAGE",
+    @Option(
+            names = "--language",
+            paramLabel = "LANGUAGE",
             description = "Language of the adapter: python, go or java (default: python). maven writes a Maven "
                     + "project in its place, with a store, a workload and a JUnit test in Java.")
     private Language language = Language.PYTHON;
 
-    @Option(names = "--compose", paramLabel = "FILE",
+    @Option(
+            names = "--compose",
+            paramLabel = "FILE",
             description = "Write minos.yaml for the cluster of this Compose file, and an adapter if it needs one. "
                     + "NAME is then optional.")
     private @Nullable Path compose;
 
-    @Option(names = "--no-start",
+    @Option(
+            names = "--no-start",
             description = "With --compose: only read the file. By default Minos pulls or builds the images, and starts "
                     + "a private copy of the stack to see what listens.")
     private boolean readsOnly;
 
-    @Option(names = "--kubernetes", paramLabel = "SCENARIO",
+    @Option(
+            names = "--kubernetes",
+            paramLabel = "SCENARIO",
             description = "Print the manifests of a Job that runs this scenario against the pods that its "
                     + "cluster.attach names.")
     private @Nullable Path kubernetes;
@@ -89,14 +105,19 @@ public final class InitCommand extends Subcommand {
     @Option(names = "--image", paramLabel = "IMAGE", description = "With --kubernetes: the image of Minos.")
     private @Nullable String image;
 
-    @Option(names = "--pull-secret", paramLabel = "SECRET",
+    @Option(
+            names = "--pull-secret",
+            paramLabel = "SECRET",
             description = "With --kubernetes: a Secret with the credentials of the image's registry. Repeatable.")
     private List<String> pullSecrets = new ArrayList<>();
 
     @Override
     public Integer call() {
         if (kubernetes != null || image != null || !pullSecrets.isEmpty()) {
-            if (kubernetes == null || image == null || compose != null || !directory.toString().isEmpty()) {
+            if (kubernetes == null
+                    || image == null
+                    || compose != null
+                    || !directory.toString().isEmpty()) {
                 throw new ScenarioException("give both --kubernetes and --image, and neither NAME nor --compose");
             }
             ExperimentJob.manifests(kubernetes, image, pullSecrets).lines().forEach(terminal()::println);
@@ -109,10 +130,9 @@ public final class InitCommand extends Subcommand {
             throw new ScenarioException("give a NAME for the store, such as my-store, or --compose FILE");
         }
         String name = String.valueOf(directory.toAbsolutePath().normalize().getFileName());
-        if (directory.toAbsolutePath().normalize().getParent() == null
-                || !name.matches("[A-Za-z0-9][A-Za-z0-9-]*")) {
-            throw new ScenarioException("\"" + directory + "\" cannot name a store: use letters, digits and dashes,"
-                    + " as in my-store");
+        if (directory.toAbsolutePath().normalize().getParent() == null || !name.matches("[A-Za-z0-9][A-Za-z0-9-]*")) {
+            throw new ScenarioException(
+                    "\"" + directory + "\" cannot name a store: use letters, digits and dashes," + " as in my-store");
         }
         Path scenario = directory.resolve(name + ".yaml");
         Map<Path, String> files = language == Language.MAVEN ? project(scenario, name) : withAdapter(scenario, name);
@@ -121,9 +141,11 @@ public final class InitCommand extends Subcommand {
         String classPath = null;
         if (language == Language.MAVEN) {
             terminal().println("  " + new RunLine("install", null) + "    # once for each version of Minos");
-            terminal().println("  " + new RunLine("mvn -q").with("-f", directory).argument("test"));
+            terminal()
+                    .println("  " + new RunLine("mvn -q").with("-f", directory).argument("test"));
             classPath = Stream.of("classes", "test-classes", "dependency/*")
-                    .map(part -> directory.resolve("target").resolve(part).toString()).collect(Collectors.joining(":"));
+                    .map(part -> directory.resolve("target").resolve(part).toString())
+                    .collect(Collectors.joining(":"));
         }
         terminal().println("  " + new RunLine("doctor", scenario.toString()).with("--classpath", classPath));
         terminal().println("  " + new RunLine("run", scenario.toString()).with("--classpath", classPath));
@@ -132,38 +154,59 @@ public final class InitCommand extends Subcommand {
 
     private int forCompose(Path file) {
         if (!Files.isRegularFile(file) || language == Language.MAVEN) {
-            throw new ScenarioException(language == Language.MAVEN ? "--compose writes an adapter in python, go or java"
-                    : "there is no Compose file " + file);
+            throw new ScenarioException(
+                    language == Language.MAVEN
+                            ? "--compose writes an adapter in python, go or java"
+                            : "there is no Compose file " + file);
         }
         Path scenario = directory.resolve("minos.yaml");
         requireNew(scenario); // A trial may take minutes.
         ComposeStarter found;
-        try (var progress = ProgressLine.of(readsOnly ? "reading " + file
-                : "getting the images, and starting a private copy to see what listens", terminal())) {
-            found = ComposeStarter.of(file, DatabaseImages::clientLines,
+        try (var progress = ProgressLine.of(
+                readsOnly ? "reading " + file : "getting the images, and starting a private copy to see what listens",
+                terminal())) {
+            found = ComposeStarter.of(
+                    file,
+                    DatabaseImages::clientLines,
                     readsOnly ? Optional.empty() : Optional.of(ContainerStart::withoutRun));
         } catch (IOException e) {
             throw new ScenarioException(String.valueOf(e.getMessage()));
         }
         Path source = file.toAbsolutePath().normalize();
-        String cluster = ("file: " + TextNode.valueOf(directory.toAbsolutePath().normalize().relativize(source).toString())
-                + "\n" + String.join("\n", found.lines())).indent(4);
+        String cluster = ("file: "
+                        + TextNode.valueOf(directory
+                                .toAbsolutePath()
+                                .normalize()
+                                .relativize(source)
+                                .toString()) + "\n" + String.join("\n", found.lines()))
+                .indent(4);
         Map<Path, String> files = new LinkedHashMap<>();
         boolean needsAdapter = found.client() == ComposeStarter.Client.ADAPTER;
         if (needsAdapter) {
-            cluster += template(language + "/commands.yaml").replaceFirst("start: .*\n", "").indent(2);
-            language.files.stream().filter(one -> !one.matches("(?i)store.*"))
+            cluster += template(language + "/commands.yaml")
+                    .replaceFirst("start: .*\n", "")
+                    .indent(2);
+            language.files.stream()
+                    .filter(one -> !one.matches("(?i)store.*"))
                     .forEach(one -> files.put(directory.resolve(one), template(language + "/" + one)));
         }
-        files.put(scenario, template("compose.yaml").replaceAll(found.members() > 1 ? "^$" : ".*partition.*\n", "")
-                .replace("WORKLOAD", found.client() == ComposeStarter.Client.DATABASE ? "list-append" : "register")
-                .replace("NAME", String.valueOf(source.getParent().getFileName()).replaceAll("[^A-Za-z0-9]", "-"))
-                .replace("CLUSTER\n", cluster));
+        files.put(
+                scenario,
+                template("compose.yaml")
+                        .replaceAll(found.members() > 1 ? "^$" : ".*partition.*\n", "")
+                        .replace(
+                                "WORKLOAD",
+                                found.client() == ComposeStarter.Client.DATABASE ? "list-append" : "register")
+                        .replace(
+                                "NAME",
+                                String.valueOf(source.getParent().getFileName()).replaceAll("[^A-Za-z0-9]", "-"))
+                        .replace("CLUSTER\n", cluster));
         create(files, scenario);
         found.lines().forEach(line -> terminal().println("  " + line));
         terminal().println();
-        terminal().println((found.hasGuesses() ? "Check each line with a GUESS. " : "")
-                + (needsAdapter ? "Make the adapter call your service. " : "") + "Then:");
+        terminal()
+                .println((found.hasGuesses() ? "Check each line with a GUESS. " : "")
+                        + (needsAdapter ? "Make the adapter call your service. " : "") + "Then:");
         terminal().println("  " + new RunLine("doctor", scenario.toString()));
         terminal().println("  " + new RunLine("run", scenario.toString()));
         return 0;
@@ -171,8 +214,13 @@ public final class InitCommand extends Subcommand {
 
     private Map<Path, String> withAdapter(Path scenario, String name) {
         Map<Path, String> files = new LinkedHashMap<>();
-        files.put(scenario, template("scenario.yaml").replace("NAME", name)
-                .replace("COMMANDS\n", template(language + "/commands.yaml").indent(2)));
+        files.put(
+                scenario,
+                template("scenario.yaml")
+                        .replace("NAME", name)
+                        .replace(
+                                "COMMANDS\n",
+                                template(language + "/commands.yaml").indent(2)));
         for (String file : language.files) {
             files.put(directory.resolve(file), template(language + "/" + file));
         }
@@ -182,7 +230,8 @@ public final class InitCommand extends Subcommand {
     private Map<Path, String> project(Path scenario, String name) {
         Map<Path, String> files = new LinkedHashMap<>();
         files.put(scenario, template("maven/scenario.yaml"));
-        files.put(directory.resolve("pom.xml"), template("maven/pom.xml.template").replace("VERSION", Version.MINOS));
+        files.put(
+                directory.resolve("pom.xml"), template("maven/pom.xml.template").replace("VERSION", Version.MINOS));
         for (String file : language.files) {
             files.put(directory.resolve(file), template("maven/" + Path.of(file).getFileName()));
         }
@@ -196,8 +245,8 @@ public final class InitCommand extends Subcommand {
 
     private static void requireNew(Path file) {
         if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
-            throw new ScenarioException(file + " exists already, so nothing was written; delete it, or give init"
-                    + " another directory");
+            throw new ScenarioException(
+                    file + " exists already, so nothing was written; delete it, or give init" + " another directory");
         }
     }
 

@@ -25,6 +25,7 @@ import org.apache.commons.codec.digest.DigestUtils;
 final class JunitJar {
     /** The jar without the package, as the build of {@code minos-junit} leaves it. */
     static final String CLASSES = "maven/minos-junit-classes.jar";
+
     private static final String EMBEDDED = "io/minos/junit/distribution.zip";
     private static final List<String> PARTS = List.of("LIBRARIES.txt", "LICENSE", "lib", "minos");
     private static final LocalDateTime TIME = LocalDateTime.of(2026, 1, 1, 0, 0);

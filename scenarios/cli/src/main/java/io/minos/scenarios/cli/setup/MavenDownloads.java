@@ -28,8 +28,11 @@ final class MavenDownloads {
     private static final int SHA1_DIGITS = 40;
     private static final Duration CONNECTING_MAX = Duration.ofSeconds(20);
 
-    private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1)
-            .followRedirects(HttpClient.Redirect.NORMAL).connectTimeout(CONNECTING_MAX).build();
+    private final HttpClient http = HttpClient.newBuilder()
+            .version(HttpClient.Version.HTTP_1_1)
+            .followRedirects(HttpClient.Redirect.NORMAL)
+            .connectTimeout(CONNECTING_MAX)
+            .build();
     private final List<URI> repositories;
     private final Duration timePerFile;
 
@@ -84,17 +87,25 @@ final class MavenDownloads {
 
     /** Returns whether the repository has the file. A request's own timeout would end with the response's headers. */
     private boolean get(URI source, Path file) throws InterruptedException {
-        Future<HttpResponse<Path>> response = http.sendAsync(HttpRequest.newBuilder(source).build(),
-                HttpResponse.BodyHandlers.ofFile(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE,
+        Future<HttpResponse<Path>> response = http.sendAsync(
+                HttpRequest.newBuilder(source).build(),
+                HttpResponse.BodyHandlers.ofFile(
+                        file,
+                        StandardOpenOption.CREATE,
+                        StandardOpenOption.WRITE,
                         StandardOpenOption.TRUNCATE_EXISTING));
         try {
-            int status = response.get(timePerFile.toMillis(), TimeUnit.MILLISECONDS).statusCode();
+            int status =
+                    response.get(timePerFile.toMillis(), TimeUnit.MILLISECONDS).statusCode();
             if (status != OK && status != NOT_FOUND) throw failed(source, "the response has the status " + status);
             return status == OK;
         } catch (ExecutionException e) {
             Throwable cause = e.getCause();
-            throw failed(source, cause instanceof ConnectException ? "the host cannot be reached"
-                    : cause.getMessage() == null ? cause.toString() : cause.getMessage());
+            throw failed(
+                    source,
+                    cause instanceof ConnectException
+                            ? "the host cannot be reached"
+                            : cause.getMessage() == null ? cause.toString() : cause.getMessage());
         } catch (TimeoutException e) {
             throw failed(source, "it did not arrive within " + timePerFile.toSeconds() + " s");
         } finally {
@@ -103,6 +114,7 @@ final class MavenDownloads {
     }
 
     private static HarnessFailure failed(URI source, String why) {
-        return new HarnessFailure("cannot download " + source + ": " + why + "; try again, or name a mirror with --repository");
+        return new HarnessFailure(
+                "cannot download " + source + ": " + why + "; try again, or name a mirror with --repository");
     }
 }

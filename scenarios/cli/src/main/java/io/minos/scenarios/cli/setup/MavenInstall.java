@@ -50,8 +50,8 @@ public final class MavenInstall {
         try {
             Path repository = repository(arguments);
             installInto(repository);
-            out.println("Installed io.minos:minos-junit:" + version + " and the other jars of Minos in "
-                    + repository + ".");
+            out.println("Installed io.minos:minos-junit:" + version + " and the other jars of Minos in " + repository
+                    + ".");
             return 0;
         } catch (ScenarioException e) {
             err.println("minos: " + e.getMessage());
@@ -66,9 +66,11 @@ public final class MavenInstall {
     private static Path repository(List<String> arguments) {
         if (arguments.isEmpty()) {
             return MavenSettings.localRepository(Path.of(System.getProperty("user.home")), System.getenv());
-        } else if (arguments.size() > 1 || !arguments.get(0).startsWith(OPTION) || arguments.get(0).equals(OPTION)) {
-            throw new ScenarioException("install takes only " + OPTION + "DIR (got " + String.join(" ", arguments)
-                    + ")");
+        } else if (arguments.size() > 1
+                || !arguments.get(0).startsWith(OPTION)
+                || arguments.get(0).equals(OPTION)) {
+            throw new ScenarioException(
+                    "install takes only " + OPTION + "DIR (got " + String.join(" ", arguments) + ")");
         }
         return Path.of(arguments.get(0).substring(OPTION.length())).toAbsolutePath();
     }
@@ -79,7 +81,9 @@ public final class MavenInstall {
         }
         List<Path> poms;
         try (Stream<Path> files = Files.list(home.resolve("maven"))) {
-            poms = files.filter(file -> file.toString().endsWith(".pom")).sorted().toList();
+            poms = files.filter(file -> file.toString().endsWith(".pom"))
+                    .sorted()
+                    .toList();
         }
         for (Path pom : poms) {
             String artifact = pom.getFileName().toString().replaceFirst("\\.pom$", "");
@@ -99,7 +103,8 @@ public final class MavenInstall {
 
     /** A build that runs meanwhile reads the old file or the new one, and never a part. */
     private static void replace(Path file, Content content) throws IOException {
-        Path partial = file.resolveSibling(file.getFileName() + "." + ProcessHandle.current().pid() + ".part");
+        Path partial = file.resolveSibling(
+                file.getFileName() + "." + ProcessHandle.current().pid() + ".part");
         try {
             try (OutputStream out = Files.newOutputStream(partial)) {
                 content.writeTo(out);

@@ -28,22 +28,26 @@ final class MavenSettings {
             return userHome.resolve(".m2/repository");
         }
         return Path.of(VARIABLE.matcher(configured).replaceAll(variable -> {
-            String name = variable.group(1);
-            String value = name.startsWith("env.") ? environment.get(name.substring("env.".length()))
-                    : name.equals("user.home") ? userHome.toString() : null;
-            if (value == null) {
-                throw new ScenarioException("the localRepository of " + settings + " uses " + variable.group()
-                        + ", which is not set" + ADVICE);
-            }
-            return Matcher.quoteReplacement(value);
-        })).toAbsolutePath();
+                    String name = variable.group(1);
+                    String value = name.startsWith("env.")
+                            ? environment.get(name.substring("env.".length()))
+                            : name.equals("user.home") ? userHome.toString() : null;
+                    if (value == null) {
+                        throw new ScenarioException("the localRepository of " + settings + " uses " + variable.group()
+                                + ", which is not set" + ADVICE);
+                    }
+                    return Matcher.quoteReplacement(value);
+                }))
+                .toAbsolutePath();
     }
 
     private static String configured(Path settings) {
         try {
             DocumentBuilder parser = DocumentBuilderFactory.newDefaultInstance().newDocumentBuilder();
             parser.setErrorHandler(new DefaultHandler()); // The parser would also print what it throws.
-            Node element = parser.parse(settings.toFile()).getElementsByTagName("localRepository").item(0);
+            Node element = parser.parse(settings.toFile())
+                    .getElementsByTagName("localRepository")
+                    .item(0);
             return element == null ? "" : element.getTextContent().strip();
         } catch (IOException | SAXException | ParserConfigurationException e) {
             throw new ScenarioException("cannot read " + settings + " (" + e.getMessage() + ")" + ADVICE);

@@ -22,7 +22,8 @@ import picocli.CommandLine.Help.Column;
 import picocli.CommandLine.Help.TextTable;
 import picocli.CommandLine.Option;
 
-@Command(name = "targets",
+@Command(
+        name = "targets",
         description = {
             "Lists the stores that --target accepts.",
             "For each store it shows whether it is installed, how to install it if not, and which workloads it "
@@ -34,7 +35,8 @@ public final class TargetsCommand extends StoreCommand {
     private static final int WIDTH = 100;
     private static final Pattern LINE = Pattern.compile("\\S.{0," + (WIDTH - NAME_WIDTH - 3) + "}(?= |$)|\\S+");
 
-    @Option(names = "--matrix",
+    @Option(
+            names = "--matrix",
             description = "Print which faults are supported for each store and kind of host, and why the others are "
                     + "not.")
     private boolean matrix;
@@ -44,10 +46,14 @@ public final class TargetsCommand extends StoreCommand {
         if (matrix) {
             return printMatrix(terminal());
         }
-        TextTable table = TextTable.forColumns(Help.defaultColorScheme(Help.Ansi.OFF),
-                new Column(NAME_WIDTH, 0, Column.Overflow.WRAP), new Column(WIDTH - NAME_WIDTH, 0, Column.Overflow.WRAP));
+        TextTable table = TextTable.forColumns(
+                Help.defaultColorScheme(Help.Ansi.OFF),
+                new Column(NAME_WIDTH, 0, Column.Overflow.WRAP),
+                new Column(WIDTH - NAME_WIDTH, 0, Column.Overflow.WRAP));
         Stores.all().forEach(kind -> add(table, kind));
-        table.addRowValues(new StoreTarget.Maelstrom("FILE").toString(), "the Maelstrom program that a scenario file names (see also minos maelstrom --help)");
+        table.addRowValues(
+                new StoreTarget.Maelstrom("FILE").toString(),
+                "the Maelstrom program that a scenario file names (see also minos maelstrom --help)");
         PlainText.document(terminal(), table.toString());
         terminal().flush();
         return 0;
@@ -56,7 +62,8 @@ public final class TargetsCommand extends StoreCommand {
     private static int printMatrix(PrintWriter out) {
         PlainText.document(out, FaultMatrix.of(Stores.all()));
         for (FaultKind kind : FaultKind.values()) {
-            FaultMatrix.missingHere(kind).ifPresent(what -> out.println("On this machine, " + kind.text() + " " + what));
+            FaultMatrix.missingHere(kind)
+                    .ifPresent(what -> out.println("On this machine, " + kind.text() + " " + what));
         }
         out.flush();
         return 0;
@@ -66,11 +73,15 @@ public final class TargetsCommand extends StoreCommand {
         String name = kind.targets().get(0);
         try {
             StoreProgram program = kind.program("");
-            table.addRowValues(name, "here" + program.file().map(file -> ": " + file).orElse(""));
+            table.addRowValues(
+                    name, "here" + program.file().map(file -> ": " + file).orElse(""));
             addWorkloads(table, program::answers);
         } catch (IOException e) {
             // The table would also break lines at the dots and hyphens of a command that people have to copy.
-            List<String> lines = LINE.matcher(String.valueOf(e.getMessage())).results().map(MatchResult::group).toList();
+            List<String> lines = LINE.matcher(String.valueOf(e.getMessage()))
+                    .results()
+                    .map(MatchResult::group)
+                    .toList();
             for (int i = 0; i < lines.size(); i++) {
                 table.addRowValues(i == 0 ? name : "", lines.get(i));
             }
@@ -80,9 +91,13 @@ public final class TargetsCommand extends StoreCommand {
 
     private static void addWorkloads(TextTable table, Predicate<String> answers) {
         List<WorkloadDefinition> answered = ScenarioFile.workloads().stream()
-                .filter(workload -> workload.missing(answers).isEmpty()).toList();
+                .filter(workload -> workload.missing(answers).isEmpty())
+                .toList();
         if (!answered.isEmpty()) {
-            table.addRowValues("", "workloads: " + answered.stream().map(WorkloadDefinition::kind).collect(Collectors.joining(", ")));
+            table.addRowValues(
+                    "",
+                    "workloads: "
+                            + answered.stream().map(WorkloadDefinition::kind).collect(Collectors.joining(", ")));
         }
     }
 }

@@ -16,8 +16,11 @@ final class LoopbackRepository implements AutoCloseable {
     private final Map<String, HttpHandler> paths = new ConcurrentHashMap<>();
 
     LoopbackRepository() throws IOException {
-        server.createContext("/maven/", exchange -> paths.getOrDefault(
-                exchange.getRequestURI().getPath().substring("/maven/".length()), status(404)).handle(exchange));
+        server.createContext(
+                "/maven/",
+                exchange -> paths.getOrDefault(
+                                exchange.getRequestURI().getPath().substring("/maven/".length()), status(404))
+                        .handle(exchange));
         server.start();
     }
 

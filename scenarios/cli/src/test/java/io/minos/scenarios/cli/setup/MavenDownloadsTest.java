@@ -32,6 +32,7 @@ class MavenDownloadsTest {
 
     @TempDir
     Path directory;
+
     private LoopbackRepository repository;
 
     @BeforeEach
@@ -77,7 +78,8 @@ class MavenDownloadsTest {
             exchange.getResponseBody().flush();
             throw new IOException("the server closes the connection");
         };
-        return Stream.of(Arguments.of(JAR, content("abd".getBytes(UTF_8)), "is damaged"),
+        return Stream.of(
+                Arguments.of(JAR, content("abd".getBytes(UTF_8)), "is damaged"),
                 Arguments.of(JAR, status(200), "is damaged"),
                 Arguments.of(JAR, cutOff, "cannot download"),
                 Arguments.of(JAR, status(503), "the status 503"),
@@ -92,7 +94,8 @@ class MavenDownloadsTest {
     void a_jar_that_is_not_shown_to_be_intact_is_refused(String path, HttpHandler defect, String message) {
         repository.serve(path, defect);
 
-        assertThatThrownBy(() -> download(Duration.ofMinutes(1), repository.url())).isInstanceOf(HarnessFailure.class)
+        assertThatThrownBy(() -> download(Duration.ofMinutes(1), repository.url()))
+                .isInstanceOf(HarnessFailure.class)
                 .hasMessageContainingAll(message, repository.url().toString(), "--repository");
     }
 

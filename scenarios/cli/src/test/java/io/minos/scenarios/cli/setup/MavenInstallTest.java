@@ -32,14 +32,22 @@ class MavenInstallTest {
 
     @TempDir
     Path home;
+
     @TempDir
     Path repository;
+
     private final ByteArrayOutputStream errors = new ByteArrayOutputStream();
 
     @BeforeEach
     void unpack() throws IOException {
-        for (String file : List.of("minos", "LICENSE", "LIBRARIES.txt", "README.md", "lib/checker-7.8.jar",
-                "maven/checker.pom", "maven/minos-junit.pom")) {
+        for (String file : List.of(
+                "minos",
+                "LICENSE",
+                "LIBRARIES.txt",
+                "README.md",
+                "lib/checker-7.8.jar",
+                "maven/checker.pom",
+                "maven/minos-junit.pom")) {
             write(home.resolve(file), file);
         }
         write(home.resolve("maven/minos.pom"), "<packaging>pom</packaging>");
@@ -54,9 +62,11 @@ class MavenInstallTest {
     }
 
     private int run(String... arguments) {
-        return new MavenInstall(home, "7.8").run(List.of(arguments),
-                new PrintStream(new ByteArrayOutputStream(), true, StandardCharsets.UTF_8),
-                new PrintStream(errors, true, StandardCharsets.UTF_8));
+        return new MavenInstall(home, "7.8")
+                .run(
+                        List.of(arguments),
+                        new PrintStream(new ByteArrayOutputStream(), true, StandardCharsets.UTF_8),
+                        new PrintStream(errors, true, StandardCharsets.UTF_8));
     }
 
     private int install() {
@@ -111,7 +121,9 @@ class MavenInstallTest {
 
         write(home.resolve("minos"), "newer");
         install();
-        assertThat(junitJar().get("io/minos/junit/distribution.zip.sha256")).hasSize(64).isNotEqualTo(digest);
+        assertThat(junitJar().get("io/minos/junit/distribution.zip.sha256"))
+                .hasSize(64)
+                .isNotEqualTo(digest);
     }
 
     @Test
@@ -120,7 +132,9 @@ class MavenInstallTest {
 
         assertThat(install()).isEqualTo(ExitCodes.HARNESS_FAILED);
 
-        assertThat(errors.toString(StandardCharsets.UTF_8)).contains("checker-7.8.jar").hasLineCount(1);
+        assertThat(errors.toString(StandardCharsets.UTF_8))
+                .contains("checker-7.8.jar")
+                .hasLineCount(1);
         assertThat(repository.resolve("io/minos/checker/7.8")).isEmptyDirectory();
     }
 
@@ -129,20 +143,24 @@ class MavenInstallTest {
     void another_argument_is_refused_in_one_line(String argument) {
         assertThat(run(argument)).isEqualTo(ExitCodes.USAGE);
 
-        assertThat(errors.toString(StandardCharsets.UTF_8)).startsWith("minos: install takes only").hasLineCount(1);
+        assertThat(errors.toString(StandardCharsets.UTF_8))
+                .startsWith("minos: install takes only")
+                .hasLineCount(1);
     }
 
     @ParameterizedTest
     @CsvSource({
         "<!-- <localRepository>/old</localRepository> -->, .m2/repository",
         "<localRepository> ${user.home}/jars </localRepository>, jars",
-        "<localRepository>${env.CACHE}/m2</localRepository>, /ca$he/m2"})
+        "<localRepository>${env.CACHE}/m2</localRepository>, /ca$he/m2"
+    })
     void the_settings_of_maven_name_the_repository(String setting, String expected) throws IOException {
         assertThat(MavenSettings.localRepository(home, Map.of())).isEqualTo(home.resolve(".m2/repository"));
 
         write(home.resolve(".m2/settings.xml"), "<settings xmlns='urn:any'>" + setting + "</settings>");
 
-        assertThat(MavenSettings.localRepository(home, Map.of("CACHE", "/ca$he"))).isEqualTo(home.resolve(expected));
+        assertThat(MavenSettings.localRepository(home, Map.of("CACHE", "/ca$he")))
+                .isEqualTo(home.resolve(expected));
     }
 
     @ParameterizedTest
@@ -150,7 +168,8 @@ class MavenInstallTest {
     void settings_that_name_no_directory_are_refused(String settings) throws IOException {
         write(home.resolve(".m2/settings.xml"), settings);
 
-        assertThatThrownBy(() -> MavenSettings.localRepository(home, Map.of())).isInstanceOf(ScenarioException.class)
+        assertThatThrownBy(() -> MavenSettings.localRepository(home, Map.of()))
+                .isInstanceOf(ScenarioException.class)
                 .hasMessageContainingAll("settings.xml", "-Dmaven.repo.local=DIR");
     }
 }

@@ -33,6 +33,7 @@ class SetupKnossosTest {
 
     @TempDir
     Path home;
+
     private LoopbackRepository repository;
     private String variable = "";
 
@@ -44,7 +45,8 @@ class SetupKnossosTest {
         var empty = new ByteArrayOutputStream();
         new JarOutputStream(empty, new Manifest()).close();
         for (String coordinates : SetupKnossosCommand.JARS) {
-            Path real = CHECKER.resolve("target/clojure").resolve(Path.of(MavenDownloads.path(coordinates)).getFileName());
+            Path real = CHECKER.resolve("target/clojure")
+                    .resolve(Path.of(MavenDownloads.path(coordinates)).getFileName());
             repository.publish(coordinates, Files.exists(real) ? Files.readAllBytes(real) : empty.toByteArray());
         }
         repository.publish(KNOSSOS, standIn(UnaryOperator.identity()));
@@ -73,11 +75,18 @@ class SetupKnossosTest {
     }
 
     private Ended minos(String words) throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>(JavaCommand.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Dminos.command=minos", "-cp",
-                System.getProperty("java.class.path"), Main.class.getName()));
+        List<String> command = new ArrayList<>(JavaCommand.of(
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "-Dminos.command=minos",
+                "-cp",
+                System.getProperty("java.class.path"),
+                Main.class.getName()));
         command.addAll(List.of(words.split(" ")));
         Path output = home.resolve("output");
-        var builder = new ProcessBuilder(command).directory(home.toFile()).redirectErrorStream(true)
+        var builder = new ProcessBuilder(command)
+                .directory(home.toFile())
+                .redirectErrorStream(true)
                 .redirectOutput(output.toFile());
         builder.environment().clear();
         builder.environment().put("HOME", home.toString());
@@ -131,12 +140,18 @@ class SetupKnossosTest {
     @Test
     void a_run_is_cross_checked_by_default_and_a_disagreement_is_never_valid() throws Exception {
         expect(setup(), 0, "Installed Knossos");
-        Files.writeString(home.resolve("small.yaml"), "name: small\nconcurrency: 2\nrate: 50\nworkloads: [{kind: register}]\n");
+        Files.writeString(
+                home.resolve("small.yaml"), "name: small\nconcurrency: 2\nrate: 50\nworkloads: [{kind: register}]\n");
 
         expect(minos("sim small.yaml --seed 1 --seconds-simulated 2 --keep --out runs"), 0, "VALID");
-        Path run = FileTrees.entries(home.resolve("runs")).stream().filter(Files::isDirectory).findFirst().orElseThrow();
+        Path run = FileTrees.entries(home.resolve("runs")).stream()
+                .filter(Files::isDirectory)
+                .findFirst()
+                .orElseThrow();
         for (String report : List.of("report.html", "summary.md")) {
-            assertThat(run.resolve(report)).content().containsPattern("Knossos judged [1-9]\\d* of \\d+ histories and agreed");
+            assertThat(run.resolve(report))
+                    .content()
+                    .containsPattern("Knossos judged [1-9]\\d* of \\d+ histories and agreed");
         }
 
         String recheck = "recheck " + home.relativize(run);

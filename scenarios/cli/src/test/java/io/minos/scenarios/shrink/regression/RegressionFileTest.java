@@ -41,13 +41,17 @@ class RegressionFileTest {
     @Test
     void a_finding_of_another_checkout_gets_the_paths_of_this_one() throws IOException {
         Files.createFile(root.resolve("kv.yaml"));
-        RegressionFile finding = finding(true, "program:/builds/kv/kv.yaml?level=weak",
+        RegressionFile finding = finding(
+                true,
+                "program:/builds/kv/kv.yaml?level=weak",
                 "{kind: stock, writes: [add], reads: [get], model: [sh, model.sh], directory: \"/builds/kv\"}");
 
         assertThat(finding.write(root.resolve("ci/regressions"), DEFAULTS))
                 .anyMatch(line -> line.startsWith("It keeps the parameters"));
 
-        assertThat(root.resolve("ci/regressions/crash-no-space.yaml")).content().doesNotContain("/builds")
+        assertThat(root.resolve("ci/regressions/crash-no-space.yaml"))
+                .content()
+                .doesNotContain("/builds")
                 .contains("repeat: 6\n", "repeatRate: {failed: 5, runs: 10}\n", "would slip through 6 runs in 4% of")
                 .contains("seed: 7\n", "\"program:kv.yaml?level=weak\"", "directory: \"./../..\"");
         assertThatThrownBy(() -> finding.write(root.resolve("ci/regressions"), DEFAULTS))
@@ -76,9 +80,10 @@ class RegressionFileTest {
 
     @Test
     void the_assurance_allows_for_the_small_sample_and_the_cap() {
-        assertThat(Repeats.assurance(new RepeatRate(8, 10), 3)).isEqualTo("The bug showed in 8 of 10 runs, so it would"
-                + " slip through 3 runs in 3% of jobs. That sample allows a rate as low as 49%,"
-                + " at which it would slip through in 13%.");
+        assertThat(Repeats.assurance(new RepeatRate(8, 10), 3))
+                .isEqualTo("The bug showed in 8 of 10 runs, so it would"
+                        + " slip through 3 runs in 3% of jobs. That sample allows a rate as low as 49%,"
+                        + " at which it would slip through in 13%.");
         assertThat(Repeats.lowestRate(new RepeatRate(10, 10))).isBetween(0.740, 0.742); // 0.05 ^ (1 / 10)
         assertThat(Repeats.assurance(new RepeatRate(0, 10), 20)).endsWith("a pass may prove nothing.");
         assertThat(Repeats.shortfall(new RepeatRate(1, 10), 20).orElseThrow()).contains("set repeat to 37");
@@ -87,10 +92,13 @@ class RegressionFileTest {
 
     @Test
     void the_evidence_for_a_fix_has_both_rates() {
-        assertThat(Repeats.comparison(new RepeatRate(8, 10), new RepeatRate(0, 12))).isEqualTo("failed 8 of 10 runs before,"
-                + " and 0 of 12 now. If the bug were still there, that would happen in less than 1% of tries.");
-        assertThat(Repeats.comparison(new RepeatRate(2, 10), new RepeatRate(0, 3))).endsWith("run it more often.");
-        assertThat(Repeats.comparison(new RepeatRate(8, 10), new RepeatRate(1, 3))).endsWith("and 1 of 3 now.");
+        assertThat(Repeats.comparison(new RepeatRate(8, 10), new RepeatRate(0, 12)))
+                .isEqualTo("failed 8 of 10 runs before,"
+                        + " and 0 of 12 now. If the bug were still there, that would happen in less than 1% of tries.");
+        assertThat(Repeats.comparison(new RepeatRate(2, 10), new RepeatRate(0, 3)))
+                .endsWith("run it more often.");
+        assertThat(Repeats.comparison(new RepeatRate(8, 10), new RepeatRate(1, 3)))
+                .endsWith("and 1 of 3 now.");
     }
 
     @ParameterizedTest

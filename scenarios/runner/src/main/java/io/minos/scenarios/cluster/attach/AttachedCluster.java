@@ -86,8 +86,18 @@ public abstract class AttachedCluster implements SystemUnderTest, CommandAccess 
     }
 
     protected final void recordReady(Recorder recorder, String node) {
-        recorder.record(Event.RUNNER, null, Event.Type.INFO, F.NODE_STATE, JsonNodeFactory.instance.objectNode()
-                .put("node", node).put("state", "ready").put("detail", url(node)), null, null);
+        recorder.record(
+                Event.RUNNER,
+                null,
+                Event.Type.INFO,
+                F.NODE_STATE,
+                JsonNodeFactory.instance
+                        .objectNode()
+                        .put("node", node)
+                        .put("state", "ready")
+                        .put("detail", url(node)),
+                null,
+                null);
     }
 
     /**
@@ -97,8 +107,8 @@ public abstract class AttachedCluster implements SystemUnderTest, CommandAccess 
      * @param answers says whether a node responds within a time
      * @param answersAlone says whether it needs no other node for that
      */
-    protected final Capabilities capabilities(Map<String, Host> hosts, BiPredicate<String, Duration> answers,
-            Predicate<String> answersAlone) {
+    protected final Capabilities capabilities(
+            Map<String, Host> hosts, BiPredicate<String, Duration> answers, Predicate<String> answersAlone) {
         return proxies.stackOn(Capabilities.of(new Nodes() {
             @Override
             public List<String> nodes() {
@@ -117,7 +127,9 @@ public abstract class AttachedCluster implements SystemUnderTest, CommandAccess 
 
             @Override
             public OptionalInt port(String node) {
-                return IntStream.of(address(node).getPort()).filter(port -> port > 0).findFirst();
+                return IntStream.of(address(node).getPort())
+                        .filter(port -> port > 0)
+                        .findFirst();
             }
 
             @Override
@@ -144,7 +156,9 @@ public abstract class AttachedCluster implements SystemUnderTest, CommandAccess 
     @Override
     public <T> Optional<T> capability(Class<T> type) {
         boolean isOwn = type == CommandAccess.class || type == SystemUnderTest.class;
-        return isOwn ? Optional.of(type.cast(this)) : capabilities().with(Surges.class, surges).find(type);
+        return isOwn
+                ? Optional.of(type.cast(this))
+                : capabilities().with(Surges.class, surges).find(type);
     }
 
     @Override

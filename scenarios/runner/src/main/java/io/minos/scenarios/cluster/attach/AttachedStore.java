@@ -59,9 +59,11 @@ import java.util.stream.Stream;
 public final class AttachedStore extends AttachedCluster {
     /** A connection may break during the setup, and a replica takes a while to show what the setup has created. */
     private static final Duration SERVES_WITHIN = Duration.ofSeconds(10);
+
     private static final int ATTEMPTS_ON_ONE_NODE = 3;
     /** Beside the load, Minos asks each node for its status and sends it a write and a read. */
     private static final int OWN_CLIENTS_PER_NODE = 3;
+
     private static final Duration LEFT_WITHIN = Duration.ofSeconds(15);
     /** A pod that is replaced gets a new address, and its old one may go to any other pod. */
     private static final boolean IN_POD = System.getenv("MINOS_IN_POD") != null;
@@ -104,11 +106,12 @@ public final class AttachedStore extends AttachedCluster {
         for (Hosts.Place place : scenario.cluster().hosts().map(Hosts::places).orElse(List.of())) {
             hosts.put(nodes().get(hosts.size()), Host.through(place.words()));
         }
-        List<NodePlace> places = nodes().stream().map(node ->
-                new NodePlace(node, directory, List.of(), addresses.get(node), reached, OptionalLong.empty()))
+        List<NodePlace> places = nodes().stream()
+                .map(node ->
+                        new NodePlace(node, directory, List.of(), addresses.get(node), reached, OptionalLong.empty()))
                 .toList();
-        store = program.nodes(places, node -> true, (node, client, operation) -> journal.perform(node, client, operation),
-                directory);
+        store = program.nodes(
+                places, node -> true, (node, client, operation) -> journal.perform(node, client, operation), directory);
         keys.ifPresent(own -> ((RunKeys.Clients) store).confineTo(own)); // The plan has refused any other store.
         imposed = program.imposedSettings(places.get(0), scenario.cluster().flags());
         Map<String, String> flags = new TreeMap<>(program.flagsWhenJudged());
@@ -137,7 +140,8 @@ public final class AttachedStore extends AttachedCluster {
         }
         facts.putAll(store.facts());
         if (!imposed.isEmpty()) {
-            facts.put(Caveats.IMPOSED_SETTINGS,
+            facts.put(
+                    Caveats.IMPOSED_SETTINGS,
                     imposed.entrySet().stream().map(Object::toString).collect(Collectors.joining(", ")));
         }
         return facts;
@@ -145,7 +149,8 @@ public final class AttachedStore extends AttachedCluster {
 
     @Override
     public Optional<JsonNode> profile() {
-        return program.profile().map(file -> ProgramProfile.of(Optional.of(file)).whole().copy());
+        return program.profile()
+                .map(file -> ProgramProfile.of(Optional.of(file)).whole().copy());
     }
 
     @Override
@@ -156,14 +161,19 @@ public final class AttachedStore extends AttachedCluster {
         List<String> waiting = new ArrayList<>(nodes());
         waiting.removeIf(node -> !left && store.serves(node));
         // A replica that was asked before the primary gets a second turn, however long the setup took.
-        for (int attempts = 1; !waiting.isEmpty() && !left && (attempts == 1 || !deadline.hasPassed())
-                && (nodes().size() > 1 || attempts < ATTEMPTS_ON_ONE_NODE); attempts++) {
+        for (int attempts = 1;
+                !waiting.isEmpty()
+                        && !left
+                        && (attempts == 1 || !deadline.hasPassed())
+                        && (nodes().size() > 1 || attempts < ATTEMPTS_ON_ONE_NODE);
+                attempts++) {
             Waits.sleep(500);
             waiting.removeIf(store::serves);
         }
         if (!waiting.isEmpty()) {
-            Map<String, String> urlsByReason = waiting.stream().collect(Collectors.groupingBy(store::reason,
-                    LinkedHashMap::new, Collectors.mapping(this::url, Collectors.joining(","))));
+            Map<String, String> urlsByReason = waiting.stream()
+                    .collect(Collectors.groupingBy(
+                            store::reason, LinkedHashMap::new, Collectors.mapping(this::url, Collectors.joining(","))));
             throw new ScenarioException(urlsByReason.entrySet().stream()
                     .map(same -> same.getValue() + " does not serve: " + same.getKey())
                     .collect(Collectors.joining("; ")));
@@ -186,7 +196,8 @@ public final class AttachedStore extends AttachedCluster {
             while (clients.size() < scenario.concurrency() + own) {
                 Store client = connect(nodes().get(clients.size() % nodes().size()), SERVES_WITHIN);
                 clients.add(client);
-                Supplier<Optional<CallError>> attempt = () -> client.perform(read).join().problem();
+                Supplier<Optional<CallError>> attempt =
+                        () -> client.perform(read).join().problem();
                 attempt.get().flatMap(first -> attempt.get()).ifPresent(error -> {
                     throw new ScenarioException("the store serves only " + (clients.size() - 1) + " clients at once,"
                             + " and the run needs " + scenario.concurrency() + " for its load and " + own
@@ -200,18 +211,22 @@ public final class AttachedStore extends AttachedCluster {
 
     @Override
     protected String url(String node) {
-        return keys.isEmpty() ? StoreUrls.decoded(endpoints.url(node)) : endpoints.url(node).getRawAuthority();
+        return keys.isEmpty()
+                ? StoreUrls.decoded(endpoints.url(node))
+                : endpoints.url(node).getRawAuthority();
     }
 
     @Override
     public boolean answers(String f) {
-        return Place.ATTACHED.supports(f) && program.answers(f)
+        return Place.ATTACHED.supports(f)
+                && program.answers(f)
                 && (keys.isEmpty() || (program instanceof RunKeys.Confinable own && RunKeys.allow(own, f)));
     }
 
     @Override
     public boolean answers(Operation operation) {
-        return operation.asked() instanceof CustomAction ? answers(F.CUSTOM)
+        return operation.asked() instanceof CustomAction
+                ? answers(F.CUSTOM)
                 : answers(operation.f()) && store.answers(operation);
     }
 
@@ -222,7 +237,9 @@ public final class AttachedStore extends AttachedCluster {
 
     @Override
     public List<String> notJudged() {
-        return Stream.concat(program.notJudged().stream(), Place.ATTACHED.notJudged().stream()).distinct().toList();
+        return Stream.concat(program.notJudged().stream(), Place.ATTACHED.notJudged().stream())
+                .distinct()
+                .toList();
     }
 
     @Override
@@ -249,7 +266,8 @@ public final class AttachedStore extends AttachedCluster {
 
     @Override
     public Capabilities capabilities() {
-        return capabilities(hosts, store::answers, store::answersAlone).with(LeaderQuery.class, new StoreLeaders(store));
+        return capabilities(hosts, store::answers, store::answersAlone)
+                .with(LeaderQuery.class, new StoreLeaders(store));
     }
 
     /** A fault may just have been healed, so this keeps trying for a while. */
@@ -283,8 +301,12 @@ public final class AttachedStore extends AttachedCluster {
 
     private String data() {
         if (keys.isPresent()) return "the run's keys under " + keys.get().prefix();
-        return "the run's data" + (store.facts().isEmpty() ? "" : store.facts().entrySet().stream()
-                .map(fact -> fact.getKey() + ": " + fact.getValue()).collect(Collectors.joining("; ", " (", ")")));
+        return "the run's data"
+                + (store.facts().isEmpty()
+                        ? ""
+                        : store.facts().entrySet().stream()
+                                .map(fact -> fact.getKey() + ": " + fact.getValue())
+                                .collect(Collectors.joining("; ", " (", ")")));
     }
 
     @Override

@@ -45,14 +45,19 @@ record AvailableMemory(Path root) {
     private long leftIn(Controller controller, String path) {
         long least = Long.MAX_VALUE;
         Path mount = root.resolve(controller.mount());
-        for (Path group = mount.resolve(path.substring(1)); group != null && group.startsWith(mount);
+        for (Path group = mount.resolve(path.substring(1));
+                group != null && group.startsWith(mount);
                 group = group.getParent()) {
             OptionalLong limit = number(group.resolve(controller.limit()), "");
             if (limit.isEmpty()) continue;
             Path stat = group.resolve("memory.stat");
             long cache = number(stat, controller.statPrefix() + "active_file").orElse(0)
                     + number(stat, controller.statPrefix() + "inactive_file").orElse(0);
-            least = Math.min(least, limit.getAsLong() - number(group.resolve(controller.usage()), "").orElse(0) + cache);
+            least = Math.min(
+                    least,
+                    limit.getAsLong()
+                            - number(group.resolve(controller.usage()), "").orElse(0)
+                            + cache);
         }
         return least;
     }
@@ -64,9 +69,12 @@ record AvailableMemory(Path root) {
 
     /** A cgroup without a limit has a word there, or a number of 19 digits. */
     private static OptionalLong number(Path file, String name) {
-        return lines(file).stream().filter(line -> line.startsWith(name))
-                .map(line -> NUMBER.matcher(line.substring(name.length()))).filter(Matcher::matches)
-                .mapToLong(found -> Long.parseLong(found.group(1))).findFirst();
+        return lines(file).stream()
+                .filter(line -> line.startsWith(name))
+                .map(line -> NUMBER.matcher(line.substring(name.length())))
+                .filter(Matcher::matches)
+                .mapToLong(found -> Long.parseLong(found.group(1)))
+                .findFirst();
     }
 
     private static List<String> lines(Path file) {

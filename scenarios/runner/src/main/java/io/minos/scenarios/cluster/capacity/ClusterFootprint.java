@@ -38,7 +38,8 @@ public final class ClusterFootprint implements AutoCloseable {
     private final PortLedger ledger = new PortLedger(List.of());
     private final Set<InetSocket> sockets = ConcurrentHashMap.newKeySet();
     private final Set<String> objections = new ConcurrentSkipListSet<>();
-    private final List<ProcessHandle> earlier = ProcessHandle.current().descendants().toList();
+    private final List<ProcessHandle> earlier =
+            ProcessHandle.current().descendants().toList();
     private final Thread sampler;
     private volatile List<RecordedDisk> disks = List.of();
     private volatile Supplier<List<String>> hosts = List::of;
@@ -58,16 +59,21 @@ public final class ClusterFootprint implements AutoCloseable {
 
     /** Adapters count too. The sockets of another network namespace are in no table here, and cannot collide. */
     private void sample() {
-        Set<Long> held = ProcessHandle.current().descendants().filter(process -> !earlier.contains(process))
+        Set<Long> held = ProcessHandle.current()
+                .descendants()
+                .filter(process -> !earlier.contains(process))
                 .flatMap(process -> InetSocket.heldBy(process.pid()).stream())
                 .collect(Collectors.toCollection(HashSet::new));
         // A child that is starting has a copy of every socket of this JVM, until it closes them.
         held.removeAll(InetSocket.heldBy(ProcessHandle.current().pid()));
         try {
-            sockets.addAll(InetSocket.parse(InetSocket.tables("tcp") + InetSocket.tables("udp"),
+            sockets.addAll(InetSocket.parse(
+                    InetSocket.tables("tcp") + InetSocket.tables("udp"),
                     (local, remote, inode) -> held.contains(inode)));
-            Files.readAllLines(Path.of("/proc/net/unix"), StandardCharsets.ISO_8859_1).stream().skip(1)
-                    .map(line -> line.split(" +", UNIX_INODE + 2)).filter(row -> row.length > UNIX_INODE + 1)
+            Files.readAllLines(Path.of("/proc/net/unix"), StandardCharsets.ISO_8859_1).stream()
+                    .skip(1)
+                    .map(line -> line.split(" +", UNIX_INODE + 2))
+                    .filter(row -> row.length > UNIX_INODE + 1)
                     .filter(row -> held.contains(Long.valueOf(row[UNIX_INODE])) && !row[UNIX_INODE + 1].startsWith(run))
                     .filter(row -> !AUTOBOUND.matcher(row[UNIX_INODE + 1]).matches())
                     .forEach(row -> objections.add("the store listens on " + row[UNIX_INODE + 1]));
@@ -83,10 +89,15 @@ public final class ClusterFootprint implements AutoCloseable {
             return Optional.of("Minos saw no node write to its data directory");
         }
         List<Integer> given = ledger.given();
-        return disks.stream().flatMap(disk -> disk.outside().shared().stream()).findFirst()
+        return disks.stream()
+                .flatMap(disk -> disk.outside().shared().stream())
+                .findFirst()
                 .map(file -> "the store writes " + file)
-                .or(() -> sockets.stream().filter(socket -> !isOwn(socket, given)).min(Comparator.comparing(InetSocket::isConnected))
-                        .map(socket -> socket.isConnected() ? "the store connects to " + InetSocket.text(socket.remote())
+                .or(() -> sockets.stream()
+                        .filter(socket -> !isOwn(socket, given))
+                        .min(Comparator.comparing(InetSocket::isConnected))
+                        .map(socket -> socket.isConnected()
+                                ? "the store connects to " + InetSocket.text(socket.remote())
                                 : "the store listens on " + InetSocket.text(socket.local())))
                 .or(() -> objections.stream().findFirst());
     }
@@ -94,8 +105,11 @@ public final class ClusterFootprint implements AutoCloseable {
     /** A node in a namespace has an address that no other cluster has, and so may have any port. */
     private boolean isOwn(InetSocket socket, List<Integer> given) {
         InetAddress peer = socket.remote().getAddress();
-        return given.contains(socket.local().getPort()) || given.contains(socket.remote().getPort())
-                || (socket.isConnected() && !peer.isLoopbackAddress() && hosts.get().contains(peer.getHostAddress()));
+        return given.contains(socket.local().getPort())
+                || given.contains(socket.remote().getPort())
+                || (socket.isConnected()
+                        && !peer.isLoopbackAddress()
+                        && hosts.get().contains(peer.getHostAddress()));
     }
 
     @Override

@@ -41,9 +41,16 @@ final class ClusterMemory {
     static ClusterMemory ofThisMachine(Consumer<String> notices) {
         var memory = new AvailableMemory(Path.of("/"));
         var heap = new LiveHeap(Runtime.getRuntime().maxMemory() / (4 * HEAP_HEADROOM));
-        return new ClusterMemory(() -> new Sample(
-                ProcessHandle.current().descendants().mapToLong(process -> memory.bytesOf(process.pid())).sum(),
-                heap.peakBytes(), memory.bytes()), Runtime.getRuntime().maxMemory(), notices);
+        return new ClusterMemory(
+                () -> new Sample(
+                        ProcessHandle.current()
+                                .descendants()
+                                .mapToLong(process -> memory.bytesOf(process.pid()))
+                                .sum(),
+                        heap.peakBytes(),
+                        memory.bytes()),
+                Runtime.getRuntime().maxMemory(),
+                notices);
     }
 
     /** Returns whether one more cluster fits beside so many, each of which may still grow to the largest so far. */

@@ -17,15 +17,18 @@ public final class FreeProcessors implements IntPredicate {
     private static final long WINDOW_NANOS = Duration.ofSeconds(3).toNanos();
     /** The idle time of a shorter while is mostly noise. */
     private static final long SAMPLE_NANOS = Duration.ofMillis(500).toNanos();
+
     private static final double IDLE_MIN = 0.5;
     /** A cluster that has ended leaves its share to the next one, unless the processors were all busy. */
     private static final double IDLE_MIN_TO_REPLACE = 0.2;
+
     private static final int CLUSTERS_MAX = 32;
     /** A cluster that waits for a timeout or for a dead node takes almost no processor time. */
     private static final long CLUSTERS_PER_PROCESSOR = 3;
 
     /** More clusters than this need more idle time, because a calm must not pass for a cluster that waits. */
     private final int processors;
+
     private final int clustersMax;
     private final IntPredicate memory;
     private final DoubleSupplier idle;
@@ -38,8 +41,8 @@ public final class FreeProcessors implements IntPredicate {
      * @param memory says whether a cluster fits beside so many others
      * @param idle returns how many processors have been idle since its last call
      */
-    public FreeProcessors(int processors, int clustersMax, IntPredicate memory, DoubleSupplier idle,
-            LongSupplier nanos) {
+    public FreeProcessors(
+            int processors, int clustersMax, IntPredicate memory, DoubleSupplier idle, LongSupplier nanos) {
         this.memory = memory;
         this.processors = processors;
         this.clustersMax = clustersMax;
@@ -55,11 +58,15 @@ public final class FreeProcessors implements IntPredicate {
     public static FreeProcessors ofThisMachine(int light, Consumer<String> notices) {
         int processors = Runtime.getRuntime().availableProcessors();
         OperatingSystemMXBean system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
-        return new FreeProcessors(processors + light, (int) Math.min(CLUSTERS_MAX, CLUSTERS_PER_PROCESSOR * processors),
-                ClusterMemory.ofThisMachine(notices)::hasRoom, () -> {
+        return new FreeProcessors(
+                processors + light,
+                (int) Math.min(CLUSTERS_MAX, CLUSTERS_PER_PROCESSOR * processors),
+                ClusterMemory.ofThisMachine(notices)::hasRoom,
+                () -> {
                     double load = system.getCpuLoad();
                     return load < 0 ? 0 : processors * (1 - load);
-                }, System::nanoTime);
+                },
+                System::nanoTime);
     }
 
     @Override

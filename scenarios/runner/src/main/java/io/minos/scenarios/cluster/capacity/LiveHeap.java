@@ -40,7 +40,9 @@ final class LiveHeap {
 
     /** The pools of young objects, which fill up in any case, are those that have no threshold. */
     private static List<MemoryPoolMXBean> pools() {
-        return ManagementFactory.getMemoryPoolMXBeans().stream().filter(pool -> pool.getType() == MemoryType.HEAP)
-                .filter(MemoryPoolMXBean::isUsageThresholdSupported).toList();
+        return ManagementFactory.getMemoryPoolMXBeans().stream()
+                .filter(pool -> pool.getType() == MemoryType.HEAP)
+                .filter(MemoryPoolMXBean::isUsageThresholdSupported)
+                .toList();
     }
 }

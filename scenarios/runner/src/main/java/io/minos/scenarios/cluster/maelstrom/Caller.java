@@ -58,13 +58,15 @@ public final class Caller implements Party {
         }
         String type = body.path("type").asText();
         if (!answer.get().type().equals(type + "_ok")) {
-            throw new HarnessFailure("node " + node + " answered " + type + " with \"" + answer.get().type() + "\", not with " + type + "_ok or error");
+            throw new HarnessFailure("node " + node + " answered " + type + " with \""
+                    + answer.get().type() + "\", not with " + type + "_ok or error");
         }
         return Outcome.ok(answer.get().body());
     }
 
     /** As {@link #ask}, for Minos's own requests: from now on no fault hits this caller's messages. */
-    public Outcome<ObjectNode> askPastFaults(String node, ObjectNode body, Duration within) throws InterruptedException {
+    public Outcome<ObjectNode> askPastFaults(String node, ObjectNode body, Duration within)
+            throws InterruptedException {
         network.exempt(name);
         return ask(node, body, within);
     }

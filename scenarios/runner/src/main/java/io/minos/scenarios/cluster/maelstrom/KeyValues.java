@@ -38,7 +38,9 @@ final class KeyValues {
         } else if (value == null) {
             return ErrorCode.KEY_DOES_NOT_EXIST.answer("key " + key + " does not exist");
         }
-        return type.equals(CAS) ? ErrorCode.PRECONDITION_FAILED.answer("the value is " + value + ", not " + request.path("from")) : Message.body("read_ok").set("value", value);
+        return type.equals(CAS)
+                ? ErrorCode.PRECONDITION_FAILED.answer("the value is " + value + ", not " + request.path("from"))
+                : Message.body("read_ok").set("value", value);
     }
 
     void put(JsonNode key, JsonNode value) {

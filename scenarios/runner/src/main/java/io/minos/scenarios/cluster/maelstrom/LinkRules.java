@@ -56,8 +56,10 @@ final class LinkRules implements Messages {
     /** A message that one fault drops is no evidence for another that would have delayed or duplicated it. */
     Fate fateOn(Way way) {
         List<Applied> hitting = inForce.stream()
-                .filter(rule -> rule.ways.contains(way) && chance.getAsDouble() < rule.effect.rate()).toList();
-        List<Applied> dropping = hitting.stream().filter(rule -> rule.effect.copies() == 0).toList();
+                .filter(rule -> rule.ways.contains(way) && chance.getAsDouble() < rule.effect.rate())
+                .toList();
+        List<Applied> dropping =
+                hitting.stream().filter(rule -> rule.effect.copies() == 0).toList();
         if (!dropping.isEmpty()) {
             dropping.forEach(rule -> rule.hits.increment());
             return Fate.DROPPED;
@@ -68,7 +70,8 @@ final class LinkRules implements Messages {
             rule.hits.increment();
             copies = Math.max(copies, rule.effect.copies());
             delayNanos += rule.effect.delay().toNanos()
-                    + (long) ((2 * chance.getAsDouble() - 1) * rule.effect.jitter().toNanos());
+                    + (long) ((2 * chance.getAsDouble() - 1)
+                            * rule.effect.jitter().toNanos());
         }
         return new Fate(copies, delayNanos);
     }

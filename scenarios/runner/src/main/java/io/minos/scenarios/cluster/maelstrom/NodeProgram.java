@@ -29,6 +29,7 @@ public final class NodeProgram implements Party, Closeable {
     private final Consumer<HarnessFailure> onFailure;
     /** A node that reads slowly must not hold up those who write to it: two of them could wait for each other. */
     private final BlockingQueue<Message> inbox = new LinkedBlockingQueue<>();
+
     private final List<Thread> threads;
     private final List<Message> beforeInit = new ArrayList<>();
     private boolean awaitsInit = true;
@@ -40,7 +41,12 @@ public final class NodeProgram implements Party, Closeable {
      * @param onEnd told once if it ends by itself, with the failure for a run that cannot go on without it
      * @param onFailure told once if it does not speak the protocol
      */
-    public NodeProgram(String name, TalkingProgram program, Path log, Network network, Consumer<HarnessFailure> onEnd,
+    public NodeProgram(
+            String name,
+            TalkingProgram program,
+            Path log,
+            Network network,
+            Consumer<HarnessFailure> onEnd,
             Consumer<HarnessFailure> onFailure) {
         this.onEnd = onEnd;
         this.name = name;
@@ -91,8 +97,9 @@ public final class NodeProgram implements Party, Closeable {
             }
         } catch (IOException | IllegalArgumentException e) {
             if (!closed) {
-                (e instanceof EOFException ? onEnd : onFailure).accept(new HarnessFailure("node " + name + " "
-                        + e.getMessage() + "; its log " + log + " says last: " + LastError.of(log)));
+                (e instanceof EOFException ? onEnd : onFailure)
+                        .accept(new HarnessFailure("node " + name + " " + e.getMessage() + "; its log " + log
+                                + " says last: " + LastError.of(log)));
             }
         }
     }

@@ -25,7 +25,9 @@ public final class Services {
     }
 
     private static ObjectNode time(ObjectNode request, AtomicLong time) {
-        return request.path("type").asText().equals("ts") ? Message.body("ts_ok").put("ts", time.getAndIncrement()) : ErrorCode.NOT_SUPPORTED.answer("this service takes ts");
+        return request.path("type").asText().equals("ts")
+                ? Message.body("ts_ok").put("ts", time.getAndIncrement())
+                : ErrorCode.NOT_SUPPORTED.answer("this service takes ts");
     }
 
     private static void join(Network network, String name, Service service) {

@@ -12,15 +12,17 @@ import java.util.function.LongSupplier;
 public final class Traffic {
     /** Those after them are not kept: a run may be long. */
     private static final int LETTERS_MAX = 500_000;
+
     private static final int WORDS_MAX = 60;
     /** A list of more says too much. */
     private static final int PARTS_MAX = 4;
+
     private static final Set<String> KNOWN = Set.of("type", "msg_id", "in_reply_to");
 
     private final LongSupplier clock;
     private final List<Letter> letters = new ArrayList<>();
-    private volatile Consumer<Message> onSend = message -> { };
-    private volatile Consumer<Message> onReceive = message -> { };
+    private volatile Consumer<Message> onSend = message -> {};
+    private volatile Consumer<Message> onReceive = message -> {};
 
     /** @param clock nanoseconds since the run began */
     public Traffic(LongSupplier clock) {
@@ -93,7 +95,10 @@ public final class Traffic {
         message.body().properties().forEach(field -> {
             JsonNode value = field.getValue();
             if (value.size() <= PARTS_MAX && !KNOWN.contains(field.getKey()) && words.length() < WORDS_MAX) {
-                words.append(' ').append(field.getKey()).append(' ').append(value.isValueNode() ? value.asText() : value);
+                words.append(' ')
+                        .append(field.getKey())
+                        .append(' ')
+                        .append(value.isValueNode() ? value.asText() : value);
             }
         });
         return words.length() > WORDS_MAX ? words.substring(0, WORDS_MAX) + "…" : words.toString();

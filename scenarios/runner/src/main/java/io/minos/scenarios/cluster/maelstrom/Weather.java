@@ -10,7 +10,8 @@ import java.time.Duration;
  * @param duplication the share that arrives twice
  * @param delaysServices whether messages between nodes and services have the latency too, as in Maelstrom
  */
-public record Weather(Duration latency, double loss, double duplication, LatencyDistribution distribution, boolean delaysServices) {
+public record Weather(
+        Duration latency, double loss, double duplication, LatencyDistribution distribution, boolean delaysServices) {
     public static final Weather FAIR = new Weather(Duration.ZERO, 0, 0);
 
     /** Each message between nodes takes its own time, up to twice the mean. */

@@ -50,16 +50,31 @@ final class NodeQueries {
         if (query.peerPort() > place.peerPorts().size()) {
             throw new IOException("the node has no peer port " + query.peerPort());
         }
-        InetSocketAddress at = query.peerPort() == 0 ? place.client() : place.peerPorts().get(query.peerPort() - 1);
+        InetSocketAddress at =
+                query.peerPort() == 0 ? place.client() : place.peerPorts().get(query.peerPort() - 1);
         String host = at.isUnresolved() ? at.getHostString() : at.getAddress().getHostAddress();
         String pid = Long.toString(node.pid());
         return switch (query.method()) {
             case HTTP -> get(place, host, at.getPort(), query.argument());
             case SEND -> send(new InetSocketAddress(host, at.getPort()), query.argument());
             case SIGNAL -> signal(node, query.argument(), pid);
-            case COMMAND -> node.host().run(COMMAND_WITHIN, Placeholders.filledScript(query.argument(), Map.of(
-                    "name", List.of(node.name()), "pid", List.of(pid), "host", List.of(host),
-                    "port", List.of(Integer.toString(at.getPort())), "data", List.of(node.data().toString()))));
+            case COMMAND ->
+                node.host()
+                        .run(
+                                COMMAND_WITHIN,
+                                Placeholders.filledScript(
+                                        query.argument(),
+                                        Map.of(
+                                                "name",
+                                                List.of(node.name()),
+                                                "pid",
+                                                List.of(pid),
+                                                "host",
+                                                List.of(host),
+                                                "port",
+                                                List.of(Integer.toString(at.getPort())),
+                                                "data",
+                                                List.of(node.data().toString()))));
         };
     }
 
@@ -68,7 +83,8 @@ final class NodeQueries {
                 + (host.contains(":") ? "[" + host + "]" : host) + ":" + port + path);
         var connection = (HttpURLConnection) page.toURL().openConnection(Proxy.NO_PROXY);
         if (connection instanceof HttpsURLConnection secure) {
-            secure.setSSLSocketFactory(place.tls().orElseThrow().clients().named("").getSocketFactory());
+            secure.setSSLSocketFactory(
+                    place.tls().orElseThrow().clients().named("").getSocketFactory());
         }
         connection.setInstanceFollowRedirects(false);
         connection.setConnectTimeout(TIMEOUT_MILLIS);

@@ -26,6 +26,7 @@ public final class NodeResources {
     /** The JVM, .NET and V8. */
     private static final Pattern LAZY_RUNTIME =
             Pattern.compile("(?m)/(libjvm\\.so|libcoreclr\\.so|libnode\\.so|node$)");
+
     private static final Pattern CREATOR = Pattern.compile("(?m)^created by (?:\\S*/)?(\\S+)");
 
     private NodeResources() {}
@@ -36,28 +37,39 @@ public final class NodeResources {
         List<String> missing = new ArrayList<>();
         int processors = 0;
         try {
-            List<String> arguments = new ArrayList<>(
-                    List.of(node.pids(), node.data().toString(), node.place().data().toString(), "-name", ""));
+            List<String> arguments = new ArrayList<>(List.of(
+                    node.pids(), node.data().toString(), node.place().data().toString(), "-name", ""));
             profile.files().forEach(pattern -> arguments.addAll(List.of("-o", "-name", pattern)));
-            List<String> lines = node.host().run(SCRIPT, arguments.toArray(String[]::new)).lines().toList();
-            processors = after("processors ", lines).filter(count -> count.matches("\\d{1,6}"))
-                    .mapToInt(Integer::parseInt).sum();
+            List<String> lines = node.host()
+                    .run(SCRIPT, arguments.toArray(String[]::new))
+                    .lines()
+                    .toList();
+            processors = after("processors ", lines)
+                    .filter(count -> count.matches("\\d{1,6}"))
+                    .mapToInt(Integer::parseInt)
+                    .sum();
             figures.put(ResourceSample.THREADS, after("thread", lines).count());
             figures.put(ResourceSample.FILES, after("file", lines).count());
-            descriptors(lines).ifPresentOrElse(count -> figures.put(ResourceSample.DESCRIPTORS, count),
-                    () -> missing.add(ResourceSample.DESCRIPTORS));
+            descriptors(lines)
+                    .ifPresentOrElse(
+                            count -> figures.put(ResourceSample.DESCRIPTORS, count),
+                            () -> missing.add(ResourceSample.DESCRIPTORS));
             profile.ignored().forEach(figures::remove);
         } catch (IOException e) {
             missing.add("threads, descriptors and files (" + e.getMessage() + ")");
         }
         try {
-            String metrics = profile.metrics().isEmpty() ? "" : NodeQueries.ask(node, profile.metrics().get());
-            profile.gauges().forEach(name -> gauge(metrics, name)
-                    .ifPresentOrElse(value -> figures.put(name, value), () -> missing.add(name)));
+            String metrics = profile.metrics().isEmpty()
+                    ? ""
+                    : NodeQueries.ask(node, profile.metrics().get());
+            profile.gauges()
+                    .forEach(name -> gauge(metrics, name)
+                            .ifPresentOrElse(value -> figures.put(name, value), () -> missing.add(name)));
         } catch (IOException e) {
             missing.add("the gauges (" + e.getMessage() + ")");
         }
-        profile.stacks().filter(query -> query.method() == NodeQuery.Method.HTTP)
+        profile.stacks()
+                .filter(query -> query.method() == NodeQuery.Method.HTTP)
                 .ifPresent(page -> figures.putAll(goroutines(node, page)));
         return new ResourceSample.OfNode(node.pid(), processors, figures, missing);
     }
@@ -87,8 +99,11 @@ public final class NodeResources {
     /** Reads one metric, which is 0 while the node does not list it. Returns nothing if the node does not respond. */
     public static OptionalLong metric(RunningNode node, Diagnostics profile, String name) {
         try {
-            return profile.metrics().isEmpty() ? OptionalLong.empty()
-                    : OptionalLong.of(gauge(NodeQueries.ask(node, profile.metrics().get()), name).orElse(0));
+            return profile.metrics().isEmpty()
+                    ? OptionalLong.empty()
+                    : OptionalLong.of(
+                            gauge(NodeQueries.ask(node, profile.metrics().get()), name)
+                                    .orElse(0));
         } catch (IOException notServed) {
             return OptionalLong.empty();
         }
@@ -104,8 +119,11 @@ public final class NodeResources {
 
     /** Counts goroutines by their creator, since a small leak drowns in the noise of their total. */
     static Map<String, Long> goroutines(String stacks) {
-        return CREATOR.matcher(stacks).results().collect(Collectors.groupingBy(
-                found -> ResourceSample.GOROUTINES_OF + found.group(1).replaceAll("[(*)]", ""), Collectors.counting()));
+        return CREATOR.matcher(stacks)
+                .results()
+                .collect(Collectors.groupingBy(
+                        found -> ResourceSample.GOROUTINES_OF + found.group(1).replaceAll("[(*)]", ""),
+                        Collectors.counting()));
     }
 
     private static Stream<String> after(String prefix, List<String> lines) {
@@ -115,10 +133,14 @@ public final class NodeResources {
     /** A store may keep each of its data files open for reading and for writing, and these grow with the data. */
     static OptionalLong descriptors(List<String> lines) {
         String data = " " + after("data ", lines).findFirst().orElse("") + "/";
-        return after("descriptor ", lines).collect(Collectors.groupingBy(target -> target, Collectors.counting()))
-                .entrySet().stream()
-                .mapToLong(target -> target.getKey().contains(data) && !target.getKey().endsWith(" (deleted)")
-                        ? Math.max(0, target.getValue() - 2) : target.getValue())
+        return after("descriptor ", lines)
+                .collect(Collectors.groupingBy(target -> target, Collectors.counting()))
+                .entrySet()
+                .stream()
+                .mapToLong(target ->
+                        target.getKey().contains(data) && !target.getKey().endsWith(" (deleted)")
+                                ? Math.max(0, target.getValue() - 2)
+                                : target.getValue())
                 .reduce(Long::sum);
     }
 
@@ -128,7 +150,10 @@ public final class NodeResources {
         // The pattern is tried at every character, and a page of metrics has hundreds of kilobytes.
         String lines = metrics.lines().filter(line -> line.contains(name)).collect(Collectors.joining("\n"));
         return Pattern.compile("(?m)(?:^" + quoted + "(?:\\{.*})?|\"" + quoted + "\")[ \\t:=]++"
-                        + "(-?\\d++(?:\\.\\d++)?(?:[eE][-+]?\\d++)?)").matcher(lines).results()
-                .mapToLong(found -> Math.round(Double.parseDouble(found.group(1)))).reduce(Long::sum);
+                        + "(-?\\d++(?:\\.\\d++)?(?:[eE][-+]?\\d++)?)")
+                .matcher(lines)
+                .results()
+                .mapToLong(found -> Math.round(Double.parseDouble(found.group(1))))
+                .reduce(Long::sum);
     }
 }

@@ -24,6 +24,7 @@ public final class PolicyRestarts {
     private final Predicate<String> launch;
     /** When each node that has been restarted was last seen down. */
     private final Map<String, Long> downNanos = new ConcurrentHashMap<>();
+
     private final Set<String> looping = ConcurrentHashMap.newKeySet();
     private Optional<IOException> failure = Optional.empty();
     private boolean ended;
@@ -61,7 +62,9 @@ public final class PolicyRestarts {
 
     /** Starts the nodes without their back-off until they stay up, which shows that the policy has repaired them. */
     public void awaitRepair() {
-        List<String> restarted = downNanos.keySet().stream().filter(node -> !looping.contains(node)).toList();
+        List<String> restarted = downNanos.keySet().stream()
+                .filter(node -> !looping.contains(node))
+                .toList();
         Deadline.await(STEADY_WITHIN, () -> {
             restarted.forEach(this::restart);
             return restarted.stream().allMatch(this::isSteady);

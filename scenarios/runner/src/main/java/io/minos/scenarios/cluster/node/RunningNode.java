@@ -15,8 +15,8 @@ import java.util.stream.Collectors;
  * @param data its data directory as commands on its host see it, which may be outside the node's mount namespace
  * @param expectExit declares that the end of the process is Minos's doing
  */
-public record RunningNode(NodePlace place, Host host, long pid, Path data, Path log,
-        DirectAccess access, Attempts.Step expectExit) {
+public record RunningNode(
+        NodePlace place, Host host, long pid, Path data, Path log, DirectAccess access, Attempts.Step expectExit) {
 
     public String name() {
         return place.name();

@@ -52,14 +52,19 @@ public final class StackDump {
             text.append(NodeQueries.ask(node, query));
             return !text.isEmpty();
         } catch (IOException e) {
-            text.append("The profile's way to the stacks has failed: ").append(e.getMessage()).append("\n\n");
+            text.append("The profile's way to the stacks has failed: ")
+                    .append(e.getMessage())
+                    .append("\n\n");
             return false;
         }
     }
 
     private static String run(RunningNode node, String function) throws IOException {
-        return node.host().run(NodeQueries.COMMAND_WITHIN, SCRIPT + "\n" + function + " " + node.pids(),
-                Path.of(System.getProperty("java.home"), "bin").toString());
+        return node.host()
+                .run(
+                        NodeQueries.COMMAND_WITHIN,
+                        SCRIPT + "\n" + function + " " + node.pids(),
+                        Path.of(System.getProperty("java.home"), "bin").toString());
     }
 
     /** Go prints its goroutines and exits. They are moved out of the log, where they would look like a crash. */

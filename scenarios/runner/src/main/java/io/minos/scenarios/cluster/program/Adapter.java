@@ -25,6 +25,7 @@ import java.util.stream.Stream;
 final class Adapter implements Closeable {
     /** What became of the request is not known; it is the adapter's fault, or the node's. */
     static final String TIMEOUT = "timeout";
+
     static final String ENDED = "adapter-ended";
     private static final Duration BEGINS_WITHIN = Duration.ofSeconds(10);
 
@@ -52,21 +53,25 @@ final class Adapter implements Closeable {
      * @param client whom it asks for
      * @throws IOException it does not begin
      */
-    static Adapter start(List<String> command, Path log, String node, String client, List<String> nodes) throws IOException {
+    static Adapter start(List<String> command, Path log, String node, String client, List<String> nodes)
+            throws IOException {
         TalkingProgram program = TalkingProgram.start(command, log);
         ProcessorMeter.assign(program.process(), ProcessorMeter.Role.ADAPTERS);
         var adapter = new Adapter(node, client, log, program);
         try {
             adapter.ask(init(node, nodes), BEGINS_WITHIN);
             ProcessHandle root = adapter.program.process().toHandle();
-            adapter.processes = Stream.concat(ProcFs.descendants(root).stream(), Stream.of(root)).toList();
+            adapter.processes = Stream.concat(ProcFs.descendants(root).stream(), Stream.of(root))
+                    .toList();
             return adapter;
         } catch (Unanswered e) {
             adapter.close();
             if (e.error().name().equals(Responses.MALFORMED)) {
                 throw complaint(node, log, e.error().detail()); // No store has a part in this response.
             }
-            throw new IOException(e.error().detail() + (e.error().name().equals(TIMEOUT) ? ": does it flush what it prints?" : ""), e);
+            throw new IOException(
+                    e.error().detail() + (e.error().name().equals(TIMEOUT) ? ": does it flush what it prints?" : ""),
+                    e);
         } catch (RuntimeException e) {
             adapter.close();
             throw e;
@@ -89,8 +94,9 @@ final class Adapter implements Closeable {
         long id = ++asked;
         Message request = new Message(client, node, body).asking(id);
         try {
-            Message answer = program.exchange(request.line(), within, Message::parse).orElseThrow(() ->
-                    unanswered(TIMEOUT, "does not answer " + request.type() + " within " + within.toMillis() + " ms"));
+            Message answer = program.exchange(request.line(), within, Message::parse)
+                    .orElseThrow(() -> unanswered(
+                            TIMEOUT, "does not answer " + request.type() + " within " + within.toMillis() + " ms"));
             return answered(request, id, answer);
         } catch (IOException e) {
             throw unanswered(ENDED, e.getMessage() + " when it was asked to " + request.type());
@@ -119,14 +125,17 @@ final class Adapter implements Closeable {
 
     private ObjectNode answered(Message request, long id, Message answer) throws Unanswered {
         if (!answer.answers(id) || !answer.dest().equals(client)) {
-            throw unanswered(Responses.MALFORMED,
+            throw unanswered(
+                    Responses.MALFORMED,
                     "answered " + request.line() + " with " + answer.line() + ", which must have "
                             + (answer.answers(id) ? "\"dest\": \"" + client + "\"" : "\"in_reply_to\": " + id));
         } else if (ErrorCode.isError(answer)) {
             throw new Unanswered(ErrorCode.of(answer));
         } else if (!answer.type().equals(request.type() + "_ok")) {
-            throw unanswered(Responses.MALFORMED, "answered " + request.type() + " with " + answer.type()
-                    + ", not with " + request.type() + "_ok or error");
+            throw unanswered(
+                    Responses.MALFORMED,
+                    "answered " + request.type() + " with " + answer.type() + ", not with " + request.type()
+                            + "_ok or error");
         }
         return answer.body();
     }
@@ -138,7 +147,8 @@ final class Adapter implements Closeable {
 
     /** What it did instead of what it should; the run cannot go on. */
     static HarnessFailure complaint(String node, Path log, String what) {
-        return new HarnessFailure("the adapter of " + node + " " + what + "; its log " + log + " says last: " + LastError.of(log));
+        return new HarnessFailure(
+                "the adapter of " + node + " " + what + "; its log " + log + " says last: " + LastError.of(log));
     }
 
     /** Kills its processes, from any thread. It must still be closed. */

@@ -36,11 +36,18 @@ final class AdapterStore implements Store {
     private final Duration timeout;
     /** Started before the first operation, whose time it would take; in a session, also held between operations. */
     private final AtomicReference<@Nullable Adapter> held = new AtomicReference<>();
+
     private volatile boolean keepsSession;
     private volatile @Nullable Adapter asking;
 
-    AdapterStore(Programs programs, Adapters adapters, Written written, NodePlace node, InetSocketAddress entrance,
-            DirectAccess access, Duration timeout) {
+    AdapterStore(
+            Programs programs,
+            Adapters adapters,
+            Written written,
+            NodePlace node,
+            InetSocketAddress entrance,
+            DirectAccess access,
+            Duration timeout) {
         this.programs = programs;
         this.adapters = adapters;
         this.written = written;
@@ -57,7 +64,8 @@ final class AdapterStore implements Store {
 
     /** Whether it was the adapter that had nothing to say to the request, not even an error. */
     static boolean isSilence(CallError error) {
-        return Set.of(NO_ADAPTER, Adapter.TIMEOUT, Adapter.ENDED, Responses.MALFORMED).contains(error.name());
+        return Set.of(NO_ADAPTER, Adapter.TIMEOUT, Adapter.ENDED, Responses.MALFORMED)
+                .contains(error.name());
     }
 
     @Override
@@ -129,7 +137,8 @@ final class AdapterStore implements Store {
         try {
             asking = adapter;
             // A final read has a message for each key, and there may be thousands.
-            Conversation conversation = operation instanceof Operation.FinalRead ? body -> adapter.ask(body, timeout)
+            Conversation conversation = operation instanceof Operation.FinalRead
+                    ? body -> adapter.ask(body, timeout)
                     : Conversation.with(adapter, System.nanoTime() + timeout.toNanos());
             return Outcome.ok(new Answer(new Requests(conversation, programs.speaks(), written).told(operation)));
         } catch (Unanswered e) {

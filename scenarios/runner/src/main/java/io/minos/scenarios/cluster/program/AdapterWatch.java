@@ -59,8 +59,8 @@ final class AdapterWatch implements WatchedStream {
         }
         String key = body.get("key").asText();
         boolean deleted = body.get("value").isNull();
-        var event = new WatchStream.WatchEvent(deleted, deleted ? new Kv(key, "")
-                : written.told(key, body.get("value")), null);
+        var event = new WatchStream.WatchEvent(
+                deleted, deleted ? new Kv(key, "") : written.told(key, body.get("value")), null);
         sink.response(new WatchStream.Message(name, 0, false, false, 0, "", false, List.of(event)), NO_FACTS);
     }
 

@@ -82,11 +82,18 @@ final class Adapters implements Closeable {
     }
 
     private Adapter started(NodePlace node, InetSocketAddress entrance) throws IOException {
-        List<String> command = programs.traits().contains(ClusterTrait.EMBEDDED) ? EmbeddedRelay.client(entrance)
-                : programs.loggedCommand(programs.ofRole(node.name(), "adapter").orElse(programs.adapter()),
+        List<String> command = programs.traits().contains(ClusterTrait.EMBEDDED)
+                ? EmbeddedRelay.client(entrance)
+                : programs.loggedCommand(
+                        programs.ofRole(node.name(), "adapter").orElse(programs.adapter()),
                         NodeValues.ofAdapter(node, entrance, settings));
         long startNanos = System.nanoTime();
-        Adapter adapter = Adapter.start(command, log(node.name()), node.name(), "c" + clients.incrementAndGet(), NodeValues.tier(node, node.name()));
+        Adapter adapter = Adapter.start(
+                command,
+                log(node.name()),
+                node.name(),
+                "c" + clients.incrementAndGet(),
+                NodeValues.tier(node, node.name()));
         lastStart = Optional.of(Duration.ofNanos(System.nanoTime() - startNanos));
         all.add(adapter);
         if (closed) {
@@ -100,10 +107,14 @@ final class Adapters implements Closeable {
     String shellCommand(NodePlace node, InetSocketAddress address, ObjectNode request) {
         String name = node.name();
         List<String> messages = List.of(
-                new Message("c1", name, Adapter.init(name, NodeValues.tier(node, name))).asking(1).line(),
+                new Message("c1", name, Adapter.init(name, NodeValues.tier(node, name)))
+                        .asking(1)
+                        .line(),
                 new Message("c1", name, request).asking(2).line());
-        List<String> words = programs.traits().contains(ClusterTrait.EMBEDDED) ? EmbeddedRelay.client(address)
-                : programs.ofRole(name, "adapter").orElse(programs.adapter())
+        List<String> words = programs.traits().contains(ClusterTrait.EMBEDDED)
+                ? EmbeddedRelay.client(address)
+                : programs.ofRole(name, "adapter")
+                        .orElse(programs.adapter())
                         .filled(NodeValues.ofAdapter(node, address, settings));
         return "(cd " + NextCommands.quoted(programs.directory().toString()) + " && printf '%s\\n' " + quoted(messages)
                 + " | " + quoted(words) + ")";
@@ -144,6 +155,8 @@ final class Adapters implements Closeable {
     @Override
     public void close() {
         closed = true;
-        Daemons.runSideBySide("end-adapter", all.stream().<Runnable>map(adapter -> () -> end(adapter)).toList());
+        Daemons.runSideBySide(
+                "end-adapter",
+                all.stream().<Runnable>map(adapter -> () -> end(adapter)).toList());
     }
 }

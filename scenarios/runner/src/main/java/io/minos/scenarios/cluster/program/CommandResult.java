@@ -44,7 +44,11 @@ record CommandResult(String field, Duration limit, Exec.Result ended) {
 
     /** Some tools color their output even in a file, and end with a line that only resets the color. */
     List<String> lines() {
-        return COLOR.matcher(ended.text()).replaceAll("").lines().map(String::strip).filter(line -> !line.isEmpty())
+        return COLOR.matcher(ended.text())
+                .replaceAll("")
+                .lines()
+                .map(String::strip)
+                .filter(line -> !line.isEmpty())
                 .toList();
     }
 
@@ -60,15 +64,19 @@ record CommandResult(String field, Duration limit, Exec.Result ended) {
                     + " (raise cluster.timeouts." + section(field) + " if it needs longer)" + output());
         }
         int status = ended.status().getAsInt();
-        return status == 0 ? Optional.empty()
+        return status == 0
+                ? Optional.empty()
                 : Optional.of("the command " + field + " ended with exit status " + status + output());
     }
 
     /** Returns a colon and the last lines, or nothing if the command printed nothing. */
     String output() {
         List<String> lines = lines();
-        return lines.isEmpty() ? "" : lines.stream().skip(Math.max(0, lines.size() - LINES_MAX))
-                .map(line -> line.length() > LINE_MAX ? line.substring(0, LINE_MAX) + "…" : line)
-                .collect(Collectors.joining(" | ", ": ", ""));
+        return lines.isEmpty()
+                ? ""
+                : lines.stream()
+                        .skip(Math.max(0, lines.size() - LINES_MAX))
+                        .map(line -> line.length() > LINE_MAX ? line.substring(0, LINE_MAX) + "…" : line)
+                        .collect(Collectors.joining(" | ", ": ", ""));
     }
 }

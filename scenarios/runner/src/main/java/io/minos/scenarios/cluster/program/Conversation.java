@@ -47,8 +47,8 @@ interface Conversation {
     default JsonNode valueByKey(ObjectNode body) throws Unanswered {
         JsonNode value = value(body);
         if (!value.isObject()) {
-            throw Unanswered.malformed("answered " + body + " with the value " + value
-                    + ", which is not an object of keys and values");
+            throw Unanswered.malformed(
+                    "answered " + body + " with the value " + value + ", which is not an object of keys and values");
         }
         return value;
     }
@@ -58,9 +58,13 @@ interface Conversation {
         JsonNode answer = ask(Message.body("txn").set("txn", parts)).path("txn");
         for (int i = 0; i < parts.size(); i++) {
             JsonNode part = answer.path(i);
-            if (answer.size() != parts.size() || !part.isArray() || part.size() != 3
-                    || !part.get(0).equals(parts.get(i).get(0)) || !part.get(1).equals(parts.get(i).get(1))
-                    || (part.get(2).isNumber() && parts.get(i).get(2).isNumber()
+            if (answer.size() != parts.size()
+                    || !part.isArray()
+                    || part.size() != 3
+                    || !part.get(0).equals(parts.get(i).get(0))
+                    || !part.get(1).equals(parts.get(i).get(1))
+                    || (part.get(2).isNumber()
+                            && parts.get(i).get(2).isNumber()
                             && part.get(2).asLong() != parts.get(i).get(2).asLong())) {
                 throw Unanswered.malformed(
                         "was asked for the transaction " + parts + " and answered another one: " + answer);

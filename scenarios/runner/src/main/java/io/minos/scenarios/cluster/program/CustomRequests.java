@@ -18,7 +18,8 @@ record CustomRequests(Conversation adapter) {
         JsonNode value = request.request() instanceof ArgumentDraw draw ? arguments(request, draw) : request.value();
         if (request.name().equals(ArgumentDraw.REQUEST)) return request.answered(value);
         try {
-            return request.answered(adapter.ask(body(request.name(), request).set(VALUE, value)).get(VALUE));
+            return request.answered(
+                    adapter.ask(body(request.name(), request).set(VALUE, value)).get(VALUE));
         } catch (Unanswered e) {
             if (!JepsenTerms.REFUSALS.contains(e.error().name())) throw e;
             return request.answered(Map.of(JepsenTerms.REFUSAL, e.error().name()));
@@ -26,7 +27,9 @@ record CustomRequests(Conversation adapter) {
     }
 
     private JsonNode arguments(CustomAction request, ArgumentDraw draw) throws Unanswered {
-        ObjectNode body = body(ArgumentDraw.REQUEST, request).put("f", draw.f()).put("seed", draw.seed())
+        ObjectNode body = body(ArgumentDraw.REQUEST, request)
+                .put("f", draw.f())
+                .put("seed", draw.seed())
                 .put("number", draw.number());
         return CustomJson.of(adapter.askUnless(body, ErrorCode.NOT_SUPPORTED).map(drawn -> drawn.get(VALUE)));
     }

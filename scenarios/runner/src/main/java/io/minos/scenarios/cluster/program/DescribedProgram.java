@@ -77,7 +77,8 @@ record DescribedProgram(Programs programs)
         if (programs.version().isEmpty()) {
             return "";
         }
-        CommandResult result = CommandResult.run(programs, "version", programs.version().get(), Map.of());
+        CommandResult result =
+                CommandResult.run(programs, "version", programs.version().get(), Map.of());
         result.failure().ifPresent(failure -> {
             throw new ScenarioException(name() + ": " + failure);
         });
@@ -88,7 +89,10 @@ record DescribedProgram(Programs programs)
 
     @Override
     public Optional<Path> file() {
-        return programs.start().words().stream().findFirst().map(programs.directory()::resolve).filter(Files::isRegularFile);
+        return programs.start().words().stream()
+                .findFirst()
+                .map(programs.directory()::resolve)
+                .filter(Files::isRegularFile);
     }
 
     @Override
@@ -97,11 +101,14 @@ record DescribedProgram(Programs programs)
     }
 
     private Stream<List<String>> starts() {
-        Stream<Template> ofRoles = IntStream.rangeClosed(1, Scenario.NODES_MAX).boxed()
+        Stream<Template> ofRoles = IntStream.rangeClosed(1, Scenario.NODES_MAX)
+                .boxed()
                 .flatMap(number -> Stream.of("n" + number, "b" + number))
                 .flatMap(node -> programs.ofRole(node, "start").stream());
-        return Stream.concat(Stream.of(programs.start()), ofRoles).map(Template::words)
-                .filter(words -> !words.isEmpty()).distinct();
+        return Stream.concat(Stream.of(programs.start()), ofRoles)
+                .map(Template::words)
+                .filter(words -> !words.isEmpty())
+                .distinct();
     }
 
     @Override
@@ -114,12 +121,17 @@ record DescribedProgram(Programs programs)
         commands.forEach((name, command) ->
                 settings.put("cluster." + name, BuildSource.text(command.words(), programs.directory())));
         programs.layout().files().forEach((path, text) -> settings.put("cluster.files." + path, text));
-        programs.layout().lists().entrySet().stream().filter(list -> programs.uses(list.getKey())).forEach(list ->
-                settings.put("cluster.lists." + list.getKey(), list.getValue().of() + " " + list.getValue().ofRole()
-                        + " " + list.getValue().each() + list.getValue().separator().orElse("")));
+        programs.layout().lists().entrySet().stream()
+                .filter(list -> programs.uses(list.getKey()))
+                .forEach(list -> settings.put(
+                        "cluster.lists." + list.getKey(),
+                        list.getValue().of() + " " + list.getValue().ofRole() + " "
+                                + list.getValue().each()
+                                + list.getValue().separator().orElse("")));
         Map<String, String> defaults = new TreeMap<>(flagsWhenJudged());
         if (!defaults.isEmpty()) {
-            settings.put("cluster.profile",
+            settings.put(
+                    "cluster.profile",
                     defaults.entrySet().stream().map(Object::toString).collect(Collectors.joining(" ")));
         }
         return BuildSource.of(name(), programs.directory(), starts().toList(), programs.build(), settings, defaults);
@@ -131,8 +143,12 @@ record DescribedProgram(Programs programs)
             return Optional.of("its file has cluster.attach and no start, so Minos cannot start the store");
         }
         // An adapter that is named by its path may be built by the commands start or setup.
-        return Executables.missing(isSingleNode() ? "cluster.adapter" : "cluster.start", programs.start().words(), programs.directory())
-                .or(() -> Executables.missing("cluster.adapter", programs.adapter().words(), programs.directory())
+        return Executables.missing(
+                        isSingleNode() ? "cluster.adapter" : "cluster.start",
+                        programs.start().words(),
+                        programs.directory())
+                .or(() -> Executables.missing(
+                                "cluster.adapter", programs.adapter().words(), programs.directory())
                         .filter(missing -> !programs.adapter().words().get(0).contains("/")));
     }
 
@@ -143,8 +159,11 @@ record DescribedProgram(Programs programs)
 
     @Override
     public List<String> notJudged() {
-        return Stream.concat(Stream.of("revision", "serializable-reads", "durability"),
-                ReplicatedProgram.super.notJudged().stream()).distinct().toList();
+        return Stream.concat(
+                        Stream.of("revision", "serializable-reads", "durability"),
+                        ReplicatedProgram.super.notJudged().stream())
+                .distinct()
+                .toList();
     }
 
     @Override
@@ -154,7 +173,8 @@ record DescribedProgram(Programs programs)
 
     @Override
     public Optional<String> missingForTearDown() {
-        return programs.commands().containsKey("teardown") ? Optional.empty()
+        return programs.commands().containsKey("teardown")
+                ? Optional.empty()
                 : Optional.of("a command cluster.teardown that deletes all keys under {prefix}");
     }
 
@@ -200,8 +220,13 @@ record DescribedProgram(Programs programs)
         NodeValues.files(programs.layout(), node, settings)
                 .forEach((path, text) -> files.put(node.data().resolve(path), text));
         Map<String, List<String>> values = NodeValues.of(programs.layout(), node, settings);
-        values.putIfAbsent("flags", flags.keySet().stream().filter(flag -> !settings.containsKey(flag)).sorted()
-                .map(flag -> "--" + flag + "=" + flags.get(flag)).toList());
+        values.putIfAbsent(
+                "flags",
+                flags.keySet().stream()
+                        .filter(flag -> !settings.containsKey(flag))
+                        .sorted()
+                        .map(flag -> "--" + flag + "=" + flags.get(flag))
+                        .toList());
         List<String> command = programs.loggedCommand(start, values, files);
         return isSingleNode() ? EmbeddedRelay.node(node.client(), command) : command;
     }
@@ -223,8 +248,11 @@ record DescribedProgram(Programs programs)
      */
     Map<String, String> namedSettings(Map<String, String> flags) {
         Map<String, String> values = new TreeMap<>(ReplicatedProgram.super.flagsWhenJudged());
-        settingRanges().forEach(range -> range.choices().forEach(choice -> choice.forEach((name, value) ->
-                values.putIfAbsent(name, range.choices().stream().allMatch(each -> each.containsKey(name)) ? value : ""))));
+        settingRanges()
+                .forEach(range -> range.choices()
+                        .forEach(choice -> choice.forEach((name, value) -> values.putIfAbsent(
+                                name,
+                                range.choices().stream().allMatch(each -> each.containsKey(name)) ? value : ""))));
         values.keySet().removeIf(name -> !programs.uses(name));
         values.replaceAll(flags::getOrDefault);
         return values;
@@ -240,9 +268,11 @@ record DescribedProgram(Programs programs)
 
     @Override
     public Set<OperatorAction> operatorActions() {
-        return Stream.of(OperatorAction.values()).filter(action -> programs.commands().containsKey(action.text()))
+        return Stream.of(OperatorAction.values())
+                .filter(action -> programs.commands().containsKey(action.text()))
                 .collect(Collectors.toSet());
     }
+
     @Override
     public int peerPorts() {
         return programs.layout().peerPorts().size() - (peersUseClientPort() ? 1 : 0);
@@ -259,7 +289,8 @@ record DescribedProgram(Programs programs)
     }
 
     @Override
-    public StoreNodes nodes(List<NodePlace> places, Predicate<String> runs, Journal journal, Path directory) throws IOException {
+    public StoreNodes nodes(List<NodePlace> places, Predicate<String> runs, Journal journal, Path directory)
+            throws IOException {
         return new ProgramNodes(programs, places, runs, journal, directory);
     }
 

@@ -36,6 +36,7 @@ final class LeaderCommand {
     private final Function<NodePlace, CommandResult> command;
     /** The nodes whose command has not ended yet. A paused node must not collect more and more of them. */
     private final Set<String> pending = ConcurrentHashMap.newKeySet();
+
     private final Map<String, String> failures = new ConcurrentHashMap<>();
     private List<String> last = List.of();
     private long askedNanos = System.nanoTime() - AGE_NANOS_MAX;
@@ -52,7 +53,8 @@ final class LeaderCommand {
 
     /** Returns why the last attempt failed at some node; empty if it failed at none. */
     Optional<String> failure() {
-        return nodes.get().stream().map(NodePlace::name)
+        return nodes.get().stream()
+                .map(NodePlace::name)
                 .flatMap(node -> Stream.ofNullable(failures.get(node)).map(failure -> "at " + node + ", " + failure))
                 .findFirst();
     }
@@ -69,8 +71,10 @@ final class LeaderCommand {
     /** Asks all nodes that have clients at once, and waits for no more of them when a majority agrees. */
     private List<String> poll() {
         BlockingQueue<List<String>> answers = new LinkedBlockingQueue<>();
-        List<NodePlace> asked = nodes.get().stream().filter(node -> !Backends.includes(node.name()))
-                .filter(node -> runs.test(node.name()) && pending.add(node.name())).toList();
+        List<NodePlace> asked = nodes.get().stream()
+                .filter(node -> !Backends.includes(node.name()))
+                .filter(node -> runs.test(node.name()) && pending.add(node.name()))
+                .toList();
         asked.forEach(node -> askInBackground(node, answers));
         Map<List<String>, Integer> votes = new HashMap<>();
         int half = NodeValues.tier(nodes.get().get(0), "n1").size() / 2;
@@ -82,7 +86,10 @@ final class LeaderCommand {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        return votes.entrySet().stream().max(Map.Entry.comparingByValue()).map(Map.Entry::getKey).orElse(List.of());
+        return votes.entrySet().stream()
+                .max(Map.Entry.comparingByValue())
+                .map(Map.Entry::getKey)
+                .orElse(List.of());
     }
 
     private void askInBackground(NodePlace node, BlockingQueue<List<String>> answers) {
@@ -101,12 +108,18 @@ final class LeaderCommand {
         String node = place.name();
         CommandResult result = command.apply(place);
         List<String> lines = result.field().equals("leaders") ? result.lines() : List.of(result.lastLine());
-        List<String> named = result.failure().isPresent() ? List.of()
-                : lines.stream().flatMap(line -> namedIn(line, nodes.get()).stream()).distinct().sorted().toList();
+        List<String> named = result.failure().isPresent()
+                ? List.of()
+                : lines.stream()
+                        .flatMap(line -> namedIn(line, nodes.get()).stream())
+                        .distinct()
+                        .sorted()
+                        .toList();
         boolean gibberish = named.isEmpty() && !result.lastLine().matches("\"\"|null|None|");
-        Optional<String> failure = result.failure().or(() -> Optional.of(
-                "the command " + result.field() + " printed neither the name nor the address of one node" + result.output())
-                .filter(any -> gibberish));
+        Optional<String> failure = result.failure()
+                .or(() -> Optional.of("the command " + result.field()
+                                + " printed neither the name nor the address of one node" + result.output())
+                        .filter(any -> gibberish));
         if (failure.isEmpty()) {
             failures.remove(node);
         } else if (!failure.get().equals(failures.put(node, failure.get()))) {
@@ -118,14 +131,16 @@ final class LeaderCommand {
     /** Returns the node whose name or address the line has; empty if it has none, or those of several nodes. */
     static Optional<String> namedIn(String line, Collection<NodePlace> nodes) {
         Set<String> words = new HashSet<>(Arrays.asList(line.split("[^\\w.:-]+")));
-        List<String> named = nodes.stream().filter(node -> spellings(node, nodes).anyMatch(words::contains))
-                .map(NodePlace::name).toList();
+        List<String> named = nodes.stream()
+                .filter(node -> spellings(node, nodes).anyMatch(words::contains))
+                .map(NodePlace::name)
+                .toList();
         return named.size() == 1 ? Optional.of(named.get(0)) : Optional.empty();
     }
 
     private static Stream<String> spellings(NodePlace node, Collection<NodePlace> nodes) {
-        Stream<InetSocketAddress> proxies = nodes.stream()
-                .flatMap(from -> from.reached().getOrDefault(node.name(), List.of()).stream());
+        Stream<InetSocketAddress> proxies =
+                nodes.stream().flatMap(from -> from.reached().getOrDefault(node.name(), List.of()).stream());
         Stream<InetSocketAddress> own = Stream.concat(Stream.of(node.client()), node.peerPorts().stream());
         Stream<String> ofService = node.peerPorts().stream().map(InetSocketAddress::getHostString);
         Stream<String> byName = node.reached().getOrDefault(node.name(), List.of()).stream()
@@ -133,8 +148,13 @@ final class LeaderCommand {
                 .flatMap(port -> Stream.of(NodeValues.dnsName(port), NodeValues.dnsName(port) + ":" + port.getPort()));
         InetSocketAddress now = NodeValues.current(node.client());
         boolean isLocal = !now.isUnresolved() && now.getAddress().isLoopbackAddress();
-        return Stream.of(Stream.of(node.name(), NodeValues.host(node.client()), NodeValues.host(now)),
-                Stream.of(own, proxies, Stream.of(now)).flatMap(each -> each).map(NodeValues::text),
-                ofService.filter(any -> !isLocal), byName).flatMap(each -> each);
+        return Stream.of(
+                        Stream.of(node.name(), NodeValues.host(node.client()), NodeValues.host(now)),
+                        Stream.of(own, proxies, Stream.of(now))
+                                .flatMap(each -> each)
+                                .map(NodeValues::text),
+                        ofService.filter(any -> !isLocal),
+                        byName)
+                .flatMap(each -> each);
     }
 }

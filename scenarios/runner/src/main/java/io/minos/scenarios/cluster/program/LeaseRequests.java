@@ -24,8 +24,9 @@ record LeaseRequests(Conversation adapter, Written written) {
             return grant(grant);
         } else if (request instanceof LeaseAction.KeepAlive renewal) {
             long ttl = granted(renewal.lease()).ttlSeconds();
-            boolean alive = adapter.askUnless(body("lease_renew", renewal.lease()).put("ttl", ttl),
-                    ErrorCode.KEY_DOES_NOT_EXIST).isPresent();
+            boolean alive = adapter.askUnless(
+                            body("lease_renew", renewal.lease()).put("ttl", ttl), ErrorCode.KEY_DOES_NOT_EXIST)
+                    .isPresent();
             return new LeaseAction.KeepAlive(renewal.lease(), alive ? ttl : 0);
         } else if (request instanceof LeaseAction.Revoke revoke) {
             ask(body("lease_revoke", revoke.lease()));
@@ -33,15 +34,19 @@ record LeaseRequests(Conversation adapter, Written written) {
         } else if (request instanceof LeaseAction.Put put) {
             written.by(Programs.LEASE, put.key());
             written.attach(put.key() + "=" + put.value(), put.lease());
-            ask(body("lease_put", put.lease()).put("key", put.key())
+            ask(body("lease_put", put.lease())
+                    .put("key", put.key())
                     .set("value", written.sent(put.key(), put.value())));
             return put;
         } else if (request instanceof LockAction.Try attempt) {
             return lock(attempt);
         } else if (request instanceof LockAction.Release release) {
             String lock = release.key().substring(0, release.key().lastIndexOf('/') + 1);
-            boolean held = adapter.askUnless(body("unlock", written.leaseOf(release.key())).put("lock", name(lock)),
-                    ErrorCode.KEY_DOES_NOT_EXIST, ErrorCode.PRECONDITION_FAILED).isPresent();
+            boolean held = adapter.askUnless(
+                            body("unlock", written.leaseOf(release.key())).put("lock", name(lock)),
+                            ErrorCode.KEY_DOES_NOT_EXIST,
+                            ErrorCode.PRECONDITION_FAILED)
+                    .isPresent();
             return new LockAction.Release(release.key(), held ? 1L : 0L);
         }
         throw new IllegalArgumentException("adapters have no message for this: " + request.says());
@@ -64,10 +69,17 @@ record LeaseRequests(Conversation adapter, Written written) {
         written.by(Programs.LOCK, attempt.key());
         written.attach(attempt.key(), attempt.lease());
         try {
-            JsonNode token = ask(body("lock", attempt.lease()).put("lock", name(attempt.lock()))).path("token");
+            JsonNode token = ask(body("lock", attempt.lease()).put("lock", name(attempt.lock())))
+                    .path("token");
             Long given = token.isMissingNode() || token.isNull() ? null : adapter.integer(token, "a fencing token");
-            return new LockAction.Try(attempt.lock(), attempt.key(), attempt.lease(), true, given == null ? 0 : given,
-                    new Seen(new Kv(attempt.key(), "")), given);
+            return new LockAction.Try(
+                    attempt.lock(),
+                    attempt.key(),
+                    attempt.lease(),
+                    true,
+                    given == null ? 0 : given,
+                    new Seen(new Kv(attempt.key(), "")),
+                    given);
         } catch (Unanswered e) {
             if (ErrorCode.PRECONDITION_FAILED.is(e.error())) {
                 return new LockAction.Try(attempt.lock(), attempt.key(), attempt.lease(), false, 0, Seen.MISSING);
@@ -84,9 +96,11 @@ record LeaseRequests(Conversation adapter, Written written) {
     /** Returns the keys below a prefix, each with the lease with which Minos wrote its value. */
     List<Kv> list(String prefix) throws Unanswered {
         return adapter.valueByKey(Message.body("list").put("prefix", prefix)).properties().stream()
-                .filter(key -> !key.getValue().isNull()).map(key -> written.told(key.getKey(), key.getValue()))
+                .filter(key -> !key.getValue().isNull())
+                .map(key -> written.told(key.getKey(), key.getValue()))
                 .map(kv -> new Kv(kv.key(), kv.value(), 0, 0, 0, written.leaseOf(kv.key() + "=" + kv.value())))
-                .sorted(Comparator.comparing(Kv::key)).toList();
+                .sorted(Comparator.comparing(Kv::key))
+                .toList();
     }
 
     private ObjectNode body(String type, long lease) {

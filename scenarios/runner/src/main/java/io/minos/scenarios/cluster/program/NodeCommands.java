@@ -44,19 +44,28 @@ final class NodeCommands {
     private volatile UnaryOperator<NodePlace> current = UnaryOperator.identity();
     /** By node, how long its ready command took at the first start. */
     private final Map<String, Duration> readyTimes = new ConcurrentHashMap<>();
+
     private boolean setUp;
     private boolean leaderWorks;
     private Optional<Long> leaderTriedNanos = Optional.empty();
 
     /** @param direct is told when a command runs, since it may dial the nodes past the proxies */
-    NodeCommands(Programs programs, List<NodePlace> places, Predicate<String> runs, Supplier<DirectAccess> direct,
+    NodeCommands(
+            Programs programs,
+            List<NodePlace> places,
+            Predicate<String> runs,
+            Supplier<DirectAccess> direct,
             Path logs) {
         this.logs = logs;
         this.programs = programs;
         this.places = List.copyOf(places.subList(0, places.get(0).reached().size())); // A spare node starts later.
         this.direct = direct;
-        leader = new LeaderCommand(() -> places.stream().map(this::current).toList(), runs, node -> programs.leaders()
-                .map(all -> run("leaders", all, node)).orElseGet(() -> run("leader", programs.leader().orElseThrow(), node)));
+        leader = new LeaderCommand(
+                () -> places.stream().map(this::current).toList(),
+                runs,
+                node -> programs.leaders()
+                        .map(all -> run("leaders", all, node))
+                        .orElseGet(() -> run("leader", programs.leader().orElseThrow(), node)));
         setUp = programs.setup().isEmpty();
         leaderWorks = programs.leader().isEmpty() && programs.leaders().isEmpty();
     }
@@ -88,9 +97,12 @@ final class NodeCommands {
         others.forEach((name, value) -> values.put(name, List.of(value)));
         CommandResult result = direct.get().during(() -> CommandResult.run(programs, field, command, values));
         // A setup that exits with 0 may still be the reason why the cluster never serves.
-        if (!result.ended().text().isBlank() && (field.equals("setup") || result.failure().isPresent())) {
+        if (!result.ended().text().isBlank()
+                && (field.equals("setup") || result.failure().isPresent())) {
             try {
-                Artifacts.replace(output(field, node), Secrets.maskedMessage(result.ended().text()));
+                Artifacts.replace(
+                        output(field, node),
+                        Secrets.maskedMessage(result.ended().text()));
             } catch (IOException e) {
                 log.warn("cannot keep the output of the command {}: {}", field, e.toString());
             }
@@ -130,7 +142,10 @@ final class NodeCommands {
                         + NodeValues.text(place.client()));
             }
         }
-        NodePlace first = places.stream().filter(place -> !Backends.includes(place.name())).findFirst().orElseThrow();
+        NodePlace first = places.stream()
+                .filter(place -> !Backends.includes(place.name()))
+                .findFirst()
+                .orElseThrow();
         run("setup", programs.setup().orElseThrow(), first).failure().ifPresent(failure -> {
             Path output = output("setup", first);
             throw new HarnessFailure(failure + (Files.exists(output) ? "; its output is in " + output : ""));
@@ -159,9 +174,15 @@ final class NodeCommands {
 
     /** Returns whether the ready command succeeds within this time beyond its usual one; empty if there is none. */
     Optional<Boolean> isReady(NodePlace node, Duration within) {
-        Duration limit = within.plus(readyTimes.getOrDefault(node.name(), Duration.ZERO).multipliedBy(2));
-        return readyCommand(node).map(ready -> programs.commandOf(ready, values(node)))
-                .map(command -> direct.get().during(() -> Exec.ask(command, limit)).status().orElse(1) == 0);
+        Duration limit =
+                within.plus(readyTimes.getOrDefault(node.name(), Duration.ZERO).multipliedBy(2));
+        return readyCommand(node)
+                .map(ready -> programs.commandOf(ready, values(node)))
+                .map(command -> direct.get()
+                                .during(() -> Exec.ask(command, limit))
+                                .status()
+                                .orElse(1)
+                        == 0);
     }
 
     /** Tries the leader command when the last node serves: one that never works would misdirect every fault. */

@@ -27,8 +27,12 @@ final class NodeValues {
         values.put("data", List.of(node.data().toAbsolutePath().toString()));
         List<String> nodes = List.copyOf(node.reached().keySet());
         values.put("nodes", List.of(Integer.toString(tier(node, node.name()).size())));
-        layout.lists().forEach((name, list) -> values.put(name, list.words(
-                list.select(nodes, node.name()).stream().map(other -> reached(layout, node, other)).toList())));
+        layout.lists()
+                .forEach((name, list) -> values.put(
+                        name,
+                        list.words(list.select(nodes, node.name()).stream()
+                                .map(other -> reached(layout, node, other))
+                                .toList())));
         return values;
     }
 
@@ -53,25 +57,37 @@ final class NodeValues {
         return addresses(layout, from, other, ports.get(0), ports);
     }
 
-    private static Map<String, String> addresses(NodeLayout layout, NodePlace from, String node,
-            InetSocketAddress first, List<InetSocketAddress> ports) {
+    private static Map<String, String> addresses(
+            NodeLayout layout, NodePlace from, String node, InetSocketAddress first, List<InetSocketAddress> ports) {
         Map<String, String> values = new HashMap<>(identity(from, node, first));
-        values.put(NodeLayout.DNS_NAME, dnsName(from.reached().getOrDefault(node, List.of(first)).get(0)));
+        values.put(
+                NodeLayout.DNS_NAME,
+                dnsName(from.reached().getOrDefault(node, List.of(first)).get(0)));
         for (int i = 0; i < Math.min(ports.size(), layout.peerPorts().size()); i++) {
-            values.put(NodeLayout.placeholder(layout.peerPorts().get(i)), Integer.toString(ports.get(i).getPort()));
+            values.put(
+                    NodeLayout.placeholder(layout.peerPorts().get(i)),
+                    Integer.toString(ports.get(i).getPort()));
         }
         return values;
     }
 
     static Map<String, String> identity(NodePlace from, String node, InetSocketAddress address) {
         int id = tier(from, node).indexOf(node) + 1;
-        return Map.of("name", node, "id", Integer.toString(id), "host", host(address),
-                "port", Integer.toString(address.getPort()));
+        return Map.of(
+                "name",
+                node,
+                "id",
+                Integer.toString(id),
+                "host",
+                host(address),
+                "port",
+                Integer.toString(address.getPort()));
     }
 
     /** Returns the backends if the node is one, and else the other nodes. */
     static List<String> tier(NodePlace from, String node) {
-        return from.reached().keySet().stream().filter(one -> Backends.includes(one) == Backends.includes(node))
+        return from.reached().keySet().stream()
+                .filter(one -> Backends.includes(one) == Backends.includes(node))
                 .toList();
     }
 
@@ -81,7 +97,9 @@ final class NodeValues {
 
     /** Returns the IP address, or the name of a host whose address may change. */
     static String host(InetSocketAddress address) {
-        return address.isUnresolved() ? address.getHostString() : address.getAddress().getHostAddress();
+        return address.isUnresolved()
+                ? address.getHostString()
+                : address.getAddress().getHostAddress();
     }
 
     /** Returns the name by which nodes look each other up if the run has a name server, and else the {@link #host}. */

@@ -38,9 +38,14 @@ final class ObjectRequests {
         } else if (request instanceof ObjectAction.Balances read) {
             return new ObjectAction.Balances(read.keys(), balances(read.keys()));
         } else if (request instanceof ObjectAction.Transfer transfer) {
-            ObjectNode body = Message.body("transfer").put("from", transfer.from()).put("to", transfer.to())
+            ObjectNode body = Message.body("transfer")
+                    .put("from", transfer.from())
+                    .put("to", transfer.to())
                     .put("amount", transfer.amount());
-            return new ObjectAction.Transfer(transfer.from(), transfer.to(), transfer.amount(),
+            return new ObjectAction.Transfer(
+                    transfer.from(),
+                    transfer.to(),
+                    transfer.amount(),
                     adapter.askUnless(body, ErrorCode.PRECONDITION_FAILED).isPresent());
         } else if (request instanceof ObjectAction.CounterAdd add) {
             written.by(Programs.COUNTER, add.key());
@@ -82,8 +87,8 @@ final class ObjectRequests {
 
     private ObjectAction.Elements elements(String key, JsonNode list) throws Unanswered {
         if (!list.isArray() && !list.isNull()) {
-            throw Unanswered.malformed("answered " + list + " for the list " + key
-                    + ", which must be an array or null");
+            throw Unanswered.malformed(
+                    "answered " + list + " for the list " + key + ", which must be an array or null");
         }
         List<String> elements = new ArrayList<>();
         list.forEach(element -> elements.add(Written.text(element)));
@@ -108,8 +113,8 @@ final class ObjectRequests {
         List<ObjectAction.Balance> balances = new ArrayList<>();
         for (Map.Entry<String, JsonNode> account : adapter.valueByKey(body).properties()) {
             if (!account.getValue().isNull()) {
-                balances.add(new ObjectAction.Balance(account.getKey(),
-                        adapter.integer(account.getValue(), "the balance of " + account.getKey())));
+                balances.add(new ObjectAction.Balance(
+                        account.getKey(), adapter.integer(account.getValue(), "the balance of " + account.getKey())));
             }
         }
         return balances;
@@ -131,9 +136,12 @@ final class ObjectRequests {
             balances(bank).forEach(account -> found.add(new Kv(account.account(), Long.toString(account.balance()))));
         }
         for (List<String> group : groups(Programs.TXN_LIST_APPEND, prefix)) {
-            Iterator<ObjectAction.Elements> lists =
-                    lists(group.stream().map(key -> new ObjectAction.ListOp(key, null)).toList()).iterator();
-            group.forEach(key -> found.add(new Kv(key, StoredValues.ofList(lists.next().elements()))));
+            Iterator<ObjectAction.Elements> lists = lists(group.stream()
+                            .map(key -> new ObjectAction.ListOp(key, null))
+                            .toList())
+                    .iterator();
+            group.forEach(key ->
+                    found.add(new Kv(key, StoredValues.ofList(lists.next().elements()))));
         }
         found.removeIf(list -> list.value().isEmpty());
         return found;
@@ -141,7 +149,9 @@ final class ObjectRequests {
 
     /** Returns the keys that transactions use together. */
     private Collection<List<String>> groups(String speech, String prefix) {
-        return written.keys(speech, prefix).stream().collect(Collectors.groupingBy(
-                key -> key.substring(0, key.lastIndexOf('/') + 1), TreeMap::new, Collectors.toList())).values();
+        return written.keys(speech, prefix).stream()
+                .collect(Collectors.groupingBy(
+                        key -> key.substring(0, key.lastIndexOf('/') + 1), TreeMap::new, Collectors.toList()))
+                .values();
     }
 }

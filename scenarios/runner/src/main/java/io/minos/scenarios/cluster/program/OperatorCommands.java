@@ -28,8 +28,11 @@ record OperatorCommands(Programs programs, NodeCommands commands, Map<String, No
     public Map<String, Boolean> members(String node) throws IOException {
         Map<String, Boolean> members = new TreeMap<>();
         List<NodePlace> now = places.values().stream().map(commands::current).toList();
-        run("members", node, Map.of()).lines().forEach(line -> LeaderCommand.namedIn(line, now)
-                .ifPresent(member -> members.put(member, !LEARNER.matcher(line).find())));
+        run("members", node, Map.of())
+                .lines()
+                .forEach(line -> LeaderCommand.namedIn(line, now)
+                        .ifPresent(member ->
+                                members.put(member, !LEARNER.matcher(line).find())));
         return members;
     }
 
@@ -57,8 +60,11 @@ record OperatorCommands(Programs programs, NodeCommands commands, Map<String, No
     }
 
     private String run(String name, String node, Map<String, String> values) throws IOException {
-        CommandResult result = commands.run("operators." + name, Objects.requireNonNull(programs.commands().get(name)),
-                Objects.requireNonNull(places.get(node)), values);
+        CommandResult result = commands.run(
+                "operators." + name,
+                Objects.requireNonNull(programs.commands().get(name)),
+                Objects.requireNonNull(places.get(node)),
+                values);
         if (result.failure().isPresent()) {
             throw new IOException(result.failure().get());
         }

@@ -42,7 +42,13 @@ public final class ProgramKind implements StoreKind {
 
     @Override
     public Set<Capability> capabilitiesOnceInstalled() {
-        return Set.of(Capability.LEADER, Capability.CLOCKS, Capability.NAMES, Capability.MEMBERS, Capability.OPERATORS,
-                Capability.STANDBYS, Capability.DECLARED_ACTIONS);
+        return Set.of(
+                Capability.LEADER,
+                Capability.CLOCKS,
+                Capability.NAMES,
+                Capability.MEMBERS,
+                Capability.OPERATORS,
+                Capability.STANDBYS,
+                Capability.DECLARED_ACTIONS);
     }
 }

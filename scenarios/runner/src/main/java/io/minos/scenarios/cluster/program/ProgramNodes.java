@@ -48,6 +48,7 @@ final class ProgramNodes implements StoreNodes, RunKeys.Clients, AdapterStarts, 
     private static final int PUT_BYTES_MAX = 32 * 1024;
     /** How long a node that listens is tried, by what its adapter does: whoever wrote it waits for the reason. */
     private static final Duration ENDS_MAX = Duration.ofSeconds(5);
+
     private static final Duration HANGS_MAX = Duration.ofSeconds(15);
     private static final Duration FAILS_MAX = Duration.ofSeconds(30);
 
@@ -61,6 +62,7 @@ final class ProgramNodes implements StoreNodes, RunKeys.Clients, AdapterStarts, 
     private final NodeCommands commands;
     /** The nodes that form the cluster, without the backends and a spare one. */
     private final List<String> founders;
+
     private final LeaderRedirect redirect;
     private final Written written = new Written();
     private final Set<String> unsupported = ConcurrentHashMap.newKeySet();
@@ -69,16 +71,20 @@ final class ProgramNodes implements StoreNodes, RunKeys.Clients, AdapterStarts, 
     private final AtomicLong tried = new AtomicLong();
     /** The nodes that refused their last trial as temporarily unavailable. */
     private final Set<String> refusing = ConcurrentHashMap.newKeySet();
+
     private volatile boolean leaderOnly;
     private volatile Optional<RunKeys> runKeys = Optional.empty();
     private volatile Supplier<List<Operation>> probes = List::of;
     /** The nodes that have ever passed a trial. */
     private final Set<String> served = ConcurrentHashMap.newKeySet();
+
     private volatile DirectAccess direct = DirectAccess.UNWATCHED;
 
-    ProgramNodes(Programs programs, List<NodePlace> places, Predicate<String> runs, Journal journal, Path directory) throws IOException {
+    ProgramNodes(Programs programs, List<NodePlace> places, Predicate<String> runs, Journal journal, Path directory)
+            throws IOException {
         this.programs = programs;
-        this.places = places.stream().collect(Collectors.toMap(NodePlace::name, place -> place, (one, other) -> one, LinkedHashMap::new));
+        this.places = places.stream()
+                .collect(Collectors.toMap(NodePlace::name, place -> place, (one, other) -> one, LinkedHashMap::new));
         this.journal = journal;
         this.founders = NodeValues.tier(places.get(0), "n1");
         this.redirect = new LeaderRedirect(founders, ErrorCode.TEMPORARILY_UNAVAILABLE.text());
@@ -166,8 +172,9 @@ final class ProgramNodes implements StoreNodes, RunKeys.Clients, AdapterStarts, 
     @Override
     public Optional<String> tearDown(String node) {
         NodePlace place = place(node);
-        return runKeys.flatMap(keys -> keys.remove(prefix -> commands
-                .run("teardown", programs.commands().get("teardown"), place, Map.of("prefix", prefix)).failure(),
+        return runKeys.flatMap(keys -> keys.remove(
+                prefix -> commands.run("teardown", programs.commands().get("teardown"), place, Map.of("prefix", prefix))
+                        .failure(),
                 new AdapterStore(programs, adapters, written, place, place.client(), direct, TRY_WITHIN)));
     }
 
@@ -182,7 +189,8 @@ final class ProgramNodes implements StoreNodes, RunKeys.Clients, AdapterStarts, 
             reasons.remove(node);
             return isOver(node, commands.awaitReady(place(node)));
         }
-        return isOver(node, commands.awaitSetup()) && servesClients(node)
+        return isOver(node, commands.awaitSetup())
+                && servesClients(node)
                 && isOver(node, commands.awaitLeaderCommand(place(node)));
     }
 
@@ -211,8 +219,11 @@ final class ProgramNodes implements StoreNodes, RunKeys.Clients, AdapterStarts, 
         if (!leaderOnly && (served.size() > 1 || troubledFor(follower).compareTo(REFUSES_MIN) < 0)) {
             return false;
         }
-        List<String> others = founders.stream().filter(node -> !node.equals(follower)).toList();
-        long serving = others.stream().filter(node -> direct.during(() -> problem(node)).isEmpty()).count();
+        List<String> others =
+                founders.stream().filter(node -> !node.equals(follower)).toList();
+        long serving = others.stream()
+                .filter(node -> direct.during(() -> problem(node)).isEmpty())
+                .count();
         leaderOnly |= serving == 1 && refusing.size() == others.size();
         return leaderOnly && serving > 0;
     }
@@ -246,11 +257,17 @@ final class ProgramNodes implements StoreNodes, RunKeys.Clients, AdapterStarts, 
         String key = SystemUnderTest.OWN_PREFIX + "first-" + node;
         String value = "w" + tried.incrementAndGet();
         Store store = connect(node, place(node).client(), TRY_WITHIN);
-        for (Operation operation : !Requests.hasKeys(programs.speaks()) ? probes.get() : List.of(
-                Operation.request(new Action.Write(key, value)), Operation.request(new Action.Read(key)),
-                Operation.request(new Action.Cas(key, value, "w" + tried.incrementAndGet())))) {
-            Optional<CallError> error = isAsked(operation) ? journal.perform(node, store, operation).join().problem() : Optional.empty();
-            if (error.filter(ErrorCode.NOT_SUPPORTED::is).isPresent() && operation.f().equals(F.CAS)) {
+        for (Operation operation : !Requests.hasKeys(programs.speaks())
+                ? probes.get()
+                : List.of(
+                        Operation.request(new Action.Write(key, value)),
+                        Operation.request(new Action.Read(key)),
+                        Operation.request(new Action.Cas(key, value, "w" + tried.incrementAndGet())))) {
+            Optional<CallError> error = isAsked(operation)
+                    ? journal.perform(node, store, operation).join().problem()
+                    : Optional.empty();
+            if (error.filter(ErrorCode.NOT_SUPPORTED::is).isPresent()
+                    && operation.f().equals(F.CAS)) {
                 unsupported.add(F.CAS);
             } else if (error.isPresent()) {
                 return error;
@@ -260,7 +277,8 @@ final class ProgramNodes implements StoreNodes, RunKeys.Clients, AdapterStarts, 
     }
 
     private boolean isAsked(Operation operation) {
-        return answers(operation) && (!operation.f().equals(F.CAS) || programs.speaks().contains(Programs.LIN_KV));
+        return answers(operation)
+                && (!operation.f().equals(F.CAS) || programs.speaks().contains(Programs.LIN_KV));
     }
 
     /** @throws HarnessFailure this has been so for too long */
@@ -282,14 +300,20 @@ final class ProgramNodes implements StoreNodes, RunKeys.Clients, AdapterStarts, 
         }
         // A backend has no adapter, and an adapter that routes its requests may ask another node.
         Optional<Boolean> ready = Backends.includes(node) || new DescribedProgram(programs).clientRouting()
-                ? commands.isReady(place(node), within) : Optional.empty();
+                ? commands.isReady(place(node), within)
+                : Optional.empty();
         if (ready.isPresent()) {
             return ready.get();
         }
-        Optional<Operation> probe = !Requests.hasKeys(programs.speaks()) ? probes.get().stream().reduce((write, read) -> read)
+        Optional<Operation> probe = !Requests.hasKeys(programs.speaks())
+                ? probes.get().stream().reduce((write, read) -> read)
                 : Optional.of(Operation.request(new Action.Read(SystemUnderTest.OWN_PREFIX + "first-" + node)));
-        return probe.flatMap(request -> connect(node, place(node).client(), within).perform(request).join().problem())
-                .filter(AdapterStore::isSilence).isEmpty();
+        return probe.flatMap(request -> connect(node, place(node).client(), within)
+                        .perform(request)
+                        .join()
+                        .problem())
+                .filter(AdapterStore::isSilence)
+                .isEmpty();
     }
 
     @Override
@@ -318,7 +342,11 @@ final class ProgramNodes implements StoreNodes, RunKeys.Clients, AdapterStarts, 
         if (value.length > PUT_BYTES_MAX) {
             return Optional.of("the store has no quota that could be filled");
         }
-        return connect(node, place(node).client(), PUT_WITHIN).perform(Operation.request(new Action.Write(key, "x".repeat(value.length)))).join().problem().map(CallError::toString);
+        return connect(node, place(node).client(), PUT_WITHIN)
+                .perform(Operation.request(new Action.Write(key, "x".repeat(value.length))))
+                .join()
+                .problem()
+                .map(CallError::toString);
     }
 
     @Override
@@ -326,10 +354,15 @@ final class ProgramNodes implements StoreNodes, RunKeys.Clients, AdapterStarts, 
         if (Backends.includes(node) || runKeys.isPresent()) return Optional.empty();
         List<ObjectNode> bodies = new ArrayList<>();
         try {
-            new Requests(body -> {
-                bodies.add(body);
-                throw new Unanswered(new CallError(Adapter.TIMEOUT, true, "the request is only written down"));
-            }, programs.speaks(), written).told(read);
+            new Requests(
+                            body -> {
+                                bodies.add(body);
+                                throw new Unanswered(
+                                        new CallError(Adapter.TIMEOUT, true, "the request is only written down"));
+                            },
+                            programs.speaks(),
+                            written)
+                    .told(read);
         } catch (Unanswered expected) {
             // The first message is the one that asks for the key.
         }

@@ -45,8 +45,11 @@ record Requests(Conversation adapter, Set<String> speaks, Written written) {
             Programs.LOCK, List.of(F.LEASE_GRANT, F.LEASE_KEEP_ALIVE, F.LEASE_REVOKE, F.LOCK_TRY, F.LOCK_RELEASE));
 
     static boolean supports(Set<String> speaks, String f) {
-        return f.equals(F.CUSTOM) || (List.of(F.READ, F.WRITE, F.FINAL_READ).contains(f) && hasKeys(speaks))
-                || speaks.stream().anyMatch(word -> OPERATIONS.getOrDefault(word, List.of(word)).contains(f));
+        return f.equals(F.CUSTOM)
+                || (List.of(F.READ, F.WRITE, F.FINAL_READ).contains(f) && hasKeys(speaks))
+                || speaks.stream()
+                        .anyMatch(word ->
+                                OPERATIONS.getOrDefault(word, List.of(word)).contains(f));
     }
 
     static boolean hasKeys(Set<String> speaks) {
@@ -59,8 +62,10 @@ record Requests(Conversation adapter, Set<String> speaks, Written written) {
      */
     static boolean hasMessage(Action request, Written written) {
         return !(request instanceof Action.Cas cas && cas.expect() == null
-                || request instanceof Action.Txn txn && txn.micros().stream().anyMatch(Action.Micro.Delete.class::isInstance)
-                || request instanceof LeaseAction.Grant grant && written.lease(grant.lease()).isPresent());
+                || request instanceof Action.Txn txn
+                        && txn.micros().stream().anyMatch(Action.Micro.Delete.class::isInstance)
+                || request instanceof LeaseAction.Grant grant
+                        && written.lease(grant.lease()).isPresent());
     }
 
     Action told(Operation operation) throws Unanswered {
@@ -84,9 +89,11 @@ record Requests(Conversation adapter, Set<String> speaks, Written written) {
         } else if (asked instanceof LeaseAction || asked instanceof LockAction) {
             return new LeaseRequests(adapter, written).told(asked);
         } else if (asked instanceof Action.Range range) {
-            boolean lists = operation.f().equals(F.RANGE) && speaks.contains(Programs.LEASE)
+            boolean lists = operation.f().equals(F.RANGE)
+                    && speaks.contains(Programs.LEASE)
                     && written.keys(Programs.LOCK, range.prefix()).isEmpty();
-            List<Kv> kvs = operation.f().equals(F.MEMBERS) ? elements(range.prefix())
+            List<Kv> kvs = operation.f().equals(F.MEMBERS)
+                    ? elements(range.prefix())
                     : lists ? new LeaseRequests(adapter, written).list(range.prefix()) : everything(range.prefix());
             return new Action.Range(range.prefix(), range.serializable(), kvs, kvs.size());
         }
@@ -96,7 +103,10 @@ record Requests(Conversation adapter, Set<String> speaks, Written written) {
 
     private Seen read(String key) throws Unanswered {
         if (!speaks.contains(Programs.LIN_KV)) {
-            return ((Action.Micro.Read) txn(List.of(new Action.Micro.Read(key, null))).micros().get(0)).seen();
+            return ((Action.Micro.Read) txn(List.of(new Action.Micro.Read(key, null)))
+                            .micros()
+                            .get(0))
+                    .seen();
         }
         try {
             return seen(key, adapter.value(Message.body("read").put(KEY, key)));
@@ -163,7 +173,10 @@ record Requests(Conversation adapter, Set<String> speaks, Written written) {
         List<Action.Micro> told = new ArrayList<>();
         for (int i = 0; i < micros.size(); i++) {
             JsonNode part = answer.get(i);
-            told.add(micros.get(i) instanceof Action.Micro.Read read ? new Action.Micro.Read(read.key(), seen(read.key(), part.get(2))) : micros.get(i));
+            told.add(
+                    micros.get(i) instanceof Action.Micro.Read read
+                            ? new Action.Micro.Read(read.key(), seen(read.key(), part.get(2)))
+                            : micros.get(i));
         }
         return new Action.Txn(told);
     }
@@ -188,7 +201,9 @@ record Requests(Conversation adapter, Set<String> speaks, Written written) {
         for (String key : written.keys(Programs.LIN_KV, prefix)) {
             add(found, read(key));
         }
-        List<Action.Micro> reads = written.keys(Programs.TXN_RW_REGISTER, prefix).stream().<Action.Micro>map(key -> new Action.Micro.Read(key, null)).toList();
+        List<Action.Micro> reads = written.keys(Programs.TXN_RW_REGISTER, prefix).stream()
+                .<Action.Micro>map(key -> new Action.Micro.Read(key, null))
+                .toList();
         if (!reads.isEmpty()) {
             txn(reads).micros().forEach(micro -> add(found, ((Action.Micro.Read) micro).seen()));
         }

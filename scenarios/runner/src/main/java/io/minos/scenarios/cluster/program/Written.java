@@ -60,12 +60,16 @@ final class Written {
 
     /** Those below a prefix that were written so, in order. */
     List<String> keys(String speech, String prefix) {
-        return speeches.subMap(prefix, prefix + Character.MAX_VALUE).entrySet().stream().filter(key -> key.getValue().equals(speech)).map(Map.Entry::getKey).toList();
+        return speeches.subMap(prefix, prefix + Character.MAX_VALUE).entrySet().stream()
+                .filter(key -> key.getValue().equals(speech))
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     /** Returns whether a message can read something that was written below the prefix. Locks cannot be read. */
     boolean hasReadableKeys(String prefix) {
-        return !speeches.subMap(prefix, prefix + Character.MAX_VALUE).values().stream().allMatch(Programs.LOCK::equals);
+        return !speeches.subMap(prefix, prefix + Character.MAX_VALUE).values().stream()
+                .allMatch(Programs.LOCK::equals);
     }
 
     /** A value as it is sent. */
@@ -75,20 +79,29 @@ final class Written {
             return JsonNodeFactory.instance.numberNode(new BigInteger(value));
         }
         Matcher parts = LETTERS_AND_NUMBER.matcher(value);
-        boolean isNumber = parts.matches() && letters.computeIfAbsent(key, any -> parts.group(1)).equals(parts.group(1));
+        boolean isNumber = parts.matches()
+                && letters.computeIfAbsent(key, any -> parts.group(1)).equals(parts.group(1));
         if (isNumber) edges.remove(new Kv(key, parts.group(2))); // A later segment uses the key again.
-        return isNumber ? JsonNodeFactory.instance.numberNode(Long.parseLong(parts.group(2))) : JsonNodeFactory.instance.textNode(value);
+        return isNumber
+                ? JsonNodeFactory.instance.numberNode(Long.parseLong(parts.group(2)))
+                : JsonNodeFactory.instance.textNode(value);
     }
 
     /** A value as it comes back; a number may have become a text, or a fraction of nothing. */
     Kv told(String key, JsonNode value) {
         String text = text(value);
         if (edges.contains(new Kv(key, text))) return new Kv(key, text);
-        return new Kv(key, LETTERS_AND_NUMBER.matcher(text).matches() && Character.isDigit(text.charAt(0)) ? letters.getOrDefault(key, "") + text : text);
+        return new Kv(
+                key,
+                LETTERS_AND_NUMBER.matcher(text).matches() && Character.isDigit(text.charAt(0))
+                        ? letters.getOrDefault(key, "") + text
+                        : text);
     }
 
     static String text(JsonNode value) {
-        return value.isNumber() && value.canConvertToExactIntegral() ? value.bigIntegerValue().toString() : value.isTextual() ? value.asText() : value.toString();
+        return value.isNumber() && value.canConvertToExactIntegral()
+                ? value.bigIntegerValue().toString()
+                : value.isTextual() ? value.asText() : value.toString();
     }
 
     /** An element of a set as it is sent: the number of its value, which no other has. */

@@ -24,15 +24,26 @@ final class BaselineEdit {
     static String withLabels(String yaml, int place, List<String> labels) {
         if (labels.isEmpty()) return yaml;
         Node all = field((MappingNode) new Yaml().compose(new StringReader(yaml)), BaselineFile.ACCEPTED)
-                .orElseThrow().getValueNode();
-        var entry = (MappingNode) (all instanceof SequenceNode list ? list.getValue().get(place) : all);
-        String inline = labels.stream().map(label -> new TextNode(label).toString()).collect(Collectors.joining(", "));
+                .orElseThrow()
+                .getValueNode();
+        var entry = (MappingNode)
+                (all instanceof SequenceNode list ? list.getValue().get(place) : all);
+        String inline =
+                labels.stream().map(label -> new TextNode(label).toString()).collect(Collectors.joining(", "));
         String newline = yaml.contains("\r\n") ? "\r\n" : "\n";
         Node with = field(entry, BaselineFile.WITH).map(NodeTuple::getValueNode).orElse(null);
         if (with == null) {
-            Mark reason = field(entry, BaselineFile.REASON).map(NodeTuple::getKeyNode).orElse(entry).getStartMark();
-            return inserted(yaml, offset(yaml, reason), "with: [" + inline + "]"
-                    + (entry.getFlowStyle() == FlowStyle.FLOW ? ", " : newline + " ".repeat(reason.getColumn())));
+            Mark reason = field(entry, BaselineFile.REASON)
+                    .map(NodeTuple::getKeyNode)
+                    .orElse(entry)
+                    .getStartMark();
+            return inserted(
+                    yaml,
+                    offset(yaml, reason),
+                    "with: [" + inline + "]"
+                            + (entry.getFlowStyle() == FlowStyle.FLOW
+                                    ? ", "
+                                    : newline + " ".repeat(reason.getColumn())));
         }
         if (!(with instanceof SequenceNode list) || list.getValue().isEmpty()) {
             return yaml.substring(0, offset(yaml, with.getStartMark())).stripTrailing() + " [" + inline + "]"
@@ -41,14 +52,17 @@ final class BaselineEdit {
         int end = offset(yaml, list.getValue().get(list.getValue().size() - 1).getEndMark());
         if (list.getFlowStyle() == FlowStyle.FLOW) return inserted(yaml, end, ", " + inline);
         String item = newline + " ".repeat(list.getStartMark().getColumn()) + "- ";
-        return inserted(yaml, (yaml + newline).indexOf(newline, end),
+        return inserted(
+                yaml,
+                (yaml + newline).indexOf(newline, end),
                 labels.stream().map(label -> item + YamlOutput.quoted(label)).collect(Collectors.joining()));
     }
 
     private static Optional<NodeTuple> field(MappingNode map, Key<?> wanted) {
         return map.getValue().stream()
                 .filter(field -> field.getKeyNode() instanceof ScalarNode key
-                        && key.getValue().equalsIgnoreCase(wanted.name())).findFirst();
+                        && key.getValue().equalsIgnoreCase(wanted.name()))
+                .findFirst();
     }
 
     private static int offset(String yaml, Mark mark) {

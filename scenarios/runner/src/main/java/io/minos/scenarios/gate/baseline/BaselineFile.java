@@ -30,28 +30,44 @@ public final class BaselineFile {
             Types.TEXT.map(String::strip, text -> text).check(text -> !text.isEmpty(), "needs a value");
     /** A key that was left empty must not widen the entry. */
     private static final Section<Baseline.Accepted> ENTRY = new Section<>("entry", BaselineFile::entry);
-    private static final Key<String> FINDING = ENTRY.key("finding", SAID,
-            "The entry accepts the [finding of this name](results.md#names-of-findings).")
-            .required().from(Baseline.Accepted::finding);
-    private static final Key<String> STORE = ENTRY.key("store", SAID,
-            "The entry holds only for runs of the store with this name.")
-            .orElse("", "all stores").needsValue().from(Baseline.Accepted::store);
-    static final Key<String> REASON = ENTRY.key("reason", SAID,
-            "This text says why the team accepts the finding. Reports quote it.")
-            .required().from(Baseline.Accepted::reason);
-    private static final Key<String> UNTIL = ENTRY.key("until", Types.DAY.check(day -> day.getYear() <= 9999,
-            "must be a day such as 2026-12-31").map(LocalDate::toString, LocalDate::parse),
-            "The entry holds through this day in UTC, such as `2030-06-30`. After that day, the finding fails runs"
-            + " again.").orElse("", "no expiry").needsValue().from(Baseline.Accepted::until);
-    static final Key<List<String>> WITH = ENTRY.key("with", Types.list(Types.TEXT).inLines(),
-            "This list says after which faults the finding is accepted, as in `lost-write after restart`. It also names"
-            + " the consequences that are accepted in a run that has the finding.")
-            .orElse(List.of()).from(Baseline.Accepted::with);
+
+    private static final Key<String> FINDING = ENTRY.key(
+                    "finding", SAID, "The entry accepts the [finding of this name](results.md#names-of-findings).")
+            .required()
+            .from(Baseline.Accepted::finding);
+    private static final Key<String> STORE = ENTRY.key(
+                    "store", SAID, "The entry holds only for runs of the store with this name.")
+            .orElse("", "all stores")
+            .needsValue()
+            .from(Baseline.Accepted::store);
+    static final Key<String> REASON = ENTRY.key(
+                    "reason", SAID, "This text says why the team accepts the finding. Reports quote it.")
+            .required()
+            .from(Baseline.Accepted::reason);
+    private static final Key<String> UNTIL = ENTRY.key(
+                    "until",
+                    Types.DAY
+                            .check(day -> day.getYear() <= 9999, "must be a day such as 2026-12-31")
+                            .map(LocalDate::toString, LocalDate::parse),
+                    "The entry holds through this day in UTC, such as `2030-06-30`. After that day, the finding fails runs"
+                            + " again.")
+            .orElse("", "no expiry")
+            .needsValue()
+            .from(Baseline.Accepted::until);
+    static final Key<List<String>> WITH = ENTRY.key(
+                    "with",
+                    Types.list(Types.TEXT).inLines(),
+                    "This list says after which faults the finding is accepted, as in `lost-write after restart`. It also names"
+                            + " the consequences that are accepted in a run that has the finding.")
+            .orElse(List.of())
+            .from(Baseline.Accepted::with);
 
     public static final Section<Mapping> SECTION = Section.of("baseline");
-    static final Key<List<Baseline.Accepted>> ACCEPTED = SECTION.key("accepted",
-            Types.list(ENTRY.inLines()).described("list of mappings", Map.of("type", List.of("array", "null"))),
-            "The findings in this list do not fail a command that is given the baseline.").orElse(List.of());
+    static final Key<List<Baseline.Accepted>> ACCEPTED = SECTION.key(
+                    "accepted",
+                    Types.list(ENTRY.inLines()).described("list of mappings", Map.of("type", List.of("array", "null"))),
+                    "The findings in this list do not fail a command that is given the baseline.")
+            .orElse(List.of());
 
     private static final String HEADING = ACCEPTED.name() + ":";
     private static final String START =
@@ -70,8 +86,8 @@ public final class BaselineFile {
 
     /** As {@link #read}, but a missing file accepts nothing. */
     public static Baseline readOrEmpty(Path file) {
-        return new Baseline(file.toString(), today(), Files.exists(file) ? entries(file, ScenarioFile.text(file))
-                : List.of());
+        return new Baseline(
+                file.toString(), today(), Files.exists(file) ? entries(file, ScenarioFile.text(file)) : List.of());
     }
 
     /** Returns the day in UTC, as entries have it. */
@@ -102,20 +118,34 @@ public final class BaselineFile {
         List<Baseline.Accepted> expected = new ArrayList<>(entries(file, before));
         List<Baseline.Accepted> added = new ArrayList<>();
         for (Baseline.Accepted entry : accepted) {
-            int place = IntStream.range(0, expected.size()).filter(index -> isSame(expected.get(index), entry))
-                    .findFirst().orElse(-1);
+            int place = IntStream.range(0, expected.size())
+                    .filter(index -> isSame(expected.get(index), entry))
+                    .findFirst()
+                    .orElse(-1);
             if (place < 0) {
                 added.add(entry);
                 continue;
             }
             Baseline.Accepted old = expected.get(place);
-            List<String> labels = entry.with().stream().filter(label -> !old.with().contains(label)).toList();
+            List<String> labels = entry.with().stream()
+                    .filter(label -> !old.with().contains(label))
+                    .toList();
             before = BaselineEdit.withLabels(before, place, labels);
-            expected.set(place, new Baseline.Accepted(old.finding(), old.store(),
-                    Stream.concat(old.with().stream(), labels.stream()).toList(), old.reason(), old.until()));
+            expected.set(
+                    place,
+                    new Baseline.Accepted(
+                            old.finding(),
+                            old.store(),
+                            Stream.concat(old.with().stream(), labels.stream()).toList(),
+                            old.reason(),
+                            old.until()));
         }
         expected.addAll(added);
-        String indent = ITEM.matcher(before).results().findFirst().map(found -> found.group(1)).orElse("  ");
+        String indent = ITEM.matcher(before)
+                .results()
+                .findFirst()
+                .map(found -> found.group(1))
+                .orElse("  ");
         String more = (before.isEmpty() || before.endsWith("\n") ? "" : "\n")
                 + (content(before).isEmpty() ? HEADING + "\n" : "")
                 + YamlOutput.lines(ACCEPTED.type().write(added, false)).indent(indent.length());
@@ -130,7 +160,8 @@ public final class BaselineFile {
     }
 
     private static boolean isSame(Baseline.Accepted old, Baseline.Accepted entry) {
-        return old.finding().equals(entry.finding()) && old.until().equals(entry.until())
+        return old.finding().equals(entry.finding())
+                && old.until().equals(entry.until())
                 && old.store().equals(entry.store());
     }
 
@@ -154,7 +185,7 @@ public final class BaselineFile {
     }
 
     private static Baseline.Accepted entry(Mapping entry) {
-        return new Baseline.Accepted(entry.get(FINDING), entry.get(STORE), entry.get(WITH), entry.get(REASON),
-                entry.get(UNTIL));
+        return new Baseline.Accepted(
+                entry.get(FINDING), entry.get(STORE), entry.get(WITH), entry.get(REASON), entry.get(UNTIL));
     }
 }

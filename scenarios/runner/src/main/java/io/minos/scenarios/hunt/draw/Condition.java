@@ -26,7 +26,13 @@ public record Condition(String name, Dimension dimension) implements Comparable<
     private static final Set<Condition> OF_BROKEN_DISK = of(FaultFamily.DISK_ERROR, FaultFamily.FULL_DISK);
 
     /** What a condition is about. */
-    public enum Dimension { FAULT, ACTION, SITUATION, LOAD, HEALING }
+    public enum Dimension {
+        FAULT,
+        ACTION,
+        SITUATION,
+        LOAD,
+        HEALING
+    }
 
     public static Condition situation(String state) {
         return new Condition(state, Dimension.SITUATION);
@@ -48,7 +54,8 @@ public record Condition(String name, Dimension dimension) implements Comparable<
 
     private Optional<String> excludes(Condition other, boolean isReplicated) {
         if (equals(FaultFamily.DAMAGED_FILES.condition())
-                && other.dimension != Dimension.SITUATION && other.dimension != Dimension.LOAD) {
+                && other.dimension != Dimension.SITUATION
+                && other.dimension != Dimension.LOAD) {
             return Optional.of("A cluster survives the loss of one node's files only while the other nodes are well.");
         } else if (isReplicated) {
             return Optional.empty();
@@ -65,6 +72,8 @@ public record Condition(String name, Dimension dimension) implements Comparable<
 
     @Override
     public int compareTo(Condition other) {
-        return Comparator.comparing(Condition::dimension).thenComparing(Condition::name).compare(this, other);
+        return Comparator.comparing(Condition::dimension)
+                .thenComparing(Condition::name)
+                .compare(this, other);
     }
 }

@@ -27,13 +27,18 @@ record Deck<T>(List<T> cards, boolean reshuffled, List<T> between) {
 
     /** Returns how many such cards are dealt before this position. */
     long countBefore(long position, Predicate<T> counted) {
-        return Math.floorDiv(position, size()) * order(position).stream().filter(counted).count()
-                + order(position).stream().limit(Math.floorMod(position, size())).filter(counted).count();
+        return Math.floorDiv(position, size())
+                        * order(position).stream().filter(counted).count()
+                + order(position).stream()
+                        .limit(Math.floorMod(position, size()))
+                        .filter(counted)
+                        .count();
     }
 
     private List<T> order(long position) {
         return Dice.of(reshuffled ? Math.floorDiv(position, size()) : 0, "deck").shuffled(cards).stream()
-                .flatMap(card -> Stream.concat(between.stream(), Stream.of(card))).toList();
+                .flatMap(card -> Stream.concat(between.stream(), Stream.of(card)))
+                .toList();
     }
 
     private int size() {

@@ -22,17 +22,24 @@ record Dimensions(boolean aged, int valueBytes, boolean contended, boolean bareM
         boolean isStorm = profile == RunProfile.STORM && subject.generatesLoad();
         Dice size = dice.apply("values");
         return new Dimensions(
-                profile != RunProfile.LEAKS && subject.generatesLoad() && dice.apply("age").chance(Odds.RUN_ON_AGED_STORE),
+                profile != RunProfile.LEAKS
+                        && subject.generatesLoad()
+                        && dice.apply("age").chance(Odds.RUN_ON_AGED_STORE),
                 isStorm && size.chance(Odds.STORM_WITH_LARGE_VALUES)
-                        ? (int) size.scaled(Condition.USUAL_VALUE_BYTES_MAX * 5L / 4, VALUE_BYTES_MAX) : 0,
+                        ? (int) size.scaled(Condition.USUAL_VALUE_BYTES_MAX * 5L / 4, VALUE_BYTES_MAX)
+                        : 0,
                 isStorm && dice.apply("contention").chance(Odds.STORM_WITH_CONTENTION),
                 isStorm && dice.apply("healing").chance(Odds.STORM_WITH_BARE_MAJORITY));
     }
 
     WorkloadDefinition applyTo(WorkloadDefinition workload) {
         if (!(workload instanceof RegisterWorkload registers)) return workload;
-        return new RegisterWorkload(registers.share(), contended ? 1 : registers.keys(),
-                registers.operationsPerKey(), valueBytes > 0 ? valueBytes : registers.valueBytes(), registers.lastingKeys());
+        return new RegisterWorkload(
+                registers.share(),
+                contended ? 1 : registers.keys(),
+                registers.operationsPerKey(),
+                valueBytes > 0 ? valueBytes : registers.valueBytes(),
+                registers.lastingKeys());
     }
 
     /** The history has each value several times over, so large values keep the usual rate. */

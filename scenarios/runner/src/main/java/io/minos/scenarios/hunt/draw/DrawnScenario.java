@@ -9,5 +9,4 @@ import java.util.Optional;
  * @param text an ordinary scenario file, which {@code minos run} reads as {@code scenario}
  * @param profile the name of the kind of run; empty if the scenario was not drawn from a profile
  */
-public record DrawnScenario(String text, Scenario scenario, Optional<String> profile) {
-}
+public record DrawnScenario(String text, Scenario scenario, Optional<String> profile) {}

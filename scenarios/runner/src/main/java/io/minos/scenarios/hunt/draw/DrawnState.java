@@ -37,27 +37,34 @@ record DrawnState(String name, Approach by, int writes, long bytes) {
     /** Returns the general states and those of the store's profile, as far as this run can reach them. */
     static List<DrawnState> of(Setup setup) {
         Map<String, StateCause> causes = new TreeMap<>();
-        Stream.of(GeneralState.values()).filter(state -> switch (state) {
-            case EXPIRING_LEASE -> setup.hasLeases() && setup.offer().reveals(new Moment.LeaseEnds(Duration.ofMillis(1)));
-            case CARRYING_QUORUM -> setup.dataNodes().size() == 3 && setup.canDepose();
-            default -> true;
-        }).forEach(state -> causes.put(state.text(), state.cause()));
+        Stream.of(GeneralState.values())
+                .filter(state -> switch (state) {
+                    case EXPIRING_LEASE ->
+                        setup.hasLeases() && setup.offer().reveals(new Moment.LeaseEnds(Duration.ofMillis(1)));
+                    case CARRYING_QUORUM -> setup.dataNodes().size() == 3 && setup.canDepose();
+                    default -> true;
+                })
+                .forEach(state -> causes.put(state.text(), state.cause()));
         causes.putAll(setup.subject().causes());
         List<DrawnState> states = new ArrayList<>();
-        causes.forEach((name, cause) -> cause.writesWith(setup.subject().scenario().cluster().flags()).stream()
-                .filter(writes -> writes <= WRITES_MAX && isPossible(cause, setup)).forEach(writes ->
+        causes.forEach((name, cause) -> cause
+                .writesWith(setup.subject().scenario().cluster().flags())
+                .stream()
+                .filter(writes -> writes <= WRITES_MAX && isPossible(cause, setup))
+                .forEach(writes ->
                         states.add(new DrawnState(name, cause.by(), (int) writes, (long) cause.mebibytes() << 20))));
         return states;
     }
 
     private static boolean isPossible(StateCause cause, Setup setup) {
-        return (cause.mebibytes() == 0 || setup.subject().generatesLoad()) && switch (cause.by()) {
-            case LOAD -> true;
-            case ELECTION, DEPOSITION -> setup.canDepose();
-            case LAG, LAG_AND_RESTART, STALL, ISOLATION ->
-                    setup.isReplicated() && !means(cause.by(), setup).isEmpty();
-            default -> !means(cause.by(), setup).isEmpty();
-        };
+        return (cause.mebibytes() == 0 || setup.subject().generatesLoad())
+                && switch (cause.by()) {
+                    case LOAD -> true;
+                    case ELECTION, DEPOSITION -> setup.canDepose();
+                    case LAG, LAG_AND_RESTART, STALL, ISOLATION ->
+                        setup.isReplicated() && !means(cause.by(), setup).isEmpty();
+                    default -> !means(cause.by(), setup).isEmpty();
+                };
     }
 
     /** Returns the faults with which an approach may begin. One that is listed twice is twice as likely. */
@@ -72,8 +79,8 @@ record DrawnState(String name, Approach by, int writes, long bytes) {
             case RESTART -> setup.crashes();
             case STOP -> setup.stops();
             case COMPACT, DEFRAGMENT, SNAPSHOT, TRANSFER_LEADER -> setup.recipesOf(FaultKind.valueOf(by.name()));
-            case MEMBER_CHANGE -> setup.recipesOf(MEMBER_REPLACE, MEMBER_REMOVE, MEMBER_ADD_LEARNER,
-                    FaultKind.DROP_REPLICA);
+            case MEMBER_CHANGE ->
+                setup.recipesOf(MEMBER_REPLACE, MEMBER_REMOVE, MEMBER_ADD_LEARNER, FaultKind.DROP_REPLICA);
         };
     }
 
@@ -86,7 +93,8 @@ record DrawnState(String name, Approach by, int writes, long bytes) {
     }
 
     boolean isAboutLeadership() {
-        return Set.of(Approach.ELECTION, Approach.DEPOSITION, Approach.TRANSFER_LEADER, Approach.ISOLATION).contains(by)
+        return Set.of(Approach.ELECTION, Approach.DEPOSITION, Approach.TRANSFER_LEADER, Approach.ISOLATION)
+                        .contains(by)
                 || is(GeneralState.EXPIRING_LEASE);
     }
 }

@@ -42,14 +42,25 @@ record EpisodeDeal(RunProfile profile, long run, Setup setup) {
     List<Episode> episodes() {
         List<DrawnState> states = DrawnState.of(setup);
         // A change of members restricts a run's workloads and versions, so only one theme has it.
-        List<DrawnState> usual = states.stream().filter(state -> state.by() != Approach.MEMBER_CHANGE).toList();
+        List<DrawnState> usual = states.stream()
+                .filter(state -> state.by() != Approach.MEMBER_CHANGE)
+                .toList();
         Stream<DrawnState> serving = Stream.of(DrawnState.SERVING);
         int turns = usual.size() <= FEW_STATES ? 4 : 1;
         return switch (profile) {
             case RECOVERY -> pairs(usual.stream().filter(state -> !state.isAboutLeadership()), turns, 1);
-            case TOUR -> Stream.concat(threats(ofOtherFamilies(), 1).stream(), pairs(usual.stream()
-                    .filter(state -> state.isAboutLeadership() && setup.hasLeases()), 1, 1).stream()
-                    .limit(TOURED_STATES)).toList();
+            case TOUR ->
+                Stream.concat(
+                                threats(ofOtherFamilies(), 1).stream(),
+                                pairs(
+                                                usual.stream()
+                                                        .filter(state ->
+                                                                state.isAboutLeadership() && setup.hasLeases()),
+                                                1,
+                                                1)
+                                        .stream()
+                                        .limit(TOURED_STATES))
+                        .toList();
             case SWARM -> pairs(Stream.concat(serving, usual.stream()), (turns + 1) / 2, 2);
             case IO_POINTS -> ioPoints();
             case OPERATIONS -> exclusive(pairs(states.stream().filter(state -> !usual.contains(state)), 3, 1));
@@ -61,19 +72,30 @@ record EpisodeDeal(RunProfile profile, long run, Setup setup) {
     /** Returns one fault of each family that storms seldom have, such as those of disks and clocks. */
     private List<FaultRecipe> ofOtherFamilies() {
         return EnumSet.complementOf(EnumSet.of(FaultDefinition.Part.PROCESS, FaultDefinition.Part.LINKS)).stream()
-                .flatMap(part -> FaultRecipes.some(dice(part.name()), 1, setup.recipes(recipe -> !recipe.isExclusive()
-                        && !recipe.isOwn() && recipe.kind().definition().part() == part)).stream()).toList();
+                .flatMap(part -> FaultRecipes.some(
+                        dice(part.name()),
+                        1,
+                        setup.recipes(recipe -> !recipe.isExclusive()
+                                && !recipe.isOwn()
+                                && recipe.kind().definition().part() == part))
+                        .stream())
+                .toList();
     }
 
     /** Returns a deck of every action. The empty one is a burst of requests. */
     private List<Optional<FaultRecipe>> actions(DrawnState state) {
         Dice dice = dice("calls " + state.name());
-        List<FaultRecipe> faults = new ArrayList<>(setup.recipes(recipe ->
-                !recipe.isExclusive() && !recipe.isOwn() && recipe.kind() != FaultKind.IO_POINT));
+        List<FaultRecipe> faults = new ArrayList<>(setup.recipes(
+                recipe -> !recipe.isExclusive() && !recipe.isOwn() && recipe.kind() != FaultKind.IO_POINT));
         faults.addAll(setup.stops());
         setup.points().nextCalls(dice, setup).ifPresent(call -> faults.addAll(List.of(call, call)));
-        return Stream.concat(Stream.of(Optional.<FaultRecipe>empty()), faults.stream().flatMap(fault -> Collections
-                .nCopies(fault.has(FaultTrait.ENDS_PROCESS) ? CRASH_COPIES : 1, Optional.of(fault)).stream())).toList();
+        return Stream.concat(
+                        Stream.of(Optional.<FaultRecipe>empty()),
+                        faults.stream()
+                                .flatMap(fault -> Collections.nCopies(
+                                        fault.has(FaultTrait.ENDS_PROCESS) ? CRASH_COPIES : 1, Optional.of(fault))
+                                        .stream()))
+                .toList();
     }
 
     /** A state that takes megabytes or many writes comes only once in every other run. */
@@ -86,9 +108,11 @@ record EpisodeDeal(RunProfile profile, long run, Setup setup) {
             long end = isCostly ? Math.floorDiv(run + 1, 2) : (run + 1) * turns;
             for (long visit = isCostly ? Math.floorDiv(run, 2) : run * turns; visit < end; visit++) {
                 Dice dice = Dice.of(visit, name + " details");
-                Stream<Optional<FaultRecipe>> actions = Stream.concat(Stream.of(deck.get(Math.floorMod(visit, deck.size()))),
+                Stream<Optional<FaultRecipe>> actions = Stream.concat(
+                        Stream.of(deck.get(Math.floorMod(visit, deck.size()))),
                         Stream.generate(() -> dice.pick(deck)).limit(actionsAtOnce - 1L));
-                episodes.add(EpisodeDraw.of(state, actions.flatMap(Optional::stream).toList(), dice, setup));
+                episodes.add(
+                        EpisodeDraw.of(state, actions.flatMap(Optional::stream).toList(), dice, setup));
             }
         });
         return dice("order").shuffled(episodes);
@@ -97,9 +121,15 @@ record EpisodeDeal(RunProfile profile, long run, Setup setup) {
     /** Most targets are followers, because a cluster reaches few points while it waits for an election. */
     private List<Episode> ioPoints() {
         Dice dice = dice("points");
-        return LongStream.range(run * IO_POINTS, (run + 1) * IO_POINTS).filter(any -> setup.points().hasPoints())
-                .mapToObj(position -> EpisodeDraw.alone(setup.points().dealt(position),
-                        dice.chance(Odds.IO_POINT_AT_FOLLOWER) ? Aim.FOLLOWER : Aim.LEADER, 200, dice, setup)).toList();
+        return LongStream.range(run * IO_POINTS, (run + 1) * IO_POINTS)
+                .filter(any -> setup.points().hasPoints())
+                .mapToObj(position -> EpisodeDraw.alone(
+                        setup.points().dealt(position),
+                        dice.chance(Odds.IO_POINT_AT_FOLLOWER) ? Aim.FOLLOWER : Aim.LEADER,
+                        200,
+                        dice,
+                        setup))
+                .toList();
     }
 
     /** These faults stay within the guarantees only while all other nodes are well, so they meet no state. */
@@ -107,10 +137,13 @@ record EpisodeDeal(RunProfile profile, long run, Setup setup) {
         Dice dice = dice("exclusive");
         // A restored node would demand a login, and Minos has none for it.
         boolean hasUsers = setup.subject().scenario().with(setup.workloads()).hasUsers();
-        Map<Boolean, List<FaultRecipe>> byDamage = setup.recipes(recipe -> recipe.isExclusive() && !recipe.isOwn()
-                && !(hasUsers && recipe.kind() == FaultKind.RESTORE)).stream()
+        Map<Boolean, List<FaultRecipe>> byDamage = setup
+                .recipes(recipe ->
+                        recipe.isExclusive() && !recipe.isOwn() && !(hasUsers && recipe.kind() == FaultKind.RESTORE))
+                .stream()
                 .collect(Collectors.partitioningBy(recipe -> recipe.has(FaultTrait.DAMAGES_FILES)));
-        if (byDamage.get(false).isEmpty() || (run % 2 != 0 && !byDamage.get(true).isEmpty())) {
+        if (byDamage.get(false).isEmpty()
+                || (run % 2 != 0 && !byDamage.get(true).isEmpty())) {
             return damage(byDamage.get(true), dice);
         }
         List<Episode> episodes = new ArrayList<>(memberChanges);
@@ -123,31 +156,48 @@ record EpisodeDeal(RunProfile profile, long run, Setup setup) {
 
     /** Damage that the store guarantees to detect comes first and stays. Other nodes then lose files and rejoin. */
     private List<Episode> damage(List<FaultRecipe> all, Dice dice) {
-        List<FaultRecipe> series = new ArrayList<>(dice.some(all.stream().filter(FaultRecipe::lasting).toList(), LASTING_MAX));
+        List<FaultRecipe> series = new ArrayList<>(
+                dice.some(all.stream().filter(FaultRecipe::lasting).toList(), LASTING_MAX));
         // The sooner a bit flips, the less likely it is that a snapshot covers its record.
         series.sort(Comparator.comparing(recipe -> !recipe.has(FaultTrait.CORRUPTS_FILES)));
-        series.addAll(FaultRecipes.some(dice, EXCLUSIVE_FAULTS - 1 - series.size(),
+        series.addAll(FaultRecipes.some(
+                dice,
+                EXCLUSIVE_FAULTS - 1 - series.size(),
                 all.stream().filter(recipe -> !recipe.lasting()).toList()));
         // Files are damaged only once the other nodes accept a write, which standbys never do.
         boolean sparesPrimary = setup.offer().lacks(Capability.STANDBYS).isEmpty();
         // If a later fault replaced a node, the final reads would not see its damage.
         List<String> nodes = dice.shuffled(setup.dataNodes());
-        return IntStream.range(0, series.size()).mapToObj(index -> {
-            Episode one = EpisodeDraw.alone(series.get(index), Aim.FOLLOWER, 500, dice, setup);
-            return new Episode(one.name(), sparesPrimary ? one.node() : Target.parse(nodes.get(index % nodes.size())),
-                    List.of(new EpisodeStep.Wait(Duration.ofSeconds(1)), one.steps().get(0)), true);
-        }).toList();
+        return IntStream.range(0, series.size())
+                .mapToObj(index -> {
+                    Episode one = EpisodeDraw.alone(series.get(index), Aim.FOLLOWER, 500, dice, setup);
+                    return new Episode(
+                            one.name(),
+                            sparesPrimary ? one.node() : Target.parse(nodes.get(index % nodes.size())),
+                            List.of(
+                                    new EpisodeStep.Wait(Duration.ofSeconds(1)),
+                                    one.steps().get(0)),
+                            true);
+                })
+                .toList();
     }
 
     /** Returns an episode for each fault that threatens the run's workloads. A condition comes in so many draws. */
     List<Episode> threats(List<FaultRecipe> faults, int draws) {
         Dice dice = dice("threats");
-        return faults.stream().flatMap(fault -> Collections.nCopies(fault.role() == Role.CONDITION ? draws : 1, fault).stream())
-                .map(fault -> EpisodeDraw.alone(fault, dice.pick(fault.aims()), switch (fault.role()) {
-                    case CONDITION -> 1_000;
-                    case OPERATION -> 0;
-                    default -> fault.restarts() ? 100 : Math.max(2_000, setup.elections(dice, 180, 300));
-                }, dice, setup)).toList();
+        return faults.stream()
+                .flatMap(fault -> Collections.nCopies(fault.role() == Role.CONDITION ? draws : 1, fault).stream())
+                .map(fault -> EpisodeDraw.alone(
+                        fault,
+                        dice.pick(fault.aims()),
+                        switch (fault.role()) {
+                            case CONDITION -> 1_000;
+                            case OPERATION -> 0;
+                            default -> fault.restarts() ? 100 : Math.max(2_000, setup.elections(dice, 180, 300));
+                        },
+                        dice,
+                        setup))
+                .toList();
     }
 
     private Dice dice(String aspect) {

@@ -33,6 +33,7 @@ final class EpisodeDraw {
     private static final long SIGN_MILLIS = 4_000;
     /** A lease of the shortest kind that is drawn has ended by then, as a sleeping leader sees it. */
     private static final long LEASE_MILLIS = 2_000;
+
     private static final long BURST_MILLIS = 2_000;
     private static final long BYTES_PER_MILLI = 3_000;
 
@@ -55,12 +56,13 @@ final class EpisodeDraw {
     /** @param actions come one after the other and overlap; without any, the action is a burst of requests */
     static Episode of(DrawnState state, List<FaultRecipe> actions, Dice dice, Setup setup) {
         var draw = new EpisodeDraw(state, dice, setup);
-        Target node = draw.node(switch (state.by()) {
-            case ELECTION, DEPOSITION -> Aim.LEADER;
-            case LAG, LAG_AND_RESTART, STALL, TRANSFER_LEADER -> Aim.FOLLOWER;
-            case ISOLATION -> state.is(GeneralState.CARRYING_QUORUM) ? Aim.FOLLOWER : Aim.LEADER;
-            default -> dice.oneOf(Aim.LEADER, Aim.FOLLOWER, Aim.FOLLOWER);
-        });
+        Target node = draw.node(
+                switch (state.by()) {
+                    case ELECTION, DEPOSITION -> Aim.LEADER;
+                    case LAG, LAG_AND_RESTART, STALL, TRANSFER_LEADER -> Aim.FOLLOWER;
+                    case ISOLATION -> state.is(GeneralState.CARRYING_QUORUM) ? Aim.FOLLOWER : Aim.LEADER;
+                    default -> dice.oneOf(Aim.LEADER, Aim.FOLLOWER, Aim.FOLLOWER);
+                });
         if (!state.equals(DrawnState.SERVING)) {
             if (dice.chance(Odds.EPISODE_HOLDS_STATE_OPEN)) draw.holdOpen(actions);
             draw.approach(actions);
@@ -70,8 +72,16 @@ final class EpisodeDraw {
             draw.act(actions.get(index), index == 0);
         }
         draw.sequel();
-        return new Episode((actions.isEmpty() ? "requests" : actions.stream().map(action -> action.kind().text())
-                .collect(Collectors.joining(" and "))) + " while " + state.name(), node, draw.steps, true);
+        return new Episode(
+                (actions.isEmpty()
+                                ? "requests"
+                                : actions.stream()
+                                        .map(action -> action.kind().text())
+                                        .collect(Collectors.joining(" and ")))
+                        + " while " + state.name(),
+                node,
+                draw.steps,
+                true);
     }
 
     /** Returns the episode of one fault that strikes a healthy cluster. */
@@ -89,13 +99,18 @@ final class EpisodeDraw {
 
     /** Slow links lengthen a state that consists of messages, and slow syncs one that consists of writes. */
     private void holdOpen(List<FaultRecipe> actions) {
-        if (state.bytes() > 0 || Set.of(Approach.RESTART, Approach.STALL, Approach.ISOLATION).contains(state.by())) return;
-        if (state.isAboutLeadership() || state.by() == Approach.MEMBER_CHANGE
+        if (state.bytes() > 0
+                || Set.of(Approach.RESTART, Approach.STALL, Approach.ISOLATION).contains(state.by())) return;
+        if (state.isAboutLeadership()
+                || state.by() == Approach.MEMBER_CHANGE
                 || (state.lags() && dice.chance(Odds.EPISODE_SLOWS_LINKS))) {
-            setup.recipesOf(LATENCY).forEach(latency -> inject(
-                    latency.with("latency", Math.max(1, Math.min(100, setup.electionMillis() / 10)) + "ms"),
-                    state.isAboutLeadership() ? EVERY_NODE : Episode.NODE, 0));
-        } else if (actions.stream().noneMatch(action -> action.kind().definition().uses(Mechanism.TRACER))) {
+            setup.recipesOf(LATENCY)
+                    .forEach(latency -> inject(
+                            latency.with("latency", Math.max(1, Math.min(100, setup.electionMillis() / 10)) + "ms"),
+                            state.isAboutLeadership() ? EVERY_NODE : Episode.NODE,
+                            0));
+        } else if (actions.stream()
+                .noneMatch(action -> action.kind().definition().uses(Mechanism.TRACER))) {
             setup.recipesOf(SLOW_DISK).forEach(disk -> inject(disk.with("factor", "20", "60"), Episode.NODE, 0));
         }
     }
@@ -125,7 +140,9 @@ final class EpisodeDraw {
                 }
                 pause(actions);
                 heal(means);
-                await(state.lags() ? EVERY_NODE : Episode.NODE, election + setup.subject().startMillis());
+                await(
+                        state.lags() ? EVERY_NODE : Episode.NODE,
+                        election + setup.subject().startMillis());
             }
             case STALL -> {
                 volume(0);
@@ -148,8 +165,11 @@ final class EpisodeDraw {
                 pause(actions); // The successor's log then stays the shorter one.
                 await(Episode.NODE, election);
                 if (dice.chance(Odds.EPISODE_SUCCESSOR_WRITES)) writes((int) dice.scaled(1, 30));
-                if (setup.hasLeases() && means.kind() == PAUSE && dice.chance(Odds.EPISODE_OUTLASTS_LEASE)) rest(LEASE_MILLIS);
-                if (means.kind() != PAUSE || actions.stream().noneMatch(action -> action.kind().isBetweenNodes())) {
+                if (setup.hasLeases() && means.kind() == PAUSE && dice.chance(Odds.EPISODE_OUTLASTS_LEASE)) {
+                    rest(LEASE_MILLIS);
+                }
+                if (means.kind() != PAUSE
+                        || actions.stream().noneMatch(action -> action.kind().isBetweenNodes())) {
                     heal(means);
                 }
             }
@@ -160,36 +180,53 @@ final class EpisodeDraw {
 
     private void act(FaultRecipe action, boolean first) {
         boolean crash = action.has(FaultTrait.CRASHES);
-        // A process that is coming or going cannot be traced or asked, so such an action hits a node that deals with it.
-        boolean unfit = (state.by() == Approach.RESTART || state.by() == Approach.STOP) && !crash
-                && !action.kind().isBetweenNodes() && !(state.by() == Approach.RESTART && action.kind() == ROLLING_RESTART);
+        // A process that is coming or going cannot be traced or asked, so such an action hits a node that deals with
+        // it.
+        boolean unfit = (state.by() == Approach.RESTART || state.by() == Approach.STOP)
+                && !crash
+                && !action.kind().isBetweenNodes()
+                && !(state.by() == Approach.RESTART && action.kind() == ROLLING_RESTART);
         Target target = Episode.NODE;
         if (setup.isReplicated() && (unfit || !first || dice.chance(Odds.EPISODE_AT_PEER))) {
             target = Episode.PEER;
         } else if (unfit || (!first && action.role() == Role.OUTAGE)) {
             steps.add(new EpisodeStep.Heal(Optional.empty()));
-        } else if (action.role() == Role.CONDITION && action.aims().contains(Aim.ALL) && dice.chance(Odds.EPISODE_AT_ALL)) {
+        } else if (action.role() == Role.CONDITION
+                && action.aims().contains(Aim.ALL)
+                && dice.chance(Odds.EPISODE_AT_ALL)) {
             target = EVERY_NODE;
         }
-        if (crash && first && dice.chance(Odds.EPISODE_CRASHES_LATE)) { // Work goes on after its sign, and commits up to 100 ms later.
-            rest(dice.scaled(2, state.by() == Approach.RESTART ? 400 + setup.subject().startMillis() : 150));
+        if (crash
+                && first
+                && dice.chance(
+                        Odds.EPISODE_CRASHES_LATE)) { // Work goes on after its sign, and commits up to 100 ms later.
+            rest(dice.scaled(
+                    2, state.by() == Approach.RESTART ? 400 + setup.subject().startMillis() : 150));
         }
-        boolean outlastsElection = !action.restarts() && dice.chance(state.isAboutLeadership()
-                || state.equals(DrawnState.SERVING)
-                ? Odds.EPISODE_OF_LEADER_OUTLASTS_ELECTION : Odds.EPISODE_OUTLASTS_ELECTION);
-        inject(action, target, switch (action.role()) {
-            case OPERATION -> 0;
-            case CONDITION -> dice.scaled(400, 1_200);
-            default -> outlastsElection ? setup.elections(dice, 180, 300)
-                    : dice.scaled(action.has(FaultTrait.ENDS_PROCESS) ? 10 : 100, 500);
-        });
+        boolean outlastsElection = !action.restarts()
+                && dice.chance(
+                        state.isAboutLeadership() || state.equals(DrawnState.SERVING)
+                                ? Odds.EPISODE_OF_LEADER_OUTLASTS_ELECTION
+                                : Odds.EPISODE_OUTLASTS_ELECTION);
+        inject(
+                action,
+                target,
+                switch (action.role()) {
+                    case OPERATION -> 0;
+                    case CONDITION -> dice.scaled(400, 1_200);
+                    default ->
+                        outlastsElection
+                                ? setup.elections(dice, 180, 300)
+                                : dice.scaled(action.has(FaultTrait.ENDS_PROCESS) ? 10 : 100, 500);
+                });
     }
 
     /** What an action has broken often shows only when the node leads, or reads its disk again. */
     private void sequel() {
         if (state.is(GeneralState.CARRYING_QUORUM)) {
             // The leader leaves as the stale node returns, so the episode's node must pass its state on.
-            open.stream().filter(kind -> kind != PARTITION)
+            open.stream()
+                    .filter(kind -> kind != PARTITION)
                     .forEach(kind -> steps.add(new EpisodeStep.Heal(Optional.of(kind))));
             any(setup.recipesOf(KILL, PAUSE), Episode.PEER, setup.elections(dice, 250, 350));
         } else if (dice.chance(Odds.EPISODE_WITH_SEQUEL) && state.by() != Approach.MEMBER_CHANGE) {
@@ -210,7 +247,10 @@ final class EpisodeDraw {
     private void inject(FaultRecipe fault, Target target, long millis) {
         open.add(fault.kind());
         boolean hasNoClients = setup.subject().isStateless() && fault.kind().needsClients();
-        steps.add(new EpisodeStep.Inject(fault.kind(), hasNoClients ? new Target.Any() : target, fault.draw(dice, setup),
+        steps.add(new EpisodeStep.Inject(
+                fault.kind(),
+                hasNoClients ? new Target.Any() : target,
+                fault.draw(dice, setup),
                 Duration.ofMillis(millis)));
     }
 
@@ -220,26 +260,28 @@ final class EpisodeDraw {
     }
 
     private void await(Target among, long furtherMillis) {
-        steps.add(new EpisodeStep.Await(state.name(), among, Duration.ofMillis(SIGN_MILLIS + furtherMillis),
-                Optional.empty()));
+        steps.add(new EpisodeStep.Await(
+                state.name(), among, Duration.ofMillis(SIGN_MILLIS + furtherMillis), Optional.empty()));
     }
 
     /** A fault of the disk or of the clients has no effect without the load. */
     private void pause(List<FaultRecipe> actions) {
-        if (quiet && actions.stream().allMatch(action -> action.role() != Role.CONDITION
-                && !action.kind().definition().uses(Mechanism.TRACER))) {
+        if (quiet
+                && actions.stream()
+                        .allMatch(action -> action.role() != Role.CONDITION
+                                && !action.kind().definition().uses(Mechanism.TRACER))) {
             steps.add(new EpisodeStep.Pacing(true));
         }
     }
 
     private void volume(int furtherWrites) {
         if (state.writes() + furtherWrites > 0) {
-            steps.add(new EpisodeStep.Writes(state.writes() + furtherWrites,
-                    Duration.ofMillis(SIGN_MILLIS + state.writes() / 10 * 100L)));
+            steps.add(new EpisodeStep.Writes(
+                    state.writes() + furtherWrites, Duration.ofMillis(SIGN_MILLIS + state.writes() / 10 * 100L)));
         }
         if (state.bytes() > 0) {
-            steps.add(new EpisodeStep.Padding(state.bytes(),
-                    Duration.ofSeconds((SIGN_MILLIS + state.bytes() / BYTES_PER_MILLI) / 1_000)));
+            steps.add(new EpisodeStep.Padding(
+                    state.bytes(), Duration.ofSeconds((SIGN_MILLIS + state.bytes() / BYTES_PER_MILLI) / 1_000)));
         }
     }
 

@@ -29,6 +29,7 @@ record FaultDraw(List<Episode> episodes, List<FaultSpec> faults, Duration load, 
     private static final long ROUND_MIN_MILLIS = 4_000;
     /** A node that stays degraded after a heal stands out from the others only in a quiet period this long. */
     private static final long QUIET_MILLIS = 6_500;
+
     private static final int OWN_FAULTS = 3;
     private static final int EPISODES_PER_CALM = 8;
     private static final Duration CALM = Duration.ofSeconds(4);
@@ -54,38 +55,58 @@ record FaultDraw(List<Episode> episodes, List<FaultSpec> faults, Duration load, 
         if (profile == RunProfile.STORM) {
             return StormDraw.of(run, setup, threats, dimensions.bareMajority());
         } else if (profile == RunProfile.CONTENTION) {
-            return new FaultDraw(List.of(new Episode(profile.text(), new Target.Any(), List.of(CONTENTION), true)),
-                    List.of(), Duration.ofMillis(LAST_MILLIS), false);
+            return new FaultDraw(
+                    List.of(new Episode(profile.text(), new Target.Any(), List.of(CONTENTION), true)),
+                    List.of(),
+                    Duration.ofMillis(LAST_MILLIS),
+                    false);
         } else if (profile == RunProfile.LEAKS) {
             FaultTimetable round = Script.draw(TimedFaults::failedRequests, run, "failed-requests", setup);
-            return new FaultDraw(List.of(), placed(round, FIRST_MILLIS, false, false, setup),
-                    Duration.ofMillis(Math.max(FIRST_MILLIS + round.end() + LAST_MILLIS, ROUND_MIN_MILLIS)), false);
+            return new FaultDraw(
+                    List.of(),
+                    placed(round, FIRST_MILLIS, false, false, setup),
+                    Duration.ofMillis(Math.max(FIRST_MILLIS + round.end() + LAST_MILLIS, ROUND_MIN_MILLIS)),
+                    false);
         }
         var deal = new EpisodeDeal(profile, run, setup);
         List<Episode> episodes = new ArrayList<>(deal.episodes());
-        List<FaultKind> met = episodes.stream().flatMap(Episode::faults).map(FaultSpec::kind).toList();
+        List<FaultKind> met =
+                episodes.stream().flatMap(Episode::faults).map(FaultSpec::kind).toList();
         // A node with damaged files may refuse to serve, so it must not be needed for a majority.
         boolean damages = met.stream().anyMatch(kind -> kind.definition().has(FaultTrait.DAMAGES_FILES));
-        episodes.addAll(deal.threats(setup.recipesOf(threats.toArray(FaultKind[]::new)).stream()
-                .filter(recipe -> recipe.role() == Role.CONDITION || !(damages || met.contains(recipe.kind()))).toList(),
+        episodes.addAll(deal.threats(
+                setup.recipesOf(threats.toArray(FaultKind[]::new)).stream()
+                        .filter(recipe -> recipe.role() == Role.CONDITION || !(damages || met.contains(recipe.kind())))
+                        .toList(),
                 profile == RunProfile.TOUR ? 1 : 2));
-        for (int index = EPISODES_PER_CALM - 1; profile != RunProfile.TOUR && index < episodes.size();
+        for (int index = EPISODES_PER_CALM - 1;
+                profile != RunProfile.TOUR && index < episodes.size();
                 index += EPISODES_PER_CALM) {
-            episodes.set(index, episodes.get(index).with(Stream.concat(episodes.get(index).steps().stream(),
-                    Stream.of(new EpisodeStep.Heal(Optional.empty()), new EpisodeStep.Wait(CALM))).toList()));
+            episodes.set(
+                    index,
+                    episodes.get(index)
+                            .with(Stream.concat(
+                                            episodes.get(index).steps().stream(),
+                                            Stream.of(
+                                                    new EpisodeStep.Heal(Optional.empty()), new EpisodeStep.Wait(CALM)))
+                                    .toList()));
         }
         List<FaultTimetable> timetables = new ArrayList<>();
-        boolean hasOwn = profile == RunProfile.FILE && !setup.recipes(FaultRecipe::isOwn).isEmpty();
+        boolean hasOwn =
+                profile == RunProfile.FILE && !setup.recipes(FaultRecipe::isOwn).isEmpty();
         for (int own = 0; hasOwn && own < OWN_FAULTS; own++) {
             timetables.add(Script.draw(TimedFaults::ownFault, run * OWN_FAULTS + own, "own-fault", setup));
         }
         Dice dice = Dice.of(run, profile.text() + " ending");
         boolean rests = dice.chance(Odds.RUN_RESTS_BEFORE_END) && profile != RunProfile.TOUR;
         boolean majority = dice.chance(Odds.RUN_ENDS_WITH_MAJORITY) && !damages && setup.servesWithMajority();
-        timetables.add(Script.draw(majority ? TimedFaults::majorityHeals : TimedFaults::finalRestart,
-                dice.random().nextLong(), "ending", setup));
-        boolean exclusive = timetables.stream().flatMap(one -> one.entries().stream())
-                .anyMatch(FaultTimetable.Entry::exclusive);
+        timetables.add(Script.draw(
+                majority ? TimedFaults::majorityHeals : TimedFaults::finalRestart,
+                dice.random().nextLong(),
+                "ending",
+                setup));
+        boolean exclusive =
+                timetables.stream().flatMap(one -> one.entries().stream()).anyMatch(FaultTimetable.Entry::exclusive);
         List<FaultSpec> faults = new ArrayList<>();
         long at = 0;
         for (int index = 0; index < timetables.size(); index++) {
@@ -93,12 +114,16 @@ record FaultDraw(List<Episode> episodes, List<FaultSpec> faults, Duration load, 
             faults.addAll(placed(timetables.get(index), at, index > 0, exclusive, setup));
             at += timetables.get(index).end();
         }
-        return new FaultDraw(episodes, faults,
-                Duration.ofMillis(Math.max(at + LAST_MILLIS, LOAD_MIN_MILLIS - 1_000L * episodes.size())), majority);
+        return new FaultDraw(
+                episodes,
+                faults,
+                Duration.ofMillis(Math.max(at + LAST_MILLIS, LOAD_MIN_MILLIS - 1_000L * episodes.size())),
+                majority);
     }
 
     List<FaultSpec> allFaults() {
-        return Stream.concat(episodes.stream().flatMap(Episode::faults), faults.stream()).toList();
+        return Stream.concat(episodes.stream().flatMap(Episode::faults), faults.stream())
+                .toList();
     }
 
     /**
@@ -106,8 +131,8 @@ record FaultDraw(List<Episode> episodes, List<FaultSpec> faults, Duration load, 
      *
      * @param exclusive whether the run has a fault with which no other may overlap, as a late trigger could
      */
-    private static List<FaultSpec> placed(FaultTimetable timetable, long start, boolean follows, boolean exclusive,
-            Setup setup) {
+    private static List<FaultSpec> placed(
+            FaultTimetable timetable, long start, boolean follows, boolean exclusive, Setup setup) {
         List<FaultSpec> faults = new ArrayList<>();
         boolean waits = follows && setup.offer().reveals(new Moment.Recovered());
         for (FaultTimetable.Entry entry : timetable.entries()) {
@@ -118,8 +143,13 @@ record FaultDraw(List<Episode> episodes, List<FaultSpec> faults, Duration load, 
             }
             Trigger due = new Trigger.After(Duration.ofMillis(start + entry.at()));
             FaultSpec fault = entry.fault();
-            faults.add(new FaultSpec(fault.kind(), fault.target(), fault.parameters(),
-                    moment.<Trigger>map(one -> new Trigger.When(one, due)).orElse(due), fault.duration(), true));
+            faults.add(new FaultSpec(
+                    fault.kind(),
+                    fault.target(),
+                    fault.parameters(),
+                    moment.<Trigger>map(one -> new Trigger.When(one, due)).orElse(due),
+                    fault.duration(),
+                    true));
         }
         return faults;
     }

@@ -26,10 +26,17 @@ import java.util.stream.Stream;
  * @param own the fault of the subject's file that it repeats, with that fault's target
  * @param lasting whether it damages files and leaves them so
  */
-record FaultRecipe(FaultKind kind, Role role, double weight, List<Aim> aims, Parameters parameters,
-        Predicate<Setup> applies, Optional<FaultSpec> own, boolean lasting) {
-    FaultRecipe(FaultKind kind, Role role, double weight, List<Aim> aims, Parameters parameters,
-            Predicate<Setup> applies) {
+record FaultRecipe(
+        FaultKind kind,
+        Role role,
+        double weight,
+        List<Aim> aims,
+        Parameters parameters,
+        Predicate<Setup> applies,
+        Optional<FaultSpec> own,
+        boolean lasting) {
+    FaultRecipe(
+            FaultKind kind, Role role, double weight, List<Aim> aims, Parameters parameters, Predicate<Setup> applies) {
         this(kind, role, weight, aims, parameters, applies, Optional.empty(), false);
     }
 
@@ -55,17 +62,24 @@ record FaultRecipe(FaultKind kind, Role role, double weight, List<Aim> aims, Par
     }
 
     static FaultRecipe of(FaultKind kind, DrawRule rule) {
-        return new FaultRecipe(kind, rule.role(), rule.weight(), rule.aims(),
+        return new FaultRecipe(
+                kind,
+                rule.role(),
+                rule.weight(),
+                rule.aims(),
                 (dice, setup) -> rule.parameters().apply(new Choices(dice, setup)),
                 setup -> setup.nodes() >= rule.nodesMin() && (rule.withLargeValues() || !setup.hasLargeValues()));
     }
 
     /** Draws the parameters of one fault. A store that cannot promote a learner is not asked to. */
     Map<String, String> draw(Dice dice, Setup setup) {
-        var fault = new FaultSpec(kind, new Target.Any(), parameters.draw(dice, setup),
-                new Trigger.After(Duration.ZERO), Duration.ZERO);
-        return fault.promotingParameter().filter(name -> !setup.offer().promotesLearners())
-                .map(name -> fault.with(name, "false")).orElse(fault).parameters();
+        var fault = new FaultSpec(
+                kind, new Target.Any(), parameters.draw(dice, setup), new Trigger.After(Duration.ZERO), Duration.ZERO);
+        return fault.promotingParameter()
+                .filter(name -> !setup.offer().promotesLearners())
+                .map(name -> fault.with(name, "false"))
+                .orElse(fault)
+                .parameters();
     }
 
     boolean has(FaultTrait... traits) {
@@ -75,13 +89,18 @@ record FaultRecipe(FaultKind kind, Role role, double weight, List<Aim> aims, Par
     /** Returns whether it is an outage after which a node has to start again. */
     boolean restarts() {
         return !isExclusive()
-                && kind.definition().has(FaultTrait.ENDS_PROCESS, FaultTrait.FAILS_DISK, FaultTrait.CONDITIONAL,
-                        FaultTrait.SETS_FAILPOINT);
+                && kind.definition()
+                        .has(
+                                FaultTrait.ENDS_PROCESS,
+                                FaultTrait.FAILS_DISK,
+                                FaultTrait.CONDITIONAL,
+                                FaultTrait.SETS_FAILPOINT);
     }
 
     /** Returns this recipe with one parameter, which has one of these values. */
     FaultRecipe with(String parameter, String... values) {
-        return new FaultRecipe(kind, role, weight, aims, (dice, setup) -> Map.of(parameter, dice.oneOf(values)), applies);
+        return new FaultRecipe(
+                kind, role, weight, aims, (dice, setup) -> Map.of(parameter, dice.oneOf(values)), applies);
     }
 
     /** Returns the kinds that the cluster must allow and the guarantees must cover. */
@@ -92,7 +111,8 @@ record FaultRecipe(FaultKind kind, Role role, double weight, List<Aim> aims, Par
 
     /** Returns the trigger that the file gives it. An exclusive fault has none, since it must not come late. */
     Optional<Moment> ownMoment() {
-        return own.filter(fault -> !isExclusive()).flatMap(fault -> fault.trigger().moment());
+        return own.filter(fault -> !isExclusive())
+                .flatMap(fault -> fault.trigger().moment());
     }
 
     boolean isOwn() {

@@ -68,8 +68,13 @@ final class FaultTimetable {
     long add(FaultRecipe recipe, List<Target> targets, long at, long length) {
         Map<String, String> parameters = recipe.draw(dice, setup);
         for (Target target : recipe.own().map(fault -> List.of(fault.target())).orElse(targets)) {
-            var fault = new FaultSpec(recipe.kind(), target, parameters, new Trigger.After(Duration.ZERO),
-                    Duration.ofMillis(length), true);
+            var fault = new FaultSpec(
+                    recipe.kind(),
+                    target,
+                    parameters,
+                    new Trigger.After(Duration.ZERO),
+                    Duration.ofMillis(length),
+                    true);
             entries.add(new Entry(fault, at, recipe.ownMoment().filter(setup.offer()::reveals), recipe.isExclusive()));
             end = Math.max(end, at + length);
         }

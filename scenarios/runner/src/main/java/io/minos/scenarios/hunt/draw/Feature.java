@@ -55,7 +55,9 @@ public record Feature(String dimension, String value) implements Comparable<Feat
 
     @Override
     public int compareTo(Feature other) {
-        return Comparator.comparing(Feature::dimension).thenComparing(Feature::value).compare(this, other);
+        return Comparator.comparing(Feature::dimension)
+                .thenComparing(Feature::value)
+                .compare(this, other);
     }
 
     @Override

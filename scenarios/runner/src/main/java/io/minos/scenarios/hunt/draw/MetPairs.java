@@ -32,34 +32,41 @@ public final class MetPairs {
     private static final long BRIEFLY_NANOS = Duration.ofMillis(200).toNanos();
     /** A key is contended while so many answered requests are in flight on it. Two of them are writes. */
     private static final int CONTENDERS = 4;
+
     private static final String AGED = "aged";
 
     private final History history;
     private final LongSummaryStatistics load;
     /** The end of each period by its beginning. The periods of a condition do not overlap. */
     private final Map<Condition, NavigableMap<Long, Long>> periods = new HashMap<>();
+
     private final NavigableSet<Long> writes = new TreeSet<>();
 
     private MetPairs(History history) {
         this.history = history;
-        load = history.operations().stream().filter(Operation::ofLoad).mapToLong(Operation::invokedNanos)
+        load = history.operations().stream()
+                .filter(Operation::ofLoad)
+                .mapToLong(Operation::invokedNanos)
                 .summaryStatistics();
     }
 
     /** @param possible the conditions that the store can be in; the others are left out */
-    public static SortedSet<String> of(History history, Map<String, Supplier<Stream<String>>> logs,
-            Collection<Condition> possible) {
+    public static SortedSet<String> of(
+            History history, Map<String, Supplier<Stream<String>>> logs, Collection<Condition> possible) {
         var run = new MetPairs(history);
         run.addRequests();
         EventIndex.of(history).faults().forEach(run::addFault);
         logs.forEach((node, log) -> run.addSituations(node, log, possible));
         history.notes(AGED).forEach(note -> run.add(Condition.AGED, note.timeNanos(), Long.MAX_VALUE));
         history.notes(LivenessNotes.MAJORITY).forEach(run::addBareMajority);
-        List<Condition> held = possible.stream().filter(run.periods::containsKey).toList();
+        List<Condition> held =
+                possible.stream().filter(run.periods::containsKey).toList();
         SortedSet<String> pairs = new TreeSet<>();
         for (int first = 0; first < held.size(); first++) {
             for (Condition second : held.subList(first + 1, held.size())) {
-                if (run.overlap(held.get(first), second)) pairs.add(held.get(first).with(second));
+                if (run.overlap(held.get(first), second)) {
+                    pairs.add(held.get(first).with(second));
+                }
             }
         }
         return pairs;
@@ -71,11 +78,14 @@ public final class MetPairs {
             if (!request.ok() || !request.ofLoad()) continue;
             Effects effects = request.effects();
             if (request.didChange()) writes.add(request.completedNanos());
-            if (request.didChange() && effects.writes().stream().map(Effects.Write::value)
-                    .anyMatch(value -> value != null && value.length() > Condition.USUAL_VALUE_BYTES_MAX)) {
+            if (request.didChange()
+                    && effects.writes().stream()
+                            .map(Effects.Write::value)
+                            .anyMatch(value -> value != null && value.length() > Condition.USUAL_VALUE_BYTES_MAX)) {
                 add(Condition.LARGE_VALUES, request.invokedNanos(), request.completedNanos());
             }
-            effects.keys().stream().distinct()
+            effects.keys().stream()
+                    .distinct()
                     .forEach(key -> addContender(inFlight.computeIfAbsent(key, first -> new ArrayList<>()), request));
         }
     }
@@ -83,8 +93,11 @@ public final class MetPairs {
     private void addContender(List<Operation> onKey, Operation request) {
         onKey.removeIf(earlier -> earlier.completedNanos() < request.invokedNanos());
         onKey.add(request);
-        if (onKey.size() >= CONTENDERS && onKey.stream().filter(one -> !one.action().readOnly()).count() >= 2) {
-            add(Condition.CONTENTION, request.invokedNanos(),
+        if (onKey.size() >= CONTENDERS
+                && onKey.stream().filter(one -> !one.action().readOnly()).count() >= 2) {
+            add(
+                    Condition.CONTENTION,
+                    request.invokedNanos(),
                     onKey.stream().mapToLong(Operation::completedNanos).min().orElseThrow());
         }
     }
@@ -99,7 +112,9 @@ public final class MetPairs {
             }
         } else if (fault.record().effective()) {
             long from = fault.record().effectNanos();
-            add(family.condition(), from,
+            add(
+                    family.condition(),
+                    from,
                     family == FaultFamily.DAMAGED_FILES ? fault.healedNanos() : fault.heldUntilNanos());
             if (family.takesNodeAway() && hasMissedWrites(fault)) {
                 add(Condition.CATCHING_UP, fault.healedNanos() + 1, fault.healedNanos() + BRIEFLY_NANOS);
@@ -109,7 +124,8 @@ public final class MetPairs {
 
     /** A request that a crash has cut short has no evidence of its own. */
     private boolean lostItsNode(RecordedFault request) {
-        return request.targets().stream().flatMap(node -> EventIndex.of(history).exits(node).stream())
+        return request.targets().stream()
+                .flatMap(node -> EventIndex.of(history).exits(node).stream())
                 .anyMatch(exit -> exit.nanos() > request.injectedNanos() && exit.nanos() < request.inForceNanos());
     }
 
@@ -120,19 +136,28 @@ public final class MetPairs {
 
     private void addSituations(String node, Supplier<Stream<String>> log, Collection<Condition> possible) {
         Map<String, StateSign> signs = new HashMap<>(StoreProfile.of(history)
-                .states(history.run().path("target").asText(), history.run().path("targetVersion").asText()));
+                .states(
+                        history.run().path("target").asText(),
+                        history.run().path("targetVersion").asText()));
         signs.keySet().removeIf(state -> !possible.contains(Condition.situation(state)));
-        StateVisits.of(history, node, log, signs).forEach((state, visits) -> visits.forEach((from, to) -> {
-            Condition situation = Condition.situation(state);
-            add(situation, from, situation.equals(Condition.JUST_ELECTED) ? Math.min(to, from + BRIEFLY_NANOS) : to);
-        }));
+        StateVisits.of(history, node, log, signs)
+                .forEach((state, visits) -> visits.forEach((from, to) -> {
+                    Condition situation = Condition.situation(state);
+                    add(
+                            situation,
+                            from,
+                            situation.equals(Condition.JUST_ELECTED) ? Math.min(to, from + BRIEFLY_NANOS) : to);
+                }));
     }
 
     private void addBareMajority(Event note) {
         int bare = EventIndex.of(history).header().nodes().size() / 2 + 1;
         if (note.value() == null || note.value().path("nodes").size() != bare) return;
-        long roundNanos = PlayedRound.of(history).stream().mapToLong(PlayedRound::beganNanos)
-                .filter(began -> began < note.timeNanos()).max().orElse(load.getMin());
+        long roundNanos = PlayedRound.of(history).stream()
+                .mapToLong(PlayedRound::beganNanos)
+                .filter(began -> began < note.timeNanos())
+                .max()
+                .orElse(load.getMin());
         add(Condition.BARE_MAJORITY, roundNanos, note.timeNanos());
     }
 

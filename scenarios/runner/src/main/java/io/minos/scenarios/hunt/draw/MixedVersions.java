@@ -24,11 +24,15 @@ record MixedVersions(List<String> targets, List<StoreProgram> programs) {
 
     /** @throws ScenarioException if a version is not here, or cannot be in a cluster with the first */
     static MixedVersions of(Subject subject, List<String> targets) {
-        List<StoreProgram> programs = targets.stream().map(to -> Upgrades.program(subject.scenario(), to)).toList();
+        List<StoreProgram> programs = targets.stream()
+                .map(to -> Upgrades.program(subject.scenario(), to))
+                .toList();
         for (StoreProgram other : programs) {
-            StoreProgram first = subject.program().filter(program -> program.name().equals(other.name()))
-                    .orElseThrow(() -> new ScenarioException(subject.scenario().cluster().target()
-                            + " cannot be mixed with " + other.name() + "; name versions of one store"));
+            StoreProgram first = subject.program()
+                    .filter(program -> program.name().equals(other.name()))
+                    .orElseThrow(() ->
+                            new ScenarioException(subject.scenario().cluster().target() + " cannot be mixed with "
+                                    + other.name() + "; name versions of one store"));
             if (!mayFollow(first.version(), other.version())) {
                 throw new ScenarioException(first.name() + " " + first.version() + " cannot be upgraded to "
                         + other.version() + "; name the oldest first, and none that is more than one minor version"
@@ -56,7 +60,9 @@ record MixedVersions(List<String> targets, List<StoreProgram> programs) {
     /** Returns the ranges that every version declares, since all nodes get the same flags. */
     List<SettingRange> common(List<SettingRange> ranges) {
         return ranges.stream()
-                .filter(range -> programs.stream().allMatch(program -> program.settingRanges().contains(range))).toList();
+                .filter(range -> programs.stream()
+                        .allMatch(program -> program.settingRanges().contains(range)))
+                .toList();
     }
 
     List<Episode> upgrades(Dice dice, Setup setup) {
@@ -64,7 +70,14 @@ record MixedVersions(List<String> targets, List<StoreProgram> programs) {
             return List.of();
         }
         var nodes = new Target.Named(dice.some(setup.names(), dice.between(1, Math.max(1, setup.nodes() - 1))));
-        return List.of(new Episode("upgrade", new Target.Any(), List.of(new EpisodeStep.Inject(FaultKind.UPGRADE, nodes,
-                Map.of("to", dice.pick(targets), "back", "false"), Duration.ofSeconds(5))), true));
+        return List.of(new Episode(
+                "upgrade",
+                new Target.Any(),
+                List.of(new EpisodeStep.Inject(
+                        FaultKind.UPGRADE,
+                        nodes,
+                        Map.of("to", dice.pick(targets), "back", "false"),
+                        Duration.ofSeconds(5))),
+                true));
     }
 }

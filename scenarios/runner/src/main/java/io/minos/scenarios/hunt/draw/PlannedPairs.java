@@ -33,14 +33,16 @@ public final class PlannedPairs {
         var planned = new PlannedPairs(scenario, possible);
         planned.addLoad();
         scenario.episodes().forEach(planned::addEpisode);
-        scenario.faults().stream().filter(fault -> !fault.isOfStorm())
+        scenario.faults().stream()
+                .filter(fault -> !fault.isOfStorm())
                 .forEach(fault -> planned.meet(conditions(Stream.of(fault))));
         if (scenario.hasStorm()) planned.addStorm();
         return planned.pairs;
     }
 
     private void addLoad() {
-        List<RegisterWorkload> registers = scenario.workloads(RegisterWorkload.class).toList();
+        List<RegisterWorkload> registers =
+                scenario.workloads(RegisterWorkload.class).toList();
         if (scenario.aged()) throughout.add(Condition.AGED);
         if (registers.stream().anyMatch(one -> one.valueBytes() > Condition.USUAL_VALUE_BYTES_MAX)) {
             throughout.add(Condition.LARGE_VALUES);
@@ -51,15 +53,20 @@ public final class PlannedPairs {
 
     private void addEpisode(Episode episode) {
         boolean contends = episode.steps(EpisodeStep.Writes.class).anyMatch(step -> step.count() >= CONTENDED_WRITES);
-        meet(Stream.of(conditions(episode.faults()), episode.states().stream().map(Condition::situation),
-                Stream.of(Condition.CONTENTION).filter(any -> contends)).flatMap(some -> some));
+        meet(Stream.of(
+                        conditions(episode.faults()),
+                        episode.states().stream().map(Condition::situation),
+                        Stream.of(Condition.CONTENTION).filter(any -> contends))
+                .flatMap(some -> some));
     }
 
     /** A storm's outages bring about every situation that a hunt counts. */
     private void addStorm() {
-        meet(Stream.of(conditions(scenario.faults().stream().filter(FaultSpec::isOfStorm)),
-                possible.stream().filter(one -> one.dimension() == Condition.Dimension.SITUATION),
-                Stream.of(Condition.BARE_MAJORITY).filter(any -> scenario.majorityFirst())).flatMap(some -> some));
+        meet(Stream.of(
+                        conditions(scenario.faults().stream().filter(FaultSpec::isOfStorm)),
+                        possible.stream().filter(one -> one.dimension() == Condition.Dimension.SITUATION),
+                        Stream.of(Condition.BARE_MAJORITY).filter(any -> scenario.majorityFirst()))
+                .flatMap(some -> some));
     }
 
     private static Stream<Condition> conditions(Stream<FaultSpec> faults) {
@@ -67,9 +74,14 @@ public final class PlannedPairs {
     }
 
     private void meet(Stream<Condition> together) {
-        List<Condition> all = Stream.concat(throughout.stream(), together).filter(possible::contains).distinct().toList();
+        List<Condition> all = Stream.concat(throughout.stream(), together)
+                .filter(possible::contains)
+                .distinct()
+                .toList();
         for (int first = 0; first < all.size(); first++) {
-            for (Condition second : all.subList(first + 1, all.size())) pairs.add(all.get(first).with(second));
+            for (Condition second : all.subList(first + 1, all.size())) {
+                pairs.add(all.get(first).with(second));
+            }
         }
     }
 }

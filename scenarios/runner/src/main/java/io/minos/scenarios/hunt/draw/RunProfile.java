@@ -12,20 +12,40 @@ enum RunProfile {
     /** Two are dealt before each other run, or one if the store has no replicas. */
     STORM(0, 0, Set.of("register", "set", "readers"), StormDraw::applies),
     /** It has no fault, and so no restart that would release what a vanished client holds. */
-    CONTENTION(2, 0, Set.of("register", "counter", "txn", "vanishing"), setup -> setup.subject().generatesLoad()),
+    CONTENTION(
+            2,
+            0,
+            Set.of("register", "counter", "txn", "vanishing"),
+            setup -> setup.subject().generatesLoad()),
     RECOVERY(4, 0.3, Set.of("set"), Setup::canCrash),
     /** {@link SweepScenario} has the faults of the run whose crash states are tried. */
-    SWEEP(2, 0, Set.of("set"), setup -> setup.has(FaultKind.KILL) && setup.points().hasPoints()
-            && !setup.subject().hasTestCommands() && setup.workloads().stream().anyMatch(Plan::canSweep)
-            && Plan.missingForSweep(setup.offer()).isEmpty()),
+    SWEEP(
+            2,
+            0,
+            Set.of("set"),
+            setup -> setup.has(FaultKind.KILL)
+                    && setup.points().hasPoints()
+                    && !setup.subject().hasTestCommands()
+                    && setup.workloads().stream().anyMatch(Plan::canSweep)
+                    && Plan.missingForSweep(setup.offer()).isEmpty()),
     IO_POINTS(2, 0.3, Set.of(), setup -> setup.points().hasPoints()),
     /** A short run with the workloads and the families of faults that storms leave out, such as leases and clocks. */
     TOUR(2, 0, Set.of("register", "readers"), setup -> setup.subject().generatesLoad()),
     SWARM(2, 0, Set.of(), setup -> true),
     /** A set's elements are never overwritten, so the final reads still show damage to an old record. */
-    OPERATIONS(2, 0, Set.of("set"), setup -> !setup.recipes(recipe -> recipe.isExclusive() && !recipe.isOwn()).isEmpty()),
+    OPERATIONS(
+            2,
+            0,
+            Set.of("set"),
+            setup -> !setup.recipes(recipe -> recipe.isExclusive() && !recipe.isOwn())
+                    .isEmpty()),
     LEAKS(1, 0, Set.of("watch"), setup -> setup.subject().generatesLoad()),
-    FILE(4, 0, Set.of(), setup -> !setup.recipes(FaultRecipe::isOwn).isEmpty() || !setup.ownEpisodes().isEmpty());
+    FILE(
+            4,
+            0,
+            Set.of(),
+            setup -> !setup.recipes(FaultRecipe::isOwn).isEmpty()
+                    || !setup.ownEpisodes().isEmpty());
 
     /** How many runs it has in each pass through the profiles. */
     final int weight;
@@ -33,6 +53,7 @@ enum RunProfile {
     final double lightShare;
     /** The workloads that each run has, if the store supports them. */
     final Set<String> workloads;
+
     final Predicate<Setup> applies;
 
     RunProfile(int weight, double lightShare, Set<String> workloads, Predicate<Setup> applies) {

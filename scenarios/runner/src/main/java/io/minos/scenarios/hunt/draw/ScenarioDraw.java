@@ -46,6 +46,7 @@ public final class ScenarioDraw {
     private static final long SMALL_DISK_BYTES = 256L << 20;
     /** The quota is a twelfth of the disk, and a value may take three times its size there. */
     private static final int DISK_PER_BALLAST = 36;
+
     private static final Duration SWEEP = Duration.ofSeconds(25);
 
     private final Subject subject;
@@ -60,11 +61,13 @@ public final class ScenarioDraw {
     private final IoPoints learned;
     /** The sizes of cluster on which each profile applies. */
     private final Map<RunProfile, List<Integer>> sizes = new TreeMap<>();
+
     private final Deck<RunProfile> profiles;
     private final WorkloadDeal deal;
     private final AtomicReference<List<Condition>> conditions = new AtomicReference<>(List.of());
     /** The drawn flags decide what the store guarantees, and so which actions a point allows. */
     private final Map<Guarantees, IoPointDraw> ioPointsByPromises = new ConcurrentHashMap<>();
+
     private final Map<Map.Entry<Guarantees, Integer>, List<FaultRecipe>> recipesByPromisesAndNodes =
             new ConcurrentHashMap<>();
 
@@ -76,25 +79,34 @@ public final class ScenarioDraw {
         knownBugs = subject.program().map(KnownBugTriggers::of);
         unsupportedWorkloads = subject.unsupportedWorkloads();
         workloads = subject.workloads().stream()
-                .filter(workload -> !unsupportedWorkloads.containsKey(workload.kind())).toList();
+                .filter(workload -> !unsupportedWorkloads.containsKey(workload.kind()))
+                .toList();
         typicalWorkloads = subject.typicalWorkloads();
         ownFaults = FaultRecipes.own(subject.ownFaults());
         settings = new SettingsDraw(subject, versions.common(subject.settings()));
         for (int nodes : subject.sizes()) {
             Setup setup = widest(nodes);
-            Stream.of(RunProfile.values()).filter(profile -> profile.applies.test(setup))
-                    .forEach(profile -> sizes.computeIfAbsent(profile, none -> new ArrayList<>()).add(nodes));
+            Stream.of(RunProfile.values())
+                    .filter(profile -> profile.applies.test(setup))
+                    .forEach(profile -> sizes.computeIfAbsent(profile, none -> new ArrayList<>())
+                            .add(nodes));
         }
         sizes.getOrDefault(RunProfile.STORM, new ArrayList<>())
                 .replaceAll(nodes -> nodes == 1 ? Collections.max(subject.sizes()) : nodes);
         // These themes are about what one node does, which further peers only make more costly.
-        int fewest = subject.sizes().stream().filter(nodes -> nodes >= 3).min(Integer::compare).orElse(3);
+        int fewest = subject.sizes().stream()
+                .filter(nodes -> nodes >= 3)
+                .min(Integer::compare)
+                .orElse(3);
         Stream.of(RunProfile.RECOVERY, RunProfile.SWEEP, RunProfile.IO_POINTS, RunProfile.LEAKS, RunProfile.TOUR)
-                .forEach(profile -> sizes.getOrDefault(profile, new ArrayList<>())
-                        .replaceAll(nodes -> Math.min(nodes, fewest)));
+                .forEach(profile ->
+                        sizes.getOrDefault(profile, new ArrayList<>()).replaceAll(nodes -> Math.min(nodes, fewest)));
         int storms = !sizes.containsKey(RunProfile.STORM) ? 0 : isReplicated() ? 2 : 1;
-        profiles = new Deck<>(sizes.keySet().stream()
-                .flatMap(profile -> Collections.nCopies(profile.weight, profile).stream()).toList(), true,
+        profiles = new Deck<>(
+                sizes.keySet().stream()
+                        .flatMap(profile -> Collections.nCopies(profile.weight, profile).stream())
+                        .toList(),
+                true,
                 Collections.nCopies(storms, RunProfile.STORM));
         deal = new WorkloadDeal(workloads, profiles);
     }
@@ -119,8 +131,16 @@ public final class ScenarioDraw {
 
     /** Returns a draw whose lengths, rates and clients follow these measurements. */
     public ScenarioDraw with(StorePace pace) {
-        return new ScenarioDraw(new Subject(subject.scenario(), subject.nodeCounts(), subject.program(),
-                subject.version(), subject.offer(), pace), versions, learned);
+        return new ScenarioDraw(
+                new Subject(
+                        subject.scenario(),
+                        subject.nodeCounts(),
+                        subject.program(),
+                        subject.version(),
+                        subject.offer(),
+                        pace),
+                versions,
+                learned);
     }
 
     private boolean isReplicated() {
@@ -130,7 +150,9 @@ public final class ScenarioDraw {
     /** Returns the theme that a seed's scenario has, or {@code late} if it has ballast or one node of a replicated store. */
     public String theme(long seed) {
         Deck.Card<RunProfile> card = profiles.at(seed - 1);
-        return hasBallast(seed) || (nodes(card) == 1 && Collections.max(subject.sizes()) > 1) ? "late" : card.choice().text();
+        return hasBallast(seed) || (nodes(card) == 1 && Collections.max(subject.sizes()) > 1)
+                ? "late"
+                : card.choice().text();
     }
 
     private boolean hasBallast(long seed) {
@@ -162,25 +184,42 @@ public final class ScenarioDraw {
         Map<String, String> flags = flags(profile, dice.apply("settings"), hasBallast(seed), slowdown);
         Subject configured = subject.with(flags);
         Dimensions dimensions = Dimensions.of(dice, profile, subject);
-        List<WorkloadDefinition> dealt = deal.at(seed - 1).stream().filter(judged(configured.promises())::contains).toList();
-        boolean dropsWatch = dice.apply("watch").chance(Odds.RUN_DROPS_WATCH) && !profile.workloads.contains("watch")
-                && subject.program().filter(store -> RunShapes.acceptedBy(store).has(Shape.REPEATED_KEYS)).isPresent();
+        List<WorkloadDefinition> dealt = deal.at(seed - 1).stream()
+                .filter(judged(configured.promises())::contains)
+                .toList();
+        boolean dropsWatch = dice.apply("watch").chance(Odds.RUN_DROPS_WATCH)
+                && !profile.workloads.contains("watch")
+                && subject.program()
+                        .filter(store -> RunShapes.acceptedBy(store).has(Shape.REPEATED_KEYS))
+                        .isPresent();
         List<WorkloadDefinition> judged = judged(configured.promises()).stream()
-                .filter(one -> !(dropsWatch && one instanceof WatchWorkload) || dealt.contains(one)).toList();
-        boolean light = dice.apply("light").chance(profile.lightShare) && WorkloadDraw.forLightLoad(dealt).equals(dealt)
+                .filter(one -> !(dropsWatch && one instanceof WatchWorkload) || dealt.contains(one))
+                .toList();
+        boolean light = dice.apply("light").chance(profile.lightShare)
+                && WorkloadDraw.forLightLoad(dealt).equals(dealt)
                 && WorkloadDraw.forLightLoad(workloads).stream().anyMatch(one -> one.share() > 0);
         List<WorkloadDefinition> load = load(dice.apply("workloads"), judged, dealt, light, profile).stream()
-                .filter(workload -> hasBallast(seed) || !StormDraw.slowsRestarts(workload)
+                .filter(workload -> hasBallast(seed)
+                        || !StormDraw.slowsRestarts(workload)
                         || subject.ownWorkloads().contains(workload))
                 .map(workload -> (((storm && isReplicated()) || profile == RunProfile.TOUR)
-                        && !subject.ownWorkloads().contains(workload))
-                        || profile == RunProfile.CONTENTION ? StormDraw.lean(workload) : workload)
+                                        && !subject.ownWorkloads().contains(workload))
+                                || profile == RunProfile.CONTENTION
+                        ? StormDraw.lean(workload)
+                        : workload)
                 // Large values rule out a full disk, which is drawn in this theme.
-                .map(workload -> profile == RunProfile.OPERATIONS ? WorkloadDraw.withSmallRegisters(workload) : workload)
-                .map(dimensions::applyTo).map(workload -> WorkloadDraw.slowed(workload, slowdown)).toList();
-        List<FaultKind> threats = dealt.stream().flatMap(one -> WorkloadDeal.threats(one).stream()).distinct().toList();
+                .map(workload ->
+                        profile == RunProfile.OPERATIONS ? WorkloadDraw.withSmallRegisters(workload) : workload)
+                .map(dimensions::applyTo)
+                .map(workload -> WorkloadDraw.slowed(workload, slowdown))
+                .toList();
+        List<FaultKind> threats = dealt.stream()
+                .flatMap(one -> WorkloadDeal.threats(one).stream())
+                .distinct()
+                .toList();
         Setup full = setup(configured, nodes, load, light);
-        boolean recorded = !full.isReplicated() || !full.has(FaultKind.KILL)
+        boolean recorded = !full.isReplicated()
+                || !full.has(FaultKind.KILL)
                 || (dice.apply("recorded").chance(profile.recordedShare())
                         && (!storm || nodes <= Collections.min(sizes.get(profile)) + 1));
         Setup setup = recorded ? full : full.withoutRecordedDisks();
@@ -188,64 +227,106 @@ public final class ScenarioDraw {
         boolean leaks = profile == RunProfile.LEAKS;
         // A member that joins would run the first version, which an upgraded cluster may refuse.
         List<FaultSpec> faults = drawn.allFaults();
-        boolean mixes = !leaks && !faults.isEmpty() && profile != RunProfile.OPERATIONS && faults.stream().noneMatch(fault ->
-                fault.kind().definition().has(FaultTrait.CHANGES_MEMBERS, FaultTrait.DAMAGES_FILES, FaultTrait.RUNS_COMMAND));
+        boolean mixes = !leaks
+                && !faults.isEmpty()
+                && profile != RunProfile.OPERATIONS
+                && faults.stream()
+                        .noneMatch(fault -> fault.kind()
+                                .definition()
+                                .has(FaultTrait.CHANGES_MEMBERS, FaultTrait.DAMAGES_FILES, FaultTrait.RUNS_COMMAND));
         List<Episode> episodes = new ArrayList<>(mixes ? versions.upgrades(dice.apply("versions"), setup) : List.of());
         episodes.addAll(drawn.episodes());
         Scenario base = subject.scenario();
-        var cluster = new Scenario.Cluster(base.cluster().target(), nodes, settings.fitted(flags, faults),
-                storm ? base.cluster().diskBytes() : diskBytes(faults, load), base.cluster().hosts(),
+        var cluster = new Scenario.Cluster(
+                base.cluster().target(),
+                nodes,
+                settings.fitted(flags, faults),
+                storm ? base.cluster().diskBytes() : diskBytes(faults, load),
+                base.cluster().hosts(),
                 storm ? base.cluster().connections() : connections(dice.apply("connections"), setup));
-        LoadDraw pace = LoadDraw.of(dice.apply("load"), setup, cluster.connections().tls(), slowdown, storm,
-                dimensions);
+        LoadDraw pace =
+                LoadDraw.of(dice.apply("load"), setup, cluster.connections().tls(), slowdown, storm, dimensions);
         String description = "profile " + profile.text() + ", drawn from seed " + seed
                 + (slowdown > 1 ? " for a slowdown of " + slowdown : "");
-        Scenario whole = Scenario.plain(NAME, description, cluster, setup.workloads(), drawn.faults(),
-                pace.duration(drawn, setup), pace.rate(), pace.clients(), pace.timeout(), pace.compactEvery())
+        Scenario whole = Scenario.plain(
+                        NAME,
+                        description,
+                        cluster,
+                        setup.workloads(),
+                        drawn.faults(),
+                        pace.duration(drawn, setup),
+                        pace.rate(),
+                        pace.clients(),
+                        pace.timeout(),
+                        pace.compactEvery())
                 // Limits are meant for single faults, and not for a storm or a saturated store.
-                .withLimits(storm || faults.isEmpty() ? Map.of() : base.limits()).withSeed(OptionalLong.of(seed))
-                .withPromises(subject.with(cluster.flags()).promises(nodes)).avoidingKnownBugs(base.avoidKnownBugs())
-                .withLeaks(leaks).withMajorityFirst(drawn.majorityFirst()).withEpisodes(episodes)
+                .withLimits(storm || faults.isEmpty() ? Map.of() : base.limits())
+                .withSeed(OptionalLong.of(seed))
+                .withPromises(subject.with(cluster.flags()).promises(nodes))
+                .avoidingKnownBugs(base.avoidKnownBugs())
+                .withLeaks(leaks)
+                .withMajorityFirst(drawn.majorityFirst())
+                .withEpisodes(episodes)
                 // An aged store would not fit into a quota that was made small for filling.
-                .withAged(dimensions.aged() && cluster.diskBytes() == base.cluster().diskBytes());
+                .withAged(dimensions.aged()
+                        && cluster.diskBytes() == base.cluster().diskBytes());
         whole = whole.withShapes(shapes(dice.apply("shapes"), whole));
         Scenario scenario = profile == RunProfile.SWEEP && profile.applies.test(setup)
-                ? SweepScenario.of(whole, setup.offer(), Duration.ofMillis(setup.electionMillis())).withSweep(SWEEP)
+                ? SweepScenario.of(whole, setup.offer(), Duration.ofMillis(setup.electionMillis()))
+                        .withSweep(SWEEP)
                         .withAged(whole.aged())
-                : dice.apply("held-back").chance(Odds.RUN_KEEPS_HELD_BACK) ? whole
-                : knownBugs.isPresent() ? knownBugs.get().withoutCorruption(whole) : whole;
+                : dice.apply("held-back").chance(Odds.RUN_KEEPS_HELD_BACK)
+                        ? whole
+                        : knownBugs.isPresent() ? knownBugs.get().withoutCorruption(whole) : whole;
         return new DrawnScenario(ScenarioText.full(scenario), scenario, Optional.of(profile.text()));
     }
 
     private Map<String, String> flags(RunProfile profile, Dice choice, boolean hasBallast, int slowdown) {
         return switch (profile) {
-            case STORM -> settings.any(choice, slowdown, true, choice.chance(Odds.STORM_WITH_FREQUENT_SNAPSHOTS)
-                    ? SettingsDraw.Frequency.HIGHEST : SettingsDraw.Frequency.SECOND);
-            case SWEEP -> choice.chance(Odds.SWEEP_WITH_FIRST_SETTINGS) && slowdown == 1 ? settings.safest()
-                    : settings.any(choice, slowdown, false, SettingsDraw.Frequency.ANY);
-            default -> settings.any(choice, slowdown, profile == RunProfile.TOUR,
-                    hasBallast ? SettingsDraw.Frequency.LOWER : SettingsDraw.Frequency.ANY);
+            case STORM ->
+                settings.any(
+                        choice,
+                        slowdown,
+                        true,
+                        choice.chance(Odds.STORM_WITH_FREQUENT_SNAPSHOTS)
+                                ? SettingsDraw.Frequency.HIGHEST
+                                : SettingsDraw.Frequency.SECOND);
+            case SWEEP ->
+                choice.chance(Odds.SWEEP_WITH_FIRST_SETTINGS) && slowdown == 1
+                        ? settings.safest()
+                        : settings.any(choice, slowdown, false, SettingsDraw.Frequency.ANY);
+            default ->
+                settings.any(
+                        choice,
+                        slowdown,
+                        profile == RunProfile.TOUR,
+                        hasBallast ? SettingsDraw.Frequency.LOWER : SettingsDraw.Frequency.ANY);
         };
     }
 
     /** Some runs go up to the store's limits. Some have no shapes, so that a bug of one shape hides no other bug. */
     private Optional<List<String>> shapes(Dice dice, Scenario drawn) {
         Shapes accepted = subject.program().map(RunShapes::acceptedBy).orElse(Shapes.NONE);
-        if (subject.scenario().shapes().isPresent() || accepted.equals(Shapes.NONE)) return subject.scenario().shapes();
+        if (subject.scenario().shapes().isPresent() || accepted.equals(Shapes.NONE)) {
+            return subject.scenario().shapes();
+        }
         if (dice.chance(Odds.RUN_WITHOUT_SHAPES)) return Optional.of(List.of());
-        boolean toLimits = dice.chance(Odds.RUN_UP_TO_LIMITS) && !drawn.allFaults().isEmpty()
+        boolean toLimits = dice.chance(Odds.RUN_UP_TO_LIMITS)
+                && !drawn.allFaults().isEmpty()
                 && (!drawn.hasStorm() || !isReplicated())
                 && RunShapes.hasRoomForLargeValues(drawn);
         return Optional.of((toLimits ? accepted : RunShapes.of(drawn, accepted)).words());
     }
 
     private Setup setup(Subject configured, int nodes, List<WorkloadDefinition> load, boolean light) {
-        IoPointDraw points = ioPointsByPromises.computeIfAbsent(configured.promises(),
-                any -> new IoPointDraw(configured, learned));
-        List<FaultRecipe> allowed = recipesByPromisesAndNodes.computeIfAbsent(Map.entry(configured.promises(), nodes),
+        IoPointDraw points =
+                ioPointsByPromises.computeIfAbsent(configured.promises(), any -> new IoPointDraw(configured, learned));
+        List<FaultRecipe> allowed = recipesByPromisesAndNodes.computeIfAbsent(
+                Map.entry(configured.promises(), nodes),
                 any -> Stream.of(FaultRecipes.RECIPES, damage, List.of(points.recipe()), ownFaults)
                         .flatMap(List::stream)
-                        .filter(recipe -> recipe.kinds().allMatch(kind -> configured.whyNot(kind, nodes).isEmpty()))
+                        .filter(recipe -> recipe.kinds()
+                                .allMatch(kind -> configured.whyNot(kind, nodes).isEmpty()))
                         .toList());
         return new Setup(configured, nodes, load, light, allowed, points);
     }
@@ -257,23 +338,39 @@ public final class ScenarioDraw {
 
     /** The drawn flags may weaken the guarantees so far that no check applies to a workload. */
     private List<WorkloadDefinition> judged(Guarantees promises) {
-        return workloads.stream().filter(workload -> workload
-                .whyUnjudged(promises, subject.offer().notJudged(), subject.offer()::supports).isEmpty()).toList();
+        return workloads.stream()
+                .filter(workload -> workload.whyUnjudged(
+                                promises, subject.offer().notJudged(), subject.offer()::supports)
+                        .isEmpty())
+                .toList();
     }
 
-    private List<WorkloadDefinition> load(Dice dice, List<WorkloadDefinition> judged, List<WorkloadDefinition> dealt, boolean light,
+    private List<WorkloadDefinition> load(
+            Dice dice,
+            List<WorkloadDefinition> judged,
+            List<WorkloadDefinition> dealt,
+            boolean light,
             RunProfile profile) {
         if (workloads.isEmpty()) {
             return List.of();
         }
-        List<WorkloadDefinition> few = judged.stream().filter(one -> dealt.contains(one) || subject.ownWorkloads().contains(one)
-                || profile.workloads.contains(one.kind()) || (typicalWorkloads.contains(one.kind()) && StormDraw.suits(one))).toList();
+        List<WorkloadDefinition> few = judged.stream()
+                .filter(one -> dealt.contains(one)
+                        || subject.ownWorkloads().contains(one)
+                        || profile.workloads.contains(one.kind())
+                        || (typicalWorkloads.contains(one.kind()) && StormDraw.suits(one)))
+                .toList();
         if (Set.of(RunProfile.STORM, RunProfile.CONTENTION, RunProfile.TOUR).contains(profile)
                 && few.stream().anyMatch(one -> one.share() > 0)) {
             return WorkloadDraw.of(dice, few, subject.ownWorkloads(), profile.workloads, typicalWorkloads, dealt);
         }
-        return WorkloadDraw.of(dice, light ? WorkloadDraw.forLightLoad(judged) : judged, subject.ownWorkloads(),
-                profile.workloads, typicalWorkloads, dealt);
+        return WorkloadDraw.of(
+                dice,
+                light ? WorkloadDraw.forLightLoad(judged) : judged,
+                subject.ownWorkloads(),
+                profile.workloads,
+                typicalWorkloads,
+                dealt);
     }
 
     /** Returns the store's ranges from which settings are drawn. */
@@ -288,11 +385,14 @@ public final class ScenarioDraw {
 
     private long diskBytes(List<FaultSpec> faults, List<WorkloadDefinition> load) {
         long ballast = load.stream()
-                .mapToLong(workload -> workload instanceof BallastWorkload cold ? cold.bytes() : 0).sum();
-        boolean fills = faults.stream().anyMatch(fault -> fault.kind().definition().has(FaultTrait.FILLS_DISK));
+                .mapToLong(workload -> workload instanceof BallastWorkload cold ? cold.bytes() : 0)
+                .sum();
+        boolean fills =
+                faults.stream().anyMatch(fault -> fault.kind().definition().has(FaultTrait.FILLS_DISK));
         long given = subject.scenario().cluster().diskBytes();
         return fills && subject.program().filter(StoreProgram::hasQuota).isPresent()
-                ? Math.min(given, SMALL_DISK_BYTES + (DISK_PER_BALLAST * ballast >> 20 << 20)) : given;
+                ? Math.min(given, SMALL_DISK_BYTES + (DISK_PER_BALLAST * ballast >> 20 << 20))
+                : given;
     }
 
     private Connections connections(Dice dice, Setup setup) {
@@ -300,7 +400,8 @@ public final class ScenarioDraw {
         if (dice.chance(Odds.RUN_WITH_TLS) && mayUseTls()) {
             return connections.withTls();
         }
-        boolean mayUseGateway = connections.gatewayPercent().isEmpty() && !setup.hasLargeValues()
+        boolean mayUseGateway = connections.gatewayPercent().isEmpty()
+                && !setup.hasLargeValues()
                 && subject.program().filter(StoreProgram::hasGateway).isPresent();
         return dice.chance(Odds.RUN_WITH_GATEWAY) && mayUseGateway ? connections.withGateway("25%") : connections;
     }
@@ -316,7 +417,8 @@ public final class ScenarioDraw {
         sizes.keySet().forEach(profile -> features.add(new Feature(Feature.PROFILE, profile.text())));
         subject.sizes().forEach(nodes -> features.add(new Feature(Feature.NODES, nodes.toString())));
         workloads.forEach(workload -> features.add(new Feature(Feature.WORKLOAD, workload.kind())));
-        settings.ranges().stream().flatMap(range -> range.choices().stream())
+        settings.ranges().stream()
+                .flatMap(range -> range.choices().stream())
                 .forEach(choice -> choice.forEach((name, value) -> features.add(Feature.setting(name, value))));
         Stream.of(FaultKind.values()).map(Feature::of).forEach(features::add);
         if (mayUseTls()) {
@@ -331,8 +433,8 @@ public final class ScenarioDraw {
 
     /** Returns the conditions that some seed brings about, in order. */
     public List<Condition> conditions() {
-        return conditions.updateAndGet(known ->
-                known.isEmpty() ? StormDraw.conditions(widest(Collections.max(subject.sizes()))) : known);
+        return conditions.updateAndGet(
+                known -> known.isEmpty() ? StormDraw.conditions(widest(Collections.max(subject.sizes()))) : known);
     }
 
     /** Returns the workloads and faults that no seed draws for this store here, each with the reason. */
@@ -341,7 +443,9 @@ public final class ScenarioDraw {
         unsupportedWorkloads.forEach((kind, reason) -> reasons.put(new Feature(Feature.WORKLOAD, kind), reason));
         Setup largest = widest(Collections.max(subject.sizes()));
         for (FaultKind kind : FaultKind.values()) {
-            largest.subject().whyNot(kind, largest.nodes()).or(() -> whyNoRecipe(kind, largest))
+            largest.subject()
+                    .whyNot(kind, largest.nodes())
+                    .or(() -> whyNoRecipe(kind, largest))
                     .ifPresent(reason -> reasons.put(Feature.of(kind), reason));
         }
         return reasons;
@@ -354,13 +458,21 @@ public final class ScenarioDraw {
     public Map<String, String> machineLacks() {
         Map<String, String> reasons = new TreeMap<>();
         subject.program().ifPresent(program -> {
-            var equipped = new Subject(subject.scenario(), subject.nodeCounts(), subject.program(), subject.version(),
-                    Plan.offerOfStoreAndPlace(subject.scenario().cluster(), program), subject.pace());
+            var equipped = new Subject(
+                    subject.scenario(),
+                    subject.nodeCounts(),
+                    subject.program(),
+                    subject.version(),
+                    Plan.offerOfStoreAndPlace(subject.scenario().cluster(), program),
+                    subject.pace());
             Set<Feature> wanted = new ScenarioDraw(equipped, versions, learned).possible();
-            Stream.of(FaultKind.values()).filter(kind -> wanted.contains(Feature.of(kind))).forEach(kind ->
-                    subject.offer().lacks(kind).ifPresent(lack -> reasons.put(kind.text(), lack.reason())));
+            Stream.of(FaultKind.values())
+                    .filter(kind -> wanted.contains(Feature.of(kind)))
+                    .forEach(kind ->
+                            subject.offer().lacks(kind).ifPresent(lack -> reasons.put(kind.text(), lack.reason())));
             if (wanted.containsAll(List.of(Feature.of(FaultKind.IO_POINT), Feature.of(FaultKind.KILL)))
-                    && !subject.hasTestCommands() && workloads.stream().anyMatch(Plan::canSweep)) {
+                    && !subject.hasTestCommands()
+                    && workloads.stream().anyMatch(Plan::canSweep)) {
                 // A hunt sweeps only a store whose I/O points it has learned.
                 Plan.missingForSweep(subject.offer())
                         .or(() -> Optional.ofNullable(reasons.get(FaultKind.IO_POINT.text())))
@@ -372,8 +484,9 @@ public final class ScenarioDraw {
 
     private Optional<String> whyNoRecipe(FaultKind kind, Setup setup) {
         boolean drawn = kind.definition().has(FaultTrait.CHANGES_VERSION) ? versions.areSeveral() : setup.has(kind);
-        return drawn ? Optional.empty() : Optional.of(FaultRecipes.NOT_DRAWN
-                .getOrDefault(kind, "goes beyond what this cluster guarantees"));
+        return drawn
+                ? Optional.empty()
+                : Optional.of(FaultRecipes.NOT_DRAWN.getOrDefault(kind, "goes beyond what this cluster guarantees"));
     }
 
     /** Returns the short run of the subject's cluster that a recovery sweep records. */

@@ -19,6 +19,7 @@ record SettingsDraw(Subject subject, List<SettingRange> ranges) {
     private static final long ELECTION_MIN_MILLIS = 100;
     /** A state that takes fewer writes is no longer rare, and a node that is away in a storm seldom misses more. */
     private static final long WRITES_MIN = 5;
+
     private static final long WRITES_MAX = 15;
 
     /** A store lists its safest settings first. */
@@ -39,38 +40,53 @@ record SettingsDraw(Subject subject, List<SettingRange> ranges) {
     /** @param quick whether to keep to the shortest timeouts */
     Map<String, String> any(Dice dice, int slowdown, boolean quick, Frequency frequency) {
         return flags(choices -> {
-            long longest = choices.stream().mapToLong(this::electionMillis).max().orElseThrow();
+            long longest =
+                    choices.stream().mapToLong(this::electionMillis).max().orElseThrow();
             long needed = slowdown == 1 ? 0 : Math.min(longest, slowdown * ELECTION_MIN_MILLIS);
-            List<Map<String, String>> fit = choices.stream().filter(choice -> electionMillis(choice) >= needed).toList();
+            List<Map<String, String>> fit = choices.stream()
+                    .filter(choice -> electionMillis(choice) >= needed)
+                    .toList();
             List<Map<String, String>> timed = quick ? least(fit, this::electionMillis) : fit;
             List<Map<String, String>> highest = least(timed, this::distanceFromOutage);
-            List<Map<String, String>> lower = timed.stream().filter(choice -> writes(choice).sum() > writes(highest.get(0)).sum())
+            List<Map<String, String>> lower = timed.stream()
+                    .filter(choice ->
+                            writes(choice).sum() > writes(highest.get(0)).sum())
                     .toList();
-            return dice.pick(frequency == Frequency.HIGHEST ? highest
-                    : frequency == Frequency.ANY || lower.isEmpty() ? timed
-                    : frequency == Frequency.SECOND ? least(lower, this::distanceFromOutage) : lower);
+            return dice.pick(
+                    frequency == Frequency.HIGHEST
+                            ? highest
+                            : frequency == Frequency.ANY || lower.isEmpty()
+                                    ? timed
+                                    : frequency == Frequency.SECOND ? least(lower, this::distanceFromOutage) : lower);
         });
     }
 
     private static <T> List<T> least(List<T> choices, ToDoubleFunction<T> cost) {
         double least = choices.stream().mapToDouble(cost).min().orElseThrow();
-        return choices.stream().filter(choice -> cost.applyAsDouble(choice) <= least).toList();
+        return choices.stream()
+                .filter(choice -> cost.applyAsDouble(choice) <= least)
+                .toList();
     }
 
     /** Returns how far the writes that the profile's states take with this choice are from those of an outage. */
     private double distanceFromOutage(Map<String, String> choice) {
-        return writes(choice).map(writes -> Math.max(0, Math.max(WRITES_MIN - writes, writes - WRITES_MAX))).sum();
+        return writes(choice)
+                .map(writes -> Math.max(0, Math.max(WRITES_MIN - writes, writes - WRITES_MAX)))
+                .sum();
     }
 
     private LongStream writes(Map<String, String> choice) {
         Map<String, String> flags = safest();
         flags.putAll(choice);
-        return subject.causes().values().stream().filter(cause -> !Collections.disjoint(cause.writes(), choice.keySet()))
+        return subject.causes().values().stream()
+                .filter(cause -> !Collections.disjoint(cause.writes(), choice.keySet()))
                 .mapToLong(cause -> cause.writesWith(flags).orElse(Integer.MAX_VALUE));
     }
 
     private long electionMillis(Map<String, String> choice) {
-        return subject.program().flatMap(program -> program.electionTimeout(choice)).map(Duration::toMillis)
+        return subject.program()
+                .flatMap(program -> program.electionTimeout(choice))
+                .map(Duration::toMillis)
                 .orElse(Long.MAX_VALUE);
     }
 
@@ -80,14 +96,20 @@ record SettingsDraw(Subject subject, List<SettingRange> ranges) {
      */
     Map<String, String> fitted(Map<String, String> drawn, List<FaultSpec> faults) {
         Map<String, String> flags = new TreeMap<>(drawn);
-        Map<String, String> longLog = subject.program().map(StoreProgram::longLogSettings).orElse(Map.of());
+        Map<String, String> longLog =
+                subject.program().map(StoreProgram::longLogSettings).orElse(Map.of());
         if (!longLog.isEmpty() && faults.stream().anyMatch(FaultSpec::needsDetection)) {
-            ranges.stream().flatMap(range -> range.choices().stream())
+            ranges.stream()
+                    .flatMap(range -> range.choices().stream())
                     .filter(choice -> choice.entrySet().containsAll(longLog.entrySet()))
-                    .findFirst().ifPresent(flags::putAll);
+                    .findFirst()
+                    .ifPresent(flags::putAll);
         }
         if (faults.stream().anyMatch(fault -> fault.kind().definition().has(FaultTrait.FILLS_DISK))) {
-            subject.program().map(StoreProgram::slowReclaimSettings).orElse(Map.of()).forEach(flags::remove);
+            subject.program()
+                    .map(StoreProgram::slowReclaimSettings)
+                    .orElse(Map.of())
+                    .forEach(flags::remove);
         }
         flags.putAll(subject.scenario().cluster().flags());
         return flags;

@@ -25,7 +25,12 @@ import java.util.stream.Stream;
  * @param light whether the load is much lighter than the one with which the I/O points were learned
  * @param allowed the recipes whose faults the cluster can have and the store's guarantees cover
  */
-record Setup(Subject subject, int nodes, List<WorkloadDefinition> workloads, boolean light, List<FaultRecipe> allowed,
+record Setup(
+        Subject subject,
+        int nodes,
+        List<WorkloadDefinition> workloads,
+        boolean light,
+        List<FaultRecipe> allowed,
         IoPointDraw points) {
     Offer offer() {
         return subject.offer(nodes);
@@ -36,12 +41,18 @@ record Setup(Subject subject, int nodes, List<WorkloadDefinition> workloads, boo
     }
 
     List<FaultRecipe> recipes(Predicate<FaultRecipe> wanted) {
-        return allowed.stream().filter(wanted).filter(recipe -> recipe.applies().test(this)).toList();
+        return allowed.stream()
+                .filter(wanted)
+                .filter(recipe -> recipe.applies().test(this))
+                .toList();
     }
 
     /** Returns a recipe for each of these kinds that the run can have. */
     List<FaultRecipe> recipesOf(FaultKind... kinds) {
-        return Stream.of(kinds).flatMap(kind -> recipes(recipe -> recipe.kind() == kind).stream().limit(1)).toList();
+        return Stream.of(kinds)
+                .flatMap(kind ->
+                        recipes(recipe -> recipe.kind() == kind).stream().limit(1))
+                .toList();
     }
 
     /** Returns whether the run can have any of these kinds. */
@@ -61,14 +72,22 @@ record Setup(Subject subject, int nodes, List<WorkloadDefinition> workloads, boo
 
     /** Returns the graceful stop that waits for nothing, if the run can have it. A stop that hangs ends in a kill. */
     List<FaultRecipe> stops() {
-        return recipesOf(FaultKind.ROLLING_RESTART).stream().filter(any -> has(KILL))
-                .map(restart -> new FaultRecipe(restart.kind(), DrawRule.Role.OUTAGE, 4, restart.aims(),
-                        (dice, setup) -> Map.of("waits", "false"), restart.applies())).toList();
+        return recipesOf(FaultKind.ROLLING_RESTART).stream()
+                .filter(any -> has(KILL))
+                .map(restart -> new FaultRecipe(
+                        restart.kind(),
+                        DrawRule.Role.OUTAGE,
+                        4,
+                        restart.aims(),
+                        (dice, setup) -> Map.of("waits", "false"),
+                        restart.applies()))
+                .toList();
     }
 
     /** Returns the episodes of the subject's file whose faults the run can have. Drawn settings may make them miss. */
     List<Episode> ownEpisodes() {
-        return subject.scenario().episodes().stream().filter(episode -> episode.faults()
+        return subject.scenario().episodes().stream()
+                .filter(episode -> episode.faults()
                         .flatMap(fault -> Stream.concat(fault.kindsToCover().stream(), fault.includedKinds().stream()))
                         .allMatch(kind -> subject.whyNot(kind, nodes).isEmpty()))
                 .map(episode -> new Episode(episode.name(), episode.node(), episode.steps(), true, episode.repeat()))
@@ -76,14 +95,23 @@ record Setup(Subject subject, int nodes, List<WorkloadDefinition> workloads, boo
     }
 
     Setup withoutRecordedDisks() {
-        return new Setup(subject, nodes, workloads, light, allowed.stream()
-                .filter(recipe -> !recipe.kind().definition().has(FaultTrait.LOSES_UNSYNCED_DATA, FaultTrait.FAILS_DISK))
-                .toList(), points);
+        return new Setup(
+                subject,
+                nodes,
+                workloads,
+                light,
+                allowed.stream()
+                        .filter(recipe ->
+                                !recipe.kind().definition().has(FaultTrait.LOSES_UNSYNCED_DATA, FaultTrait.FAILS_DISK))
+                        .toList(),
+                points);
     }
 
     /** Returns whether a minority of the nodes can be taken away, and the store claims to serve without them. */
     boolean servesWithMajority() {
-        return nodes >= 3 && !subject.hasBackends() && has(PARTITION, FaultKind.PAUSE, KILL)
+        return nodes >= 3
+                && !subject.hasBackends()
+                && has(PARTITION, FaultKind.PAUSE, KILL)
                 && subject.isAvailableWithMajority();
     }
 
@@ -93,7 +121,10 @@ record Setup(Subject subject, int nodes, List<WorkloadDefinition> workloads, boo
 
     /** Returns whether the nodes elect a new leader by themselves, and Minos can tell. */
     boolean canDepose() {
-        return isReplicated() && hasRoles() && has(PARTITION) && offer().lacks(Capability.STANDBYS).isPresent();
+        return isReplicated()
+                && hasRoles()
+                && has(PARTITION)
+                && offer().lacks(Capability.STANDBYS).isPresent();
     }
 
     boolean isReplicated() {
@@ -123,6 +154,8 @@ record Setup(Subject subject, int nodes, List<WorkloadDefinition> workloads, boo
 
     /** Returns the nodes that keep the data: the backends, if the others are stateless. */
     List<String> dataNodes() {
-        return subject.isStateless() ? Backends.names(subject.program().orElseThrow().backends(nodes)) : names();
+        return subject.isStateless()
+                ? Backends.names(subject.program().orElseThrow().backends(nodes))
+                : names();
     }
 }

@@ -31,6 +31,7 @@ import java.util.stream.Stream;
 final class StormDraw {
     /** Five rounds fit, and so one long calm. */
     private static final int SECONDS = 72;
+
     private static final double USUAL_NODES = 3;
     private static final Duration ROUND = Duration.ofSeconds(12);
     private static final int KEYS_MAX = 3;
@@ -38,6 +39,7 @@ final class StormDraw {
     static final double RATE = 20;
     /** The weights of the kinds that {@link #TABLE} does not have. */
     private static final int FAULT_WEIGHT = 2;
+
     private static final int ACTION_WEIGHT = 3;
     /** A procedure or a graceful stop may keep a node of a cluster away for seconds, and the round waits for it. */
     private static final int LENGTHY_WEIGHT = 1;
@@ -45,6 +47,7 @@ final class StormDraw {
     private static final int UNREPLICATED_WEIGHT_FACTOR = 3;
     /** Enough for a node to notice a fault of its disk, its clock or its clients. */
     private static final long NOTICED_MILLIS = 1_500;
+
     private static final long UNREPLICATED_OUTAGE_MILLIS = 200;
 
     /**
@@ -100,8 +103,12 @@ final class StormDraw {
     /** Leaves the processors to elections and restarts. Few registers are soon used up, so each round has fresh ones. */
     static WorkloadDefinition lean(WorkloadDefinition workload) {
         if (workload instanceof RegisterWorkload registers) {
-            return new RegisterWorkload(registers.share(), Math.min(KEYS_MAX, registers.keys()),
-                    registers.operationsPerKey(), 0, registers.lastingKeys());
+            return new RegisterWorkload(
+                    registers.share(),
+                    Math.min(KEYS_MAX, registers.keys()),
+                    registers.operationsPerKey(),
+                    0,
+                    registers.lastingKeys());
         }
         // A request of a megabyte outlasts a storm's short election timeouts, and the writes behind it all time out.
         return WorkloadDraw.slowed(WorkloadDraw.withoutLargeRequests(workload), 3);
@@ -112,7 +119,9 @@ final class StormDraw {
         if (!setup.subject().generatesLoad()) return List.of();
         Set<Condition> all = new TreeSet<>();
         setup.recipes(recipe -> !recipe.isOwn())
-                .forEach(recipe -> FaultFamily.of(recipe.kind()).map(FaultFamily::condition).ifPresent(all::add));
+                .forEach(recipe -> FaultFamily.of(recipe.kind())
+                        .map(FaultFamily::condition)
+                        .ifPresent(all::add));
         all.add(Condition.AGED);
         if (setup.workloads().stream().anyMatch(one -> one instanceof RegisterWorkload)) {
             all.addAll(List.of(Condition.LARGE_VALUES, Condition.CONTENTION));
@@ -121,8 +130,11 @@ final class StormDraw {
         if (setup.isReplicated()) all.add(Condition.CATCHING_UP);
         if (setup.canDepose()) all.add(Condition.JUST_ELECTED);
         if (setup.servesWithMajority()) all.add(Condition.BARE_MAJORITY);
-        DrawnState.of(setup).stream().filter(state -> GeneralState.named(state.name()).isEmpty() && state.bytes() == 0
-                && StateSensors.OF_STORMS.contains(state.by())).forEach(state -> all.add(Condition.situation(state.name())));
+        DrawnState.of(setup).stream()
+                .filter(state -> GeneralState.named(state.name()).isEmpty()
+                        && state.bytes() == 0
+                        && StateSensors.OF_STORMS.contains(state.by()))
+                .forEach(state -> all.add(Condition.situation(state.name())));
         return List.copyOf(all);
     }
 
@@ -138,19 +150,23 @@ final class StormDraw {
         List<FaultRecipe> further = new ArrayList<>();
         Stream.of(FaultFamily.values()).forEach(family -> further.addAll(further(family, run, setup)));
         // No peer makes up for what a single node loses by ignoring a failed sync.
-        Stream<FaultKind> wanted = Stream.concat(threats.stream(),
-                Stream.of(FaultKind.DISK_ERROR).filter(any -> !setup.isReplicated()));
-        setup.recipesOf(wanted.distinct().toArray(FaultKind[]::new)).stream().filter(recipe -> !recipe.isExclusive()
-                && entries.stream().noneMatch(entry -> entry.kind() == recipe.kind())
-                && further.stream().noneMatch(other -> other.kind() == recipe.kind())).forEach(further::add);
+        Stream<FaultKind> wanted =
+                Stream.concat(threats.stream(), Stream.of(FaultKind.DISK_ERROR).filter(any -> !setup.isReplicated()));
+        setup.recipesOf(wanted.distinct().toArray(FaultKind[]::new)).stream()
+                .filter(recipe -> !recipe.isExclusive()
+                        && entries.stream().noneMatch(entry -> entry.kind() == recipe.kind())
+                        && further.stream().noneMatch(other -> other.kind() == recipe.kind()))
+                .forEach(further::add);
         for (FaultRecipe recipe : further) {
             entries.add(entry(new Row(recipe.kind(), 1, weight(recipe, setup)), recipe, dice, setup, rate));
         }
         // A fault costs more in a larger cluster, whose links grow with the square of its nodes, and on recorded disks.
-        double share = !setup.isReplicated() ? 0
+        double share = !setup.isReplicated()
+                ? 0
                 : Math.min(setup.has(FaultKind.POWER_CUT) ? 0.5 : 1, Math.pow(USUAL_NODES / setup.nodes(), 2));
         long seconds = Math.max(2 * ROUND.toSeconds(), Math.round(SECONDS * share));
-        return new FaultDraw(List.of(), entries, Duration.ofSeconds(seconds), bareMajority && setup.servesWithMajority());
+        return new FaultDraw(
+                List.of(), entries, Duration.ofSeconds(seconds), bareMajority && setup.servesWithMajority());
     }
 
     private static int weight(FaultRecipe recipe, Setup setup) {
@@ -178,15 +194,21 @@ final class StormDraw {
         } else if (family == FaultFamily.GRACEFUL_STOP) {
             return setup.stops();
         }
-        List<FaultRecipe> kinds = setup.recipes(recipe -> !recipe.isOwn() && StormTable.allows(recipe.kind())
+        List<FaultRecipe> kinds = setup
+                .recipes(recipe -> !recipe.isOwn()
+                        && StormTable.allows(recipe.kind())
                         && FaultFamily.of(recipe.kind()).equals(Optional.of(family))
-                        && TABLE.stream().noneMatch(row -> row.kind() == recipe.kind())).stream()
+                        && TABLE.stream().noneMatch(row -> row.kind() == recipe.kind()))
+                .stream()
                 // A full quota refuses the writes of all nodes, and with them the storm's further faults.
-                .map(recipe -> recipe.kind() == FaultKind.DISK_FULL ? recipe.with("quota", "false") : recipe).toList();
+                .map(recipe -> recipe.kind() == FaultKind.DISK_FULL ? recipe.with("quota", "false") : recipe)
+                .toList();
         Optional<FaultRecipe> atCall = setup.has(FaultKind.IO_POINT)
                 ? setup.points().nextCalls(dice, setup, AT_IO_POINTS.getOrDefault(family, Set.of())::contains)
                 : Optional.empty();
-        if (atCall.isPresent() && (kinds.isEmpty() || dice.chance(Odds.FAMILY_AT_IO_POINT))) return List.of(atCall.get());
+        if (atCall.isPresent() && (kinds.isEmpty() || dice.chance(Odds.FAMILY_AT_IO_POINT))) {
+            return List.of(atCall.get());
+        }
         return family == FaultFamily.MAINTENANCE ? kinds : FaultRecipes.some(dice, 1, kinds);
     }
 
@@ -200,19 +222,26 @@ final class StormDraw {
         Map<String, String> parameters = new TreeMap<>(
                 row.direction().isEmpty() ? recipe.draw(dice, setup) : Map.of("direction", row.direction()));
         if (slows && dice.chance(Odds.STORM_WITH_JITTER)) parameters.put("jitter", parameters.get("latency"));
-        return new FaultSpec(row.kind(), slows ? new Target.All() : new Target.Any(),
+        return new FaultSpec(
+                row.kind(),
+                slows ? new Target.All() : new Target.Any(),
                 parameters,
                 new Trigger.Storm(row.weight(), usual.shortest(), rate, ROUND, usual.calm()),
-                slows ? ROUND : Duration.ofMillis(longestMillis(recipe, setup)), true);
+                slows ? ROUND : Duration.ofMillis(longestMillis(recipe, setup)),
+                true);
     }
 
     private static long longestMillis(FaultRecipe recipe, Setup setup) {
         long outage = setup.electionMillis() * (recipe.restarts() ? 1 : StormTable.ELECTIONS_MAX);
-        if (recipe.role() == Role.OPERATION) return StormTable.DEFAULTS.shortest().toMillis();
+        if (recipe.role() == Role.OPERATION) {
+            return StormTable.DEFAULTS.shortest().toMillis();
+        }
         // A node without peers serves nobody while it is away, and has no election to outlast.
         if (!setup.isReplicated() && recipe.role() == Role.OUTAGE) return Math.min(outage, UNREPLICATED_OUTAGE_MILLIS);
         return TABLE.stream().anyMatch(row -> row.kind() == recipe.kind())
-                || (recipe.role() == Role.OUTAGE && !recipe.kind().definition().uses(Mechanism.MEMORY_LIMIT)) ? outage
+                        || (recipe.role() == Role.OUTAGE
+                                && !recipe.kind().definition().uses(Mechanism.MEMORY_LIMIT))
+                ? outage
                 : Math.max(outage, NOTICED_MILLIS);
     }
 }

@@ -18,6 +18,7 @@ final class StratifiedRandom implements RandomGenerator {
     private final int place;
     /** It is the same for all seeds of the block. */
     private final RandomGenerator shared;
+
     private final RandomGenerator own;
 
     /** The first block begins with the seed 0. */

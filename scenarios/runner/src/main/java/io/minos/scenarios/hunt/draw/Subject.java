@@ -40,11 +40,17 @@ import java.util.stream.Collectors;
  * @param program empty for a Maelstrom program
  * @param version the program's, which is asked only once because that may start a process
  */
-record Subject(Scenario scenario, List<Integer> nodeCounts, Optional<StoreProgram> program, String version,
-        Offer offer, StorePace pace) {
+record Subject(
+        Scenario scenario,
+        List<Integer> nodeCounts,
+        Optional<StoreProgram> program,
+        String version,
+        Offer offer,
+        StorePace pace) {
     /** Maelstrom's own tests have these. Its programs need not keep their state, so others are drawn only if named. */
-    private static final Set<FaultKind> OF_MAELSTROM = EnumSet.of(FaultKind.PARTITION, FaultKind.PARTITION_ONE_WAY,
-            FaultKind.FLAPPING, FaultKind.LATENCY, FaultKind.PAUSE);
+    private static final Set<FaultKind> OF_MAELSTROM = EnumSet.of(
+            FaultKind.PARTITION, FaultKind.PARTITION_ONE_WAY, FaultKind.FLAPPING, FaultKind.LATENCY, FaultKind.PAUSE);
+
     private static final long ELECTION_MIN_MILLIS = 150;
 
     /** @throws ScenarioException if the store cannot be started here */
@@ -58,8 +64,13 @@ record Subject(Scenario scenario, List<Integer> nodeCounts, Optional<StoreProgra
         try {
             StoreProgram program = Stores.program(cluster.target().toString());
             Scenario sized = program.isSingleNode() ? scenario.onFirstNode() : scenario;
-            return new Subject(sized, nodeCounts, Optional.of(program), program.version(),
-                    Plan.offer(scenario.name(), sized.cluster(), program, true), StorePace.UNKNOWN);
+            return new Subject(
+                    sized,
+                    nodeCounts,
+                    Optional.of(program),
+                    program.version(),
+                    Plan.offer(scenario.name(), sized.cluster(), program, true),
+                    StorePace.UNKNOWN);
         } catch (IOException e) {
             throw new ScenarioException(String.valueOf(e.getMessage()));
         }
@@ -68,7 +79,8 @@ record Subject(Scenario scenario, List<Integer> nodeCounts, Optional<StoreProgra
     /** Returns the sizes of cluster to draw from. One that is listed twice is twice as likely. */
     List<Integer> sizes() {
         Scenario.Cluster cluster = scenario.cluster();
-        if (nodeCounts.size() == 1 || (nodeCounts.isEmpty() && cluster.nodes() == 1)
+        if (nodeCounts.size() == 1
+                || (nodeCounts.isEmpty() && cluster.nodes() == 1)
                 || program.filter(StoreProgram::isSingleNode).isPresent()
                 || cluster.hosts().filter(hosts -> !hosts.areNamespaces()).isPresent()) {
             return List.of(cluster.nodes());
@@ -81,8 +93,12 @@ record Subject(Scenario scenario, List<Integer> nodeCounts, Optional<StoreProgra
     /** Returns the store's time scale, by which faults are timed: how long its nodes wait for a silent leader. */
     long electionMillis() {
         // An election takes about one and a half timeouts. A store without leaders goes on at once.
-        return statedElection().map(Duration::toMillis).orElse(pace.electionMillis() == 0
-                ? StormTable.USUAL_ELECTION.toMillis() : Math.max(ELECTION_MIN_MILLIS, pace.electionMillis() * 2 / 3));
+        return statedElection()
+                .map(Duration::toMillis)
+                .orElse(
+                        pace.electionMillis() == 0
+                                ? StormTable.USUAL_ELECTION.toMillis()
+                                : Math.max(ELECTION_MIN_MILLIS, pace.electionMillis() * 2 / 3));
     }
 
     /** The profile's timeout goes before the measured one, because it follows the drawn flags. */
@@ -93,13 +109,17 @@ record Subject(Scenario scenario, List<Integer> nodeCounts, Optional<StoreProgra
     /** Returns what brings about each state of the store's profile. */
     Map<String, StateCause> causes() {
         Map<String, StateCause> causes = new TreeMap<>();
-        program.ifPresent(store -> ProgramProfile.of(store.profile()).whole().states(store.name(), version)
+        program.ifPresent(store -> ProgramProfile.of(store.profile())
+                .whole()
+                .states(store.name(), version)
                 .forEach((name, sign) -> sign.cause().ifPresent(cause -> causes.put(name, cause))));
         return causes;
     }
 
     long startMillis() {
-        return program.map(store -> store.startTime().toMillis()).filter(stated -> stated > 0).orElse(pace.restartMillis());
+        return program.map(store -> store.startTime().toMillis())
+                .filter(stated -> stated > 0)
+                .orElse(pace.restartMillis());
     }
 
     /** Returns whether the clients are Minos's own, which can repeat their load and probe single nodes. */
@@ -109,7 +129,8 @@ record Subject(Scenario scenario, List<Integer> nodeCounts, Optional<StoreProgra
 
     boolean isAvailableWithMajority() {
         return scenario.majorityFirst()
-                || (generatesLoad() && ProgramProfile.of(program.orElseThrow().profile()).isAvailableWithMajority());
+                || (generatesLoad()
+                        && ProgramProfile.of(program.orElseThrow().profile()).isAvailableWithMajority());
     }
 
     List<WorkloadDefinition> ownWorkloads() {
@@ -118,14 +139,19 @@ record Subject(Scenario scenario, List<Integer> nodeCounts, Optional<StoreProgra
 
     /** The hunt's own storms stand in for the plain kinds of the file's storm. */
     List<FaultSpec> ownFaults() {
-        return nodeCounts.isEmpty() ? List.of()
-                : scenario.faults().stream().filter(fault -> !fault.isOfStorm() || !fault.parameters().isEmpty()).toList();
+        return nodeCounts.isEmpty()
+                ? List.of()
+                : scenario.faults().stream()
+                        .filter(fault ->
+                                !fault.isOfStorm() || !fault.parameters().isEmpty())
+                        .toList();
     }
 
     /** Returns the kinds of workload in the store's default scenario, if its profile names one. */
     Set<String> typicalWorkloads() {
         return program.flatMap(store -> ProgramProfile.of(store.profile()).scenario()).stream()
-                .flatMap(name -> Catalogue.scenario(name).workloads().stream()).map(WorkloadDefinition::kind)
+                .flatMap(name -> Catalogue.scenario(name).workloads().stream())
+                .map(WorkloadDefinition::kind)
                 .collect(Collectors.toSet());
     }
 
@@ -135,7 +161,8 @@ record Subject(Scenario scenario, List<Integer> nodeCounts, Optional<StoreProgra
             return ownWorkloads();
         }
         Map<String, WorkloadDefinition> byKind = new LinkedHashMap<>();
-        ScenarioFile.workloads().stream().filter(workload -> workload.huntDraw().chance() > 0)
+        ScenarioFile.workloads().stream()
+                .filter(workload -> workload.huntDraw().chance() > 0)
                 .forEach(workload -> byKind.put(workload.kind(), workload));
         ownWorkloads().forEach(workload -> byKind.put(workload.kind(), workload));
         return List.copyOf(byKind.values());
@@ -160,8 +187,11 @@ record Subject(Scenario scenario, List<Integer> nodeCounts, Optional<StoreProgra
 
     /** Returns the scenario's promises or, if it states none, those that the store documents. */
     Guarantees promises() {
-        return scenario.promises().stated() ? scenario.promises()
-                : program.map(store -> store.documentedPromises(scenario.cluster().flags())).orElse(Guarantees.UNSTATED);
+        return scenario.promises().stated()
+                ? scenario.promises()
+                : program.map(store ->
+                                store.documentedPromises(scenario.cluster().flags()))
+                        .orElse(Guarantees.UNSTATED);
     }
 
     /** A single node has no replicas, so their check could never pass. */
@@ -178,13 +208,16 @@ record Subject(Scenario scenario, List<Integer> nodeCounts, Optional<StoreProgra
     List<SettingRange> settings() {
         Set<String> fixed = scenario.cluster().flags().keySet();
         return program.map(StoreProgram::settingRanges).orElse(List.of()).stream()
-                .filter(range -> range.choices().stream().flatMap(choice -> choice.keySet().stream())
-                        .noneMatch(flag -> fixed.contains(flag) || fixed.contains("experimental-" + flag))).toList();
+                .filter(range -> range.choices().stream()
+                        .flatMap(choice -> choice.keySet().stream())
+                        .noneMatch(flag -> fixed.contains(flag) || fixed.contains("experimental-" + flag)))
+                .toList();
     }
 
     private boolean survives(FaultKind kind) {
         return scenario.promises().survives().contains(kind.text())
-                || program.filter(store -> ProgramProfile.of(store.profile()).survives().contains(kind.text()))
+                || program.filter(store ->
+                                ProgramProfile.of(store.profile()).survives().contains(kind.text()))
                         .isPresent();
     }
 
@@ -195,11 +228,19 @@ record Subject(Scenario scenario, List<Integer> nodeCounts, Optional<StoreProgra
             return lack;
         } else if (!promises().covers(kind.text())) {
             return Optional.of("is not covered by the store's guarantees");
-        } else if (kind.definition().drawRule().filter(DrawRule::needsDeclaration).isPresent() && !survives(kind)) {
+        } else if (kind.definition()
+                        .drawRule()
+                        .filter(DrawRule::needsDeclaration)
+                        .isPresent()
+                && !survives(kind)) {
             return Optional.of("is drawn only if promises.survives or the store's profile lists it");
-        } else if (hasTestCommands() && Plan.changesKeys(kind) && !scenario.faultKinds().contains(kind)) {
+        } else if (hasTestCommands()
+                && Plan.changesKeys(kind)
+                && !scenario.faultKinds().contains(kind)) {
             return Optional.of("changes keys, so it is drawn beside test commands only if the scenario file has it");
-        } else if (program.isEmpty() && !OF_MAELSTROM.contains(kind) && !scenario.faultKinds().contains(kind)) {
+        } else if (program.isEmpty()
+                && !OF_MAELSTROM.contains(kind)
+                && !scenario.faultKinds().contains(kind)) {
             return Optional.of("is drawn for a Maelstrom program only if its scenario file has such a fault");
         }
         return Optional.empty();
@@ -211,10 +252,21 @@ record Subject(Scenario scenario, List<Integer> nodeCounts, Optional<StoreProgra
         if (program.isEmpty()) {
             workloads().forEach(workload -> reasons.put(workload.kind(), "Maelstrom's workload runs instead"));
         } else {
-            reasons.putAll(Plan.of(Scenario.plain(scenario.name(), "", scenario.cluster(), workloads(),
-                    List.of(), scenario.duration(), scenario.rate(), 1, scenario.timeout(),
-                    Duration.ZERO).withPromises(promises()),
-                    offer).skippedWorkloads());
+            reasons.putAll(Plan.of(
+                            Scenario.plain(
+                                            scenario.name(),
+                                            "",
+                                            scenario.cluster(),
+                                            workloads(),
+                                            List.of(),
+                                            scenario.duration(),
+                                            scenario.rate(),
+                                            1,
+                                            scenario.timeout(),
+                                            Duration.ZERO)
+                                    .withPromises(promises()),
+                            offer)
+                    .skippedWorkloads());
         }
         return reasons;
     }

@@ -29,6 +29,7 @@ final class SweepScenario {
     private static final Target FIRST_NODE = new Target.Named(List.of("n1"));
     /** A register's values may be padded to this size under any flags. */
     private static final int VALUE_BYTES_UNDER_FLAGS = 16 << 10;
+
     private static final int KEY_BYTES = 64;
     private static final double RATE_MAX = 100;
     private static final int CLIENTS = 6;
@@ -55,16 +56,27 @@ final class SweepScenario {
         built.addOperatorActions(); // A second compaction has the files of the first one to replace.
         built.add(FaultKind.ROLLING_RESTART, new Target.Any(), REST);
         built.add(FaultKind.KILL, new Target.All(), STEP);
-        Scenario run = Scenario.plain(subject.name(), subject.description(), subject.cluster(), workloads(subject, offer),
-                built.faults, built.at, Math.min(RATE_MAX, subject.rate()),
-                Math.max(CLIENTS, subject.cluster().nodes()), subject.timeout(), Duration.ZERO)
-                .withSeed(subject.seed()).withPromises(subject.promises()).avoidingKnownBugs(subject.avoidKnownBugs());
+        Scenario run = Scenario.plain(
+                        subject.name(),
+                        subject.description(),
+                        subject.cluster(),
+                        workloads(subject, offer),
+                        built.faults,
+                        built.at,
+                        Math.min(RATE_MAX, subject.rate()),
+                        Math.max(CLIENTS, subject.cluster().nodes()),
+                        subject.timeout(),
+                        Duration.ZERO)
+                .withSeed(subject.seed())
+                .withPromises(subject.promises())
+                .avoidingKnownBugs(subject.avoidKnownBugs());
         return run.withShapes(subject.shapes().or(() -> largeValues(run)));
     }
 
     /** Under flags, other runs keep their values too short for a write of several pages. */
     private static Optional<List<String>> largeValues(Scenario run) {
-        return run.cluster().flags().isEmpty() || !RunShapes.hasRoomForLargeValues(run) ? Optional.empty()
+        return run.cluster().flags().isEmpty() || !RunShapes.hasRoomForLargeValues(run)
+                ? Optional.empty()
                 : Optional.of(new Shapes(Shapes.ALL.kinds(), VALUE_BYTES_UNDER_FLAGS, KEY_BYTES).words());
     }
 
@@ -81,9 +93,10 @@ final class SweepScenario {
     private void add(FaultKind kind, Target target, Duration length) {
         if (offer.lacks(kind).isEmpty() && subject.promises().covers(kind.text())) {
             Map<String, String> parameters = kind == FaultKind.COMPACT ? Map.of("keep", "10") : Map.of();
-            boolean canAim = !target.needsLeader() || offer.lacks(Capability.LEADER).isEmpty();
-            faults.add(new FaultSpec(kind, canAim ? target : new Target.Any(), parameters,
-                    new Trigger.After(at), length, true));
+            boolean canAim =
+                    !target.needsLeader() || offer.lacks(Capability.LEADER).isEmpty();
+            faults.add(new FaultSpec(
+                    kind, canAim ? target : new Target.Any(), parameters, new Trigger.After(at), length, true));
             at = at.plus(length).plus(length.compareTo(STEP) > 0 ? REST : STEP);
         }
     }

@@ -27,8 +27,10 @@ final class WorkloadDeal {
      */
     WorkloadDeal(List<WorkloadDefinition> workloads, Deck<RunProfile> profiles) {
         List<WorkloadDefinition> light = WorkloadDraw.forLightLoad(workloads);
-        this.workloads = workloads.stream().sorted(Comparator.comparing((WorkloadDefinition one) -> !light.contains(one))
-                .thenComparing(one -> threats(one).toString())).toList();
+        this.workloads = workloads.stream()
+                .sorted(Comparator.comparing((WorkloadDefinition one) -> !light.contains(one))
+                        .thenComparing(one -> threats(one).toString()))
+                .toList();
         this.profiles = profiles;
     }
 
@@ -36,24 +38,38 @@ final class WorkloadDeal {
     List<WorkloadDefinition> at(long position) {
         Deck.Card<RunProfile> card = profiles.at(position);
         if (card.choice() == RunProfile.SWEEP) {
-            return hand(workloads.stream().filter(Plan::canSweep).filter(workload -> !StormDraw.slowsRestarts(workload))
-                    .filter(workload -> threats(workload).contains(FaultKind.POWER_CUT)).toList(),
-                    card.visit(), HANDS_OF_SWEEPS);
+            return hand(
+                    workloads.stream()
+                            .filter(Plan::canSweep)
+                            .filter(workload -> !StormDraw.slowsRestarts(workload))
+                            .filter(workload -> threats(workload).contains(FaultKind.POWER_CUT))
+                            .toList(),
+                    card.visit(),
+                    HANDS_OF_SWEEPS);
         }
-        if (card.choice() == RunProfile.TOUR) return workloads.stream().filter(StormDraw::needsCalm).toList();
+        if (card.choice() == RunProfile.TOUR) {
+            return workloads.stream().filter(StormDraw::needsCalm).toList();
+        }
         if (card.choice() == RunProfile.STORM || card.choice() == RunProfile.CONTENTION) {
             // Under contention, a store may have discarded every old revision that a session asks for.
-            return hand(workloads.stream().filter(StormDraw::suits).filter(workload -> card.choice() == RunProfile.STORM
-                    || !(workload instanceof SessionsWorkload)).toList(), card.visit(), HANDS);
+            return hand(
+                    workloads.stream()
+                            .filter(StormDraw::suits)
+                            .filter(workload ->
+                                    card.choice() == RunProfile.STORM || !(workload instanceof SessionsWorkload))
+                            .toList(),
+                    card.visit(),
+                    HANDS);
         }
-        return !takesTurn(card.choice()) ? List.of()
+        return !takesTurn(card.choice())
+                ? List.of()
                 : hand(workloads, profiles.countBefore(position, WorkloadDeal::takesTurn), HANDS);
     }
 
     /** The faults of a sweep and of a search for leaks are fixed, so they cannot have a workload's threats. */
     private static boolean takesTurn(RunProfile profile) {
-        return !EnumSet.of(RunProfile.SWEEP, RunProfile.LEAKS, RunProfile.STORM, RunProfile.CONTENTION,
-                RunProfile.TOUR).contains(profile);
+        return !EnumSet.of(RunProfile.SWEEP, RunProfile.LEAKS, RunProfile.STORM, RunProfile.CONTENTION, RunProfile.TOUR)
+                .contains(profile);
     }
 
     private static List<WorkloadDefinition> hand(List<WorkloadDefinition> all, long turn, int hands) {

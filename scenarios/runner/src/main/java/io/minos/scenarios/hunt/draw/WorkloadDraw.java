@@ -37,46 +37,67 @@ final class WorkloadDraw {
      * @param typical the kinds that are drawn often, however rare they are on other stores
      * @param dealt those of the supported workloads whose turn it is
      */
-    static List<WorkloadDefinition> of(Dice dice, List<WorkloadDefinition> supported, List<WorkloadDefinition> own, Set<String> always,
-            Set<String> typical, List<WorkloadDefinition> dealt) {
-        List<WorkloadDefinition> written = own.stream().filter(supported::contains).toList();
+    static List<WorkloadDefinition> of(
+            Dice dice,
+            List<WorkloadDefinition> supported,
+            List<WorkloadDefinition> own,
+            Set<String> always,
+            Set<String> typical,
+            List<WorkloadDefinition> dealt) {
+        List<WorkloadDefinition> written =
+                own.stream().filter(supported::contains).toList();
         boolean asWritten = !written.isEmpty() && dice.chance(Odds.WORKLOADS_AS_WRITTEN);
         Map<String, WorkloadDefinition> byKind = new LinkedHashMap<>();
         if (!(asWritten && dice.chance(Odds.WORKLOADS_ALONE) && always.isEmpty() && sharing(written) > 0)) {
-            registered(dice, supported.stream().map(WorkloadDefinition::kind).collect(Collectors.toSet()), always, typical)
+            registered(
+                            dice,
+                            supported.stream().map(WorkloadDefinition::kind).collect(Collectors.toSet()),
+                            always,
+                            typical)
                     .forEach(workload -> byKind.put(workload.kind(), workload));
         }
         for (WorkloadDefinition workload : written) {
-            byKind.put(workload.kind(), asWritten ? workload : workload.huntDraw().parameters().apply(dice));
+            byKind.put(
+                    workload.kind(),
+                    asWritten ? workload : workload.huntDraw().parameters().apply(dice));
         }
-        dealt.stream().forEach(workload ->
-                byKind.computeIfAbsent(workload.kind(), kind -> workload.huntDraw().parameters().apply(dice)));
+        dealt.stream()
+                .forEach(workload -> byKind.computeIfAbsent(
+                        workload.kind(),
+                        kind -> workload.huntDraw().parameters().apply(dice)));
         Set<String> kept = new HashSet<>(always);
-        Stream.concat(own.stream(), dealt.stream()).map(WorkloadDefinition::kind).forEach(kept::add);
+        Stream.concat(own.stream(), dealt.stream())
+                .map(WorkloadDefinition::kind)
+                .forEach(kept::add);
         makeRoom(byKind, kept);
         dealt.forEach(workload -> addPartner(workload, byKind, supported));
         if (sharing(byKind.values()) == 0) {
             supported.forEach(workload -> byKind.putIfAbsent(workload.kind(), workload));
         }
         List<WorkloadDefinition> drawn = List.copyOf(byKind.values());
-        return drawn.stream().filter(workload -> workload.missingAmong(drawn).isEmpty()).toList();
+        return drawn.stream()
+                .filter(workload -> workload.missingAmong(drawn).isEmpty())
+                .toList();
     }
 
     /** Drops workloads that chance has drawn, the last first, while too many share the load. */
     private static void makeRoom(Map<String, WorkloadDefinition> byKind, Set<String> kept) {
         List<WorkloadDefinition> spare = byKind.values().stream()
-                .filter(workload -> workload.share() > 0 && !kept.contains(workload.kind())).toList();
+                .filter(workload -> workload.share() > 0 && !kept.contains(workload.kind()))
+                .toList();
         for (int last = spare.size() - 1; last >= 0 && sharing(byKind.values()) > SHARING_MAX; last--) {
             byKind.remove(spare.get(last).kind());
         }
     }
 
     /** Adds a workload that this one needs beside it, unless the run has one. */
-    private static void addPartner(WorkloadDefinition workload, Map<String, WorkloadDefinition> byKind,
-            List<WorkloadDefinition> supported) {
+    private static void addPartner(
+            WorkloadDefinition workload, Map<String, WorkloadDefinition> byKind, List<WorkloadDefinition> supported) {
         if (workload.missingAmong(List.copyOf(byKind.values())).isPresent()) {
             supported.stream()
-                    .filter(other -> workload.missingAmong(List.of(workload, other)).isEmpty()).findFirst()
+                    .filter(other ->
+                            workload.missingAmong(List.of(workload, other)).isEmpty())
+                    .findFirst()
                     .ifPresent(other -> byKind.putIfAbsent(other.kind(), other));
         }
     }
@@ -86,12 +107,13 @@ final class WorkloadDraw {
     }
 
     /** The dice are also thrown for the kinds that are not allowed, so that a seed is alike on all stores. */
-    private static List<WorkloadDefinition> registered(Dice dice, Set<String> allowed, Set<String> always,
-            Set<String> typical) {
+    private static List<WorkloadDefinition> registered(
+            Dice dice, Set<String> allowed, Set<String> always, Set<String> typical) {
         Map<Boolean, List<WorkloadDefinition>> ranked = WorkloadRegistry.all().stream()
                 .filter(kind -> allowed.contains(kind.kind())
                         || !kind.traits().contains(WorkloadDefinition.Trait.DRAWN_ONLY_IF_SUPPORTED))
-                .sorted(Comparator.<WorkloadDefinition>comparingInt(kind -> kind.huntDraw().rank())
+                .sorted(Comparator.<WorkloadDefinition>comparingInt(
+                                kind -> kind.huntDraw().rank())
                         .thenComparing(WorkloadDefinition::kind))
                 .collect(Collectors.partitioningBy(kind -> kind.huntDraw().rank() != WorkloadDefinition.Draw.UNRANKED));
         List<WorkloadDefinition> drawn = new ArrayList<>();
@@ -99,14 +121,16 @@ final class WorkloadDraw {
                 .anyMatch(kind -> kind.share() > 0 && kind.huntDraw().chance() > 0 && allowed.contains(kind.kind()));
         do {
             drawn.clear();
-            ranked.get(true).forEach(kind -> draw(kind, dice, allowed, always, typical).ifPresent(drawn::add));
+            ranked.get(true)
+                    .forEach(kind -> draw(kind, dice, allowed, always, typical).ifPresent(drawn::add));
         } while ((canShare && sharing(drawn) == 0) || sharing(drawn) > SHARING_MAX);
-        ranked.get(false).forEach(kind -> draw(kind, dice, allowed, always, typical).ifPresent(drawn::add));
+        ranked.get(false)
+                .forEach(kind -> draw(kind, dice, allowed, always, typical).ifPresent(drawn::add));
         return drawn;
     }
 
-    private static Optional<WorkloadDefinition> draw(WorkloadDefinition defaults, Dice dice, Set<String> allowed,
-            Set<String> always, Set<String> typical) {
+    private static Optional<WorkloadDefinition> draw(
+            WorkloadDefinition defaults, Dice dice, Set<String> allowed, Set<String> always, Set<String> typical) {
         String kind = defaults.kind();
         WorkloadDefinition.Draw draw = defaults.huntDraw();
         WorkloadDefinition workload = draw.parameters().apply(dice);
@@ -121,18 +145,19 @@ final class WorkloadDraw {
     /** Watchers and readers send requests beside the run's rate, so a slow machine gets fewer of those too. */
     static WorkloadDefinition slowed(WorkloadDefinition workload, int slowdown) {
         if (workload instanceof WatchWorkload watch) {
-            return Components.changed(watch, (name, value) ->
-                    value instanceof Duration period ? period.multipliedBy(slowdown) : value);
+            return Components.changed(
+                    watch, (name, value) -> value instanceof Duration period ? period.multipliedBy(slowdown) : value);
         }
         return workload instanceof ReadersWorkload readers
-                ? new ReadersWorkload(Math.max(1, readers.rate() / slowdown)) : workload;
+                ? new ReadersWorkload(Math.max(1, readers.rate() / slowdown))
+                : workload;
     }
 
     static WorkloadDefinition withoutLargeRequests(WorkloadDefinition workload) {
         return workload.traits().contains(WorkloadDefinition.Trait.LARGE_VALUES)
-                && workload instanceof Record parameters
-                ? (WorkloadDefinition) Components.changed(parameters,
-                        (name, value) -> name.equals("largeValues") ? Boolean.FALSE : value)
+                        && workload instanceof Record parameters
+                ? (WorkloadDefinition) Components.changed(
+                        parameters, (name, value) -> name.equals("largeValues") ? Boolean.FALSE : value)
                 : workload;
     }
 
@@ -144,12 +169,15 @@ final class WorkloadDraw {
 
     /** Leaves out the kinds whose checks end UNKNOWN unless many operations succeed. */
     static List<WorkloadDefinition> forLightLoad(List<WorkloadDefinition> workloads) {
-        return workloads.stream().filter(workload ->
-                !workload.traits().contains(WorkloadDefinition.Trait.NEEDS_MANY_OPERATIONS)).toList();
+        return workloads.stream()
+                .filter(workload -> !workload.traits().contains(WorkloadDefinition.Trait.NEEDS_MANY_OPERATIONS))
+                .toList();
     }
 
     /** Returns how many clients the workloads keep waiting, which send nothing meanwhile. */
     static int waitingClients(List<WorkloadDefinition> workloads) {
-        return workloads.stream().mapToInt(workload -> workload.waitingClients()).sum();
+        return workloads.stream()
+                .mapToInt(workload -> workload.waitingClients())
+                .sum();
     }
 }

@@ -59,7 +59,11 @@ record BriefConclusion(Judgement judgement, Optional<Path> directory) {
     private boolean hasNews(Screen screen) {
         List<Triage.Item> findings = Triage.of(judgement).all();
         return findings.isEmpty()
-                || !findings.stream().map(Triage.Item::id).filter(screen::isFirstSight).toList().isEmpty();
+                || !findings.stream()
+                        .map(Triage.Item::id)
+                        .filter(screen::isFirstSight)
+                        .toList()
+                        .isEmpty();
     }
 
     private Brief alone(Brief brief) {
@@ -69,10 +73,18 @@ record BriefConclusion(Judgement judgement, Optional<Path> directory) {
     private void inSeries(Brief brief) {
         String name = directory.map(Path::getFileName).map(file -> file + ": ").orElse("");
         List<Triage.Item> findings = Triage.of(judgement).all();
-        brief.outcome(judgement.verdict().name(), name + (findings.isEmpty()
-                ? operations() + ", " + Units.count(judgement.checks().size(), "check") + ", " + Units.count(
-                        judgement.faults().stream().filter(FaultRecord::effective).count(), "fault")
-                : findings.stream().map(Triage.Item::id).collect(joining(", ", "again ", ""))));
+        brief.outcome(
+                judgement.verdict().name(),
+                name
+                        + (findings.isEmpty()
+                                ? operations() + ", "
+                                        + Units.count(judgement.checks().size(), "check") + ", "
+                                        + Units.count(
+                                                judgement.faults().stream()
+                                                        .filter(FaultRecord::effective)
+                                                        .count(),
+                                                "fault")
+                                : findings.stream().map(Triage.Item::id).collect(joining(", ", "again ", ""))));
         brief.alert("degraded", judgement.availability().degradation().orElse(""));
         crossCheck(brief);
         unhealed(brief);
@@ -82,15 +94,23 @@ record BriefConclusion(Judgement judgement, Optional<Path> directory) {
     private Brief passOrDoubt(Brief brief) {
         String lead = Headline.lead(judgement);
         brief.verdict(judgement.verdict().name(), lead);
-        judgement.checks().stream().filter(check -> check.verdict() != Verdict.VALID && !lead.contains(check.reason()))
+        judgement.checks().stream()
+                .filter(check -> check.verdict() != Verdict.VALID && !lead.contains(check.reason()))
                 .forEach(check -> brief.row("unknown", check.check() + ": " + check.reason()));
         hypothesis(brief);
-        long passed = judgement.checks().stream().filter(check -> check.verdict() == Verdict.VALID).count();
-        long proved = judgement.checks().stream().filter(check -> check.basis().equals(Optional.of(CheckResult.Basis.PROVED))).count();
+        long passed = judgement.checks().stream()
+                .filter(check -> check.verdict() == Verdict.VALID)
+                .count();
+        long proved = judgement.checks().stream()
+                .filter(check -> check.basis().equals(Optional.of(CheckResult.Basis.PROVED)))
+                .count();
         brief.row("checked", operations() + "; " + Units.count(passed, "check") + " passed, " + proved + " by proof");
         crossCheck(brief);
-        brief.items("faults", countByKind(FaultRecord::effective).entrySet().stream()
-                .map(kind -> kind.getKey() + (kind.getValue() == 1 ? "" : " (" + kind.getValue() + ")")).toList());
+        brief.items(
+                "faults",
+                countByKind(FaultRecord::effective).entrySet().stream()
+                        .map(kind -> kind.getKey() + (kind.getValue() == 1 ? "" : " (" + kind.getValue() + ")"))
+                        .toList());
         unhealed(brief);
         List<Limit> limits = omissions();
         limits.addAll(caveats());
@@ -119,8 +139,7 @@ record BriefConclusion(Judgement judgement, Optional<Path> directory) {
         unhealed(brief);
         shortLimits(brief);
         report(brief);
-        directory.flatMap(run -> RunFacts.recover(run, judgement))
-                .ifPresent(line -> brief.literal("recover", line));
+        directory.flatMap(run -> RunFacts.recover(run, judgement)).ifPresent(line -> brief.literal("recover", line));
         next().filter(any -> accepted.isEmpty()).ifPresent(line -> brief.literal("next", line));
         return brief;
     }
@@ -129,8 +148,10 @@ record BriefConclusion(Judgement judgement, Optional<Path> directory) {
     private void explain(Brief brief) {
         Optional<Anomaly> example = Exhibit.first(judgement).map(Exhibit::anomaly);
         List<CheckResult> violated = judgement.checks().stream()
-                .filter(check -> check.verdict() == Verdict.INVALID).toList();
-        if (violated.size() == 1 && judgement.harnessFailures().isEmpty()
+                .filter(check -> check.verdict() == Verdict.INVALID)
+                .toList();
+        if (violated.size() == 1
+                && judgement.harnessFailures().isEmpty()
                 && example.map(Anomaly::impasse).isPresent()) {
             brief.counterexample(example.get()).row("violated", violated.get(0).check());
         } else {
@@ -141,14 +162,23 @@ record BriefConclusion(Judgement judgement, Optional<Path> directory) {
 
     /** The headline has explained a finding that is alone. */
     private static String finding(Triage triage, Triage.Item item) {
-        boolean isPlain = triage.all().size() == 1 && item.finding().knownBug() == null && item.note().isEmpty();
-        return triage.name(item) + (isPlain ? "" : ": " + TriageText.description(item)
-                + TriageText.link(item.finding().knownBug()).map(" "::concat).orElse(""));
+        boolean isPlain = triage.all().size() == 1
+                && item.finding().knownBug() == null
+                && item.note().isEmpty();
+        return triage.name(item)
+                + (isPlain
+                        ? ""
+                        : ": " + TriageText.description(item)
+                                + TriageText.link(item.finding().knownBug())
+                                        .map(" "::concat)
+                                        .orElse(""));
     }
 
     /** Only a run that Minos can start again from its own scenario can be shrunk. */
     private Optional<String> next() {
-        return directory.filter(run -> Files.exists(run.resolve(ScenarioCopy.FILE)) && !LongRunReports.isLongRun(run)
+        return directory
+                .filter(run -> Files.exists(run.resolve(ScenarioCopy.FILE))
+                        && !LongRunReports.isLongRun(run)
                         && !new Provenance(judgement.run()).isAttached())
                 .map(run -> NextCommands.of(judgement.run()).line("shrink", run))
                 .or(() -> new RunFacts(judgement.run(), "").again());
@@ -160,9 +190,11 @@ record BriefConclusion(Judgement judgement, Optional<Path> directory) {
     }
 
     private void hypothesis(Brief brief) {
-        Optional.ofNullable(judgement.experiment().hypothesis()).ifPresent(stated -> brief.row("stated",
-                "\"" + stated.text() + "\" " + stated.ended()
-                        + (stated.outcome() == Verdict.VALID ? "." : ": " + stated.why())));
+        Optional.ofNullable(judgement.experiment().hypothesis())
+                .ifPresent(stated -> brief.row(
+                        "stated",
+                        "\"" + stated.text() + "\" " + stated.ended()
+                                + (stated.outcome() == Verdict.VALID ? "." : ": " + stated.why())));
     }
 
     private void crossCheck(Brief brief) {
@@ -170,8 +202,12 @@ record BriefConclusion(Judgement judgement, Optional<Path> directory) {
     }
 
     private void unhealed(Brief brief) {
-        brief.alert("UNHEALED", judgement.faults().stream().filter(fault -> fault.healedNanos() == null)
-                .map(fault -> (fault.kind() + " " + String.join(",", fault.target())).strip()).collect(joining("; ")));
+        brief.alert(
+                "UNHEALED",
+                judgement.faults().stream()
+                        .filter(fault -> fault.healedNanos() == null)
+                        .map(fault -> (fault.kind() + " " + String.join(",", fault.target())).strip())
+                        .collect(joining("; ")));
     }
 
     private String operations() {
@@ -179,7 +215,8 @@ record BriefConclusion(Judgement judgement, Optional<Path> directory) {
     }
 
     private Map<String, Long> countByKind(Predicate<FaultRecord> which) {
-        return judgement.faults().stream().filter(which)
+        return judgement.faults().stream()
+                .filter(which)
                 .collect(groupingBy(FaultRecord::kind, LinkedHashMap::new, counting()));
     }
 
@@ -187,15 +224,21 @@ record BriefConclusion(Judgement judgement, Optional<Path> directory) {
     private List<String> shares(Predicate<FaultRecord> which) {
         List<String> shares = new ArrayList<>();
         Map<String, Long> selected = countByKind(which);
-        countByKind(fault -> selected.containsKey(fault.kind())).forEach((kind, all) ->
-                shares.add(all == 1 ? kind : kind + " (" + selected.get(kind) + " of " + all + ")"));
+        countByKind(fault -> selected.containsKey(fault.kind()))
+                .forEach((kind, all) ->
+                        shares.add(all == 1 ? kind : kind + " (" + selected.get(kind) + " of " + all + ")"));
         return shares;
     }
 
     /** A failure, or one run of many, only names its caveats. */
     private void shortLimits(Brief brief) {
-        brief.limits(Stream.concat(omissions().stream().map(limit -> Limit.whole(limit.sentence())),
-                caveats().stream().map(Limit::shortened)).toList(), 0, source());
+        brief.limits(
+                Stream.concat(
+                                omissions().stream().map(limit -> Limit.whole(limit.sentence())),
+                                caveats().stream().map(Limit::shortened))
+                        .toList(),
+                0,
+                source());
     }
 
     private String source() {
@@ -208,12 +251,16 @@ record BriefConclusion(Judgement judgement, Optional<Path> directory) {
         if (judgement.verdict() == Verdict.VALID) {
             PassLimit.of(judgement).forEach(limit -> limits.add(new Limit(limit.text(), limit.topic())));
         } else {
-            limits.add(listed("Skipped", judgement.skipped().stream().map(skipped -> skipped.check()).toList(), ""));
+            limits.add(listed(
+                    "Skipped",
+                    judgement.skipped().stream().map(skipped -> skipped.check()).toList(),
+                    ""));
         }
-        limits.add(listed("Without effect", shares(fault -> !fault.effective() && !fault.neverInjected()),
-                "idle faults"));
+        limits.add(
+                listed("Without effect", shares(fault -> !fault.effective() && !fault.neverInjected()), "idle faults"));
         limits.add(listed("Never injected", shares(FaultRecord::neverInjected), PassLimit.SKIPPED_FAULTS));
-        Optional.ofNullable(judgement.experiment().abort()).map(abort -> abort.sentence())
+        Optional.ofNullable(judgement.experiment().abort())
+                .map(abort -> abort.sentence())
                 .filter(sentence -> !Headline.of(judgement).sentence().contains(sentence))
                 .ifPresent(sentence -> limits.add(Limit.whole(sentence)));
         return limits;
@@ -229,7 +276,8 @@ record BriefConclusion(Judgement judgement, Optional<Path> directory) {
         List<String> details = plan().map(PlanText::details).orElse(List.of());
         return Caveats.of(judgement).stream()
                 .filter(caveat -> !said.contains(caveat.sentence()) && !details.contains(caveat.sentence()))
-                .map(this::limit).toList();
+                .map(this::limit)
+                .toList();
     }
 
     private Optional<PlanText> plan() {
@@ -245,8 +293,8 @@ record BriefConclusion(Judgement judgement, Optional<Path> directory) {
         return switch (caveat.topic()) {
             case "storm", "network", "shapes", "settings" -> Limit.whole(""); // Part of the reach, or no limit.
             case Caveats.CROSS_CHECK -> Limit.whole(""); // It has a row of its own.
-            case "plan" -> new Limit(caveat.sentence(), departures().contains(caveat.sentence())
-                    ? "" : PassLimit.CHANGED_PLAN);
+            case "plan" ->
+                new Limit(caveat.sentence(), departures().contains(caveat.sentence()) ? "" : PassLimit.CHANGED_PLAN);
             case "excused" -> new Limit(caveat.sentence(), PassLimit.EXCUSED_VIOLATIONS);
             case "lost writes" -> new Limit(caveat.sentence(), PassLimit.LOST_WRITES);
             case "stack traces" -> new Limit(caveat.sentence(), "stack traces");
@@ -267,7 +315,8 @@ record BriefConclusion(Judgement judgement, Optional<Path> directory) {
         if (!judgement.coverage().isEmpty()) {
             new CoverageText(judgement.coverage()).unsentRpcs().ifPresent(parts::add);
         }
-        List<String> topics = Caveats.of(judgement).stream().map(Caveats.Caveat::topic).toList();
+        List<String> topics =
+                Caveats.of(judgement).stream().map(Caveats.Caveat::topic).toList();
         if (topics.contains("settings")) {
             parts.add("the store's default settings");
         }

@@ -23,9 +23,16 @@ public final class Console extends Writer {
     }
 
     private static final Map<Integer, Spelling> SPELLINGS = Map.ofEntries(
-            spelled('→', new Spelling(">", "->")), spelled('…', new Spelling("~", "...")), spelled('≠', new Spelling("#", "!=")), spelled('µ', new Spelling("u")),
-            spelled('─', new Spelling("-")), spelled('┄', new Spelling(".")), spelled('├', new Spelling("|")), spelled('┤', new Spelling("|")),
-            spelled('▶', new Spelling(">")), spelled('✗', new Spelling("x")));
+            spelled('→', new Spelling(">", "->")),
+            spelled('…', new Spelling("~", "...")),
+            spelled('≠', new Spelling("#", "!=")),
+            spelled('µ', new Spelling("u")),
+            spelled('─', new Spelling("-")),
+            spelled('┄', new Spelling(".")),
+            spelled('├', new Spelling("|")),
+            spelled('┤', new Spelling("|")),
+            spelled('▶', new Spelling(">")),
+            spelled('✗', new Spelling("x")));
     private static final char DRAWN = '├';
 
     private final Writer out;
@@ -64,7 +71,10 @@ public final class Console extends Writer {
         text.codePoints().forEach(c -> {
             String character = Character.toString(c);
             Spelling known = SPELLINGS.get(c);
-            spelled.append(encoder.canEncode(character) ? character : known == null ? number(c) : drawn ? known.column() : known.words());
+            spelled.append(
+                    encoder.canEncode(character)
+                            ? character
+                            : known == null ? number(c) : drawn ? known.column() : known.words());
         });
         return spelled.toString();
     }

@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 public final class LauncherProcess {
     /** Property with its pid. Without it nobody translates, and exit codes are what they mean. */
     public static final String PROPERTY = "minos.launcher";
+
     public static final int VERDICTS = 100;
 
     private LauncherProcess() {}
@@ -39,9 +40,10 @@ public final class LauncherProcess {
      * hand on: nodes, mounted disks and files would stay.
      */
     public static void follow() {
-        pid().ifPresent(pid -> ProcessHandle.of(pid).ifPresentOrElse(
-                launcher -> launcher.onExit().thenRun(() -> Daemons.start("launcher", () -> exitIfGone(pid))),
-                () -> System.exit(ExitCodes.HARNESS_FAILED)));
+        pid().ifPresent(pid -> ProcessHandle.of(pid)
+                .ifPresentOrElse(
+                        launcher -> launcher.onExit().thenRun(() -> Daemons.start("launcher", () -> exitIfGone(pid))),
+                        () -> System.exit(ExitCodes.HARNESS_FAILED)));
     }
 
     /** The JDK also reports an exit if it has no descriptor to read the process's state with. This look needs none. */

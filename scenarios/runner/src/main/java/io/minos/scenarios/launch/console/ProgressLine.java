@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 public final class ProgressLine implements AutoCloseable {
     /** Begins the lines of progress of a second JVM, whose parent shows them. */
     private static final String RELAYED = "progress: ";
+
     private static final String RELAYS = "minos.relaysProgress";
     private static final Duration RELAY_PERIOD = Duration.ofMillis(500);
     private static final Duration LONG_PERIOD = Duration.ofSeconds(10);
@@ -28,7 +29,7 @@ public final class ProgressLine implements AutoCloseable {
     private final @Nullable Screen screen = ofProcess;
     private final PrintWriter out;
     private final Supplier<String> activity;
-    private Runnable stopPrinting = () -> { };
+    private Runnable stopPrinting = () -> {};
     private volatile String step = "";
 
     private ProgressLine(PrintWriter out, Supplier<String> text) {
@@ -74,13 +75,15 @@ public final class ProgressLine implements AutoCloseable {
     }
 
     private void printEvery(Duration period, Supplier<String> text) {
-        stopPrinting = Daemons.start("progress", () -> Waits.unlessInterrupted(() -> {
-            while (true) {
-                Thread.sleep(period.toMillis());
-                Optional.of(text.get()).filter(line -> !line.isEmpty()).ifPresent(out::println);
-                out.flush();
-            }
-        }))::interrupt;
+        stopPrinting = Daemons.start(
+                "progress",
+                () -> Waits.unlessInterrupted(() -> {
+                    while (true) {
+                        Thread.sleep(period.toMillis());
+                        Optional.of(text.get()).filter(line -> !line.isEmpty()).ifPresent(out::println);
+                        out.flush();
+                    }
+                }))::interrupt;
     }
 
     /** Says what is happening from now on. Full output gets {@code line} in its place. */
@@ -119,7 +122,7 @@ public final class ProgressLine implements AutoCloseable {
     @Override
     public void close() {
         stopPrinting.run();
-        stopPrinting = () -> { };
+        stopPrinting = () -> {};
         if (screen != null) {
             screen.finish(activity);
         }

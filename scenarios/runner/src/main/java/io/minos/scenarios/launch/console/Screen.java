@@ -30,11 +30,13 @@ public final class Screen {
     private static final String ERASE = "\r\u001b[K";
     /** A line that wraps cannot be rewritten, and wide characters or a resized window would make it wrap. */
     private static final String WRAP_OFF = "\u001b[?7l";
+
     private static final String WRAP_ON = "\u001b[?7h";
     private static final String BETWEEN = " | ";
     private static final int USUAL_COLUMNS = 80;
     /** The terminal echoes ^C at the end of the line, which could not be erased if that made it wrap. */
     private static final int ECHO_COLUMNS = 3;
+
     private static final long PAINT_MILLIS = 200;
 
     private final PrintWriter terminal;
@@ -43,6 +45,7 @@ public final class Screen {
     private final LongSupplier nanos;
     /** What is under way, from the whole command to its latest run. */
     private final List<Supplier<String>> activities = new ArrayList<>();
+
     private final Set<String> shown = ConcurrentHashMap.newKeySet();
     private volatile boolean brief;
     private int columns = USUAL_COLUMNS;
@@ -65,12 +68,14 @@ public final class Screen {
         }
         var screen = new Screen(out, Screen::measure, isColoured(System.getenv()), System::nanoTime);
         ProgressLine.use(screen);
-        Daemons.start("progress", () -> Waits.unlessInterrupted(() -> {
-            while (true) {
-                Thread.sleep(PAINT_MILLIS);
-                screen.paint();
-            }
-        }));
+        Daemons.start(
+                "progress",
+                () -> Waits.unlessInterrupted(() -> {
+                    while (true) {
+                        Thread.sleep(PAINT_MILLIS);
+                        screen.paint();
+                    }
+                }));
         new ShutdownHook("progress-shutdown", screen::end);
         return Optional.of(screen);
     }
@@ -87,12 +92,16 @@ public final class Screen {
     /** Java cannot ask a terminal for its size. */
     private static int measure() {
         try {
-            Process stty = new ProcessBuilder("stty", "size").redirectInput(ProcessBuilder.Redirect.INHERIT)
-                    .redirectError(ProcessBuilder.Redirect.DISCARD).start();
+            Process stty = new ProcessBuilder("stty", "size")
+                    .redirectInput(ProcessBuilder.Redirect.INHERIT)
+                    .redirectError(ProcessBuilder.Redirect.DISCARD)
+                    .start();
             try (var output = stty.getInputStream()) {
                 String size = stty.waitFor(2, TimeUnit.SECONDS)
-                        ? new String(output.readAllBytes(), StandardCharsets.US_ASCII).strip() : "";
-                return size.matches("\\d+ [1-9]\\d{0,4}") ? Integer.parseInt(size.substring(size.indexOf(' ') + 1))
+                        ? new String(output.readAllBytes(), StandardCharsets.US_ASCII).strip()
+                        : "";
+                return size.matches("\\d+ [1-9]\\d{0,4}")
+                        ? Integer.parseInt(size.substring(size.indexOf(' ') + 1))
                         : USUAL_COLUMNS;
             } finally {
                 stty.destroy();
@@ -178,14 +187,18 @@ public final class Screen {
 
     /** Prints the first cells of a row and its text, which a screen breaks between words. A pipe gets one line. */
     public static void row(PrintWriter out, String cells, String text) {
-        behind(out).ifPresentOrElse(screen -> screen.show(brief -> brief.hanging(cells, text)),
-                () -> out.println(cells + PlainText.line(text)));
+        behind(out)
+                .ifPresentOrElse(
+                        screen -> screen.show(brief -> brief.hanging(cells, text)),
+                        () -> out.println(cells + PlainText.line(text)));
     }
 
     /** Prints a verdict and its sentence. A pipe gets one line. */
     public static void verdict(PrintWriter out, String word, String sentence) {
-        behind(out).ifPresentOrElse(screen -> screen.show(brief -> brief.gap().verdict(word, sentence)),
-                () -> out.println(PlainText.line(word + ": " + sentence)));
+        behind(out)
+                .ifPresentOrElse(
+                        screen -> screen.show(brief -> brief.gap().verdict(word, sentence)),
+                        () -> out.println(PlainText.line(word + ": " + sentence)));
     }
 
     /** Prints what the author lays out. */
@@ -241,7 +254,10 @@ public final class Screen {
             current = List.copyOf(activities);
         }
         // An activity may take a lock whose holder is printing.
-        List<String> texts = current.stream().map(Supplier::get).map(PlainText::line).filter(text -> !text.isEmpty())
+        List<String> texts = current.stream()
+                .map(Supplier::get)
+                .map(PlainText::line)
+                .filter(text -> !text.isEmpty())
                 .toList();
         synchronized (this) {
             if (ended || inMidLine || texts.isEmpty() || !current.equals(activities)) {
@@ -270,7 +286,8 @@ public final class Screen {
     }
 
     private static String cut(String text, int room) {
-        return text.codePointCount(0, text.length()) <= room ? text
+        return text.codePointCount(0, text.length()) <= room
+                ? text
                 : text.substring(0, text.offsetByCodePoints(0, Math.max(0, room - 1))) + "…";
     }
 

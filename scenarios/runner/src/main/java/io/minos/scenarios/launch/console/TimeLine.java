@@ -31,24 +31,41 @@ public final class TimeLine {
     /** @param segments how often the plan is played on one cluster */
     public static void print(PrintWriter out, Plan plan, int segments) {
         Scenario scenario = plan.scenario();
-        String workloads = scenario.cluster().isMaelstrom() ? "Maelstrom's " + MaelstromFile.of(scenario.cluster()).test().name()
+        String workloads = scenario.cluster().isMaelstrom()
+                ? "Maelstrom's " + MaelstromFile.of(scenario.cluster()).test().name()
                 : scenario.workloads().stream().map(WorkloadDefinition::kind).collect(Collectors.joining(", "));
-        String nodes = scenario.cluster().target().endpoints().map(urls -> "the nodes at " + urls)
-                .orElseGet(() -> scenario.cluster().nodes() + " " + scenario.cluster().target() + " nodes");
-        String rate = scenario.rate() == Rate.MAX ? "send requests as fast as the store answers"
+        String nodes = scenario.cluster()
+                .target()
+                .endpoints()
+                .map(urls -> "the nodes at " + urls)
+                .orElseGet(() ->
+                        scenario.cluster().nodes() + " " + scenario.cluster().target() + " nodes");
+        String rate = scenario.rate() == Rate.MAX
+                ? "send requests as fast as the store answers"
                 : "ask for " + Quantities.number(scenario.rate()) + " operations a second";
         if (scenario.openLoop()) {
-            rate += " in an open loop" + (scenario.retry().attempts() == 1 ? ""
-                    : ", with up to " + scenario.retry().attempts() + " attempts each");
+            rate += " in an open loop"
+                    + (scenario.retry().attempts() == 1
+                            ? ""
+                            : ", with up to " + scenario.retry().attempts() + " attempts each");
         }
-        out.printf(Locale.ROOT, "%s: %s; %d clients %s: %s%n",
-                scenario.name(), nodes, scenario.concurrency(), rate, workloads);
+        out.printf(
+                Locale.ROOT,
+                "%s: %s; %d clients %s: %s%n",
+                scenario.name(),
+                nodes,
+                scenario.concurrency(),
+                rate,
+                workloads);
         plan.differences().forEach(out::println);
         line(out, scenario.episodes().isEmpty() ? "0s" : "", "the nodes serve, and the load begins");
         ScenarioText.episodes(scenario).lines().forEach(text -> line(out, "", text));
         if (!scenario.episodes().isEmpty()) line(out, "0s", "the episodes are over");
         faults(out, scenario);
-        line(out, Quantities.duration(scenario.duration()), "the load ends; faults are healed, everything is read back and checked");
+        line(
+                out,
+                Quantities.duration(scenario.duration()),
+                "the load ends; faults are healed, everything is read back and checked");
         experiment(out, scenario);
         List<String> checks = scenario.checks();
         out.println("  checks: " + (checks.isEmpty() ? "all that apply to the history" : String.join(", ", checks)));
@@ -57,17 +74,28 @@ public final class TimeLine {
             out.println("  the hosts were not contacted; the run asks them for what its faults need before it starts");
         }
         if (segments > 1) {
-            out.printf(Locale.ROOT, "  this is one of %d segments on the same cluster, with %,d minutes of load together%n",
-                    segments, scenario.duration().multipliedBy(segments).plusSeconds(59).toMinutes());
+            out.printf(
+                    Locale.ROOT,
+                    "  this is one of %d segments on the same cluster, with %,d minutes of load together%n",
+                    segments,
+                    scenario.duration().multipliedBy(segments).plusSeconds(59).toMinutes());
         }
     }
 
     /** A line each, in their order; below it the user's own commands, to be read before they are agreed to. */
     public static void faults(PrintWriter out, Scenario scenario) {
-        scenario.faults().stream().sorted(Comparator.comparing(FaultSpec::isOfStorm).thenComparing(fault -> fault.trigger().first())).forEach(fault -> {
-            line(out, when(fault), what(fault));
-            COMMANDS.stream().filter(fault.parameters()::containsKey).forEach(name -> line(out, "", "  " + name + ": " + fault.parameters().get(name)));
-        });
+        scenario.faults().stream()
+                .sorted(Comparator.comparing(FaultSpec::isOfStorm)
+                        .thenComparing(fault -> fault.trigger().first()))
+                .forEach(fault -> {
+                    line(out, when(fault), what(fault));
+                    COMMANDS.stream()
+                            .filter(fault.parameters()::containsKey)
+                            .forEach(name -> line(
+                                    out,
+                                    "",
+                                    "  " + name + ": " + fault.parameters().get(name)));
+                });
     }
 
     /** How much is broken at a time, when that ends early, and what for. */
@@ -90,26 +118,39 @@ public final class TimeLine {
 
     private static String when(FaultSpec fault) {
         if (fault.isOfStorm()) return "storm";
-        return fault.trigger() instanceof Trigger.Operations operations ? operations.count() + " ops" : Quantities.duration(fault.trigger().first());
+        return fault.trigger() instanceof Trigger.Operations operations
+                ? operations.count() + " ops"
+                : Quantities.duration(fault.trigger().first());
     }
 
     private static String what(FaultSpec fault) {
         Map<String, String> others = new TreeMap<>(fault.parameters());
         COMMANDS.forEach(others::remove);
         String parameters = others.isEmpty() ? "" : " " + others;
-        String moment = fault.trigger().moment().map(awaited -> ", once " + awaited.words()).orElse("");
-        String again = fault.trigger().repetition().map(every -> ", every " + Quantities.duration(every.period())).orElse("");
-        String lasts = fault.duration().isZero() ? " until the load ends" : " for " + Quantities.duration(fault.duration());
+        String moment = fault.trigger()
+                .moment()
+                .map(awaited -> ", once " + awaited.words())
+                .orElse("");
+        String again = fault.trigger()
+                .repetition()
+                .map(every -> ", every " + Quantities.duration(every.period()))
+                .orElse("");
+        String lasts =
+                fault.duration().isZero() ? " until the load ends" : " for " + Quantities.duration(fault.duration());
         if (fault.trigger() instanceof Trigger.Storm storm) {
             lasts = (fault.target() instanceof Target.Any ? " (mostly the leader)" : "") + " for "
                     + (storm.shortest().equals(fault.duration()) ? "" : Quantities.duration(storm.shortest()) + " to ")
-                    + Quantities.duration(StormTable.fitted(fault, StormTable.USUAL_ELECTION).duration());
-            again = ", with weight " + storm.weight() + " among at most " + Quantities.number(storm.rate()) + " a second";
+                    + Quantities.duration(
+                            StormTable.fitted(fault, StormTable.USUAL_ELECTION).duration());
+            again = ", with weight " + storm.weight() + " among at most " + Quantities.number(storm.rate())
+                    + " a second";
         }
         return fault.kind().text() + " of " + target(fault.target()) + parameters + lasts + moment + again;
     }
 
     private static String target(Target target) {
-        return target instanceof Target.OneOf choice ? choice.targets().stream().map(ScenarioText::target).collect(Collectors.joining(" or ")) : ScenarioText.target(target);
+        return target instanceof Target.OneOf choice
+                ? choice.targets().stream().map(ScenarioText::target).collect(Collectors.joining(" or "))
+                : ScenarioText.target(target);
     }
 }

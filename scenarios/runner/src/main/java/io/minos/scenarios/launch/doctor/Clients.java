@@ -68,13 +68,19 @@ final class Clients {
 
     /** Returns whether this is the response to a read that saw the value; null stands for a missing key. */
     static boolean saw(Outcome<Answer> outcome, @Nullable String value) {
-        return outcome.success().filter(answer -> answer.told() instanceof Action.Read read && read.seen() != null
-                && (value == null ? read.seen().missing() : value.equals(read.seen().value()))).isPresent();
+        return outcome.success()
+                .filter(answer -> answer.told() instanceof Action.Read read
+                        && read.seen() != null
+                        && (value == null
+                                ? read.seen().missing()
+                                : value.equals(read.seen().value())))
+                .isPresent();
     }
 
     /** Returns what the store or the adapter made of a request, for a person. */
     static String describe(Outcome<Answer> outcome) {
-        return outcome.success().map(answer -> "returned \"" + answer.told().says() + "\"")
+        return outcome.success()
+                .map(answer -> "returned \"" + answer.told().says() + "\"")
                 .orElseGet(() -> "failed with " + outcome.problem().orElseThrow());
     }
 
@@ -83,13 +89,16 @@ final class Clients {
      * gets a probe of its own workloads instead, if they have one.
      */
     Optional<String> awaitWrite(String node, Duration limit) throws InterruptedException {
-        return retry(limit, () -> tryWrite(node), Optional::isEmpty).map(error ->
-                "a write at " + node + " still fails with " + error + " after " + limit.toSeconds() + " s");
+        return retry(limit, () -> tryWrite(node), Optional::isEmpty)
+                .map(error ->
+                        "a write at " + node + " still fails with " + error + " after " + limit.toSeconds() + " s");
     }
 
     Optional<CallError> tryWrite(String node) {
-        return (cluster.answers(F.WRITE) ? Optional.of(Operation.request(write(node)))
-                : cluster.probes().stream().findFirst()).flatMap(request -> send(node, request).problem());
+        return (cluster.answers(F.WRITE)
+                        ? Optional.of(Operation.request(write(node)))
+                        : cluster.probes().stream().findFirst())
+                .flatMap(request -> send(node, request).problem());
     }
 
     /** Returns the first result that is good, or the last one when the time is over. */

@@ -8,7 +8,11 @@ package io.minos.scenarios.launch.doctor;
  */
 public record Diagnosis(Status status, String subject, String text) {
     /** Whether it works. */
-    public enum Status { OK, FAILED, SKIPPED }
+    public enum Status {
+        OK,
+        FAILED,
+        SKIPPED
+    }
 
     static Diagnosis ok(String subject, String text) {
         return new Diagnosis(Status.OK, subject, text);

@@ -41,8 +41,13 @@ import java.util.stream.Stream;
 public final class Doctor {
     private static final Duration LEADER_WITHIN = Duration.ofSeconds(10);
     private static final Duration SLOW_ADAPTER = Duration.ofMillis(500);
-    private static final List<FaultKind> OPERATOR_FAULTS = List.of(FaultKind.SNAPSHOT, FaultKind.COMPACT,
-            FaultKind.DEFRAGMENT, FaultKind.TRANSFER_LEADER, FaultKind.MEMBER_REPLACE, FaultKind.FAILOVER);
+    private static final List<FaultKind> OPERATOR_FAULTS = List.of(
+            FaultKind.SNAPSHOT,
+            FaultKind.COMPACT,
+            FaultKind.DEFRAGMENT,
+            FaultKind.TRANSFER_LEADER,
+            FaultKind.MEMBER_REPLACE,
+            FaultKind.FAILOVER);
 
     private interface Trial {
         Diagnosis perform() throws InterruptedException;
@@ -71,35 +76,52 @@ public final class Doctor {
         return examine(directory, true);
     }
 
-    private Optional<Boolean> examine(Path directory, boolean mayUseNamespaces) throws IOException, InterruptedException {
+    private Optional<Boolean> examine(Path directory, boolean mayUseNamespaces)
+            throws IOException, InterruptedException {
         withOutput = new FailureOutput(directory.resolve("nodes"))::addTo;
         report(version());
-        var spec = new ClusterSpec(program, scenario, directory.resolve("nodes"), Optional.empty(),
-                new SplittableRandom(1));
+        var spec = new ClusterSpec(
+                program, scenario, directory.resolve("nodes"), Optional.empty(), new SplittableRandom(1));
         var facts = JsonNodeFactory.instance.objectNode().put("scenario", scenario.name());
         try (var history = HistoryWriter.create(directory.resolve(Reports.HISTORY), facts);
                 var cluster = new ManagedCluster(spec)) {
             history.tell(new DescriptorLimit());
             var ids = new ProcessIds();
             Optional<String> failure = start(cluster, history, ids);
-            boolean hasProxies = scenario.cluster().hosts().isEmpty() && scenario.cluster().nodes() > 1
+            boolean hasProxies = scenario.cluster().hosts().isEmpty()
+                    && scenario.cluster().nodes() > 1
                     && !(program instanceof ComposeProgram);
             if (failure.isEmpty()) {
                 report(Diagnosis.ok("start", String.join(", ", cluster.nodes()) + " serve"));
-                cluster.capabilities().get(AdapterStarts.class).lastAdapterStart().map(this::adapter)
+                cluster.capabilities()
+                        .get(AdapterStarts.class)
+                        .lastAdapterStart()
+                        .map(this::adapter)
                         .ifPresent(this::report);
                 examineRunning(cluster, history, new Clients(cluster, history, ids, scenario.timeout()));
             } else if (failure.get().matches("(?s)the adapter of \\S+ (printed|answered) .*")) {
-                report(Diagnosis.failed("adapter", failure.get(),
+                report(Diagnosis.failed(
+                        "adapter",
+                        failure.get(),
                         "The adapter must print nothing but responses, and log to stderr; " + remedies.manual()));
                 report(Diagnosis.skipped("the rest", "it can be tried only after the adapter works"));
-            } else if (hasProxies && mayUseNamespaces && NamespacePrivileges.missing().isEmpty()) {
+            } else if (hasProxies
+                    && mayUseNamespaces
+                    && NamespacePrivileges.missing().isEmpty()) {
                 report(Diagnosis.skipped("start", "no cluster formed through the proxies: " + failure.get()));
                 return Optional.empty();
             } else {
-                report(Diagnosis.failed("start", failure.get(), remedyForStart(failure.get()) + (!hasProxies ? ""
-                        : " A store that listens at the address that it advertises needs hosts: namespaces"
-                                + NamespacePrivileges.missing().map(lack -> ", which " + lack).orElse("") + ".")));
+                report(Diagnosis.failed(
+                        "start",
+                        failure.get(),
+                        remedyForStart(failure.get())
+                                + (!hasProxies
+                                        ? ""
+                                        : " A store that listens at the address that it advertises needs hosts: namespaces"
+                                                + NamespacePrivileges.missing()
+                                                        .map(lack -> ", which " + lack)
+                                                        .orElse("")
+                                                + ".")));
                 report(Diagnosis.skipped("the rest", "it can be tried only after the start works"));
             }
         }
@@ -123,7 +145,8 @@ public final class Doctor {
         for (WorkloadDefinition workload : workloads()) {
             if (workload.kind().equals(F.TEST_COMMANDS)) {
                 report(Diagnosis.skipped(workload.kind(), "only a run tries test commands"));
-            } else if (workload.share() > 0 && workload.missing(cluster::answers).isEmpty()) {
+            } else if (workload.share() > 0
+                    && workload.missing(cluster::answers).isEmpty()) {
                 attempt(workload.kind(), () -> messages.workload(workload));
             }
         }
@@ -131,19 +154,24 @@ public final class Doctor {
             attempt(F.WATCH, messages::watch);
         }
         attempt("leader", () -> leader(cluster));
-        cluster.logs().entrySet().stream().filter(log -> cluster.nodes().contains(log.getKey()) && isEmpty(log.getValue()))
-                .findFirst().ifPresent(log -> report(Diagnosis.failed("logs",
+        cluster.logs().entrySet().stream()
+                .filter(log -> cluster.nodes().contains(log.getKey()) && isEmpty(log.getValue()))
+                .findFirst()
+                .ifPresent(log -> report(Diagnosis.failed(
+                        "logs",
                         log.getKey() + " has logged nothing, so every run would be UNKNOWN",
                         "Let the nodes log to their standard output or error, where Minos looks for crashes.")));
-        var faults = new FaultTrials(cluster, cluster.nemesis(history, new SplittableRandom(1)), clients, remedies,
-                program);
+        var faults =
+                new FaultTrials(cluster, cluster.nemesis(history, new SplittableRandom(1)), clients, remedies, program);
         if (!writes) {
             report(Diagnosis.skipped("the rest", "faults need clients that can write"));
         } else if (!attempt("kill", faults::kill)) {
             report(Diagnosis.skipped("partition", "it needs all nodes"));
-        } else if (attempt("partition", faults::partition) && !ReplicatedProgram.actionsOf(program).isEmpty()) {
+        } else if (attempt("partition", faults::partition)
+                && !ReplicatedProgram.actionsOf(program).isEmpty()) {
             for (FaultKind kind : OPERATOR_FAULTS) {
-                if (cluster.nodes().size() > 1 && StoreOffer.of(program).lacks(kind).isEmpty()) {
+                if (cluster.nodes().size() > 1
+                        && StoreOffer.of(program).lacks(kind).isEmpty()) {
                     attempt(kind.text(), () -> faults.operate(kind));
                 }
             }
@@ -154,7 +182,8 @@ public final class Doctor {
     private void examineShapes(ShapeTrials trials) throws InterruptedException {
         Shapes accepted = RunShapes.acceptedBy(program);
         boolean hasAdapter = scenario.cluster().target().isProgram()
-                && !(program instanceof ComposeProgram compose && !compose.section().client().isEmpty());
+                && !(program instanceof ComposeProgram compose
+                        && !compose.section().client().isEmpty());
         String place = hasAdapter ? "under cluster" : "in the store's profile.yaml";
         if (!accepted.equals(Shapes.NONE)) report(trials.declared(accepted, place));
         // The built-in stores declare all that they can.
@@ -172,7 +201,8 @@ public final class Doctor {
     /** Returns the general workloads, and those that are the scenario's own. */
     private List<WorkloadDefinition> workloads() {
         Map<String, WorkloadDefinition> byKind = new LinkedHashMap<>();
-        ScenarioFile.workloads().stream().filter(workload -> !(workload instanceof CustomWorkload))
+        ScenarioFile.workloads().stream()
+                .filter(workload -> !(workload instanceof CustomWorkload))
                 .forEach(workload -> byKind.put(workload.kind(), workload));
         scenario.workloads().forEach(workload -> byKind.putIfAbsent(workload.kind(), workload));
         return List.copyOf(byKind.values());
@@ -181,7 +211,8 @@ public final class Doctor {
     private Diagnosis version() {
         try {
             String version = program.version();
-            return version.isEmpty() ? Diagnosis.skipped("version", "reports will name none; " + remedies.version())
+            return version.isEmpty()
+                    ? Diagnosis.skipped("version", "reports will name none; " + remedies.version())
                     : Diagnosis.ok("version", version);
         } catch (ScenarioException e) {
             return Diagnosis.failed("version", e.getMessage(), "Correct the command, or install the store.");
@@ -199,19 +230,27 @@ public final class Doctor {
     }
 
     private Diagnosis adapter(Duration start) {
-        return Diagnosis.ok("adapter", "it takes " + start.toMillis() + " ms to start and to answer init"
-                + (start.compareTo(SLOW_ADAPTER) < 0 ? "" : "; each client starts one, and another after every"
-                        + " timeout, so a faster start would let a run send more requests during faults"));
+        return Diagnosis.ok(
+                "adapter",
+                "it takes " + start.toMillis() + " ms to start and to answer init"
+                        + (start.compareTo(SLOW_ADAPTER) < 0
+                                ? ""
+                                : "; each client starts one, and another after every"
+                                        + " timeout, so a faster start would let a run send more requests during faults"));
     }
 
     private Diagnosis leader(ManagedCluster cluster) throws InterruptedException {
         if (!program.tellsLeader()) {
             return Diagnosis.skipped("leader", "faults for the leader hit any node; " + remedies.addLeader());
         }
-        return Clients.retry(LEADER_WITHIN, () -> Optional.of(cluster.leadingNodes()).filter(all -> !all.isEmpty()),
+        return Clients.retry(
+                        LEADER_WITHIN,
+                        () -> Optional.of(cluster.leadingNodes()).filter(all -> !all.isEmpty()),
                         Optional::isPresent)
                 .map(all -> Diagnosis.ok("leader", String.join(", ", all) + (all.size() == 1 ? " leads" : " lead")))
-                .orElse(Diagnosis.failed("leader", "no node named a leader within " + LEADER_WITHIN.toSeconds() + " s",
+                .orElse(Diagnosis.failed(
+                        "leader",
+                        "no node named a leader within " + LEADER_WITHIN.toSeconds() + " s",
                         remedies.leader()));
     }
 

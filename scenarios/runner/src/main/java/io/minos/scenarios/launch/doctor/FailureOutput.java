@@ -21,6 +21,7 @@ final class FailureOutput {
     private static final int BYTES_MAX = 64 * 1024;
     /** In these steps the command that starts a node is on trial. */
     private static final List<String> STARTS = List.of("start", "kill");
+
     private static final Pattern OF_COMMAND = Pattern.compile("[^.]+\\.(.+)\\.out");
     /** The outer frames of a Java stack trace would push its message out. */
     private static final Pattern FRAMES = Pattern.compile("((?:\\n\\tat .*+){2})(?:\\n\\tat .*+)++");
@@ -39,11 +40,15 @@ final class FailureOutput {
         List<Path> logs = files(nodes, RunLogs.SUFFIX);
         String text = diagnosis.text();
         if (diagnosis.status() == Diagnosis.Status.FAILED) {
-            List<Path> commands = files(nodes, ".out").stream().filter(file -> concerns(file, diagnosis)).toList();
-            text += quoteOne(commands, text) + quoteOne(adapters, text)
+            List<Path> commands = files(nodes, ".out").stream()
+                    .filter(file -> concerns(file, diagnosis))
+                    .toList();
+            text += quoteOne(commands, text)
+                    + quoteOne(adapters, text)
                     + (STARTS.contains(diagnosis.subject()) ? quoteOne(logs, text) : "");
         }
-        Stream.concat(adapters.stream(), logs.stream()).forEach(file -> earlierBytes.put(file, file.toFile().length()));
+        Stream.concat(adapters.stream(), logs.stream())
+                .forEach(file -> earlierBytes.put(file, file.toFile().length()));
         return new Diagnosis(diagnosis.status(), diagnosis.subject(), text);
     }
 
@@ -55,16 +60,24 @@ final class FailureOutput {
     }
 
     private static List<Path> files(Path directory, String suffix) {
-        return Stream.ofNullable(directory.toFile().list()).flatMap(Stream::of).filter(name -> name.endsWith(suffix))
-                .sorted().map(directory::resolve).toList();
+        return Stream.ofNullable(directory.toFile().list())
+                .flatMap(Stream::of)
+                .filter(name -> name.endsWith(suffix))
+                .sorted()
+                .map(directory::resolve)
+                .toList();
     }
 
     /** The nodes mostly print the same, so this quotes one file, if possible of a node that the failure names. */
     private String quoteOne(List<Path> files, String failure) {
         List<String> words = List.of(failure.split("\\W+"));
         return files.stream()
-                .sorted(Comparator.comparing(file -> !words.contains(file.getFileName().toString().split("\\.", 2)[0])))
-                .map(this::quote).filter(text -> !text.isEmpty()).findFirst().orElse("");
+                .sorted(Comparator.comparing(
+                        file -> !words.contains(file.getFileName().toString().split("\\.", 2)[0])))
+                .map(this::quote)
+                .filter(text -> !text.isEmpty())
+                .findFirst()
+                .orElse("");
     }
 
     private String quote(Path file) {
@@ -76,10 +89,18 @@ final class FailureOutput {
             return "\n" + file + " cannot be read: " + e;
         }
         // The shell echoes each command after a plus, and an adapter that is tried again repeats its lines.
-        List<String> lines = FRAMES.matcher(printed).replaceAll("$1").lines()
-                .filter(line -> !line.isBlank() && !line.startsWith("+ ")).distinct().toList();
-        return lines.isEmpty() ? "" : lines.stream().skip(Math.max(0, lines.size() - LINES_MAX))
-                .map(line -> "\n| " + (line.length() > LINE_MAX ? line.substring(0, LINE_MAX) + "…" : line))
-                .collect(Collectors.joining("", "\nFrom " + file + ":", "")).replace("\t", "    ");
+        List<String> lines = FRAMES.matcher(printed)
+                .replaceAll("$1")
+                .lines()
+                .filter(line -> !line.isBlank() && !line.startsWith("+ "))
+                .distinct()
+                .toList();
+        return lines.isEmpty()
+                ? ""
+                : lines.stream()
+                        .skip(Math.max(0, lines.size() - LINES_MAX))
+                        .map(line -> "\n| " + (line.length() > LINE_MAX ? line.substring(0, LINE_MAX) + "…" : line))
+                        .collect(Collectors.joining("", "\nFrom " + file + ":", ""))
+                        .replace("\t", "    ");
     }
 }

@@ -52,10 +52,11 @@ final class FaultTrials {
             return Diagnosis.failed("kill", objection(kill), remedies.start());
         }
         nemesis.heal(kill);
-        Optional<String> failure = kill.healed() ? clients.awaitWrite(victim, RECOVERS_WITHIN)
+        Optional<String> failure = kill.healed()
+                ? clients.awaitWrite(victim, RECOVERS_WITHIN)
                 : Optional.of(kill.evidence().get(kill.evidence().size() - 1).detail());
-        return failure.map(seen -> Diagnosis.failed("kill", "after a kill, " + seen,
-                        remedies.restart() + "; see nodes/" + victim + ".log."))
+        return failure.map(seen -> Diagnosis.failed(
+                        "kill", "after a kill, " + seen, remedies.restart() + "; see nodes/" + victim + ".log."))
                 .orElse(Diagnosis.ok("kill", victim + " died of SIGKILL, started again and accepts writes"));
     }
 
@@ -73,22 +74,34 @@ final class FaultTrials {
         }
         boolean bypassed = cut.evidence().stream().anyMatch(seen -> seen.what().equals("bypass"));
         if (crossed.isPresent() && !bypassed) {
-            return Diagnosis.failed("partition", crossed.get(), remedies.ownNode()
-                    + ", and the nodes must share no files; if they use UDP, set hosts: namespaces."
-                    + " If the client chooses the node on purpose, declare clientRouting.");
+            return Diagnosis.failed(
+                    "partition",
+                    crossed.get(),
+                    remedies.ownNode()
+                            + ", and the nodes must share no files; if they use UDP, set hosts: namespaces."
+                            + " If the client chooses the node on purpose, declare clientRouting.");
         } else if (!cut.effective()) {
-            return Diagnosis.failed("partition", objection(cut), bypassed ? "" : "Give the nodes only the addresses of "
-                    + remedies.peers() + ", or set hosts: namespaces in the cluster.");
+            return Diagnosis.failed(
+                    "partition",
+                    objection(cut),
+                    bypassed
+                            ? ""
+                            : "Give the nodes only the addresses of " + remedies.peers()
+                                    + ", or set hosts: namespaces in the cluster.");
         }
         for (String node : cluster.nodes()) {
             Optional<String> failure = clients.awaitWrite(node, RECOVERS_WITHIN);
             if (failure.isPresent()) {
-                return Diagnosis.failed("partition", "after the partition was healed, " + failure.get(),
+                return Diagnosis.failed(
+                        "partition",
+                        "after the partition was healed, " + failure.get(),
                         "See nodes/" + node + ".log for why the node does not join the others again.");
             }
         }
-        return Diagnosis.ok("partition", "nothing passed between " + victim + " and the others while they were cut,"
-                + " and all accept writes again");
+        return Diagnosis.ok(
+                "partition",
+                "nothing passed between " + victim + " and the others while they were cut,"
+                        + " and all accept writes again");
     }
 
     /** Injects and heals a fault that is made of operator actions. */
@@ -96,14 +109,20 @@ final class FaultTrials {
         // A node that returns from the partition may force an election seconds later, during which actions fail.
         ActiveFault fault = injectAndHeal(kind);
         Deadline deadline = Deadline.after(ELECTED_WITHIN);
-        while (!fault.effective() && fault.healed() && !deadline.hasPassed()
+        while (!fault.effective()
+                && fault.healed()
+                && !deadline.hasPassed()
                 && clients.awaitWrite(victim, RECOVERS_WITHIN).isEmpty()) {
             TimeUnit.SECONDS.sleep(1);
             fault = injectAndHeal(kind);
         }
-        Optional<String> failure = !fault.effective() ? Optional.of(objection(fault))
-                : !fault.healed() ? Optional.of(fault.evidence().get(fault.evidence().size() - 1).detail())
-                : clients.awaitWrite(victim, RECOVERS_WITHIN);
+        Optional<String> failure = !fault.effective()
+                ? Optional.of(objection(fault))
+                : !fault.healed()
+                        ? Optional.of(fault.evidence()
+                                .get(fault.evidence().size() - 1)
+                                .detail())
+                        : clients.awaitWrite(victim, RECOVERS_WITHIN);
         return failure.map(seen -> Diagnosis.failed(kind.text(), seen, "Correct the operator action."))
                 .orElse(Diagnosis.ok(kind.text(), "it took effect, and the store accepts writes"));
     }
@@ -117,8 +136,9 @@ final class FaultTrials {
     /** Returns whether the nodes' own traffic has met the cut, or something speaks against it. */
     private boolean isDecided(ActiveFault cut) {
         nemesis.observe();
-        return cut.evidence().stream().anyMatch(seen -> seen.weight() == Evidence.Weight.AGAINST
-                || seen.weight() == Evidence.Weight.FOR && !seen.what().equals("probe"));
+        return cut.evidence().stream()
+                .anyMatch(seen -> seen.weight() == Evidence.Weight.AGAINST
+                        || seen.weight() == Evidence.Weight.FOR && !seen.what().equals("probe"));
     }
 
     /** Writes on each side of the cut and reads on the other. Returns how a value crossed it, if one did. */
@@ -139,7 +159,8 @@ final class FaultTrials {
             return Optional.empty();
         }
         Outcome<Answer> read = clients.send(to, Operation.request(new Action.Read(write.key())));
-        return answeredBy(read, to).filter(reader -> reader.equals(victim) != writer.get().equals(victim))
+        return answeredBy(read, to)
+                .filter(reader -> reader.equals(victim) != writer.get().equals(victim))
                 .filter(reader -> Clients.saw(read, write.value()))
                 .map(reader -> reader + " returned a value that was written at " + writer.get() + " during the cut");
     }
@@ -149,8 +170,11 @@ final class FaultTrials {
     }
 
     private static String objection(ActiveFault fault) {
-        List<Evidence> against = fault.evidence().stream().filter(seen -> seen.weight() == Evidence.Weight.AGAINST)
+        List<Evidence> against = fault.evidence().stream()
+                .filter(seen -> seen.weight() == Evidence.Weight.AGAINST)
                 .toList();
-        return against.isEmpty() ? "nothing showed that the fault took effect" : against.get(0).detail();
+        return against.isEmpty()
+                ? "nothing showed that the fault took effect"
+                : against.get(0).detail();
     }
 }

@@ -34,6 +34,7 @@ final class MessageTrials {
     private static final Duration VISIBLE_WITHIN = Duration.ofSeconds(5);
     /** So many requests make a workload's generator send each of its kinds. */
     private static final int REQUESTS = 60;
+
     private static final int CLIENTS = 10;
     private static final int ERRORS_MAX = 5;
 
@@ -54,8 +55,11 @@ final class MessageTrials {
         for (String node : cluster.nodes()) {
             var failure = clients.awaitWrite(node, VISIBLE_WITHIN);
             if (failure.isPresent()) {
-                return Diagnosis.failed("write", failure.get(), remedies.request()
-                        + " The store must also accept clients that dial a proxy, and not its own address.");
+                return Diagnosis.failed(
+                        "write",
+                        failure.get(),
+                        remedies.request()
+                                + " The store must also accept clients that dial a proxy, and not its own address.");
             }
         }
         return Diagnosis.ok("write", "every node's client can write through its proxy");
@@ -64,7 +68,9 @@ final class MessageTrials {
     Diagnosis read() throws InterruptedException {
         Outcome<Answer> missing = clients.send(first, Operation.request(new Action.Read(Clients.key("never-written"))));
         if (!Clients.saw(missing, null)) {
-            return Diagnosis.failed("read", "a read of a key that was never written " + Clients.describe(missing),
+            return Diagnosis.failed(
+                    "read",
+                    "a read of a key that was never written " + Clients.describe(missing),
                     remedies.missingKey());
         }
         Action.Write write = clients.write("read");
@@ -72,17 +78,22 @@ final class MessageTrials {
         for (String node : cluster.nodes()) {
             Outcome<Answer> read = awaitValue(node, write.key(), write.value());
             if (!Clients.saw(read, write.value())) {
-                return Diagnosis.failed("read", "after a write of " + write.value() + " at " + first + ", a read at "
-                        + node + " " + Clients.describe(read), node.equals(first)
-                        ? "Return the value as it was written."
-                        : "Check that the nodes form one cluster: they need each other's addresses, or a setup.");
+                return Diagnosis.failed(
+                        "read",
+                        "after a write of " + write.value() + " at " + first + ", a read at " + node + " "
+                                + Clients.describe(read),
+                        node.equals(first)
+                                ? "Return the value as it was written."
+                                : "Check that the nodes form one cluster: they need each other's addresses, or a setup.");
             }
         }
         return Diagnosis.ok("read", "every node returns what was written, and a missing key is reported as missing");
     }
 
     private Outcome<Answer> awaitValue(String node, String key, String value) throws InterruptedException {
-        return Clients.retry(VISIBLE_WITHIN, () -> clients.send(node, Operation.request(new Action.Read(key))),
+        return Clients.retry(
+                VISIBLE_WITHIN,
+                () -> clients.send(node, Operation.request(new Action.Read(key))),
                 outcome -> Clients.saw(outcome, value));
     }
 
@@ -94,27 +105,31 @@ final class MessageTrials {
         }
         clients.send(first, Operation.request(write));
         awaitValue(first, write.key(), write.value());
-        Outcome<Answer> wrong = clients.send(first,
-                Operation.request(new Action.Cas(write.key(), clients.nextValue(), clients.nextValue())));
+        Outcome<Answer> wrong = clients.send(
+                first, Operation.request(new Action.Cas(write.key(), clients.nextValue(), clients.nextValue())));
         if (!hasCompared(wrong, false)) {
-            return Diagnosis.failed("cas", "a compare with another value " + Clients.describe(wrong),
-                    remedies.casMismatch());
+            return Diagnosis.failed(
+                    "cas", "a compare with another value " + Clients.describe(wrong), remedies.casMismatch());
         }
         Outcome<Answer> swapped = clients.send(first, Operation.request(right));
         if (!hasCompared(swapped, true)) {
-            return Diagnosis.failed("cas", "a compare with the key's value " + Clients.describe(swapped),
-                    remedies.casMatch());
+            return Diagnosis.failed(
+                    "cas", "a compare with the key's value " + Clients.describe(swapped), remedies.casMatch());
         }
         Outcome<Answer> read = awaitValue(first, right.key(), right.value());
         return Clients.saw(read, right.value())
                 ? Diagnosis.ok("cas", "it writes in place of the expected value, and of no other")
-                : Diagnosis.failed("cas", "after a cas to " + right.value() + ", a read " + Clients.describe(read),
+                : Diagnosis.failed(
+                        "cas",
+                        "after a cas to " + right.value() + ", a read " + Clients.describe(read),
                         "Write the new value when the compare succeeds.");
     }
 
     private static boolean hasCompared(Outcome<Answer> outcome, boolean equal) {
-        return outcome.success().filter(answer -> answer.told() instanceof Action.Cas cas
-                && Boolean.valueOf(equal).equals(cas.succeeded())).isPresent();
+        return outcome.success()
+                .filter(answer -> answer.told() instanceof Action.Cas cas
+                        && Boolean.valueOf(equal).equals(cas.succeeded()))
+                .isPresent();
     }
 
     /** Sends what the workload's generator asks for; each kind of request must be answered at least once. */
@@ -143,22 +158,31 @@ final class MessageTrials {
             if (step == null) continue;
             generator = step.next();
             if (step.operation().asked() instanceof WorkloadAction || cluster.answers(step.operation())) {
-                Outcome<Answer> outcome = client.perform(clients.nextProcess(), step.operation()).join();
+                Outcome<Answer> outcome =
+                        client.perform(clients.nextProcess(), step.operation()).join();
                 generator = generator.observe(step.operation(), outcome);
-                best.merge(step.operation().f(), outcome, (old, next) -> old.success().isPresent() ? old : next);
+                best.merge(
+                        step.operation().f(),
+                        outcome,
+                        (old, next) -> old.success().isPresent() ? old : next);
                 errors += best.get(step.operation().f()).success().isPresent() ? 0 : 1;
             }
         }
         if (workload instanceof CustomWorkload own) { // Its rare operations get their turn too.
-            new WorkloadProbes(List.of(own)).samples(own).forEach(request ->
-                    best.computeIfAbsent(request.f(), f -> clients.send(first, Operation.request(request))));
+            new WorkloadProbes(List.of(own))
+                    .samples(own)
+                    .forEach(request ->
+                            best.computeIfAbsent(request.f(), f -> clients.send(first, Operation.request(request))));
         }
         if (best.isEmpty()) {
             return Diagnosis.skipped(workload.kind(), "its generator had no request");
         }
-        List<String> failures = best.entrySet().stream().filter(kind -> kind.getValue().success().isEmpty())
-                .map(kind -> kind.getKey() + " " + Clients.describe(kind.getValue())).toList();
-        return failures.isEmpty() ? Diagnosis.ok(workload.kind(), "answered: " + String.join(", ", best.keySet()))
+        List<String> failures = best.entrySet().stream()
+                .filter(kind -> kind.getValue().success().isEmpty())
+                .map(kind -> kind.getKey() + " " + Clients.describe(kind.getValue()))
+                .toList();
+        return failures.isEmpty()
+                ? Diagnosis.ok(workload.kind(), "answered: " + String.join(", ", best.keySet()))
                 : Diagnosis.failed(workload.kind(), String.join("; ", failures), remedies.request());
     }
 
@@ -192,10 +216,12 @@ final class MessageTrials {
         var spec = new WatchSpec(prefix, 0, false);
         WatchedStream stream = clients.at(first).watch(clients.nextProcess(), "w" + ++watches, spec, sink);
         try (stream) {
-            Clients.retry(VISIBLE_WITHIN, () ->
-                    clients.send(first, Operation.request(new Action.Write(key, clients.nextValue()))),
+            Clients.retry(
+                    VISIBLE_WITHIN,
+                    () -> clients.send(first, Operation.request(new Action.Write(key, clients.nextValue()))),
                     any -> heard.isDone());
-            return heard.completeOnTimeout(Optional.of("no write arrived as an event"), 1, TimeUnit.SECONDS).join();
+            return heard.completeOnTimeout(Optional.of("no write arrived as an event"), 1, TimeUnit.SECONDS)
+                    .join();
         }
     }
 }

@@ -3,8 +3,19 @@ package io.minos.scenarios.launch.doctor;
 import io.minos.scenarios.scenario.Scenario;
 
 /** What to change after each kind of failure, in the terms in which the store was described. */
-record Remedies(String version, String start, String restart, String addLeader, String leader, String request,
-        String missingKey, String casMismatch, String casMatch, String ownNode, String peers, String manual) {
+record Remedies(
+        String version,
+        String start,
+        String restart,
+        String addLeader,
+        String leader,
+        String request,
+        String missingKey,
+        String casMismatch,
+        String casMatch,
+        String ownNode,
+        String peers,
+        String manual) {
     private static final Remedies ADAPTER = new Remedies(
             "add a command version",
             "The command start must run the store in the foreground, listening at {host} and {port}."

@@ -29,11 +29,19 @@ import java.util.stream.Stream;
 /** Tries the shapes of {@link ScriptDraw}, each on leases and keys of its own. */
 final class ScriptTrials {
     /** A shape concerns a store that supports one of its operations. */
-    static final Map<Shape, List<String>> OPERATIONS = Map.of(Shape.LOCK_MOVES, List.of(F.LOCK_TRY),
-            Shape.ENDED_LEASES, List.of(F.LEASE_REVOKE), Shape.LONG_LEASES, List.of(F.LEASE_REVOKE),
-            Shape.PREFIXES, List.of(F.WATCH, F.LEASE_PUT));
+    static final Map<Shape, List<String>> OPERATIONS = Map.of(
+            Shape.LOCK_MOVES,
+            List.of(F.LOCK_TRY),
+            Shape.ENDED_LEASES,
+            List.of(F.LEASE_REVOKE),
+            Shape.LONG_LEASES,
+            List.of(F.LEASE_REVOKE),
+            Shape.PREFIXES,
+            List.of(F.WATCH, F.LEASE_PUT));
+
     private static final int TTL_SECONDS = 30;
-    private static final Predicate<Outcome<Answer>> SUCCEEDS = outcome -> outcome.success().isPresent();
+    private static final Predicate<Outcome<Answer>> SUCCEEDS =
+            outcome -> outcome.success().isPresent();
 
     private final SystemUnderTest cluster;
     private final Clients clients;
@@ -56,13 +64,20 @@ final class ScriptTrials {
         lease++;
         return switch (shape) {
             case LOCK_MOVES -> movingLock();
-            case ENDED_LEASES -> succeed(new Grant(lease, TTL_SECONDS), new Revoke(lease)).or(() ->
-                    expect(new Revoke(lease), outcome -> outcome.problem().map(CallError::name)
-                            .equals(Optional.of(Leases.NO_LEASE))).map(why -> "after a revocation, " + why));
-            case LONG_LEASES -> expect(new Grant(lease, ScriptDraw.TTL_SECONDS_MAX),
-                    returns(told -> told instanceof Grant grant
-                            && (grant.granted() == 0 || grant.granted() >= grant.ttl())))
-                    .or(() -> succeed(new LeaseAction.KeepAlive(lease), new Revoke(lease)));
+            case ENDED_LEASES ->
+                succeed(new Grant(lease, TTL_SECONDS), new Revoke(lease))
+                        .or(() -> expect(
+                                        new Revoke(lease),
+                                        outcome -> outcome.problem()
+                                                .map(CallError::name)
+                                                .equals(Optional.of(Leases.NO_LEASE)))
+                                .map(why -> "after a revocation, " + why));
+            case LONG_LEASES ->
+                expect(
+                                new Grant(lease, ScriptDraw.TTL_SECONDS_MAX),
+                                returns(told -> told instanceof Grant grant
+                                        && (grant.granted() == 0 || grant.granted() >= grant.ttl())))
+                        .or(() -> succeed(new LeaseAction.KeepAlive(lease), new Revoke(lease)));
             default -> prefix(ShapedPrefix.below(Clients.key(""), accepted).text());
         };
     }
@@ -70,24 +85,34 @@ final class ScriptTrials {
     private Optional<String> movingLock() {
         Set<String> entered = new HashSet<>();
         List<Action> requests = new ScriptDraw(Shapes.NONE, new SplittableRandom(1))
-                .movingLock(Clients.key("lock"), TTL_SECONDS).requests();
-        return requests.stream().flatMap(request -> expect(request, returns(told -> {
-            if (told instanceof LockAction.Try attempt && (attempt.entered() || attempt.owns())) {
-                entered.add(attempt.key());
-            }
-            return !(told instanceof LockAction.Release release) || release.deleted() == null
-                    || entered.remove(release.key()) == (release.deleted() > 0);
-        })).stream()).findFirst();
+                .movingLock(Clients.key("lock"), TTL_SECONDS)
+                .requests();
+        return requests.stream()
+                .flatMap(request -> expect(request, returns(told -> {
+                            if (told instanceof LockAction.Try attempt && (attempt.entered() || attempt.owns())) {
+                                entered.add(attempt.key());
+                            }
+                            return !(told instanceof LockAction.Release release)
+                                    || release.deleted() == null
+                                    || entered.remove(release.key()) == (release.deleted() > 0);
+                        }))
+                        .stream())
+                .findFirst();
     }
 
     private Optional<String> prefix(String prefix) throws InterruptedException {
-        Optional<String> failure = cluster.answers(F.WATCH) ? messages.watchFailure(prefix, prefix + 0)
-                : Optional.empty();
+        Optional<String> failure =
+                cluster.answers(F.WATCH) ? messages.watchFailure(prefix, prefix + 0) : Optional.empty();
         if (failure.isPresent() || !cluster.answers(F.LEASE_PUT)) return failure;
         failure = succeed(new Grant(lease, TTL_SECONDS), new LeaseAction.Put(lease, prefix + 1, clients.nextValue()));
-        return failure.isPresent() ? failure
-                : Clients.retry(Duration.ofSeconds(2), () -> expect(new Action.Range(prefix),
-                returns(told -> told instanceof Action.Range range && range.count() > 0)), Optional::isEmpty);
+        return failure.isPresent()
+                ? failure
+                : Clients.retry(
+                        Duration.ofSeconds(2),
+                        () -> expect(
+                                new Action.Range(prefix),
+                                returns(told -> told instanceof Action.Range range && range.count() > 0)),
+                        Optional::isEmpty);
     }
 
     private static Predicate<Outcome<Answer>> returns(Predicate<Action> isRight) {
@@ -95,11 +120,14 @@ final class ScriptTrials {
     }
 
     private Optional<String> succeed(Action... requests) {
-        return Stream.of(requests).flatMap(request -> expect(request, SUCCEEDS).stream()).findFirst();
+        return Stream.of(requests)
+                .flatMap(request -> expect(request, SUCCEEDS).stream())
+                .findFirst();
     }
 
     private Optional<String> expect(Action request, Predicate<Outcome<Answer>> isRight) {
-        return Optional.of(clients.send(cluster.nodes().get(0), Operation.request(request))).filter(isRight.negate())
+        return Optional.of(clients.send(cluster.nodes().get(0), Operation.request(request)))
+                .filter(isRight.negate())
                 .map(outcome -> request.says() + " " + Clients.describe(outcome));
     }
 }

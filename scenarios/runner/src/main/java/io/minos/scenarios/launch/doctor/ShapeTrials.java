@@ -44,21 +44,29 @@ final class ShapeTrials {
     Diagnosis declared(Shapes accepted, String place) throws InterruptedException {
         List<String> failures = new ArrayList<>();
         for (String word : accepted.words()) failure(word, accepted).ifPresent(why -> failures.add(word + ": " + why));
-        return failures.isEmpty() ? Diagnosis.ok(SUBJECT, "no declared shape of keys and values is refused or changed")
-                : Diagnosis.failed(SUBJECT, String.join("; ", failures), "If the store need not take a shape, remove it"
-                        + " from accepts " + place + ". Otherwise the store or its client has a bug.");
+        return failures.isEmpty()
+                ? Diagnosis.ok(SUBJECT, "no declared shape of keys and values is refused or changed")
+                : Diagnosis.failed(
+                        SUBJECT,
+                        String.join("; ", failures),
+                        "If the store need not take a shape, remove it" + " from accepts " + place
+                                + ". Otherwise the store or its client has a bug.");
     }
 
     /** Returns nothing if every shape is declared. */
     Optional<Diagnosis> undeclared(Shapes accepted, String place) throws InterruptedException {
-        List<String> words = new Shapes(Shapes.ALL.kinds(), accepted.valueBytes() > 0 ? 0 : 128 << 10,
-                accepted.keyBytes() > 0 ? 0 : 200).words();
+        List<String> words = new Shapes(
+                        Shapes.ALL.kinds(),
+                        accepted.valueBytes() > 0 ? 0 : 128 << 10,
+                        accepted.keyBytes() > 0 ? 0 : 200)
+                .words();
         words.removeAll(accepted.words());
         words.remove(Shape.BYTES.toString()); // A client that does not translate them would pass.
         if (!cluster.answers(F.TXN) && !cluster.answers(F.TRANSFER)) words.remove(Shape.REPEATED_KEYS.toString());
         if (!cluster.answers(F.COUNTER_ADD)) words.remove(Shape.DECREMENTS.toString());
         if (!cluster.answers(F.LEASE_PUT)) words.remove(Shape.LEASE_MOVES.toString());
-        ScriptTrials.OPERATIONS.keySet().stream().filter(kind -> !scripts.concerns(kind))
+        ScriptTrials.OPERATIONS.keySet().stream()
+                .filter(kind -> !scripts.concerns(kind))
                 .forEach(kind -> words.remove(kind.toString()));
         List<String> working = new ArrayList<>();
         List<String> sentences = new ArrayList<>();
@@ -69,9 +77,11 @@ final class ShapeTrials {
         if (!words.isEmpty()) sentences.add("these are not declared and did not work: " + String.join(", ", words));
         if (!working.isEmpty()) {
             sentences.add("to test the shapes that work, write this " + place
-                    + ", with larger sizes if the store takes them: accepts: " + accepted.or(Shapes.of(working)).words());
+                    + ", with larger sizes if the store takes them: accepts: "
+                    + accepted.or(Shapes.of(working)).words());
         }
-        return Optional.of(Diagnosis.skipped(SUBJECT, String.join("; ", sentences))).filter(any -> !sentences.isEmpty());
+        return Optional.of(Diagnosis.skipped(SUBJECT, String.join("; ", sentences)))
+                .filter(any -> !sentences.isEmpty());
     }
 
     private Optional<String> failure(String word, Shapes accepted) throws InterruptedException {
@@ -96,8 +106,11 @@ final class ShapeTrials {
                 if (ScriptTrials.OPERATIONS.containsKey(kind)) return scripts.failure(kind, accepted);
             }
             if (shape.has(Shape.REPEATED_VALUES)) return writeAgain(key);
-            return shape.has(Shape.DECREMENTS) ? decrement(key) : shape.has(Shape.REPEATED_KEYS) ? repeat(key)
-                    : shape.has(Shape.LEASE_MOVES) ? move(key + "/") : writeAndRead(pairs);
+            return shape.has(Shape.DECREMENTS)
+                    ? decrement(key)
+                    : shape.has(Shape.REPEATED_KEYS)
+                            ? repeat(key)
+                            : shape.has(Shape.LEASE_MOVES) ? move(key + "/") : writeAndRead(pairs);
         } catch (HarnessFailure e) {
             return Optional.of(String.valueOf(e.getMessage()));
         }
@@ -125,36 +138,56 @@ final class ShapeTrials {
 
     private Optional<String> decrement(String key) throws InterruptedException {
         if (!cluster.answers(F.COUNTER_ADD)) return Optional.empty();
-        Optional<String> failure = change(new ObjectAction.CounterAdd(key, 0))
-                .or(() -> change(new ObjectAction.CounterAdd(key, -3)));
-        return failure.isPresent() ? failure
+        Optional<String> failure =
+                change(new ObjectAction.CounterAdd(key, 0)).or(() -> change(new ObjectAction.CounterAdd(key, -3)));
+        return failure.isPresent()
+                ? failure
                 : await(new ObjectAction.CounterRead(key), "-3", new ObjectAction.CounterRead(key, -3L)::equals);
     }
 
     private Optional<String> repeat(String key) throws InterruptedException {
         Optional<String> failure = Optional.empty();
         if (cluster.answers(F.TXN)) {
-            failure = change(new Action.Txn(List.of(new Action.Micro.Write(key, "v1"), new Action.Micro.Write(key, "v2"))));
+            failure = change(
+                    new Action.Txn(List.of(new Action.Micro.Write(key, "v1"), new Action.Micro.Write(key, "v2"))));
             if (failure.isPresent()) return failure;
-            failure = await(new Action.Txn(List.of(new Action.Micro.Read(key))), "v2", told -> told instanceof Action.Txn txn
-                    && txn.micros().get(0) instanceof Action.Micro.Read read && holds(read.seen(), "v2"));
+            failure = await(
+                    new Action.Txn(List.of(new Action.Micro.Read(key))),
+                    "v2",
+                    told -> told instanceof Action.Txn txn
+                            && txn.micros().get(0) instanceof Action.Micro.Read read
+                            && holds(read.seen(), "v2"));
         }
         if (failure.isPresent() || !cluster.answers(F.TRANSFER)) return failure;
         List<String> bank = List.of(key + "0", key + "1");
         failure = change(new ObjectAction.OpenAccounts(bank, 5))
                 .or(() -> change(new ObjectAction.Transfer(bank.get(0), bank.get(0), 2)));
-        return failure.isPresent() ? failure : await(new ObjectAction.Balances(bank), "5 after a transfer to itself",
-                told -> told instanceof ObjectAction.Balances read && read.balances() != null
-                        && read.balances().contains(new ObjectAction.Balance(bank.get(0), 5)));
+        return failure.isPresent()
+                ? failure
+                : await(
+                        new ObjectAction.Balances(bank),
+                        "5 after a transfer to itself",
+                        told -> told instanceof ObjectAction.Balances read
+                                && read.balances() != null
+                                && read.balances().contains(new ObjectAction.Balance(bank.get(0), 5)));
     }
 
     private Optional<String> move(String prefix) throws InterruptedException {
         if (!cluster.answers(F.LEASE_PUT)) return Optional.empty();
-        Optional<String> failure = Stream.<Action>of(new LeaseAction.Grant(1, 30), new LeaseAction.Grant(2, 30),
-                new LeaseAction.Put(1, prefix + "0", "v1"), new LeaseAction.Put(2, prefix + "0", "v2"),
-                new LeaseAction.Revoke(1)).flatMap(request -> change(request).stream()).findFirst();
-        return failure.isPresent() ? failure : await(new Action.Range(prefix), "a key whose former lease was revoked",
-                told -> told instanceof Action.Range range && range.count() == 1);
+        Optional<String> failure = Stream.<Action>of(
+                        new LeaseAction.Grant(1, 30),
+                        new LeaseAction.Grant(2, 30),
+                        new LeaseAction.Put(1, prefix + "0", "v1"),
+                        new LeaseAction.Put(2, prefix + "0", "v2"),
+                        new LeaseAction.Revoke(1))
+                .flatMap(request -> change(request).stream())
+                .findFirst();
+        return failure.isPresent()
+                ? failure
+                : await(
+                        new Action.Range(prefix),
+                        "a key whose former lease was revoked",
+                        told -> told instanceof Action.Range range && range.count() == 1);
     }
 
     /** A request that definitely failed is sent again, since a SQL client rolls some transactions back on purpose. */
@@ -167,16 +200,20 @@ final class ShapeTrials {
     }
 
     private Optional<String> read(String key, String value) throws InterruptedException {
-        return await(new Action.Read(key), value, told -> told instanceof Action.Read read && holds(read.seen(), value));
+        return await(
+                new Action.Read(key), value, told -> told instanceof Action.Read read && holds(read.seen(), value));
     }
 
     private static boolean holds(@Nullable Seen seen, String value) {
         return seen != null && value.equals(seen.value());
     }
 
-    private Optional<String> await(Action read, String expected, Predicate<Action> isRight) throws InterruptedException {
-        Predicate<Outcome<Answer>> good = outcome -> outcome.success().map(Answer::told).filter(isRight).isPresent();
-        return Optional.of(Clients.retry(VISIBLE_WITHIN, () -> send(read), good)).filter(good.negate())
+    private Optional<String> await(Action read, String expected, Predicate<Action> isRight)
+            throws InterruptedException {
+        Predicate<Outcome<Answer>> good =
+                outcome -> outcome.success().map(Answer::told).filter(isRight).isPresent();
+        return Optional.of(Clients.retry(VISIBLE_WITHIN, () -> send(read), good))
+                .filter(good.negate())
                 .map(outcome -> "a read of " + expected + " " + Clients.describe(outcome));
     }
 

@@ -32,22 +32,24 @@ final class ChaosResource {
         if (!apiVersion.matches("([a-z0-9.-]+/)?v[a-z0-9]+") || kind.isEmpty()) {
             throw new ScenarioException(file + " must have an apiVersion and a kind");
         } else if (!resource.at("/metadata/namespace").asText(namespace).equals(namespace)) {
-            throw new ScenarioException(file + " must be in the namespace of the Job, which removes it; leave out"
-                    + " metadata.namespace");
+            throw new ScenarioException(
+                    file + " must be in the namespace of the Job, which removes it; leave out" + " metadata.namespace");
         }
     }
 
     private ObjectNode parsed(String pod) {
-        try (var documents = YAML.readerFor(JsonNode.class)
-                .<JsonNode>readValues(YAML.createParser(text.replace("{pod}", pod)))) {
+        try (var documents =
+                YAML.readerFor(JsonNode.class).<JsonNode>readValues(YAML.createParser(text.replace("{pod}", pod)))) {
             List<JsonNode> all = documents.readAll();
-            if (all.size() == 1 && all.get(0) instanceof ObjectNode resource
+            if (all.size() == 1
+                    && all.get(0) instanceof ObjectNode resource
                     && (!resource.has("metadata") || resource.get("metadata").isObject())) {
                 return resource;
             }
             throw new ScenarioException(file + " must have exactly one resource");
         } catch (IOException e) {
-            throw new ScenarioException(file + " is not YAML: " + String.valueOf(e.getMessage()).replaceAll("\\s+", " "));
+            throw new ScenarioException(
+                    file + " is not YAML: " + String.valueOf(e.getMessage()).replaceAll("\\s+", " "));
         }
     }
 
@@ -69,7 +71,8 @@ final class ChaosResource {
                     + ", and failed: " + String.valueOf(e.getMessage()).lines().reduce("", (first, last) -> last));
         }
         for (JsonNode type : served.path("resources")) {
-            if (type.path("kind").asText().equals(kind) && !type.path("name").asText().contains("/")) {
+            if (type.path("kind").asText().equals(kind)
+                    && !type.path("name").asText().contains("/")) {
                 if (!type.path("namespaced").asBoolean()) {
                     throw new ScenarioException(file + ": a " + kind + " belongs to no namespace, so it would stay if"
                             + " the Job were killed");
@@ -81,7 +84,9 @@ final class ChaosResource {
     }
 
     static String askKubectl(String path) throws IOException {
-        return Exec.of("kubectl", "get", "--raw", path).within(Duration.ofSeconds(30)).output();
+        return Exec.of("kubectl", "get", "--raw", path)
+                .within(Duration.ofSeconds(30))
+                .output();
     }
 
     /**
@@ -99,8 +104,14 @@ final class ChaosResource {
             // A Job that is applied in another namespace then lacks the right to create the resource.
             resource.withObjectProperty("metadata").put("namespace", selected);
         });
-        resource.withObjectProperty("metadata").put("name", name).putArray("ownerReferences").addObject()
-                .put("apiVersion", "batch/v1").put("kind", "Job").put("name", timer).put("uid", "TIMER_UID");
+        resource.withObjectProperty("metadata")
+                .put("name", name)
+                .putArray("ownerReferences")
+                .addObject()
+                .put("apiVersion", "batch/v1")
+                .put("kind", "Job")
+                .put("name", timer)
+                .put("uid", "TIMER_UID");
         return resource + "\n";
     }
 }

@@ -47,10 +47,10 @@ public final class ExperimentJob {
     private static final int NAME_CHARACTERS_MAX = 56;
     /** The pods of a StatefulSet get a label with its name and a hash. */
     private static final int STATEFUL_SET_NAME_CHARACTERS_MAX = 52;
+
     private static final int START_WITHIN_SECONDS = 600;
     private static final String FILE = "\\w[\\w.-]*";
-    private static final Pattern INJECT =
-            Pattern.compile("kube-fault (?:delete|kill|apply (" + FILE + ")) \\{host}");
+    private static final Pattern INJECT = Pattern.compile("kube-fault (?:delete|kill|apply (" + FILE + ")) \\{host}");
     private static final Pattern EXEC = Pattern.compile("kubectl exec (?:-\\w+ )*(?:pods?/)?([a-z0-9-]+) .*");
     private static final YAMLMapper YAML = new YAMLMapper();
     private static final List<String> COMMANDS =
@@ -65,6 +65,7 @@ public final class ExperimentJob {
     private final Discovery discovery;
     /** The names to which each right is limited; a right without names holds for the whole namespace. */
     private final Map<Right, Set<String>> rights = new LinkedHashMap<>();
+
     private final JobFiles files = new JobFiles();
     private final Set<String> chaosFiles = new TreeSet<>();
     private final Set<String> unknownKinds = new TreeSet<>();
@@ -74,8 +75,11 @@ public final class ExperimentJob {
         this.file = file;
         this.discovery = discovery;
         Scenario written = ScenarioFile.read(file);
-        Endpoints endpoints = written.cluster().target().endpoints().orElseThrow(() -> new ScenarioException(
-                file + " must name the pods in cluster.attach, such as [db-0.db:7000, db-1.db:7000]"));
+        Endpoints endpoints = written.cluster()
+                .target()
+                .endpoints()
+                .orElseThrow(() -> new ScenarioException(
+                        file + " must name the pods in cluster.attach, such as [db-0.db:7000, db-1.db:7000]"));
         pods = Pods.of(endpoints);
         Plan plan = Plan.of(written, endpoints, false);
         if (!plan.skippedFaults().isEmpty()) {
@@ -92,7 +96,9 @@ public final class ExperimentJob {
         grant("batch", "jobs", "get, patch", name);
         files.add("job.sh", Resources.text(ExperimentJob.class, "job.sh"));
         files.add("kube-fault", Resources.text(ExperimentJob.class, "kube-fault.sh"));
-        scenario.allFaults().stream().filter(fault -> fault.kind() == FaultKind.COMMAND).forEach(this::provideFor);
+        scenario.allFaults().stream()
+                .filter(fault -> fault.kind() == FaultKind.COMMAND)
+                .forEach(this::provideFor);
         scenario.cluster().hosts().map(Hosts::places).orElse(List.of()).forEach(this::provideFor);
         addFiles();
     }
@@ -107,7 +113,8 @@ public final class ExperimentJob {
     }
 
     private void grant(String apiGroup, String resource, String verbs, String resourceName) {
-        rights.computeIfAbsent(new Right(apiGroup, resource, verbs), any -> new TreeSet<>()).add(resourceName);
+        rights.computeIfAbsent(new Right(apiGroup, resource, verbs), any -> new TreeSet<>())
+                .add(resourceName);
     }
 
     private void provideFor(Hosts.Place host) {
@@ -183,15 +190,21 @@ public final class ExperimentJob {
         usersFiles.add(beside);
         String extension = beside.replaceFirst("^.*?(\\.\\w+)?$", "$1");
         if (extension.isEmpty()) return;
-        text.lines().filter(IMPORT.asPredicate()).flatMap(line -> Stream.of(line.split("[^\\w-]+")))
-                .map(word -> word + extension).filter(module -> module.matches(FILE)).forEach(this::addWithImports);
+        text.lines()
+                .filter(IMPORT.asPredicate())
+                .flatMap(line -> Stream.of(line.split("[^\\w-]+")))
+                .map(word -> word + extension)
+                .filter(module -> module.matches(FILE))
+                .forEach(this::addWithImports);
     }
 
     private static List<String> commands(String scenario) {
         try {
             JsonNode fields = YAML.readTree(scenario);
-            return COMMANDS.stream().flatMap(field -> fields.findValues(field).stream())
-                    .map(value -> value.isTextual() ? value.asText() : value.toString()).toList();
+            return COMMANDS.stream()
+                    .flatMap(field -> fields.findValues(field).stream())
+                    .map(value -> value.isTextual() ? value.asText() : value.toString())
+                    .toList();
         } catch (IOException e) {
             throw new IllegalStateException(e);
         }
@@ -206,19 +219,39 @@ public final class ExperimentJob {
             throw new ScenarioException("--image must name an image, and not \"" + image + "\"");
         }
         String namespace = pods.namespace().isEmpty() ? "" : ", namespace: " + quoted(pods.namespace());
-        Map<String, String> values = new HashMap<>(Map.of("NAME", name, "NAMESPACE", namespace,
-                "METADATA", "{name: " + name + namespace + "}", "IMAGE", quoted(image), "SCENARIO", scenarioName(),
-                "POD_SECURITY", "{runAsNonRoot: true, runAsUser: 65534, runAsGroup: 65534, fsGroup: 65534,"
+        Map<String, String> values = new HashMap<>(Map.of(
+                "NAME",
+                name,
+                "NAMESPACE",
+                namespace,
+                "METADATA",
+                "{name: " + name + namespace + "}",
+                "IMAGE",
+                quoted(image),
+                "SCENARIO",
+                scenarioName(),
+                "POD_SECURITY",
+                "{runAsNonRoot: true, runAsUser: 65534, runAsGroup: 65534, fsGroup: 65534,"
                         + " seccompProfile: {type: RuntimeDefault}}",
-                "CONTAINER_SECURITY", "{allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}",
-                "SMALL_RESOURCES", "{requests: {cpu: 10m, memory: 16Mi}, limits: {cpu: 500m, memory: 128Mi}}",
-                "RULES", rules(), "REPORT", reportName()));
+                "CONTAINER_SECURITY",
+                "{allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}",
+                "SMALL_RESOURCES",
+                "{requests: {cpu: 10m, memory: 16Mi}, limits: {cpu: 500m, memory: 128Mi}}",
+                "RULES",
+                rules(),
+                "REPORT",
+                reportName()));
         values.put("PULL_SECRETS", references(pullSecrets));
         values.put("START_WITHIN_SECONDS", Integer.toString(START_WITHIN_SECONDS));
-        values.put("MEMBER_PODS", quoted(String.join(" ", new LinkedHashSet<>(pods.byNode().values()))));
+        values.put(
+                "MEMBER_PODS",
+                quoted(String.join(" ", new LinkedHashSet<>(pods.byNode().values()))));
         putFiles(values, namespace);
-        values.put("TIMER", chaosFiles.isEmpty() ? "" : filled("timer.yaml", values).strip());
-        values.put("TIMER_VARIABLE",
+        values.put(
+                "TIMER",
+                chaosFiles.isEmpty() ? "" : filled("timer.yaml", values).strip());
+        values.put(
+                "TIMER_VARIABLE",
                 chaosFiles.isEmpty() ? "" : "\n            - {name: TIMER, value: " + name + "-timer}");
         return header() + filled("job.yaml", values);
     }
@@ -230,7 +263,9 @@ public final class ExperimentJob {
                         + " kubectl get secrets shows to --pull-secret");
             }
         }
-        return pullSecrets.stream().distinct().map(secret -> "{name: " + quoted(secret) + "}")
+        return pullSecrets.stream()
+                .distinct()
+                .map(secret -> "{name: " + quoted(secret) + "}")
                 .collect(Collectors.joining(", ", "[", "]"));
     }
 
@@ -253,7 +288,8 @@ public final class ExperimentJob {
     }
 
     private static String filled(String template, Map<String, String> values) {
-        return PLACEHOLDER.matcher(Resources.text(ExperimentJob.class, template))
+        return PLACEHOLDER
+                .matcher(Resources.text(ExperimentJob.class, template))
                 .replaceAll(found -> Matcher.quoteReplacement(values.get(found.group(1))));
     }
 
@@ -279,8 +315,8 @@ public final class ExperimentJob {
         out.println("Its Secrets hold the scenario and its files in Base64, so guard this file as you guard those.");
         out.println("Its output: " + kubectl + " logs -f job/" + name);
         out.println("Its report: " + kubectl + " cp " + reportName() + "-0:run report");
-        out.println("To stop it, heal and keep the report: " + kubectl + " delete job/" + name
-                + " --cascade=foreground");
+        out.println(
+                "To stop it, heal and keep the report: " + kubectl + " delete job/" + name + " --cascade=foreground");
         out.println("It expires unless it starts within " + START_WITHIN_SECONDS / 60 + " minutes.");
         out.println("A Job runs once. Before you apply it again, delete it and its report: kubectl delete -f FILE");
         return text.toString().lines().map(line -> "# " + line + "\n").collect(Collectors.joining());

@@ -71,10 +71,14 @@ final class JobFiles {
         List<String> secrets = new ArrayList<>(List.of(""));
         files.forEach((name, content) -> {
             for (int part = 0; part == 0 || part * PART_BYTES < content.length; part++) {
-                String key = content.length > PART_BYTES ? String.format(Locale.ROOT, "-%03d-%s", part + 1, name) : name;
+                String key =
+                        content.length > PART_BYTES ? String.format(Locale.ROOT, "-%03d-%s", part + 1, name) : name;
                 // A value on a line of its own is not taken for a password by the name of its file, and masked.
-                String entry = "\n  \"" + key + "\":\n    \"" + Base64.getEncoder().encodeToString(Arrays.copyOfRange(
-                        content, part * PART_BYTES, Math.min(content.length, (part + 1) * PART_BYTES))) + "\"";
+                String entry = "\n  \"" + key + "\":\n    \""
+                        + Base64.getEncoder()
+                                .encodeToString(Arrays.copyOfRange(
+                                        content, part * PART_BYTES, Math.min(content.length, (part + 1) * PART_BYTES)))
+                        + "\"";
                 String last = secrets.get(secrets.size() - 1);
                 if (last.length() + entry.length() > DATA_CHARACTERS_MAX) secrets.add(entry);
                 else secrets.set(secrets.size() - 1, last + entry);

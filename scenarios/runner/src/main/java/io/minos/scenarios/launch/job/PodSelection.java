@@ -21,13 +21,23 @@ final class PodSelection {
     /** The StatefulSet controller gives each pod this label, with the pod's name. */
     private static final String POD_NAME_LABEL = "statefulset.kubernetes.io/pod-name";
     /** The other kinds hit machines or cloud resources, or start further resources at times of their own. */
-    private static final List<String> CHAOS_MESH_KINDS = List.of("BlockChaos", "DNSChaos", "HTTPChaos", "IOChaos",
-            "JVMChaos", "KernelChaos", "NetworkChaos", "PodChaos", "StressChaos", "TimeChaos");
+    private static final List<String> CHAOS_MESH_KINDS = List.of(
+            "BlockChaos",
+            "DNSChaos",
+            "HTTPChaos",
+            "IOChaos",
+            "JVMChaos",
+            "KernelChaos",
+            "NetworkChaos",
+            "PodChaos",
+            "StressChaos",
+            "TimeChaos");
     /** These obey TARGET_PODS. pod-network-partition, pod-autoscaler and the experiments on nodes ignore it. */
     private static final Pattern LITMUS_EXPERIMENT = Pattern.compile("container-kill|disk-fill|pod-(delete"
             + "|(cpu|memory)-hog(-exec)?|f?io-stress|dns-(error|spoof)"
             + "|http-(latency|modify-(body|header)|reset-peer|status-code)"
             + "|network-(corruption|duplication|latency|loss|rate-limit))");
+
     private static final Pattern SELECTING_FIELD = Pattern.compile("(?i)pod|select|label|annotation|match|target"
             + "|node|host|workload|deployment|statefulset|service|namespaces|\\.(all|apps?)\\b");
     private static final Pattern POD_NAME_FIELD =
@@ -62,8 +72,9 @@ final class PodSelection {
             case NETWORKING -> selection.readNetworkPolicy(kind, spec);
             default -> selection.readUnknown(spec);
         }
-        selection.require(selection.namespaces.size() <= 1, "it names the namespaces "
-                + String.join(", ", selection.namespaces) + "; name only that of the pods");
+        selection.require(
+                selection.namespaces.size() <= 1,
+                "it names the namespaces " + String.join(", ", selection.namespaces) + "; name only that of the pods");
         return selection.namespaces.stream().findFirst();
     }
 
@@ -77,20 +88,24 @@ final class PodSelection {
 
     /** Chaos Mesh ignores all other selectors if "pods" has an entry, and otherwise intersects them. */
     private void readChaosMesh(String kind, JsonNode spec) {
-        require(CHAOS_MESH_KINDS.contains(kind), "a " + kind + " does not act on one pod; use one of "
-                + String.join(", ", CHAOS_MESH_KINDS));
-        require(spec.path("remoteCluster").asText("").isEmpty(), "it acts on another cluster; leave out"
-                + " spec.remoteCluster");
+        require(
+                CHAOS_MESH_KINDS.contains(kind),
+                "a " + kind + " does not act on one pod; use one of " + String.join(", ", CHAOS_MESH_KINDS));
+        require(
+                spec.path("remoteCluster").asText("").isEmpty(),
+                "it acts on another cluster; leave out" + " spec.remoteCluster");
         JsonNode selector = spec.path("selector");
         if (selector.path("pods").isEmpty()) {
-            require(isThePod(selector.path("labelSelectors").path(POD_NAME_LABEL))
-                    || isThePod(selector.path("fieldSelectors").path("metadata.name")),
+            require(
+                    isThePod(selector.path("labelSelectors").path(POD_NAME_LABEL))
+                            || isThePod(selector.path("fieldSelectors").path("metadata.name")),
                     "spec.selector does not select it by name; write selector: {labelSelectors: {" + POD_NAME_LABEL
                             + ": \"{pod}\"}}");
         }
         for (JsonNode names : selector.path("pods")) {
-            require(names.size() == 1 && isThePod(names.path(0)), "spec.selector.pods lists " + names
-                    + "; list only \"{pod}\"");
+            require(
+                    names.size() == 1 && isThePod(names.path(0)),
+                    "spec.selector.pods lists " + names + "; list only \"{pod}\"");
         }
         // The target of a NetworkChaos is the far end of the pod's own links, so it may be many pods.
         for (JsonNode each : List.of(selector, spec.at("/target/selector"))) {
@@ -106,14 +121,17 @@ final class PodSelection {
         require(!spec.path("experiments").isEmpty(), "spec.experiments is empty; name an experiment");
         for (JsonNode experiment : spec.path("experiments")) {
             String name = experiment.path("name").asText();
-            require(LITMUS_EXPERIMENT.matcher(name).matches(), "the experiment \"" + name + "\" is not known to obey"
-                    + " TARGET_PODS; use one that does, such as pod-network-loss");
+            require(
+                    LITMUS_EXPERIMENT.matcher(name).matches(),
+                    "the experiment \"" + name + "\" is not known to obey"
+                            + " TARGET_PODS; use one that does, such as pod-network-loss");
             List<JsonNode> targets = new ArrayList<>();
             for (JsonNode variable : experiment.at("/spec/components/env")) {
                 if (variable.path("name").asText().equals("TARGET_PODS")) targets.add(variable.path("value"));
             }
-            require(!targets.isEmpty() && targets.stream().allMatch(this::isThePod), "the experiment " + name
-                    + " may hit other pods; set its variable TARGET_PODS to \"{pod}\"");
+            require(
+                    !targets.isEmpty() && targets.stream().allMatch(this::isThePod),
+                    "the experiment " + name + " may hit other pods; set its variable TARGET_PODS to \"{pod}\"");
         }
         String namespace = spec.at("/appinfo/appns").asText("");
         if (!namespace.isEmpty()) namespaces.add(namespace);
@@ -121,8 +139,10 @@ final class PodSelection {
 
     private void readNetworkPolicy(String kind, JsonNode spec) {
         require(kind.equals("NetworkPolicy"), "a " + kind + " does not act on one pod; use a NetworkPolicy");
-        require(isThePod(spec.at("/podSelector/matchLabels").path(POD_NAME_LABEL)), "spec.podSelector does not select"
-                + " it by name; write podSelector: {matchLabels: {" + POD_NAME_LABEL + ": \"{pod}\"}}");
+        require(
+                isThePod(spec.at("/podSelector/matchLabels").path(POD_NAME_LABEL)),
+                "spec.podSelector does not select" + " it by name; write podSelector: {matchLabels: {" + POD_NAME_LABEL
+                        + ": \"{pod}\"}}");
     }
 
     /** An unknown tool may take the union of its selectors, so the pod's name must be the only one. */
@@ -144,8 +164,10 @@ final class PodSelection {
         } else if (isThePod(value) && POD_NAME_FIELD.matcher(path).matches()) {
             return 1;
         }
-        require(!SELECTING_FIELD.matcher(path).find(), "Minos does not know this kind, and " + path + " may select"
-                + " other pods; select only by a field such as pod: \"{pod}\"");
+        require(
+                !SELECTING_FIELD.matcher(path).find(),
+                "Minos does not know this kind, and " + path + " may select"
+                        + " other pods; select only by a field such as pod: \"{pod}\"");
         return 0;
     }
 }

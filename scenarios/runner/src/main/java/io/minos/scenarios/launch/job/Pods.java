@@ -44,7 +44,10 @@ record Pods(Map<String, String> byNode, String namespace) {
     /** Returns the pods that a fault with this target may hit. */
     List<String> hitBy(Target target) {
         if (target instanceof Target.OneOf choice) {
-            return choice.targets().stream().flatMap(one -> hitBy(one).stream()).distinct().toList();
+            return choice.targets().stream()
+                    .flatMap(one -> hitBy(one).stream())
+                    .distinct()
+                    .toList();
         } else if (target instanceof Target.Named named && byNode.keySet().containsAll(named.nodes())) {
             return named.nodes().stream().map(byNode::get).toList();
         }

@@ -97,7 +97,9 @@ public final class AssertionCollector implements Closeable {
         Path absolute = log.toAbsolutePath().normalize();
         for (AssertionCollector collector : OPEN) {
             if (absolute.startsWith(collector.run)) {
-                var output = new SdkOutput(collector.newDirectory(), collector.run.relativize(absolute).toString(),
+                var output = new SdkOutput(
+                        collector.newDirectory(),
+                        collector.run.relativize(absolute).toString(),
                         builder.command());
                 builder.environment().putAll(output.variables());
                 TiedProcess process = starter.start(builder);

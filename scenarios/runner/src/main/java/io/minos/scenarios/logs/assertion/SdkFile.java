@@ -79,7 +79,8 @@ final class SdkFile {
     private void announced(JsonNode sdk) {
         if (sdk.at("/language/name").asText().equals("C++")) {
             cpp = true;
-            neverFlushes |= NEVER_FLUSHES.matcher(sdk.path("sdk_version").asText()).matches();
+            neverFlushes |=
+                    NEVER_FLUSHES.matcher(sdk.path("sdk_version").asText()).matches();
         } else {
             otherLanguage = true;
         }

@@ -33,8 +33,9 @@ final class SdkLines {
     private static final int QUOTED_LENGTH_MAX = 80;
 
     /** Python writes NaN and Infinity. */
-    private static final ObjectMapper JSON =
-            JsonMapper.builder().enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS).build();
+    private static final ObjectMapper JSON = JsonMapper.builder()
+            .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS)
+            .build();
 
     private final Recorder recorder;
     private final Map<List<?>, Integer> recorded = new HashMap<>();
@@ -69,7 +70,8 @@ final class SdkLines {
 
     private static AssertionNote note(String source, JsonNode assertion) throws IOException {
         if (!assertion.path("message").isTextual()
-                || !Stream.of("hit", "must_hit", "condition").allMatch(name -> assertion.path(name).isBoolean())) {
+                || !Stream.of("hit", "must_hit", "condition")
+                        .allMatch(name -> assertion.path(name).isBoolean())) {
             throw new IOException("a field is missing");
         }
         boolean mustHit = assertion.get("must_hit").asBoolean();
@@ -80,8 +82,12 @@ final class SdkLines {
             default -> throw new IOException("the assert_type is unknown");
         };
         String details = assertion.path("details").toString();
-        return new AssertionNote(source, type, cut(assertion.get("message").asText(), TEXT_LENGTH_MAX),
-                assertion.get("hit").asBoolean(), assertion.get("condition").asBoolean(),
+        return new AssertionNote(
+                source,
+                type,
+                cut(assertion.get("message").asText(), TEXT_LENGTH_MAX),
+                assertion.get("hit").asBoolean(),
+                assertion.get("condition").asBoolean(),
                 cut(location(assertion.path("location")), TEXT_LENGTH_MAX),
                 List.of("null", "{}").contains(details) ? "" : cut(details, DETAILS_LENGTH_MAX));
     }
@@ -89,19 +95,22 @@ final class SdkLines {
     private static String location(JsonNode location) {
         int line = location.path("begin_line").asInt();
         String function = location.path("function").asText("");
-        return (location.path("file").asText("") + (line > 0 ? ":" + line : "")
-                + (function.isEmpty() ? "" : " (" + function + ")")).strip();
+        return (location.path("file").asText("")
+                        + (line > 0 ? ":" + line : "")
+                        + (function.isEmpty() ? "" : " (" + function + ")"))
+                .strip();
     }
 
     private static String cut(String text, int lengthMax) {
-        return text.codePointCount(0, text.length()) <= lengthMax ? text
+        return text.codePointCount(0, text.length()) <= lengthMax
+                ? text
                 : text.substring(0, text.offsetByCodePoints(0, lengthMax)) + "…";
     }
 
     private void record(AssertionNote note) {
         // The check of test commands must see theirs, even if a node has made the same assertion.
-        List<?> key = List.of(Path.of(note.source()).getName(0), note.type(), note.message(), note.hit(),
-                note.condition());
+        List<?> key =
+                List.of(Path.of(note.source()).getName(0), note.type(), note.message(), note.hit(), note.condition());
         int count = recorded.getOrDefault(key, 0);
         if (count == 0 && recorded.size() >= DISTINCT_MAX) {
             problem(note.source(), "exceeded the limit of " + DISTINCT_MAX + " different assertions and outcomes");
@@ -114,8 +123,14 @@ final class SdkLines {
     /** Records that assertions may have been missed. The problem is a predicate whose subject is the program. */
     void problem(String source, String problem) {
         if (problems.size() < PROBLEMS_MAX && problems.add(List.of(source, problem))) {
-            recorder.record(Event.RUNNER, null, Event.Type.INFO, F.ASSERTIONS_UNREAD,
-                    JSON.createObjectNode().put("source", source).put("problem", problem), null, null);
+            recorder.record(
+                    Event.RUNNER,
+                    null,
+                    Event.Type.INFO,
+                    F.ASSERTIONS_UNREAD,
+                    JSON.createObjectNode().put("source", source).put("problem", problem),
+                    null,
+                    null);
         }
     }
 }

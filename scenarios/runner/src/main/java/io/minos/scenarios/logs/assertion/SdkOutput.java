@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 final class SdkOutput {
     /** A writer that opens the file for each line, as Java's SDK does, would otherwise make files without end. */
     static final int RENAMES_MAX = 200;
+
     private static final String LOCAL = "sdk-local.jsonl";
     /** Antithesis prescribes this name for programs in a language without an SDK. */
     private static final String FALLBACK = "sdk.jsonl";
@@ -42,8 +43,11 @@ final class SdkOutput {
 
     /** Returns the environment variables that lead a program here. */
     Map<String, String> variables() {
-        return Map.of("ANTITHESIS_SDK_LOCAL_OUTPUT", directory.resolve(LOCAL).toString(),
-                "ANTITHESIS_OUTPUT_DIR", directory.toString());
+        return Map.of(
+                "ANTITHESIS_SDK_LOCAL_OUTPUT",
+                directory.resolve(LOCAL).toString(),
+                "ANTITHESIS_OUTPUT_DIR",
+                directory.toString());
     }
 
     /** Passes on the lines that are new. */
@@ -69,7 +73,9 @@ final class SdkOutput {
     }
 
     private List<SdkFile> files() {
-        return Stream.of(local, fallback, others.values()).flatMap(Collection::stream).toList();
+        return Stream.of(local, fallback, others.values())
+                .flatMap(Collection::stream)
+                .toList();
     }
 
     private void adopt(String name) throws IOException {
@@ -86,8 +92,10 @@ final class SdkOutput {
 
     private void rename(Path file, List<SdkFile> parts) throws IOException {
         if (parts.size() <= RENAMES_MAX) {
-            parts.add(new SdkFile(parts.size() == RENAMES_MAX ? file
-                    : Files.move(file, Path.of(file + "." + parts.size())), source, true));
+            parts.add(new SdkFile(
+                    parts.size() == RENAMES_MAX ? file : Files.move(file, Path.of(file + "." + parts.size())),
+                    source,
+                    true));
         }
     }
 

@@ -44,10 +44,11 @@ public final class BuildObserver {
     private final boolean servesClients;
     private final Instant began = Instant.now();
     /** Its only thread ends when it has nothing to do. */
-    private final ExecutorService worker = new ThreadPoolExecutor(0, 1, 1, TimeUnit.SECONDS,
-            new LinkedBlockingQueue<>(), Daemons.named("build-observer"));
+    private final ExecutorService worker = new ThreadPoolExecutor(
+            0, 1, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), Daemons.named("build-observer"));
     /** Only the worker uses it. An upgrade adds a build. */
     private final Map<BuildSource, ObservedBuild> builds = new LinkedHashMap<>();
+
     private volatile @Nullable RuntimeException failure;
 
     /**
@@ -56,15 +57,17 @@ public final class BuildObserver {
      */
     public BuildObserver(BuildSource initial, List<Path> output, boolean servesClients) {
         this.initial = initial;
-        this.output = output.stream().flatMap(directory -> Stream.of(directory.toAbsolutePath().normalize(),
-                MachineFiles.real(directory))).distinct().toList();
+        this.output = output.stream()
+                .flatMap(directory -> Stream.of(directory.toAbsolutePath().normalize(), MachineFiles.real(directory)))
+                .distinct()
+                .toList();
         this.servesClients = servesClients;
-        later(initial, build -> { });
+        later(initial, build -> {});
     }
 
     /** Returns the watch for a node of this machine that is about to start this build. */
     public FileWatch watch(BuildSource source) {
-        later(source, build -> { });
+        later(source, build -> {});
         return new FileWatch(output, (use, text) -> later(source, build -> build.add(use, text)));
     }
 
@@ -103,7 +106,8 @@ public final class BuildObserver {
     public ObjectNode facts(JsonNode header) {
         try {
             return CompletableFuture.supplyAsync(() -> describe(header), worker)
-                    .orTimeout(MINUTES_MAX, TimeUnit.MINUTES).join();
+                    .orTimeout(MINUTES_MAX, TimeUnit.MINUTES)
+                    .join();
         } catch (CompletionException e) { // The history must be judged all the same.
             log.info("The build could not be observed.", e);
             ObjectNode facts = JsonNodeFactory.instance.objectNode();
@@ -132,11 +136,14 @@ public final class BuildObserver {
             }
             // The plan names the build that an upgrade ends on only by the digest of its declared files.
             if (header.has(Provenance.FINAL_TARGET)
-                    && recorded.declaredSha256().equals(header.path(Provenance.FINAL_SHA256).asText())) {
+                    && recorded.declaredSha256()
+                            .equals(header.path(Provenance.FINAL_SHA256).asText())) {
                 ObjectNode json = recorded.toJson();
                 if (!facts.path(Provenance.FINAL_SHA256).asText(sha256).equals(sha256)) {
-                    json.put(Provenance.DOUBT, "The builds of its upgrade declare the same files, so Minos cannot "
-                            + "tell on which it ended. " + source.remedy());
+                    json.put(
+                            Provenance.DOUBT,
+                            "The builds of its upgrade declare the same files, so Minos cannot "
+                                    + "tell on which it ended. " + source.remedy());
                 }
                 facts.put(Provenance.FINAL_SHA256, sha256).set(Provenance.FINAL_BUILD, json);
             }

@@ -33,8 +33,15 @@ import java.util.stream.Stream;
  * @param defaults the flags that its nodes get unless a scenario sets them
  * @param remedy a sentence on how to declare the build
  */
-public record BuildSource(String store, Path home, List<Path> declared, List<Path> listed, List<Path> classPath,
-        Map<String, String> settings, Map<String, String> defaults, String remedy) {
+public record BuildSource(
+        String store,
+        Path home,
+        List<Path> declared,
+        List<Path> listed,
+        List<Path> classPath,
+        Map<String, String> settings,
+        Map<String, String> defaults,
+        String remedy) {
     /** A store that knows its own source, because a scenario file describes it. */
     public interface Described {
         BuildSource source();
@@ -50,19 +57,41 @@ public record BuildSource(String store, Path home, List<Path> declared, List<Pat
     }
 
     /** Returns the source of a store whose nodes these commands start in this directory. */
-    public static BuildSource of(String store, Path directory, List<List<String>> starts, List<Path> listed,
-            Map<String, String> settings, Map<String, String> defaults) {
-        return new BuildSource(store, directory, Stream.concat(starts.stream()
-                .flatMap(start -> Executables.filesOf(start, directory).stream()), listed.stream()).distinct().toList(),
-                listed, starts.stream().flatMap(start -> JavaClassPath.of(start, directory).stream()).toList(),
-                settings, defaults, "List the files and directories of the build under cluster.build.");
+    public static BuildSource of(
+            String store,
+            Path directory,
+            List<List<String>> starts,
+            List<Path> listed,
+            Map<String, String> settings,
+            Map<String, String> defaults) {
+        return new BuildSource(
+                store,
+                directory,
+                Stream.concat(
+                                starts.stream().flatMap(start -> Executables.filesOf(start, directory).stream()),
+                                listed.stream())
+                        .distinct()
+                        .toList(),
+                listed,
+                starts.stream()
+                        .flatMap(start -> JavaClassPath.of(start, directory).stream())
+                        .toList(),
+                settings,
+                defaults,
+                "List the files and directories of the build under cluster.build.");
     }
 
     /** Returns the source of a program that has nothing but its command, as those of Maelstrom do. */
     public static BuildSource of(String store, List<String> command, Path directory) {
-        return new BuildSource(store, directory, Executables.filesOf(command, directory), List.of(),
-                JavaClassPath.of(command, directory), Map.of("cluster.maelstrom.command", text(command, directory)),
-                Map.of(), "Run it on a machine on which Minos can see that.");
+        return new BuildSource(
+                store,
+                directory,
+                Executables.filesOf(command, directory),
+                List.of(),
+                JavaClassPath.of(command, directory),
+                Map.of("cluster.maelstrom.command", text(command, directory)),
+                Map.of(),
+                "Run it on a machine on which Minos can see that.");
     }
 
     public static BuildSource of(StoreProgram program) {
@@ -70,21 +99,28 @@ public record BuildSource(String store, Path home, List<Path> declared, List<Pat
             return described.source();
         }
         List<Path> declared = program.files();
-        Path home = (declared.isEmpty() ? location(program.getClass()) : declared.get(0)).toAbsolutePath()
+        Path home = (declared.isEmpty() ? location(program.getClass()) : declared.get(0))
+                .toAbsolutePath()
                 .resolveSibling("");
         List<String> command = isBuiltIn(program) && !declared.isEmpty() ? List.of() : stableCommand(program);
         int classPath = JavaClassPath.indexIn(command);
-        List<String> others = IntStream.range(0, command.size()).filter(i -> i != classPath).mapToObj(command::get)
+        List<String> others = IntStream.range(0, command.size())
+                .filter(i -> i != classPath)
+                .mapToObj(command::get)
                 .toList();
-        return new BuildSource(program.name(), home, declared, declared,
+        return new BuildSource(
+                program.name(),
+                home,
+                declared,
+                declared,
                 JavaClassPath.of(command, Path.of("").toAbsolutePath()),
                 command.isEmpty() ? Map.of() : Map.of("cluster.start", text(others, Path.of(""))),
-                program.flagsWhenJudged(), "Return the files and directories of the build from the store's files().");
+                program.flagsWhenJudged(),
+                "Return the files and directories of the build from the store's files().");
     }
 
     public static boolean isBuiltIn(StoreProgram program) {
-        return !(program instanceof Described)
-                && program.getClass().getName().startsWith("io.minos.scenarios.store.");
+        return !(program instanceof Described) && program.getClass().getName().startsWith("io.minos.scenarios.store.");
     }
 
     /**
@@ -93,9 +129,11 @@ public record BuildSource(String store, Path home, List<Path> declared, List<Pat
      * @param directory where it is run
      */
     public static String text(List<String> command, Path directory) {
-        return command.stream().map(word -> word.replaceFirst("^/\\S*/bin/java$", "java")
+        return command.stream()
+                .map(word -> word.replaceFirst("^/\\S*/bin/java$", "java")
                         .replace(directory.toAbsolutePath().normalize() + "/", ""))
-                .map(word -> word.matches("\\S+") ? word : "'" + word + "'").collect(Collectors.joining(" "));
+                .map(word -> word.matches("\\S+") ? word : "'" + word + "'")
+                .collect(Collectors.joining(" "));
     }
 
     /** Masks the words that differ from one start to the next, such as a random id. */
@@ -103,7 +141,8 @@ public record BuildSource(String store, Path home, List<Path> declared, List<Pat
         List<String> first = command(program);
         List<String> second = command(program);
         return IntStream.range(0, first.size())
-                .mapToObj(i -> i < second.size() && first.get(i).equals(second.get(i)) ? first.get(i) : "***").toList();
+                .mapToObj(i -> i < second.size() && first.get(i).equals(second.get(i)) ? first.get(i) : "***")
+                .toList();
     }
 
     /**
@@ -117,12 +156,21 @@ public record BuildSource(String store, Path home, List<Path> declared, List<Pat
         try {
             Path place = Files.createTempDirectory("minos-candidate-");
             try {
-                var node = new NodePlace("n1", Files.createDirectory(place.resolve("n1")), peers, address,
-                        Map.of("n1", peers), OptionalLong.empty());
+                var node = new NodePlace(
+                        "n1",
+                        Files.createDirectory(place.resolve("n1")),
+                        peers,
+                        address,
+                        Map.of("n1", peers),
+                        OptionalLong.empty());
                 Map<String, String> flags = program.flagsWhenJudged();
-                return Stream.concat(new TreeMap<>(program.environment(node, flags)).entrySet().stream()
-                                .map(variable -> variable.getKey() + "=" + variable.getValue()),
-                        program.command(node, flags).stream()).map(word -> word.replace(place + "/", "")).toList();
+                return Stream.concat(
+                                new TreeMap<>(program.environment(node, flags))
+                                        .entrySet().stream()
+                                                .map(variable -> variable.getKey() + "=" + variable.getValue()),
+                                program.command(node, flags).stream())
+                        .map(word -> word.replace(place + "/", ""))
+                        .toList();
             } finally {
                 FileTrees.delete(place);
             }
@@ -134,7 +182,8 @@ public record BuildSource(String store, Path home, List<Path> declared, List<Pat
     private static Path location(Class<?> type) {
         CodeSource source = type.getProtectionDomain().getCodeSource();
         try {
-            return source == null || source.getLocation() == null ? Path.of(".")
+            return source == null || source.getLocation() == null
+                    ? Path.of(".")
                     : Path.of(source.getLocation().toURI());
         } catch (URISyntaxException | IllegalArgumentException | FileSystemNotFoundException noFile) {
             return Path.of(".");
@@ -153,8 +202,13 @@ public record BuildSource(String store, Path home, List<Path> declared, List<Pat
 
     /** Returns the declared files and the class path, without the shell or interpreter that runs them. */
     List<Path> named() {
-        return Stream.concat(declared.stream().filter(path -> listed.contains(path)
-                || !(MachineFiles.isTool(path, home) || JavaClassPath.isList(path))), classPath.stream())
-                .map(Path::toAbsolutePath).distinct().toList();
+        return Stream.concat(
+                        declared.stream()
+                                .filter(path -> listed.contains(path)
+                                        || !(MachineFiles.isTool(path, home) || JavaClassPath.isList(path))),
+                        classPath.stream())
+                .map(Path::toAbsolutePath)
+                .distinct()
+                .toList();
     }
 }

@@ -56,13 +56,19 @@ public final class CandidateBuild {
     private final String declaredSha256;
     /** If the candidate is known only from a run, the states of its files, for those that are not on this machine. */
     private final Optional<Map<Path, String>> recorded;
+
     private final boolean isImage;
     private final Map<Path, String> states = new HashMap<>();
     /** The digests of the files that its runs have used. */
     private final Set<String> used = new HashSet<>();
 
-    private CandidateBuild(String store, Path home, List<Path> named, String declaredSha256,
-            Optional<Map<Path, String>> recorded, boolean isImage) {
+    private CandidateBuild(
+            String store,
+            Path home,
+            List<Path> named,
+            String declaredSha256,
+            Optional<Map<Path, String>> recorded,
+            boolean isImage) {
         this.store = store;
         this.home = home;
         this.named = named;
@@ -72,14 +78,28 @@ public final class CandidateBuild {
     }
 
     public static CandidateBuild of(BuildSource source) {
-        return new CandidateBuild(source.store(), source.home(), source.named().stream()
-                .map(path -> source.home().resolve(RecordedBuild.key(path, source.home())).normalize()).toList(),
-                source.declaredSha256(), Optional.empty(), false);
+        return new CandidateBuild(
+                source.store(),
+                source.home(),
+                source.named().stream()
+                        .map(path -> source.home()
+                                .resolve(RecordedBuild.key(path, source.home()))
+                                .normalize())
+                        .toList(),
+                source.declaredSha256(),
+                Optional.empty(),
+                false);
     }
 
     public static CandidateBuild of(StoreProgram program) {
-        return program instanceof ImageBuild ? new CandidateBuild(program.name(), BuildSource.of(program).home(),
-                List.of(), Sha256.factsOfBuild(program).getOrDefault(Provenance.SHA256, ""), Optional.empty(), true)
+        return program instanceof ImageBuild
+                ? new CandidateBuild(
+                        program.name(),
+                        BuildSource.of(program).home(),
+                        List.of(),
+                        Sha256.factsOfBuild(program).getOrDefault(Provenance.SHA256, ""),
+                        Optional.empty(),
+                        true)
                 : of(BuildSource.of(program));
     }
 
@@ -87,11 +107,19 @@ public final class CandidateBuild {
     public static Optional<CandidateBuild> inPlace(TestedBuild tested) {
         return tested.files().map(files -> {
             Map<Path, String> states = new HashMap<>();
-            files.entries().stream().filter(entry -> entry.role() != Role.LISTED)
-                    .forEach(entry -> states.put(files.home().resolve(entry.path()).normalize(), entry.state()));
-            return new CandidateBuild(tested.build().store(), files.home(), files.named().stream()
-                    .map(path -> files.home().resolve(path).normalize()).toList(), files.declaredSha256(),
-                    Optional.of(states), false);
+            files.entries().stream()
+                    .filter(entry -> entry.role() != Role.LISTED)
+                    .forEach(entry ->
+                            states.put(files.home().resolve(entry.path()).normalize(), entry.state()));
+            return new CandidateBuild(
+                    tested.build().store(),
+                    files.home(),
+                    files.named().stream()
+                            .map(path -> files.home().resolve(path).normalize())
+                            .toList(),
+                    files.declaredSha256(),
+                    Optional.of(states),
+                    false);
         });
     }
 
@@ -99,15 +127,28 @@ public final class CandidateBuild {
     public static CandidateBuild ofFile(Path file, List<TestedBuild> runs) {
         Path given = MachineFiles.real(file.toAbsolutePath().resolveSibling("")).resolve(file.getFileName());
         String sha256 = FileState.whole(given);
-        for (RecordedBuild files : runs.stream().flatMap(tested -> tested.files().stream()).toList()) {
-            Optional<String> same = files.entries().stream().filter(entry -> entry.state().equals(sha256))
-                    .map(Entry::path).min(Comparator.comparing(path -> !files.named().contains(path)));
+        for (RecordedBuild files :
+                runs.stream().flatMap(tested -> tested.files().stream()).toList()) {
+            Optional<String> same = files.entries().stream()
+                    .filter(entry -> entry.state().equals(sha256))
+                    .map(Entry::path)
+                    .min(Comparator.comparing(path -> !files.named().contains(path)));
             if (same.isPresent()) {
                 Path old = files.home().resolve(same.get()).normalize();
-                Path moved = given.resolveSibling(old.resolveSibling("").relativize(files.home())).normalize();
+                Path moved = given.resolveSibling(old.resolveSibling("").relativize(files.home()))
+                        .normalize();
                 Path home = Path.of(same.get()).isAbsolute() && !Files.isDirectory(moved) ? files.home() : moved;
-                return new CandidateBuild("", home, files.named().stream().map(path -> path.equals(same.get()) ? given
-                        : home.resolve(path).normalize()).toList(), files.declaredSha256(), Optional.empty(), false);
+                return new CandidateBuild(
+                        "",
+                        home,
+                        files.named().stream()
+                                .map(path -> path.equals(same.get())
+                                        ? given
+                                        : home.resolve(path).normalize())
+                                .toList(),
+                        files.declaredSha256(),
+                        Optional.empty(),
+                        false);
             }
         }
         return new CandidateBuild("", given.resolveSibling(""), List.of(given), sha256, Optional.empty(), false);
@@ -124,7 +165,8 @@ public final class CandidateBuild {
 
     /** Returns a named file that cannot be read. */
     public Optional<Path> unreadable() {
-        return named.stream().filter(file -> state(file).matches(FileState.ABSENT + "|" + FileState.UNREADABLE))
+        return named.stream()
+                .filter(file -> state(file).matches(FileState.ABSENT + "|" + FileState.UNREADABLE))
                 .findFirst();
     }
 
@@ -158,7 +200,8 @@ public final class CandidateBuild {
     private Match byDigest(TestedBuild tested) {
         String sha256 = tested.build().sha256();
         if (sha256.isEmpty() || tested.run().buildDoubt().isPresent()) {
-            return new Match(Relation.UNKNOWN,
+            return new Match(
+                    Relation.UNKNOWN,
                     tested.run().buildDoubt().orElse("It has no digest of its build. Repeat the run."));
         } else if (sha256.equals(declaredSha256)) {
             return recorded.isPresent() ? new Match(Relation.UNCHECKED, "") : Match.SAME;
@@ -173,19 +216,27 @@ public final class CandidateBuild {
 
     private Match compare(RecordedBuild files) {
         Map<String, Path> places = pair(files);
-        Set<Path> written = files.entries().stream().filter(entry -> entry.state().equals(FileState.WRITTEN))
-                .map(entry -> locate(entry.path(), files, places)).collect(Collectors.toSet());
-        Match match = named.stream().filter(path -> !places.containsValue(path) && !written.contains(path))
-                .filter(files::wouldName).findFirst()
-                .map(path -> Match.unknown("Its command did not name " + path + ".")).orElse(Match.SAME);
+        Set<Path> written = files.entries().stream()
+                .filter(entry -> entry.state().equals(FileState.WRITTEN))
+                .map(entry -> locate(entry.path(), files, places))
+                .collect(Collectors.toSet());
+        Match match = named.stream()
+                .filter(path -> !places.containsValue(path) && !written.contains(path))
+                .filter(files::wouldName)
+                .findFirst()
+                .map(path -> Match.unknown("Its command did not name " + path + "."))
+                .orElse(Match.SAME);
         boolean isHere = files.machine().isEmpty() || files.machine().equals(MachineFiles.ID);
         boolean hasCompared = isHere;
         for (Entry entry : files.entries()) {
-            Path place = entry.role() == Role.SYSTEM ? files.home().resolve(entry.path())
+            Path place = entry.role() == Role.SYSTEM
+                    ? files.home().resolve(entry.path())
                     : locate(entry.path(), files, places);
             // Another machine's system, and what it has installed outside the build's home, need not be here.
-            boolean isOfMachine = entry.role() == Role.SYSTEM || (Path.of(entry.path()).isAbsolute()
-                    && !files.named().contains(entry.path()) && !Files.exists(place));
+            boolean isOfMachine = entry.role() == Role.SYSTEM
+                    || (Path.of(entry.path()).isAbsolute()
+                            && !files.named().contains(entry.path())
+                            && !Files.exists(place));
             if (!entry.state().equals(FileState.WRITTEN) && (isHere || !isOfMachine)) {
                 hasCompared |= FileState.isDigest(entry.state());
                 match = match.and(compare(entry, place, files, written));
@@ -197,13 +248,18 @@ public final class CandidateBuild {
     private Match compare(Entry entry, Path place, RecordedBuild files, Set<Path> written) {
         String then = entry.state();
         boolean isElsewhere = recorded.isPresent() && !Files.exists(place) && !then.equals(FileState.ABSENT);
-        String now = isElsewhere ? (entry.role() == Role.LISTED ? then : recorded.get().getOrDefault(place, then))
+        String now = isElsewhere
+                ? (entry.role() == Role.LISTED ? then : recorded.get().getOrDefault(place, then))
                 : switch (entry.role()) {
                     case SYSTEM -> FileState.stamp(place);
-                    case LISTED -> DirectoryListing.describeAgain(DirectoryListing.entries(place).stream()
-                            .filter(path -> !written.contains(path)).toList(), then);
-                    case USED, EXAMINED -> FileState.isDigest(then) && Files.isDirectory(place)
-                            ? FileState.whole(place) : state(place);
+                    case LISTED ->
+                        DirectoryListing.describeAgain(
+                                DirectoryListing.entries(place).stream()
+                                        .filter(path -> !written.contains(path))
+                                        .toList(),
+                                then);
+                    case USED, EXAMINED ->
+                        FileState.isDigest(then) && Files.isDirectory(place) ? FileState.whole(place) : state(place);
                 };
         if (now.equals(then) || (FileState.isDigest(then) && now.startsWith(then))) {
             return isElsewhere ? new Match(Relation.UNCHECKED, "") : Match.SAME;
@@ -228,7 +284,8 @@ public final class CandidateBuild {
     /** Finds the candidate's file for each that the run's command named: by place, content, name, and then order. */
     private Map<String, Path> pair(RecordedBuild files) {
         Map<String, String> contents = new HashMap<>();
-        files.entries().stream().filter(entry -> FileState.isDigest(entry.state()))
+        files.entries().stream()
+                .filter(entry -> FileState.isDigest(entry.state()))
                 .forEach(entry -> contents.put(entry.path(), entry.state()));
         List<BiPredicate<String, Path>> likenesses = List.of(
                 (old, now) -> locate(old, files, Map.of()).equals(now),
@@ -238,8 +295,10 @@ public final class CandidateBuild {
         Map<String, Path> places = new HashMap<>();
         for (BiPredicate<String, Path> isLike : likenesses) {
             for (String old : files.named()) {
-                named.stream().filter(now -> !places.containsKey(old) && !places.containsValue(now)
-                        && isLike.test(old, now)).findFirst().ifPresent(now -> places.put(old, now));
+                named.stream()
+                        .filter(now -> !places.containsKey(old) && !places.containsValue(now) && isLike.test(old, now))
+                        .findFirst()
+                        .ifPresent(now -> places.put(old, now));
             }
         }
         return places;
@@ -256,8 +315,11 @@ public final class CandidateBuild {
         if (places.containsKey(key)) {
             return places.get(key);
         } else if (recorded.isEmpty() && files.onPath().contains(key) && old.isAbsolute()) {
-            return Executables.filesOf(List.of(String.valueOf(old.getFileName())), home).stream().findFirst()
-                    .orElse(old).toAbsolutePath().normalize();
+            return Executables.filesOf(List.of(String.valueOf(old.getFileName())), home).stream()
+                    .findFirst()
+                    .orElse(old)
+                    .toAbsolutePath()
+                    .normalize();
         } else if (!old.isAbsolute() || home.equals(files.home())) {
             return home.resolve(old).normalize();
         }
@@ -268,14 +330,18 @@ public final class CandidateBuild {
 
     /** Returns why a run of a campaign or hunt is no evidence for any of these builds. */
     public static Optional<String> objection(List<CandidateBuild> builds, Provenance run) {
-        List<Match> matches = builds.stream().map(build -> build.compare(new TestedBuild(run, false))).toList();
+        List<Match> matches = builds.stream()
+                .map(build -> build.compare(new TestedBuild(run, false)))
+                .toList();
         if (matches.isEmpty()) {
             return Optional.empty();
         } else if (matches.stream().anyMatch(Match::isSame)) {
             return run.buildDoubt();
         }
         Match first = matches.get(0);
-        return Optional.of(first.relation() == Relation.OTHER ? ("It tested another build. " + first.reason()).strip()
-                : first.reason());
+        return Optional.of(
+                first.relation() == Relation.OTHER
+                        ? ("It tested another build. " + first.reason()).strip()
+                        : first.reason());
     }
 }

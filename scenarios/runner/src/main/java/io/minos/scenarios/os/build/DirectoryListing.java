@@ -22,7 +22,10 @@ final class DirectoryListing {
     private DirectoryListing() {}
 
     static List<Path> entries(Path directory) {
-        return Stream.ofNullable(directory.toFile().listFiles()).flatMap(Stream::of).map(File::toPath).sorted()
+        return Stream.ofNullable(directory.toFile().listFiles())
+                .flatMap(Stream::of)
+                .map(File::toPath)
+                .sorted()
                 .toList();
     }
 
@@ -41,8 +44,15 @@ final class DirectoryListing {
     static String describe(List<Path> entries, Predicate<Path> wasUsed, boolean isForImport, boolean getsOutput) {
         List<Path> files = entries.stream().filter(Files::isRegularFile).toList();
         List<Path> used = files.stream().filter(wasUsed).toList();
-        String endings = isForImport ? MODULES : !getsOutput && (used.isEmpty() || used.equals(files)) ? ALL
-                : used.stream().map(DirectoryListing::ending).distinct().sorted().collect(Collectors.joining(","));
+        String endings = isForImport
+                ? MODULES
+                : !getsOutput && (used.isEmpty() || used.equals(files))
+                        ? ALL
+                        : used.stream()
+                                .map(DirectoryListing::ending)
+                                .distinct()
+                                .sorted()
+                                .collect(Collectors.joining(","));
         return state(entries, endings);
     }
 
@@ -52,9 +62,11 @@ final class DirectoryListing {
     }
 
     private static String state(List<Path> entries, String endings) {
-        return endings + ":" + Candidate.abbreviated(Sha256.ofText(entries.stream()
-                .filter(entry -> matters(entry, endings)).map(entry -> String.valueOf(entry.getFileName()))
-                .collect(Collectors.joining("/"))));
+        return endings + ":"
+                + Candidate.abbreviated(Sha256.ofText(entries.stream()
+                        .filter(entry -> matters(entry, endings))
+                        .map(entry -> String.valueOf(entry.getFileName()))
+                        .collect(Collectors.joining("/"))));
     }
 
     private static boolean matters(Path entry, String endings) {

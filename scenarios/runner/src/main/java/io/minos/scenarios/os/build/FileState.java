@@ -11,6 +11,7 @@ final class FileState {
     static final String DIRECTORY = "directory";
     /** The nodes have written the file, so its content is no part of the build. */
     static final String WRITTEN = "written";
+
     static final String UNREADABLE = "unreadable";
     /** It is a pipe, a socket or a device. */
     static final String SPECIAL = "special";
@@ -19,8 +20,9 @@ final class FileState {
 
     /** Returns the SHA-256 of a regular file, and else one of the words above. */
     static String of(Path path) {
-        return Files.isRegularFile(path) ? whole(path) : Files.isDirectory(path) ? DIRECTORY
-                : Files.exists(path) ? SPECIAL : ABSENT;
+        return Files.isRegularFile(path)
+                ? whole(path)
+                : Files.isDirectory(path) ? DIRECTORY : Files.exists(path) ? SPECIAL : ABSENT;
     }
 
     /** Returns the SHA-256 also for a directory, with all files below it. */
@@ -31,7 +33,8 @@ final class FileState {
     /** Returns the size and the time of a file, which is enough to see that it has changed on one machine. */
     static String stamp(Path path) {
         try {
-            return Files.isRegularFile(path) ? Files.size(path) + "@" + Files.getLastModifiedTime(path).toInstant()
+            return Files.isRegularFile(path)
+                    ? Files.size(path) + "@" + Files.getLastModifiedTime(path).toInstant()
                     : of(path);
         } catch (IOException removed) {
             return ABSENT;

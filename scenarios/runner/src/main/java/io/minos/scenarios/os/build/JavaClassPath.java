@@ -21,8 +21,11 @@ final class JavaClassPath {
 
     /** Returns the index of the word that is the class path; -1 if the command has none. */
     static int indexIn(List<String> command) {
-        return IntStream.range(1, command.size()).dropWhile(i -> !command.get(i - 1).matches("(.*/)?java"))
-                .filter(i -> OPTIONS.contains(command.get(i - 1))).findFirst().orElse(-1);
+        return IntStream.range(1, command.size())
+                .dropWhile(i -> !command.get(i - 1).matches("(.*/)?java"))
+                .filter(i -> OPTIONS.contains(command.get(i - 1)))
+                .findFirst()
+                .orElse(-1);
     }
 
     /** Returns the jars and directories that exist, with those that the jars' manifests add. */
@@ -32,7 +35,8 @@ final class JavaClassPath {
         for (String entry : index < 0 ? new String[0] : command.get(index).split(":", -1)) {
             if (entry.matches("(.*/)?\\*")) {
                 DirectoryListing.entries(directory.resolve(entry.replaceFirst("\\*$", ""))).stream()
-                        .filter(file -> file.toString().matches("(?i).*\\.jar")).forEach(jar -> add(jar, entries));
+                        .filter(file -> file.toString().matches("(?i).*\\.jar"))
+                        .forEach(jar -> add(jar, entries));
             } else {
                 add(directory.resolve(entry), entries);
             }
@@ -47,7 +51,9 @@ final class JavaClassPath {
         try (var jar = new JarFile(entry.toFile(), false)) {
             Manifest manifest = jar.getManifest();
             String urls = manifest == null ? null : manifest.getMainAttributes().getValue(Attributes.Name.CLASS_PATH);
-            for (String url : urls == null || urls.isBlank() ? new String[0] : urls.strip().split(" +", -1)) {
+            for (String url : urls == null || urls.isBlank()
+                    ? new String[0]
+                    : urls.strip().split(" +", -1)) {
                 add(entry.resolveSibling(String.valueOf(URI.create(url).getPath())), entries);
             }
         } catch (IOException | IllegalArgumentException unreadable) {

@@ -15,13 +15,14 @@ public final class MachineFiles {
     private static final Pattern IGNORED = Pattern.compile("/(proc|sys|dev(?!/shm/)|(var/)?run(?!/(media|user)/))(/.*)?"
             + "|/etc/(ld\\.so\\..*|hosts|hostname|(host|resolv|nsswitch|gai)\\.conf|passwd|group|shadow|localtime"
             + "|timezone|machine-id|mtab)|/tmp/(hsperfdata_|\\.java_pid).*|.*\\.jsa|.*/target/node\\.archived");
+
     private static final Pattern SYSTEM = Pattern.compile("/(usr/)?(s?bin|lib(32|64|exec)?|share)(/.*)?"
             + "|/etc/(alternatives|selinux|ssl|pki|crypto-policies|os-release|locale\\..*|java.*|python.*|perl)(/.*)?");
     private static final Path JAVA = real(Path.of(System.getProperty("java.home")));
 
     /** Identifies this machine. Copies of one image may share it, which only makes a gate stricter. */
-    static final String ID = Candidate.abbreviated(
-            Sha256.ofText(textOf("/proc/sys/kernel/hostname") + textOf("/etc/machine-id")));
+    static final String ID =
+            Candidate.abbreviated(Sha256.ofText(textOf("/proc/sys/kernel/hostname") + textOf("/etc/machine-id")));
 
     private MachineFiles() {}
 
@@ -44,8 +45,10 @@ public final class MachineFiles {
     /** Returns whether it is in the library that comes with this Python or Java, wherever that is installed. */
     static boolean isOfRuntime(Path path, Path tool) {
         Path prefix = tool.resolve("../..").normalize();
-        return path.startsWith(prefix) && (tool.endsWith("bin/java") ? Files.exists(prefix.resolve("lib/modules"))
-                : prefix.relativize(path).toString().matches("lib/(lib)?python3(?!.*/(site|dist)-packages).*"));
+        return path.startsWith(prefix)
+                && (tool.endsWith("bin/java")
+                        ? Files.exists(prefix.resolve("lib/modules"))
+                        : prefix.relativize(path).toString().matches("lib/(lib)?python3(?!.*/(site|dist)-packages).*"));
     }
 
     /** Returns the path without symbolic links, or the path itself if nothing is there. */

@@ -47,9 +47,11 @@ final class ObservedBuild {
     private final String declaredSha256;
     /** The states of the named files before the first start. A listed directory counts with all its files. */
     private final Map<Path, String> named = new LinkedHashMap<>();
+
     private final NavigableMap<Path, SeenFile> files = new TreeMap<>();
     /** How the record spells each of them. */
     private final Map<Path, String> spellings = new HashMap<>();
+
     private final Set<Path> tools = new HashSet<>();
     private final Set<Path> generatedPrograms = new TreeSet<>();
     private String unseen = "";
@@ -67,7 +69,8 @@ final class ObservedBuild {
         this.output = output;
         declaredSha256 = source.declaredSha256();
         for (Path path : source.named()) {
-            boolean isListed = source.listed().stream().anyMatch(listed -> listed.toAbsolutePath().equals(path));
+            boolean isListed = source.listed().stream()
+                    .anyMatch(listed -> listed.toAbsolutePath().equals(path));
             named.put(path, isListed ? FileState.whole(path) : FileState.of(path));
             if (isListed && !FileState.isDigest(named.get(path))) {
                 doubt = "The declared file " + path + " is missing, unreadable or too large a directory. Correct the "
@@ -96,7 +99,8 @@ final class ObservedBuild {
     }
 
     private void add(Use use, Path given, boolean isLegible) {
-        Path path = source.home().resolve(RecordedBuild.key(given, source.home())).normalize();
+        Path path =
+                source.home().resolve(RecordedBuild.key(given, source.home())).normalize();
         Path real = MachineFiles.real(path);
         hasServer |= use == Use.BIND;
         if (output.stream().anyMatch(directory -> path.startsWith(directory) || real.startsWith(directory))) {
@@ -108,13 +112,17 @@ final class ObservedBuild {
                 unseen = "the name of one is not in UTF-8";
             }
             boolean isTool = MachineFiles.isTool(path, source.home());
-            boolean isOwn = named.containsKey(path) || (use == Use.BIND && !isTool)
+            boolean isOwn = named.containsKey(path)
+                    || (use == Use.BIND && !isTool)
                     || (source.hasOwnHome() && path.startsWith(source.home()) && !isTool);
             SeenFile file = files.computeIfAbsent(path, first -> new SeenFile(path, !isSealed));
             boolean isFirstStart = use == Use.EXECUTE && !file.uses.contains(use);
-            file.add(use == Use.BIND ? Use.EXECUTE : use, MachineFiles.isSystem(path)
-                    || (isTool && use != Use.READ && !Files.isDirectory(path))
-                    || tools.stream().anyMatch(tool -> MachineFiles.isOfRuntime(real, tool)), isOwn);
+            file.add(
+                    use == Use.BIND ? Use.EXECUTE : use,
+                    MachineFiles.isSystem(path)
+                            || (isTool && use != Use.READ && !Files.isDirectory(path))
+                            || tools.stream().anyMatch(tool -> MachineFiles.isOfRuntime(real, tool)),
+                    isOwn);
             if (isTool && isFirstStart && Files.exists(real)) {
                 tools.add(real);
             }
@@ -128,14 +136,16 @@ final class ObservedBuild {
     /** On a disk in a mount namespace, getcwd(3) lists each directory above Minos's own, and examines its entries. */
     private boolean isOfGetcwd(Use use, Path path) {
         Path directory = path.resolveSibling("");
-        return use == Use.EXAMINE && ABOVE_MINOS.startsWith(directory) && files.containsKey(directory)
+        return use == Use.EXAMINE
+                && ABOVE_MINOS.startsWith(directory)
+                && files.containsKey(directory)
                 && files.get(directory).wasListed();
     }
 
     /** The kernel opens a script's interpreter without a call that the filter could see. */
     private void addInterpreter(Path program) {
-        try (InputStream in = Files.isRegularFile(program) ? Files.newInputStream(program)
-                : InputStream.nullInputStream()) {
+        try (InputStream in =
+                Files.isRegularFile(program) ? Files.newInputStream(program) : InputStream.nullInputStream()) {
             String start = new String(in.readNBytes(256), StandardCharsets.UTF_8);
             Matcher interpreter = Pattern.compile("#![ \t]*(/\\S+)").matcher(start);
             if (interpreter.lookingAt()) {
@@ -152,11 +162,15 @@ final class ObservedBuild {
     void addHost(String node, Host host) {
         unseen = "they run on other hosts";
         List<Path> paths = named.keySet().stream()
-                .flatMap(path -> Sha256.filesIn(path, "").orElse(List.of(path)).stream()).toList();
+                .flatMap(path -> Sha256.filesIn(path, "").orElse(List.of(path)).stream())
+                .toList();
         try {
             Map<Path, String> there = RemoteDigests.of(host, paths);
-            paths.stream().filter(path -> !FileState.of(path).equals(there.get(path))).findFirst().ifPresent(path ->
-                    doubt = node + " has another " + path + " than this machine. Copy the build to its host.");
+            paths.stream()
+                    .filter(path -> !FileState.of(path).equals(there.get(path)))
+                    .findFirst()
+                    .ifPresent(path ->
+                            doubt = node + " has another " + path + " than this machine. Copy the build to its host.");
         } catch (IOException e) {
             doubt = "Minos cannot hash the files on the host of " + node + ": " + e.getMessage() + ".";
         }
@@ -173,8 +187,11 @@ final class ObservedBuild {
                 return true;
             }
         }
-        return file.uses.contains(Use.WRITE) && (!file.wasOpened() || !FileState.isDigest(file.state())
-                || file.hasChanged() || file.has("unix:ctime", began));
+        return file.uses.contains(Use.WRITE)
+                && (!file.wasOpened()
+                        || !FileState.isDigest(file.state())
+                        || file.hasChanged()
+                        || file.has("unix:ctime", began));
     }
 
     private boolean isWritten(Path path) {
@@ -185,31 +202,49 @@ final class ObservedBuild {
     RecordedBuild recorded(boolean servesClients) {
         Map<Path, Entry> entries = new TreeMap<>();
         List<Entry> listings = new ArrayList<>();
-        Set<Path> opened = files.values().stream().filter(SeenFile::wasOpened).map(file -> MachineFiles.real(file.path))
+        Set<Path> opened = files.values().stream()
+                .filter(SeenFile::wasOpened)
+                .map(file -> MachineFiles.real(file.path))
                 .collect(Collectors.toSet());
         for (SeenFile file : files.values()) {
             entry(file).ifPresent(entry -> entries.put(file.path, entry));
             if (file.wasListed() && !file.isSystem()) {
-                Optional.of(listing(file, opened)).filter(entry -> !entry.state().startsWith(":"))
+                Optional.of(listing(file, opened))
+                        .filter(entry -> !entry.state().startsWith(":"))
                         .ifPresent(listings::add);
             }
         }
         addLinkedNames(entries);
         String blind = whyBlind(servesClients, entries.values());
         named.forEach((path, state) -> addNamed(path, state, !blind.isEmpty(), entries));
-        boolean hasClassPath = !source.classPath().isEmpty() && source.classPath().stream()
-                .noneMatch(entry -> source.home().startsWith(MachineFiles.real(entry)));
-        String problem = !changed.isEmpty() ? changed : !doubt.isEmpty() ? doubt
-                : blind.isEmpty() || !source.listed().isEmpty() || hasClassPath ? ""
-                : "Minos cannot see all files that the nodes use, because " + blind + ". " + source.remedy();
-        List<Path> directories = Stream.of(System.getenv().getOrDefault("PATH", "").split(":", -1))
-                .map(entry -> Path.of(entry).toAbsolutePath().normalize()).toList();
-        return new RecordedBuild(source.home(), MachineFiles.ID, declaredSha256,
+        boolean hasClassPath = !source.classPath().isEmpty()
+                && source.classPath().stream().noneMatch(entry -> source.home().startsWith(MachineFiles.real(entry)));
+        String problem = !changed.isEmpty()
+                ? changed
+                : !doubt.isEmpty()
+                        ? doubt
+                        : blind.isEmpty() || !source.listed().isEmpty() || hasClassPath
+                                ? ""
+                                : "Minos cannot see all files that the nodes use, because " + blind + ". "
+                                        + source.remedy();
+        List<Path> directories = Stream.of(
+                        System.getenv().getOrDefault("PATH", "").split(":", -1))
+                .map(entry -> Path.of(entry).toAbsolutePath().normalize())
+                .toList();
+        return new RecordedBuild(
+                source.home(),
+                MachineFiles.ID,
+                declaredSha256,
                 named.keySet().stream().map(this::key).toList(),
-                files.values().stream().filter(file -> file.uses.contains(Use.EXECUTE) && !file.isSystem()
-                        && FileState.isDigest(file.state()) && directories.contains(file.path.getParent()))
-                        .map(file -> key(file.path)).toList(),
-                Stream.concat(entries.values().stream(), listings.stream()).toList(), problem);
+                files.values().stream()
+                        .filter(file -> file.uses.contains(Use.EXECUTE)
+                                && !file.isSystem()
+                                && FileState.isDigest(file.state())
+                                && directories.contains(file.path.getParent()))
+                        .map(file -> key(file.path))
+                        .toList(),
+                Stream.concat(entries.values().stream(), listings.stream()).toList(),
+                problem);
     }
 
     private String key(Path path) {
@@ -230,7 +265,8 @@ final class ObservedBuild {
         }
         boolean wasThere = FileState.isDigest(state);
         if (file.hasChanged() || file.has("lastModifiedTime", began)) {
-            if (changed.isEmpty() && ((wasThere && file.hasChanged()) || source.listed().isEmpty())) {
+            if (changed.isEmpty()
+                    && ((wasThere && file.hasChanged()) || source.listed().isEmpty())) {
                 changed = file.path + " changed during the run. Repeat the run, and leave the build alone meanwhile. "
                         + "If the run itself makes that file: " + source.remedy();
             }
@@ -242,8 +278,9 @@ final class ObservedBuild {
     /** A directory says nothing if it only leads to something else. */
     private boolean matters(SeenFile directory) {
         Path next = files.higherKey(directory.path.resolve("\1"));
-        return !directory.isSystem() && Stream.concat(output.stream(), Stream.of(source.home(), MINOS, next))
-                .noneMatch(path -> path != null && path.startsWith(directory.path));
+        return !directory.isSystem()
+                && Stream.concat(output.stream(), Stream.of(source.home(), MINOS, next))
+                        .noneMatch(path -> path != null && path.startsWith(directory.path));
     }
 
     private Entry listing(SeenFile directory, Set<Path> opened) {
@@ -251,11 +288,19 @@ final class ObservedBuild {
         boolean isForImport = !directory.uses.contains(Use.LIST)
                 && opened.stream().anyMatch(file -> file.toString().endsWith(".py"))
                 && (path.equals(source.home()) || DirectoryListing.hasModules(path));
-        boolean getsOutput = ABOVE_MINOS.startsWith(path) || output.stream().anyMatch(place -> place.startsWith(path))
+        boolean getsOutput = ABOVE_MINOS.startsWith(path)
+                || output.stream().anyMatch(place -> place.startsWith(path))
                 || files.values().stream().anyMatch(file -> path.equals(file.path.getParent()) && isWritten(file));
-        return new Entry(Role.LISTED, key(path), DirectoryListing.describe(
-                directory.entries().stream().filter(entry -> !isWritten(entry)).toList(),
-                entry -> opened.contains(MachineFiles.real(entry)), isForImport, getsOutput));
+        return new Entry(
+                Role.LISTED,
+                key(path),
+                DirectoryListing.describe(
+                        directory.entries().stream()
+                                .filter(entry -> !isWritten(entry))
+                                .toList(),
+                        entry -> opened.contains(MachineFiles.real(entry)),
+                        isForImport,
+                        getsOutput));
     }
 
     /** A program that has resolved a symbolic link opens the target, and would open another after a change. */
@@ -263,7 +308,10 @@ final class ObservedBuild {
         Map<Path, Entry> direct = Map.copyOf(entries);
         for (SeenFile link : files.values()) {
             Path target = MachineFiles.real(link.path);
-            if (link.isSystem() || target.equals(link.path) || isWritten(link) || source.home().startsWith(target)) {
+            if (link.isSystem()
+                    || target.equals(link.path)
+                    || isWritten(link)
+                    || source.home().startsWith(target)) {
                 continue;
             }
             direct.forEach((path, entry) -> {
@@ -287,13 +335,16 @@ final class ObservedBuild {
                 return "they have a " + file.path + " of their own, as in a container";
             } else if (file.state().equals(FileState.UNREADABLE) && file.wasOpened()) {
                 return "it cannot read " + file.path;
-            } else if (file.uses.contains(Use.EXECUTE) && isWritten(file) && !(FileState.isDigest(file.state())
-                    && known.contains(file.state()))) {
+            } else if (file.uses.contains(Use.EXECUTE)
+                    && isWritten(file)
+                    && !(FileState.isDigest(file.state()) && known.contains(file.state()))) {
                 generatedPrograms.add(file.path);
             }
         }
-        return generatedPrograms.stream().findFirst().map(program -> "they ran " + program
-                + ", which was written during the run").orElse("");
+        return generatedPrograms.stream()
+                .findFirst()
+                .map(program -> "they ran " + program + ", which was written during the run")
+                .orElse("");
     }
 
     /** Where Minos is blind, the named files stand for what the nodes have used. */
@@ -303,12 +354,14 @@ final class ObservedBuild {
             entries.put(seen, new Entry(Role.EXAMINED, key(path), FileState.WRITTEN));
             return;
         }
-        boolean isWhole = FileState.isDigest(state) || (isBlind && !source.home().startsWith(MachineFiles.real(path)));
+        boolean isWhole =
+                FileState.isDigest(state) || (isBlind && !source.home().startsWith(MachineFiles.real(path)));
         String now = isWhole ? FileState.whole(path) : FileState.of(path);
         if (changed.isEmpty() && FileState.isDigest(state) && !now.equals(state)) {
             changed = path + " changed during the run. Repeat the run, and leave the build alone meanwhile.";
         }
-        boolean wasUsed = (isBlind && isWhole) || (entries.containsKey(seen) && entries.get(seen).role() == Role.USED);
+        boolean wasUsed = (isBlind && isWhole)
+                || (entries.containsKey(seen) && entries.get(seen).role() == Role.USED);
         entries.put(seen, new Entry(wasUsed ? Role.USED : Role.EXAMINED, key(path), now));
     }
 
@@ -319,14 +372,19 @@ final class ObservedBuild {
     /** Returns the digest of the declared files and of those that the nodes used at their start. It never changes. */
     String sha256(RecordedBuild recorded) {
         if (covered == null) {
-            Set<String> declared = source.declared().stream().map(FileState::whole).collect(Collectors.toSet());
-            covered = recorded.entries().stream().filter(entry -> entry.role() == Role.USED
-                            && !declared.contains(entry.state()) && isEarly(entry))
+            Set<String> declared =
+                    source.declared().stream().map(FileState::whole).collect(Collectors.toSet());
+            covered = recorded.entries().stream()
+                    .filter(entry -> entry.role() == Role.USED && !declared.contains(entry.state()) && isEarly(entry))
                     .sorted(Comparator.comparing(entry -> Path.of(entry.path()).isAbsolute()))
-                    .collect(Collectors.toMap(Entry::state, entry -> entry.path().replaceFirst(".*/", ""),
-                            (first, copy) -> first, LinkedHashMap::new));
+                    .collect(Collectors.toMap(
+                            Entry::state,
+                            entry -> entry.path().replaceFirst(".*/", ""),
+                            (first, copy) -> first,
+                            LinkedHashMap::new));
         }
-        return covered.isEmpty() ? declaredSha256
+        return covered.isEmpty()
+                ? declaredSha256
                 : Sha256.ofText(declaredSha256 + "\n" + String.join("\n", new TreeSet<>(covered.keySet())) + "\n");
     }
 
@@ -337,8 +395,10 @@ final class ObservedBuild {
 
     /** Returns the names of the first files that {@link #sha256} covers, for people. */
     String names() {
-        List<String> names = Stream.concat(source.declared().stream().map(file -> String.valueOf(file.getFileName())),
-                Objects.requireNonNull(covered).values().stream()).toList();
+        List<String> names = Stream.concat(
+                        source.declared().stream().map(file -> String.valueOf(file.getFileName())),
+                        Objects.requireNonNull(covered).values().stream())
+                .toList();
         int shown = Math.max(NAMES_MAX, source.declared().size());
         return names.stream().limit(shown).collect(Collectors.joining(", "))
                 + (names.size() > shown ? " and " + (names.size() - shown) + " more" : "");

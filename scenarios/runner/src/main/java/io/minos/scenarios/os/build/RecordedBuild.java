@@ -23,8 +23,14 @@ import java.util.stream.Stream;
  * @param onPath the programs that the nodes found on the PATH
  * @param doubt why the files may not be the whole build, and what to declare; empty if they are
  */
-record RecordedBuild(Path home, String machine, String declaredSha256, List<String> named, List<String> onPath,
-        List<Entry> entries, String doubt) {
+record RecordedBuild(
+        Path home,
+        String machine,
+        String declaredSha256,
+        List<String> named,
+        List<String> onPath,
+        List<Entry> entries,
+        String doubt) {
     /** How the nodes depend on a path. */
     enum Role {
         /** They have read or executed it. Only a change of such a file shows that a violation may have been fixed. */
@@ -44,13 +50,17 @@ record RecordedBuild(Path home, String machine, String declaredSha256, List<Stri
     record Entry(Role role, String path, String state) {}
 
     ObjectNode toJson() {
-        ObjectNode json = JsonNodeFactory.instance.objectNode().put("home", home.toString()).put("machine", machine)
+        ObjectNode json = JsonNodeFactory.instance
+                .objectNode()
+                .put("home", home.toString())
+                .put("machine", machine)
                 .put(Provenance.DECLARED_SHA256, declaredSha256);
         named.forEach(json.putArray("named")::add);
         onPath.forEach(json.putArray("onPath")::add);
         for (Role role : Role.values()) {
             ArrayNode lines = json.putArray(role.field());
-            entries.stream().filter(entry -> entry.role() == role)
+            entries.stream()
+                    .filter(entry -> entry.role() == role)
                     .forEach(entry -> lines.add(entry.state() + " " + entry.path()));
         }
         return doubt.isEmpty() ? json : json.put(Provenance.DOUBT, doubt);
@@ -70,8 +80,13 @@ record RecordedBuild(Path home, String machine, String declaredSha256, List<Stri
         }
         List<String> named = texts(json.path("named"));
         addOlderFiles(json, entries, named);
-        return new RecordedBuild(Path.of(json.path("home").asText()).toAbsolutePath(), json.path("machine").asText(),
-                json.path(Provenance.DECLARED_SHA256).asText(), named, texts(json.path("onPath")), entries,
+        return new RecordedBuild(
+                Path.of(json.path("home").asText()).toAbsolutePath(),
+                json.path("machine").asText(),
+                json.path(Provenance.DECLARED_SHA256).asText(),
+                named,
+                texts(json.path("onPath")),
+                entries,
                 json.path(Provenance.DOUBT).asText());
     }
 
@@ -82,13 +97,17 @@ record RecordedBuild(Path home, String machine, String declaredSha256, List<Stri
             Path path = Path.of(file.path("path").asText());
             if (!file.has("pattern")) {
                 named.add(key(path, home));
-                entries.add(new Entry(Files.isDirectory(path) ? Role.EXAMINED : Role.USED, key(path, home),
+                entries.add(new Entry(
+                        Files.isDirectory(path) ? Role.EXAMINED : Role.USED,
+                        key(path, home),
                         file.path("sha256").asText()));
             }
         }
         for (JsonNode directory : json.path("directories")) {
-            directory.path("files").properties().stream().filter(file -> FileState.isDigest(file.getValue().asText()))
-                    .forEach(file -> entries.add(new Entry(Role.EXAMINED,
+            directory.path("files").properties().stream()
+                    .filter(file -> FileState.isDigest(file.getValue().asText()))
+                    .forEach(file -> entries.add(new Entry(
+                            Role.EXAMINED,
                             key(Path.of(directory.path("path").asText(), file.getKey()), home),
                             file.getValue().asText())));
         }
@@ -102,11 +121,15 @@ record RecordedBuild(Path home, String machine, String declaredSha256, List<Stri
 
     /** Returns how a record spells an absolute path. It keeps symbolic links, which may be pointed elsewhere. */
     static String key(Path path, Path home) {
-        Path plain = MachineFiles.real(path).equals(MachineFiles.real(path.normalize())) ? path.normalize()
+        Path plain = MachineFiles.real(path).equals(MachineFiles.real(path.normalize()))
+                ? path.normalize()
                 : MachineFiles.real(path);
         for (Path above = plain.startsWith(home) ? plain : path; above != null; above = above.getParent()) {
-            if (above.equals(home) || (!plain.startsWith(home) && MachineFiles.real(above).equals(home))) {
-                String relative = (plain.startsWith(above) ? above : home).relativize(plain).toString();
+            if (above.equals(home)
+                    || (!plain.startsWith(home) && MachineFiles.real(above).equals(home))) {
+                String relative = (plain.startsWith(above) ? above : home)
+                        .relativize(plain)
+                        .toString();
                 return relative.isEmpty() ? "." : relative;
             }
         }

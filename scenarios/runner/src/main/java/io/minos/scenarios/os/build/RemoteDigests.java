@@ -16,6 +16,7 @@ final class RemoteDigests {
             "command -v sha256sum >/dev/null && for file; do sha256sum 2>/dev/null <\"$file\" || echo -; done";
     /** A prefix such as ssh passes all paths in one argument, and Linux limits that to 128 KiB. */
     private static final int BATCH = 200;
+
     private static final Duration WITHIN = Duration.ofMinutes(2);
     private static final Map<List<Object>, String> KNOWN = new ConcurrentHashMap<>();
 
@@ -27,10 +28,11 @@ final class RemoteDigests {
         for (int from = 0; from < files.size(); from += BATCH) {
             List<Path> batch = files.subList(from, Math.min(files.size(), from + BATCH));
             Map<Path, String> stamps = ask(host, STAMPS, batch);
-            List<Path> unknown = batch.stream().filter(file -> "-".equals(stamps.get(file))
-                    || !KNOWN.containsKey(key(host, file, stamps))).toList();
-            ask(host, DIGESTS, unknown).forEach((file, line) ->
-                    KNOWN.put(key(host, file, stamps), line.split(" ", 2)[0]));
+            List<Path> unknown = batch.stream()
+                    .filter(file -> "-".equals(stamps.get(file)) || !KNOWN.containsKey(key(host, file, stamps)))
+                    .toList();
+            ask(host, DIGESTS, unknown)
+                    .forEach((file, line) -> KNOWN.put(key(host, file, stamps), line.split(" ", 2)[0]));
             batch.forEach(file -> digests.put(file, KNOWN.getOrDefault(key(host, file, stamps), "-")));
         }
         return digests;
@@ -42,8 +44,11 @@ final class RemoteDigests {
 
     private static Map<Path, String> ask(Host host, String script, List<Path> files) throws IOException {
         Map<Path, String> answers = new HashMap<>();
-        List<String> lines = files.isEmpty() ? List.of()
-                : host.run(WITHIN, script, files.stream().map(Path::toString).toArray(String[]::new)).lines().toList();
+        List<String> lines = files.isEmpty()
+                ? List.of()
+                : host.run(WITHIN, script, files.stream().map(Path::toString).toArray(String[]::new))
+                        .lines()
+                        .toList();
         for (int i = 0; i < Math.min(files.size(), lines.size()); i++) {
             answers.put(files.get(i), lines.get(i));
         }

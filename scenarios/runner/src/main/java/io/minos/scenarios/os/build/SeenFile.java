@@ -16,6 +16,7 @@ final class SeenFile {
     final Set<Use> uses = EnumSet.noneOf(Use.class);
     /** Whether it was used before all nodes served for the first time. */
     final boolean isEarly;
+
     private boolean isSystem;
     private String state = "";
     private String stamp = "";
@@ -65,8 +66,9 @@ final class SeenFile {
 
     /** Returns whether it is no longer what it was, also if its content has been changed back. */
     boolean hasChanged() {
-        return !state.isEmpty() && (!FileState.stamp(path).equals(stamp)
-                || (!isSystem && !FileState.of(path).equals(state)));
+        return !state.isEmpty()
+                && (!FileState.stamp(path).equals(stamp)
+                        || (!isSystem && !FileState.of(path).equals(state)));
     }
 
     /** Returns whether it is a file with this attribute, a time, between then and now. */

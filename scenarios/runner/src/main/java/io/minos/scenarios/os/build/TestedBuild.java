@@ -18,8 +18,11 @@ public record TestedBuild(Provenance run, boolean isFinal) {
 
     /** Returns the builds of a run. It counts for the last one. */
     public static List<TestedBuild> of(Provenance run) {
-        return Stream.of(false, true).filter(isFinal -> !isFinal || !run.fact(Provenance.FINAL_TARGET).isEmpty())
-                .map(isFinal -> new TestedBuild(run, isFinal)).toList();
+        return Stream.of(false, true)
+                .filter(isFinal ->
+                        !isFinal || !run.fact(Provenance.FINAL_TARGET).isEmpty())
+                .map(isFinal -> new TestedBuild(run, isFinal))
+                .toList();
     }
 
     public boolean isLast() {
@@ -44,8 +47,10 @@ public record TestedBuild(Provenance run, boolean isFinal) {
     /** Returns nothing if there is no record, or it is damaged. */
     Optional<RecordedBuild> files() {
         try {
-            return !hasFiles() ? Optional.empty() : Optional.of(RecordedBuild.of(
-                    JSON.valueToTree(run.facts().get(isFinal ? Provenance.FINAL_BUILD : Provenance.BUILD))));
+            return !hasFiles()
+                    ? Optional.empty()
+                    : Optional.of(RecordedBuild.of(
+                            JSON.valueToTree(run.facts().get(isFinal ? Provenance.FINAL_BUILD : Provenance.BUILD))));
         } catch (IllegalArgumentException damaged) {
             return Optional.empty();
         }

@@ -26,12 +26,14 @@ import java.util.stream.Stream;
 public final class Brief {
     /** The most lines of a pass, unless even the topics of its limits need more. */
     public static final int PASS_LINES_MAX = 8;
+
     private static final int LABEL_COLUMNS = 9;
     private static final int COLUMNS_MIN = 24;
     /** Longer lines of prose are hard to read. */
     private static final int COLUMNS_MAX = 120;
     /** A number stays on the line of its unit. */
     private static final Pattern UNIT = Pattern.compile("\\d m?s\\b");
+
     private static final String INDENT = "  ";
     private static final String PLAIN = "";
     private static final String BOLD = "1";
@@ -88,7 +90,8 @@ public final class Brief {
     /** Adds a verdict such as {@code VALID} or {@code FAILED}, and the sentence that goes with it. */
     public Brief verdict(String word, String sentence) {
         List<String> wrapped = wrapped(word + ": " + sentence, columns);
-        lines.add(styled(colourOf(word), word + ":") + styled(BOLD, wrapped.get(0).substring(word.length() + 1)));
+        lines.add(
+                styled(colourOf(word), word + ":") + styled(BOLD, wrapped.get(0).substring(word.length() + 1)));
         wrapped.stream().skip(1).forEach(line -> lines.add(styled(BOLD, line)));
         return this;
     }
@@ -158,17 +161,25 @@ public final class Brief {
      * @param source has all the sentences, such as "the report"
      */
     public Brief limits(List<Limit> limits, int linesAfter, String source) {
-        long room = isFull ? Long.MAX_VALUE : PASS_LINES_MAX - linesAfter - lines.stream().dropWhile(String::isEmpty).count();
+        long room = isFull
+                ? Long.MAX_VALUE
+                : PASS_LINES_MAX
+                        - linesAfter
+                        - lines.stream().dropWhile(String::isEmpty).count();
         List<Limit> shown = new ArrayList<>(limits);
         List<Limit> longestFirst = limits.stream()
-                .sorted(Comparator.comparingInt(limit -> limit.topic().length() - limit.sentence().length())).toList();
+                .sorted(Comparator.comparingInt(
+                        limit -> limit.topic().length() - limit.sentence().length()))
+                .toList();
         for (Limit limit : longestFirst) {
             if (together(sentences(shown, source)).size() > room) {
                 shown.set(shown.indexOf(limit), limit.shortened());
             }
         }
         List<String> sentences = sentences(shown, source);
-        List<String> apart = sentences.stream().flatMap(sentence -> together(List.of(sentence)).stream()).toList();
+        List<String> apart = sentences.stream()
+                .flatMap(sentence -> together(List.of(sentence)).stream())
+                .toList();
         return labelled(YELLOW, "limits", PLAIN, apart.size() <= room ? apart : together(sentences));
     }
 
@@ -197,8 +208,11 @@ public final class Brief {
     public Brief clues(ClueText text) {
         for (Clue clue : text.clues()) {
             row(ClueText.label(clue), clue.sentence());
-            ClueText.lines(clue, Units::moment).forEach(line -> lines.add(" ".repeat(LABEL_COLUMNS) + INDENT
-                    + (line.startsWith(" ") ? INDENT : "") + styled(PLAIN, PlainText.line(line))));
+            ClueText.lines(clue, Units::moment)
+                    .forEach(line -> lines.add(" ".repeat(LABEL_COLUMNS)
+                            + INDENT
+                            + (line.startsWith(" ") ? INDENT : "")
+                            + styled(PLAIN, PlainText.line(line))));
         }
         return this;
     }
@@ -237,11 +251,18 @@ public final class Brief {
     }
 
     private static List<String> sentences(List<Limit> limits, String source) {
-        String topics = limits.stream().filter(limit -> limit.sentence().isEmpty()).map(Limit::topic)
-                .filter(topic -> !topic.isEmpty()).distinct().collect(Collectors.joining(", "));
-        return Stream.concat(limits.stream().map(limit -> limit.sentence().strip()),
+        String topics = limits.stream()
+                .filter(limit -> limit.sentence().isEmpty())
+                .map(Limit::topic)
+                .filter(topic -> !topic.isEmpty())
+                .distinct()
+                .collect(Collectors.joining(", "));
+        return Stream.concat(
+                        limits.stream().map(limit -> limit.sentence().strip()),
                         Stream.of(topics.isEmpty() ? "" : "See " + source + " for " + topics + "."))
-                .filter(sentence -> !sentence.isEmpty()).distinct().toList();
+                .filter(sentence -> !sentence.isEmpty())
+                .distinct()
+                .toList();
     }
 
     private List<String> together(List<String> sentences) {
@@ -256,7 +277,8 @@ public final class Brief {
             int end = rest.length() <= width ? -1 : rest.lastIndexOf(' ', width);
             if (end < 0 && rest.length() > width) {
                 end = rest.indexOf(' ');
-            } else if (end > 0 && UNIT.matcher(rest).region(end - 1, rest.length()).lookingAt()
+            } else if (end > 0
+                    && UNIT.matcher(rest).region(end - 1, rest.length()).lookingAt()
                     && rest.lastIndexOf(' ', end - 1) > 0) {
                 end = rest.lastIndexOf(' ', end - 1);
             }
@@ -277,7 +299,8 @@ public final class Brief {
     private String styled(String style, String text) {
         var plain = new StringWriter();
         PlainText.on(new PrintWriter(plain)).print(text);
-        return coloured && !style.isEmpty() && !text.isEmpty() ? "\u001b[" + style + "m" + plain + "\u001b[0m"
+        return coloured && !style.isEmpty() && !text.isEmpty()
+                ? "\u001b[" + style + "m" + plain + "\u001b[0m"
                 : plain.toString();
     }
 }

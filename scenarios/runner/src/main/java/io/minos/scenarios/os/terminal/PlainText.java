@@ -17,6 +17,7 @@ public final class PlainText extends PrintWriter {
     private static final char LINE_FEED = '␊';
     /** GitHub Actions, Azure Pipelines and TeamCity obey {@code ##[}, {@code ##vso[} and {@code ##teamcity[}. */
     private static final Pattern BEFORE_BRACKET = Pattern.compile("##[a-zA-Z]*\\z");
+
     private static final int TAIL_MAX = 16;
 
     private final PrintWriter console;
@@ -59,7 +60,8 @@ public final class PlainText extends PrintWriter {
 
     @Override
     public void write(String text, int from, int length) {
-        String visible = Markup.visible(Secrets.masked(text.substring(from, from + length)).replace('\n', LINE_FEED));
+        String visible = Markup.visible(
+                Secrets.masked(text.substring(from, from + length)).replace('\n', LINE_FEED));
         var shown = new StringBuilder(visible.length());
         synchronized (lock) {
             visible.chars().forEach(character -> show((char) character, shown));
@@ -69,7 +71,8 @@ public final class PlainText extends PrintWriter {
 
     /** Spells the character that would complete a command by its number, which means the same in a string of JSON. */
     private void show(char character, StringBuilder shown) {
-        boolean commands = character == ':' ? ":".contentEquals(tail)
+        boolean commands = character == ':'
+                ? ":".contentEquals(tail)
                 : character == '[' && BEFORE_BRACKET.matcher(tail).find();
         if (commands) {
             shown.append("\\u%04x".formatted((int) character));
@@ -96,8 +99,11 @@ public final class PlainText extends PrintWriter {
 
     @Override
     public PrintWriter format(Locale locale, String format, @Nullable Object... arguments) {
-        Object[] inline = Arrays.stream(arguments).map(argument -> String.valueOf(argument).contains("\n")
-                ? String.valueOf(argument).replace('\n', LINE_FEED) : argument).toArray();
+        Object[] inline = Arrays.stream(arguments)
+                .map(argument -> String.valueOf(argument).contains("\n")
+                        ? String.valueOf(argument).replace('\n', LINE_FEED)
+                        : argument)
+                .toArray();
         String[] lines = String.format(locale, format, inline).split("\n", -1);
         synchronized (lock) {
             Arrays.stream(lines, 0, lines.length - 1).forEach(this::println);

@@ -34,8 +34,11 @@ public final class AgedStart {
     }
 
     /** Does what {@link BypassRestart#perform} does. */
-    public <T> T perform(ClusterSpec spec, BypassRestart.Attempt<ManagedCluster, T> attempt,
-            BypassRestart.Attempt<ClusterSpec, T> inNamespaces) throws Exception {
+    public <T> T perform(
+            ClusterSpec spec,
+            BypassRestart.Attempt<ManagedCluster, T> attempt,
+            BypassRestart.Attempt<ClusterSpec, T> inNamespaces)
+            throws Exception {
         if (!scenario.aged()) return BypassRestart.perform(spec, console, attempt, inNamespaces);
         Optional<StartingState.Refused> earlier = Optional.empty();
         while (true) { // Only the first attempt copies, and each later one has fewer sizes of values to try.
@@ -51,19 +54,26 @@ public final class AgedStart {
         }
     }
 
-    private <T> T perform(ClusterSpec spec, Optional<StartingState.Refused> earlier,
-            BypassRestart.Attempt<ManagedCluster, T> attempt, BypassRestart.Attempt<ClusterSpec, T> inNamespaces)
+    private <T> T perform(
+            ClusterSpec spec,
+            Optional<StartingState.Refused> earlier,
+            BypassRestart.Attempt<ManagedCluster, T> attempt,
+            BypassRestart.Attempt<ClusterSpec, T> inNamespaces)
             throws Exception {
         var start = StartingState.open(scenario, spec, run, collection, earlier);
         try (start) {
-            return BypassRestart.perform(spec, console, cluster -> {
-                start.prepare(cluster);
-                if (scenario.age().state().isPresent()) played = start.played();
-                return attempt.on(cluster);
-            }, again -> {
-                start.close();
-                return inNamespaces.on(again);
-            });
+            return BypassRestart.perform(
+                    spec,
+                    console,
+                    cluster -> {
+                        start.prepare(cluster);
+                        if (scenario.age().state().isPresent()) played = start.played();
+                        return attempt.on(cluster);
+                    },
+                    again -> {
+                        start.close();
+                        return inNamespaces.on(again);
+                    });
         }
     }
 

@@ -53,6 +53,7 @@ public final class Ageing {
     private static final Set<Integer> RESTARTS_AFTER = Set.of(1, OldKeyWriter.ROUNDS - 1);
     /** Each generation lengthens the history with which a run begins. */
     private static final int GENERATIONS_MAX = 4;
+
     private static final Duration EXITS_WITHIN = Duration.ofMillis(300);
     private static final Duration COPY_SERVES_WITHIN = Duration.ofSeconds(20);
 
@@ -69,7 +70,11 @@ public final class Ageing {
     private boolean isShown;
     private boolean keepsEnd;
 
-    private Ageing(Scenario scenario, SystemUnderTest system, HistoryWriter history, ProcessIds ids,
+    private Ageing(
+            Scenario scenario,
+            SystemUnderTest system,
+            HistoryWriter history,
+            ProcessIds ids,
             Consumer<String> notices) {
         this.scenario = scenario;
         this.system = system;
@@ -84,8 +89,12 @@ public final class Ageing {
     }
 
     /** Returns nothing if the scenario starts from an empty store, or Minos does not start the cluster's nodes. */
-    public static Optional<Ageing> of(Scenario scenario, ClusterLifecycle cluster, HistoryWriter history,
-            ProcessIds ids, Consumer<String> notices) {
+    public static Optional<Ageing> of(
+            Scenario scenario,
+            ClusterLifecycle cluster,
+            HistoryWriter history,
+            ProcessIds ids,
+            Consumer<String> notices) {
         if (!scenario.aged() || cluster.capability(NodeStates.class).isEmpty()) return Optional.empty();
         return cluster.capability(SystemUnderTest.class)
                 .map(system -> new Ageing(scenario, system, history, ids, notices));
@@ -104,14 +113,18 @@ public final class Ageing {
             startOnCopy(start.orElseThrow(), state.get());
         } else {
             system.start(history, ids);
-            start.map(StartingState::whyUnused).filter(why -> !why.isEmpty()).ifPresent(why ->
-                    notices.accept("The run ages its own store, and does not use the kept state: " + why + "."));
+            start.map(StartingState::whyUnused)
+                    .filter(why -> !why.isEmpty())
+                    .ifPresent(why -> notices.accept(
+                            "The run ages its own store, and does not use the kept state: " + why + "."));
             activity.accept("ageing the store");
             isShown = age();
         }
         // Megabytes of live data slow every snapshot and restart, of which storms and sweeps need many.
         int keptOfFour = scenario.hasStorm() || !scenario.sweep().isZero() ? 1 : 2;
-        if (isShown && new SplittableRandom(seed).nextInt(4) >= keptOfFour) writer(history).dropLargeValues();
+        if (isShown && new SplittableRandom(seed).nextInt(4) >= keptOfFour) {
+            writer(history).dropLargeValues();
+        }
         observes = false;
         if (isShown) recordAge(state.isPresent());
     }
@@ -127,11 +140,13 @@ public final class Ageing {
             system.start(history, ids);
         } catch (IOException | HarnessFailure e) {
             if (Thread.currentThread().isInterrupted() || GracePeriod.hasBegun()) throw e;
-            throw origin.refuse(String.valueOf(e.getMessage()).lines().findFirst().orElse(""));
+            throw origin.refuse(
+                    String.valueOf(e.getMessage()).lines().findFirst().orElse(""));
         }
         OldKeyWriter reader = writer(history);
         if (!reader.awaitService(COPY_SERVES_WITHIN)) throw origin.refuse("not every node answered a read");
-        Optional<String> wrong = reader.differences().entrySet().stream().findFirst()
+        Optional<String> wrong = reader.differences().entrySet().stream()
+                .findFirst()
                 .map(node -> node.getKey() + " did not show " + node.getValue().get(0) + " as it was kept");
         if (wrong.isPresent()) throw origin.refuse(wrong.get());
         origin.confirm();
@@ -173,7 +188,9 @@ public final class Ageing {
     private int valueBytes(OldKeyWriter writer) throws InterruptedException {
         int declared = system.capability(Shapes.class).map(Shapes::valueBytes).orElse(0);
         int refused = start.map(StartingState::fatalValueBytes).orElse(Integer.MAX_VALUE);
-        List<Integer> sizes = OldKeyWriter.sizes(declared).stream().filter(size -> size < refused).toList();
+        List<Integer> sizes = OldKeyWriter.sizes(declared).stream()
+                .filter(size -> size < refused)
+                .toList();
         for (int i = 0; i < sizes.size(); i++) {
             if (declared > 0 ? writer.takes(i, sizes.get(i)) : writer.returnsIntact(sizes.get(i))) return sizes.get(i);
             if (declared == 0 && start.isPresent() && hasNodeExited(writer)) {
@@ -228,8 +245,8 @@ public final class Ageing {
     /** A wrong key is left as it is, for the final reads to prove. */
     private boolean showsOldKeys(OldKeyWriter writer) throws InterruptedException {
         Map<String, List<String>> wrong = writer.differences();
-        wrong.forEach((node, names) -> notices.accept("After the ageing, " + node + " does not show " + names.get(0)
-                + " as it was left."));
+        wrong.forEach((node, names) ->
+                notices.accept("After the ageing, " + node + " does not show " + names.get(0) + " as it was left."));
         return wrong.isEmpty();
     }
 
@@ -256,7 +273,8 @@ public final class Ageing {
     }
 
     private void addUnlessOutside(KeptState state) {
-        Optional<Path> outside = recordedDisks().stream().flatMap(disk -> disk.outside().neededForRecovery().stream())
+        Optional<Path> outside = recordedDisks().stream()
+                .flatMap(disk -> disk.outside().neededForRecovery().stream())
                 .findFirst();
         StartingState origin = start.orElseThrow();
         origin.lease(nodes.addresses());
@@ -267,13 +285,17 @@ public final class Ageing {
     }
 
     private void recordAge(boolean isCopy) {
-        ObjectNode figures = keys.figures().put("restarts", life.restarts()).put("generation", life.generation())
+        ObjectNode figures = keys.figures()
+                .put("restarts", life.restarts())
+                .put("generation", life.generation())
                 .put("from", isCopy ? "kept-state" : "this-run");
         life.faults().forEach(figures.putArray("earlierFaults")::add);
         if (!isCopy && scenario.age().state().isPresent()) {
             start.ifPresent(origin -> figures.put(AgedStore.STATE_UNUSED, origin.whyUnused()));
         }
-        nodes.directories().values().stream().mapToLong(Ageing::fileBytes).max()
+        nodes.directories().values().stream()
+                .mapToLong(Ageing::fileBytes)
+                .max()
                 .ifPresent(bytes -> figures.put("bytesOnDisk", bytes));
         history.record(Event.RUNNER, null, Event.Type.INFO, F.AGED, figures, null, null);
     }
@@ -281,8 +303,11 @@ public final class Ageing {
     /** The node runs, so a file may be gone by the time that it is measured. */
     private static long fileBytes(Path file) {
         File[] entries = Files.isSymbolicLink(file) ? null : file.toFile().listFiles();
-        return entries == null ? file.toFile().length()
-                : Stream.of(entries).mapToLong(entry -> fileBytes(entry.toPath())).sum();
+        return entries == null
+                ? file.toFile().length()
+                : Stream.of(entries)
+                        .mapToLong(entry -> fileBytes(entry.toPath()))
+                        .sum();
     }
 
     /**
@@ -293,31 +318,50 @@ public final class Ageing {
      */
     public void prepareEnd(Supplier<Judgement> soFar) throws InterruptedException {
         Optional<StateCollection> collection = start.flatMap(StartingState::collection);
-        if (collection.isEmpty() || !canContinue() || !collection.get()
-                .lacks(start.get().layout(), FaultFamilies.after(life.faults(), scenario.faultKinds()))) {
+        if (collection.isEmpty()
+                || !canContinue()
+                || !collection
+                        .get()
+                        .lacks(start.get().layout(), FaultFamilies.after(life.faults(), scenario.faultKinds()))) {
             return;
         }
         Judgement judged = soFar.get();
-        List<String> faults = FaultFamilies.after(life.faults(), judged.faults().stream()
-                .filter(Judgement.FaultRecord::effective)
-                .map(fault -> FaultKind.parse(fault.kind())).toList());
-        if (judged.verdict() == Verdict.INVALID || faults.equals(life.faults())
+        List<String> faults = FaultFamilies.after(
+                life.faults(),
+                judged.faults().stream()
+                        .filter(Judgement.FaultRecord::effective)
+                        .map(fault -> FaultKind.parse(fault.kind()))
+                        .toList());
+        if (judged.verdict() == Verdict.INVALID
+                || faults.equals(life.faults())
                 || !collection.get().claims(start.get().layout(), faults)) {
             return;
         }
         boolean hasLeftovers = nodes.canRenameKeys();
-        life = new KeptState.Life(life.generation() + 1, life.valueBytes(), life.restarts(), faults, hasLeftovers,
+        life = new KeptState.Life(
+                life.generation() + 1,
+                life.valueBytes(),
+                life.restarts(),
+                faults,
+                hasLeftovers,
                 life.hasSharedSet() || (hasLeftovers && start.get().hasSharedSet()));
         keys.forgetOthers();
         keepsEnd = ageFurther(hasLeftovers);
     }
 
     private boolean canContinue() {
-        return isShown && life.restarts() > 0 && life.generation() < GENERATIONS_MAX && !nodes.directories().isEmpty()
-                && scenario.sweep().isZero() && !scenario.hasUsers()
+        return isShown
+                && life.restarts() > 0
+                && life.generation() < GENERATIONS_MAX
+                && !nodes.directories().isEmpty()
+                && scenario.sweep().isZero()
+                && !scenario.hasUsers()
                 && scenario.faultKinds().stream().allMatch(kind -> survives(kind) && FaultFamilies.keepsCluster(kind))
-                && (nodes.canRenameKeys() || Segmentation.whyImpossible(scenario.withEpisodes(List.of()),
-                        start.orElseThrow().program()).isEmpty());
+                && (nodes.canRenameKeys()
+                        || Segmentation.whyImpossible(
+                                        scenario.withEpisodes(List.of()),
+                                        start.orElseThrow().program())
+                                .isEmpty());
     }
 
     /** Writes the later rounds again, and removes the run's own keys unless later runs can use other names. */

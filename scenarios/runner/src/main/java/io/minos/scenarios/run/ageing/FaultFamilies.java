@@ -33,9 +33,16 @@ final class FaultFamilies {
 
     /** Returns whether the fault leaves the same members at the same addresses, with files that only they wrote. */
     static boolean keepsCluster(FaultKind kind) {
-        return !kind.definition().has(FaultTrait.DAMAGES_FILES, FaultTrait.CHANGES_MEMBERS, FaultTrait.ADDS_NODE,
-                        FaultTrait.CHANGES_VERSION, FaultTrait.SKEWS_CLOCK, FaultTrait.RUNS_COMMAND)
-                && Collections.disjoint(kind.needs(),
+        return !kind.definition()
+                        .has(
+                                FaultTrait.DAMAGES_FILES,
+                                FaultTrait.CHANGES_MEMBERS,
+                                FaultTrait.ADDS_NODE,
+                                FaultTrait.CHANGES_VERSION,
+                                FaultTrait.SKEWS_CLOCK,
+                                FaultTrait.RUNS_COMMAND)
+                && Collections.disjoint(
+                        kind.needs(),
                         List.of(Capability.MEMBERS, Capability.STANDBYS, Capability.COMMANDS, Capability.NAMES));
     }
 }

@@ -66,15 +66,32 @@ record KeptState(Path file, Description description) {
      * @param hasLeftovers whether it still has the keys of their workloads, so that a run needs other names
      * @param hasSharedSet whether those include the elements of a set that has no name
      */
-    record Life(int generation, int valueBytes, int restarts, List<String> faults, boolean hasLeftovers,
+    record Life(
+            int generation,
+            int valueBytes,
+            int restarts,
+            List<String> faults,
+            boolean hasLeftovers,
             boolean hasSharedSet) {}
 
     /** @param guarantees as a text, which is only compared */
-    record Description(int formatVersion, Layout layout, List<Integer> ports, String addresses, String guarantees,
-            Map<String, String> settings, Life life) {
+    record Description(
+            int formatVersion,
+            Layout layout,
+            List<Integer> ports,
+            String addresses,
+            String guarantees,
+            Map<String, String> settings,
+            Life life) {
         Description(Layout layout, NodeStates nodes, Scenario scenario, Life life) {
-            this(FORMAT_VERSION, layout, nodes.ports(), nodes.addresses(), scenario.promises().toString(),
-                    masked(scenario.cluster().flags()), life);
+            this(
+                    FORMAT_VERSION,
+                    layout,
+                    nodes.ports(),
+                    nodes.addresses(),
+                    scenario.promises().toString(),
+                    masked(scenario.cluster().flags()),
+                    life);
         }
     }
 
@@ -122,8 +139,14 @@ record KeptState(Path file, Description description) {
             archive.putNextEntry(new ZipEntry(DESCRIPTION));
             JSON.writerWithDefaultPrettyPrinter().writeValue(archive, description);
             try (var writer = HistoryWriter.create(history, JSON.createObjectNode())) {
-                opening.forEach(event -> writer.record(event.process(), event.node(), event.type(), event.f(),
-                        event.said(), event.error(), event.facts()));
+                opening.forEach(event -> writer.record(
+                        event.process(),
+                        event.node(),
+                        event.type(),
+                        event.f(),
+                        event.said(),
+                        event.error(),
+                        event.facts()));
             }
             archive.putNextEntry(new ZipEntry(Reports.HISTORY));
             Files.copy(history, archive);
@@ -138,8 +161,11 @@ record KeptState(Path file, Description description) {
         try (var archive = new ZipFile(file.toFile())) {
             List<Event> events = HistoryReader.read(file, new ByteArrayInputStream(entry(archive, Reports.HISTORY)))
                     .events();
-            StateFiles.unpack(List.of(JSON.readValue(entry(archive, FILES), StateFiles.Entry[].class)), archive,
-                    directories, allocates);
+            StateFiles.unpack(
+                    List.of(JSON.readValue(entry(archive, FILES), StateFiles.Entry[].class)),
+                    archive,
+                    directories,
+                    allocates);
             return events.subList(1, events.size());
         } catch (HarnessFailure | InvalidPathException e) {
             throw new IOException(e.getMessage(), e);

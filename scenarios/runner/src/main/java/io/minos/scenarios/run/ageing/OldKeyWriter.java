@@ -41,16 +41,19 @@ final class OldKeyWriter {
     private static final int KEYS_A_RANGE = ROUNDS * KEYS_A_ROUND;
     /** Of the keys that retire together, these end otherwise than with a large value. */
     private static final int DELETED = 3;
+
     private static final int SMALL = 5;
     private static final int WRITTEN_AGAIN = 7;
     /** A range is read in one response, which must stay below the usual limit of 1 MiB. */
     private static final long LIVE_BYTES_MAX = 6L << 20;
     /** A node's files take two or three times what was written, and the load needs room too. */
     private static final int DISK_PER_WRITTEN_BYTE = 48;
+
     private static final int DISK_PER_LIVE_BYTE = 160;
     private static final int VALUE_BYTES_MAX = 64 << 10;
     /** A store that declares no size gets no larger values than a ballast may have. */
     private static final List<Integer> SMALLER_SIZES = List.of(16_000, 1_000, 100);
+
     private static final int WRITES_A_ROUND_MAX = 1_024;
     private static final int SMALL_WRITES_A_ROUND = 320;
     private static final Duration ROUND_WITHIN = Duration.ofMillis(1_500);
@@ -90,8 +93,10 @@ final class OldKeyWriter {
     /** Returns the sizes of values to try, the largest first. A store that declares none has declared 0. */
     static List<Integer> sizes(int declared) {
         int largest = Math.min(VALUE_BYTES_MAX, declared);
-        return Stream.concat(Stream.of(largest).filter(size -> size > 0),
-                SMALLER_SIZES.stream().filter(size -> largest == 0 || size < largest)).toList();
+        return Stream.concat(
+                        Stream.of(largest).filter(size -> size > 0),
+                        SMALLER_SIZES.stream().filter(size -> largest == 0 || size < largest))
+                .toList();
     }
 
     /** Writes a value of this size to an old key. */
@@ -108,17 +113,24 @@ final class OldKeyWriter {
         if (written.success().map(answer -> answer.facts().revision() != 0).orElse(system.answers(F.COMPACT))) {
             OldKeys.recordProbe(recorder);
         }
-        return written.success().isPresent() && until(scenario.promises().waitBeforeFinalReads(), () ->
-                ask(node(0), Operation.request(new Action.Read(OldKeys.probeKey()))).success()
-                        .filter(answer -> answer.told() instanceof Action.Read read && read.seen() != null
-                                && value.equals(read.seen().value())).isPresent());
+        return written.success().isPresent()
+                && until(
+                        scenario.promises().waitBeforeFinalReads(),
+                        () -> ask(node(0), Operation.request(new Action.Read(OldKeys.probeKey())))
+                                .success()
+                                .filter(answer -> answer.told() instanceof Action.Read read
+                                        && read.seen() != null
+                                        && value.equals(read.seen().value()))
+                                .isPresent());
     }
 
     /** Overwrites the keys that have not retired yet, and gives those of this round their last state. */
     void writeRound(int round, int valueBytes) throws InterruptedException {
         long bytes = scenario.cluster().diskBytes() / DISK_PER_WRITTEN_BYTE / ROUNDS;
-        long writes = Math.min(isLargest(valueBytes) ? WRITES_A_ROUND_MAX : SMALL_WRITES_A_ROUND,
-                bytes / Math.max(1, valueBytes)) / AgedStore.RANGES.size();
+        long writes = Math.min(
+                        isLargest(valueBytes) ? WRITES_A_ROUND_MAX : SMALL_WRITES_A_ROUND,
+                        bytes / Math.max(1, valueBytes))
+                / AgedStore.RANGES.size();
         long live = Math.min(LIVE_BYTES_MAX, scenario.cluster().diskBytes() / DISK_PER_LIVE_BYTE);
         long large = Math.min(KEYS_A_ROUND - 3, live / Math.max(1, valueBytes) / AgedStore.RANGES.size() / ROUNDS);
         Deadline deadline = Deadline.after(ROUND_WITHIN);
@@ -146,8 +158,10 @@ final class OldKeyWriter {
             for (int i = 1; i < KEYS_A_RANGE; i++) {
                 String key = writer.key(i);
                 if (keys.value(key).flatMap(ValueEncoding::formOf).isEmpty()) continue;
-                writer.send(i % 2 == 0 && system.answers(F.DELETE) ? new Action.Delete(key)
-                        : new Action.Write(key, value(0)));
+                writer.send(
+                        i % 2 == 0 && system.answers(F.DELETE)
+                                ? new Action.Delete(key)
+                                : new Action.Write(key, value(0)));
             }
         });
     }
@@ -166,8 +180,11 @@ final class OldKeyWriter {
     boolean awaitService(Duration within) throws InterruptedException {
         long deadline = System.nanoTime() + within.toNanos();
         for (String node : system.nodes()) {
-            if (!until(Duration.ofNanos(deadline - System.nanoTime()), () -> system.isCrashed(node)
-                    || ask(node, anyRead()).success().isPresent()) || system.isCrashed(node)) {
+            if (!until(
+                            Duration.ofNanos(deadline - System.nanoTime()),
+                            () -> system.isCrashed(node)
+                                    || ask(node, anyRead()).success().isPresent())
+                    || system.isCrashed(node)) {
                 return false;
             }
         }
@@ -185,13 +202,16 @@ final class OldKeyWriter {
      */
     Map<String, List<String>> differences() throws InterruptedException {
         Map<String, List<String>> wrong = new ConcurrentSkipListMap<>();
-        Concurrently.run("old-keys", Math.min(AgedStore.RANGES.size(), Math.max(2, system.nodes().size())), reader -> {
-            int readers = Math.max(2, system.nodes().size());
-            for (int range = reader; range < AgedStore.RANGES.size() && wrong.isEmpty(); range += readers) {
-                List<String> found = differences(node(range), AgedStore.RANGES.get(range));
-                if (!found.isEmpty()) wrong.put(node(range), found);
-            }
-        });
+        Concurrently.run(
+                "old-keys",
+                Math.min(AgedStore.RANGES.size(), Math.max(2, system.nodes().size())),
+                reader -> {
+                    int readers = Math.max(2, system.nodes().size());
+                    for (int range = reader; range < AgedStore.RANGES.size() && wrong.isEmpty(); range += readers) {
+                        List<String> found = differences(node(range), AgedStore.RANGES.get(range));
+                        if (!found.isEmpty()) wrong.put(node(range), found);
+                    }
+                });
         return wrong;
     }
 
@@ -199,7 +219,8 @@ final class OldKeyWriter {
         boolean mayLag = !scenario.promises().hasLinearizableReads();
         var found = new AtomicReference<>(List.of(range));
         until(TIMEOUT.plus(mayLag ? scenario.promises().settle() : Duration.ZERO), () -> {
-            Optional<Answer> answer = ask(node, new Operation.FinalRead(range, false)).success();
+            Optional<Answer> answer =
+                    ask(node, new Operation.FinalRead(range, false)).success();
             answer.ifPresent(read -> found.set(keys.differences(range, FinalState.kvs(read.told()))));
             return (answer.isPresent() && (!mayLag || List.of().equals(found.get()))) || system.isCrashed(node);
         });
@@ -255,7 +276,8 @@ final class OldKeyWriter {
         boolean send(Action request) throws InterruptedException {
             if (errors >= ERRORS_MAX || keys.isUncertain(request.firstKey())) return false;
             Outcome<Answer> outcome = new RecordedStore(recorder, connected(), node(range))
-                    .perform(process, Operation.request(request)).join();
+                    .perform(process, Operation.request(request))
+                    .join();
             outcome.success().ifPresent(answer -> revision = answer.facts().revision());
             if (outcome.success().isEmpty()) {
                 errors++;

@@ -38,27 +38,39 @@ final class OldKeys implements Recorder {
     private final Map<String, Optional<String>> values = new TreeMap<>();
     /** The keys with a write that may still take effect. */
     private final Set<String> uncertain = new HashSet<>();
+
     private long lastNumber;
 
     /** Returns the requests of these events. */
     static List<Action> requests(List<Event> events) {
-        return events.stream().filter(event -> event.type() == Event.Type.INVOKE).map(Event::said)
-                .filter(Action.class::isInstance).map(Action.class::cast).toList();
+        return events.stream()
+                .filter(event -> event.type() == Event.Type.INVOKE)
+                .map(Event::said)
+                .filter(Action.class::isInstance)
+                .map(Action.class::cast)
+                .toList();
     }
 
     /** Records earlier events in a history, under new names of processes. */
     static void replay(List<Event> events, Recorder recorder, ProcessIds ids) {
         Map<String, String> processes = new HashMap<>(Map.of(Event.RUNNER, Event.RUNNER));
         for (Event event : events) {
-            recorder.record(processes.computeIfAbsent(event.process(), any -> ids.next()), event.node(), event.type(),
-                    event.f(), event.said(), event.error(), event.facts());
+            recorder.record(
+                    processes.computeIfAbsent(event.process(), any -> ids.next()),
+                    event.node(),
+                    event.type(),
+                    event.f(),
+                    event.said(),
+                    event.error(),
+                    event.facts());
         }
     }
 
     /** Notes a write to the {@link #probeKey}, which may have made a revision and is not in the history. */
     static void recordProbe(Recorder recorder) {
         recorder.record(Event.RUNNER, null, Event.Type.INFO, Padding.BEGINS, Padding.beginning(UNRECORDED), null, null);
-        recorder.record(Event.RUNNER, null, Event.Type.INFO, Padding.ENDS, Padding.ending(UNRECORDED, 0, 1), null, null);
+        recorder.record(
+                Event.RUNNER, null, Event.Type.INFO, Padding.ENDS, Padding.ending(UNRECORDED, 0, 1), null, null);
     }
 
     /** Returns the key on which sizes of values are tried. No run reads it. */
@@ -67,8 +79,14 @@ final class OldKeys implements Recorder {
     }
 
     @Override
-    public Event record(String process, @Nullable String node, Event.Type type, String f, @Nullable Value value,
-            @Nullable String error, Event.@Nullable Facts facts) {
+    public Event record(
+            String process,
+            @Nullable String node,
+            Event.Type type,
+            String f,
+            @Nullable Value value,
+            @Nullable String error,
+            Event.@Nullable Facts facts) {
         var event = new Event(0, 0, process, node, type, f, value, error, facts);
         observe(event);
         return event;
@@ -85,7 +103,8 @@ final class OldKeys implements Recorder {
         } else if (event.type() == Event.Type.INFO) {
             uncertain.add(action.firstKey());
         } else if (event.type() == Event.Type.OK) {
-            values.put(action.firstKey(),
+            values.put(
+                    action.firstKey(),
                     action instanceof Action.Write write ? Optional.of(write.value()) : Optional.empty());
         }
     }
@@ -103,7 +122,11 @@ final class OldKeys implements Recorder {
     /** Accounts for the revisions that lie between those of these requests, and that a run's load has made. */
     synchronized void allowForRevisionsOfOthers() {
         List<Event> requests = events();
-        long last = requests.stream().map(Event::facts).filter(Objects::nonNull).mapToLong(Event.Facts::revision).max()
+        long last = requests.stream()
+                .map(Event::facts)
+                .filter(Objects::nonNull)
+                .mapToLong(Event.Facts::revision)
+                .max()
                 .orElse(0);
         if (last == 0) return;
         events.clear();
@@ -131,21 +154,34 @@ final class OldKeys implements Recorder {
         Map<String, String> found = new TreeMap<>();
         shown.forEach(kv -> found.put(kv.key(), kv.value()));
         return Stream.concat(found.keySet().stream(), values.keySet().stream().filter(key -> key.startsWith(prefix)))
-                .distinct().filter(key -> !uncertain.contains(key))
-                .filter(key -> !value(key).equals(Optional.ofNullable(found.get(key)))).toList();
+                .distinct()
+                .filter(key -> !uncertain.contains(key))
+                .filter(key -> !value(key).equals(Optional.ofNullable(found.get(key))))
+                .toList();
     }
 
     /** Returns the figures of the event {@code aged}. */
     synchronized ObjectNode figures() {
-        List<Action> done = events.stream().filter(event -> event.type() == Event.Type.OK).map(Event::said)
-                .filter(Action.class::isInstance).map(Action.class::cast).toList();
+        List<Action> done = events.stream()
+                .filter(event -> event.type() == Event.Type.OK)
+                .map(Event::said)
+                .filter(Action.class::isInstance)
+                .map(Action.class::cast)
+                .toList();
         List<String> live = values.values().stream().flatMap(Optional::stream).toList();
-        return JsonNodeFactory.instance.objectNode().put("keys", live.size())
+        return JsonNodeFactory.instance
+                .objectNode()
+                .put("keys", live.size())
                 .put("deletedKeys", values.size() - live.size())
                 .put("liveBytes", live.stream().mapToLong(OldKeys::bytes).sum())
-                .put("writtenBytes", done.stream()
-                        .mapToLong(action -> action instanceof Action.Write write ? bytes(write.value()) : 0).sum())
-                .put("compactions", done.stream().filter(Action.Compact.class::isInstance).count());
+                .put(
+                        "writtenBytes",
+                        done.stream()
+                                .mapToLong(action -> action instanceof Action.Write write ? bytes(write.value()) : 0)
+                                .sum())
+                .put(
+                        "compactions",
+                        done.stream().filter(Action.Compact.class::isInstance).count());
     }
 
     synchronized boolean isEmpty() {
@@ -154,7 +190,9 @@ final class OldKeys implements Recorder {
 
     /** Returns the size of a value as the store gets it. */
     static long bytes(String value) {
-        return ValueEncoding.formOf(value).filter(form -> form.endsWith("B"))
-                .map(form -> Long.valueOf(form.replace("B", ""))).orElse((long) value.length());
+        return ValueEncoding.formOf(value)
+                .filter(form -> form.endsWith("B"))
+                .map(form -> Long.valueOf(form.replace("B", "")))
+                .orElse((long) value.length());
     }
 }

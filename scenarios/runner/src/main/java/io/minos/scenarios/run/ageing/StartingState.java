@@ -36,6 +36,7 @@ import org.slf4j.LoggerFactory;
 public final class StartingState implements AutoCloseable {
     /** A state's nodes need its addresses again, so the runs of this process that name one state take turns. */
     private static final Map<String, Semaphore> TURNS_BY_ADDRESSES = new ConcurrentHashMap<>();
+
     private static final Duration TURN_WITHIN = Duration.ofMinutes(10);
 
     private final Scenario scenario;
@@ -69,17 +70,22 @@ public final class StartingState implements AutoCloseable {
         this.spec = spec;
         this.run = run;
         this.collection = collection;
-        layout = new KeptState.Layout(spec.program().name(), List.of(spec.cluster().nodes() + " nodes",
-                spec.program().backends(spec.cluster().nodes()) + " backends"), network(spec),
+        layout = new KeptState.Layout(
+                spec.program().name(),
+                List.of(
+                        spec.cluster().nodes() + " nodes",
+                        spec.program().backends(spec.cluster().nodes()) + " backends"),
+                network(spec),
                 spec.cluster().diskBytes());
     }
 
     private static String network(ClusterSpec spec) {
-        Predicate<Capability> needs = capability -> spec.faults().stream()
-                .anyMatch(kind -> kind.needs().contains(capability));
+        Predicate<Capability> needs = capability ->
+                spec.faults().stream().anyMatch(kind -> kind.needs().contains(capability));
         boolean isLocal = spec.cluster().hosts().isEmpty();
         // On this machine, a spare node takes ports before the proxies do.
-        return (isLocal ? "loopback" : "hosts") + (spec.cluster().connections().tls() ? ", TLS" : "")
+        return (isLocal ? "loopback" : "hosts")
+                + (spec.cluster().connections().tls() ? ", TLS" : "")
                 + (needs.test(Capability.NAMES) ? ", names" : "")
                 + (isLocal && needs.test(Capability.SPARE_NODE) ? ", a spare node" : "");
     }
@@ -91,8 +97,13 @@ public final class StartingState implements AutoCloseable {
      * @param earlier what has ended the last attempt at this run, after which no state is copied
      * @throws ScenarioException if the scenario names a file that is no kept state
      */
-    public static StartingState open(Scenario scenario, ClusterSpec spec, Path run,
-            Optional<StateCollection> collection, Optional<Refused> earlier) throws InterruptedException {
+    public static StartingState open(
+            Scenario scenario,
+            ClusterSpec spec,
+            Path run,
+            Optional<StateCollection> collection,
+            Optional<Refused> earlier)
+            throws InterruptedException {
         var start = new StartingState(scenario, spec, run, collection);
         earlier.ifPresent(refused -> start.fatalValueBytes = refused.fatalValueBytes);
         if (earlier.isEmpty()) {
@@ -101,7 +112,8 @@ public final class StartingState implements AutoCloseable {
         } else if (scenario.age().state().isPresent()) {
             start.whyUnused = "the nodes did not serve a copy of it";
         }
-        start.state.ifPresent(chosen -> start.ledger = new PortLedger(chosen.description().ports()));
+        start.state.ifPresent(
+                chosen -> start.ledger = new PortLedger(chosen.description().ports()));
         return start;
     }
 
@@ -111,17 +123,22 @@ public final class StartingState implements AutoCloseable {
             whyUnused = whyUnfit(named.get()).orElse("");
             state = named.filter(any -> whyUnused.isEmpty());
         } else if (collection.isPresent()) {
-            state = collection.get().take(kept -> whyUnfit(kept).isEmpty()
-                    && kept.description().guarantees().equals(scenario.promises().toString()),
-                    scenario.cluster().flags());
+            state = collection
+                    .get()
+                    .take(
+                            kept -> whyUnfit(kept).isEmpty()
+                                    && kept.description()
+                                            .guarantees()
+                                            .equals(scenario.promises().toString()),
+                            scenario.cluster().flags());
             leased = state.map(kept -> kept.description().addresses());
         }
     }
 
     private void awaitTurn() throws InterruptedException {
         if (state.isEmpty()) return;
-        Semaphore next = TURNS_BY_ADDRESSES.computeIfAbsent(state.get().description().addresses(),
-                any -> new Semaphore(1, true));
+        Semaphore next = TURNS_BY_ADDRESSES.computeIfAbsent(
+                state.get().description().addresses(), any -> new Semaphore(1, true));
         if (next.tryAcquire(TURN_WITHIN.toNanos(), TimeUnit.NANOSECONDS)) turn = next;
     }
 
@@ -148,20 +165,24 @@ public final class StartingState implements AutoCloseable {
             return Optional.of("its nodes had larger disks");
         } else if (spec.fillsQuota() && kept.life().generation() > 1) {
             return Optional.of("it may not fit into the quota that a fault fills");
-        } else if (kept.life().hasLeftovers() && (!canRenameKeys() || (kept.life().hasSharedSet() && hasSharedSet()))) {
+        } else if (kept.life().hasLeftovers()
+                && (!canRenameKeys() || (kept.life().hasSharedSet() && hasSharedSet()))) {
             return Optional.of("it has keys of an earlier run, from which those of these workloads cannot be kept");
         }
         return Optional.empty();
     }
 
     private boolean canRenameKeys() {
-        return scenario.workloads().stream().allMatch(workload -> workload.missing(RunKeys::isConfinable).isEmpty());
+        return scenario.workloads().stream()
+                .allMatch(workload -> workload.missing(RunKeys::isConfinable).isEmpty());
     }
 
     /** Returns whether a workload writes to an object that the store keeps under no key. */
     boolean hasSharedSet() {
         return spec.program() instanceof RunKeys.Confinable store
-                && scenario.workloads().stream().anyMatch(workload -> !workload.missing(store::getsKeyOf).isEmpty());
+                && scenario.workloads().stream()
+                        .anyMatch(
+                                workload -> !workload.missing(store::getsKeyOf).isEmpty());
     }
 
     /**
@@ -173,24 +194,30 @@ public final class StartingState implements AutoCloseable {
         closeLedger();
         cluster.attach(StartingState.class, this);
         NodeStates nodes = cluster.capabilities().get(NodeStates.class);
-        if (state.filter(kept -> !kept.description().addresses().equals(nodes.addresses())).isPresent()) {
+        if (state.filter(kept -> !kept.description().addresses().equals(nodes.addresses()))
+                .isPresent()) {
             whyUnused = "another process has the addresses of its nodes";
             state = Optional.empty();
             release();
         }
         if (state.isEmpty()) return;
         try {
-            opening = state.get().restore(nodes.directories(),
-                    spec.faults().stream().anyMatch(kind -> kind.definition().uses(Mechanism.SMALL_DISKS)));
+            opening = state.get()
+                    .restore(
+                            nodes.directories(),
+                            spec.faults().stream()
+                                    .anyMatch(kind -> kind.definition().uses(Mechanism.SMALL_DISKS)));
         } catch (IOException e) {
             // The store has not seen the files, so the collection learns nothing about it.
             withCollection(kept -> kept.drop(state.get()));
-            throw new Refused("Minos could not copy the kept state ("
-                    + FileProblem.in(e).orElse(String.valueOf(e.getMessage())) + ").", fatalValueBytes);
+            throw new Refused(
+                    "Minos could not copy the kept state (" + FileProblem.in(e).orElse(String.valueOf(e.getMessage()))
+                            + ").",
+                    fatalValueBytes);
         }
         KeptState.Life life = state.get().life();
-        nodes.resume(OldKeys.requests(opening), life.hasLeftovers() ? "g" + life.generation() + "/" : "",
-                OldKeys.PREFIX);
+        nodes.resume(
+                OldKeys.requests(opening), life.hasLeftovers() ? "g" + life.generation() + "/" : "", OldKeys.PREFIX);
     }
 
     Optional<KeptState> state() {
@@ -229,20 +256,26 @@ public final class StartingState implements AutoCloseable {
 
     /** Returns the exception that ends the run, after the collection has learned from it. */
     Refused refuse(String why) {
-        withCollection(kept -> kept.refuse(state.orElseThrow(), scenario.cluster().flags(), why));
-        return new Refused("The nodes do not serve a copy of the kept state, which may be due to the copying (" + why
-                + ").", fatalValueBytes);
+        withCollection(
+                kept -> kept.refuse(state.orElseThrow(), scenario.cluster().flags(), why));
+        return new Refused(
+                "The nodes do not serve a copy of the kept state, which may be due to the copying (" + why + ").",
+                fatalValueBytes);
     }
 
     /** Returns the exception that ends a run in which a node has exited on a value of an undeclared size. */
     Refused refuseValues(int bytes) {
         collection.ifPresent(kept -> kept.noteFatalValue(bytes));
-        return new Refused("A node exited on a value of " + Quantity.of(bytes, "byte")
-                + ", a size that the store does not declare under accepts.", bytes);
+        return new Refused(
+                "A node exited on a value of " + Quantity.of(bytes, "byte")
+                        + ", a size that the store does not declare under accepts.",
+                bytes);
     }
 
     int fatalValueBytes() {
-        return Math.min(fatalValueBytes, collection.map(StateCollection::fatalValueBytes).orElse(Integer.MAX_VALUE));
+        return Math.min(
+                fatalValueBytes,
+                collection.map(StateCollection::fatalValueBytes).orElse(Integer.MAX_VALUE));
     }
 
     /** Keeps other runs from a state that this cluster is about to leave, while it has the addresses. */

@@ -36,19 +36,23 @@ public final class StateCollection {
     private static final String FIXED = "fixed-settings.txt";
     /** Says why no state is kept. */
     private static final String UNMOVABLE = "unmovable.txt";
+
     private static final String UNFINISHED = ".unfinished";
     /** A cluster that has stopped keeps its addresses while its run is judged, which is quicker than ageing. */
     private static final Duration RELEASED_WITHIN = Duration.ofSeconds(4);
     /** A state from the end of a run costs some seconds without faults. */
     private static final Duration DERIVED_EVERY = Duration.ofSeconds(45);
+
     private static final int REFUSALS_MAX = 3;
 
     private final Path directory;
     /** The state that was used last is the last. */
     private final List<KeptState> states = new ArrayList<>();
+
     private final Set<String> fixedSettings = new TreeSet<>();
     /** The addresses that are in use, and whether their cluster has stopped. */
     private final Map<String, Boolean> leases = new HashMap<>();
+
     private int number;
     private int refusals;
     private boolean hasMoved;
@@ -84,12 +88,16 @@ public final class StateCollection {
             throws InterruptedException {
         long deadline = System.nanoTime() + RELEASED_WITHIN.toNanos();
         while (true) {
-            List<KeptState> fitting = states.stream().filter(fits)
-                    .filter(state -> Collections.disjoint(state.otherSettings(settings), fixedSettings)).toList();
-            Optional<KeptState> free = fitting.stream().filter(state -> !leases.containsKey(addresses(state)))
+            List<KeptState> fitting = states.stream()
+                    .filter(fits)
+                    .filter(state -> Collections.disjoint(state.otherSettings(settings), fixedSettings))
+                    .toList();
+            Optional<KeptState> free = fitting.stream()
+                    .filter(state -> !leases.containsKey(addresses(state)))
                     .findFirst();
             long leftNanos = deadline - System.nanoTime();
-            if (free.isPresent() || leftNanos <= 0
+            if (free.isPresent()
+                    || leftNanos <= 0
                     || fitting.stream().noneMatch(state -> leases.getOrDefault(addresses(state), false))) {
                 free.ifPresent(state -> {
                     states.remove(state);
@@ -133,9 +141,12 @@ public final class StateCollection {
 
     /** Returns whether that kind of state is new, and there is time for it. */
     synchronized boolean lacks(KeptState.Layout layout, List<String> faults) {
-        return hasMoved && isOpen() && System.nanoTime() - derivedNanos >= DERIVED_EVERY.toNanos()
-                && states.stream().noneMatch(state -> state.description().layout().equals(layout)
-                        && state.life().faults().equals(faults));
+        return hasMoved
+                && isOpen()
+                && System.nanoTime() - derivedNanos >= DERIVED_EVERY.toNanos()
+                && states.stream()
+                        .noneMatch(state -> state.description().layout().equals(layout)
+                                && state.life().faults().equals(faults));
     }
 
     /** Returns where a state is written before it is added. */
@@ -152,14 +163,18 @@ public final class StateCollection {
         Files.move(written.file(), file, StandardCopyOption.ATOMIC_MOVE);
         var added = new KeptState(file, written.description());
         while (!states.isEmpty() && (states.size() >= STATES_MAX || bytes() + Files.size(file) > BYTES_MAX)) {
-            drop(states.stream().filter(state -> !leases.containsKey(addresses(state))).findFirst()
+            drop(states.stream()
+                    .filter(state -> !leases.containsKey(addresses(state)))
+                    .findFirst()
                     .orElse(states.get(0)));
         }
         states.add(added);
     }
 
     private long bytes() {
-        return states.stream().mapToLong(state -> state.file().toFile().length()).sum();
+        return states.stream()
+                .mapToLong(state -> state.file().toFile().length())
+                .sum();
     }
 
     synchronized void drop(KeptState state) throws IOException {
@@ -201,7 +216,8 @@ public final class StateCollection {
     /** Ends the collection, because the store's files cannot be moved. */
     synchronized void close(String why) throws IOException {
         for (KeptState state : List.copyOf(states)) drop(state);
-        Artifacts.replace(Files.createDirectories(directory).resolve(UNMOVABLE),
+        Artifacts.replace(
+                Files.createDirectories(directory).resolve(UNMOVABLE),
                 "Each aged run ages its own store, because the files cannot be moved: " + why + "\n");
     }
 }

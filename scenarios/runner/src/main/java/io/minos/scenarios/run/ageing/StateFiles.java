@@ -34,16 +34,30 @@ final class StateFiles {
     private static final byte[] ZEROS = new byte[CHUNK_BYTES];
     /** An archive may come from elsewhere, so no file gets the bits that set a user or a group. */
     private static final int PERMISSIONS = 0777;
+
     private static final int OWNER_ONLY = 0700;
 
-    enum Type { DIRECTORY, FILE, HARD_LINK, SYMBOLIC_LINK }
+    enum Type {
+        DIRECTORY,
+        FILE,
+        HARD_LINK,
+        SYMBOLIC_LINK
+    }
 
     /**
      * @param name the node, a slash, and the path in its data directory
      * @param storedBytes how much of the file the archive has; zeros follow
      * @param target of a link
      */
-    record Entry(String name, Type type, int mode, int uid, int gid, long modifiedMillis, long bytes, long storedBytes,
+    record Entry(
+            String name,
+            Type type,
+            int mode,
+            int uid,
+            int gid,
+            long modifiedMillis,
+            long bytes,
+            long storedBytes,
             String target) {}
 
     /** Says that the files would not be the same in another directory. */
@@ -64,7 +78,8 @@ final class StateFiles {
         long stored = 0;
         for (Map.Entry<String, Path> node : directories.entrySet()) {
             for (Path file : filesOf(node.getValue())) {
-                Optional<Entry> entry = describe(node.getKey() + "/" + node.getValue().relativize(file), file, inodes);
+                Optional<Entry> entry =
+                        describe(node.getKey() + "/" + node.getValue().relativize(file), file, inodes);
                 stored += entry.map(Entry::storedBytes).orElse(0L);
                 if (stored > bytesMax) throw new IOException("the files take more than " + (bytesMax >> 20) + " MiB");
                 if (entry.isPresent() && entry.get().type() == Type.FILE) store(entry.get(), file, archive);
@@ -103,13 +118,23 @@ final class StateFiles {
         if (type != Type.SYMBOLIC_LINK && hasExtendedAttributes(file)) {
             throw new Unmovable(name + " has extended attributes");
         }
-        return Optional.of(new Entry(name, type, (int) field.apply("mode") & PERMISSIONS, (int) field.apply("uid"),
-                (int) field.apply("gid"), ((FileTime) field.apply("lastModifiedTime")).toMillis(),
-                type == Type.FILE ? Files.size(file) : 0, type == Type.FILE ? bytesBeforeZeros(file) : 0, target));
+        return Optional.of(new Entry(
+                name,
+                type,
+                (int) field.apply("mode") & PERMISSIONS,
+                (int) field.apply("uid"),
+                (int) field.apply("gid"),
+                ((FileTime) field.apply("lastModifiedTime")).toMillis(),
+                type == Type.FILE ? Files.size(file) : 0,
+                type == Type.FILE ? bytesBeforeZeros(file) : 0,
+                target));
     }
 
     private static boolean leavesNode(String link, String target) {
-        return !Path.of(link).resolveSibling(target).normalize().startsWith(Path.of(link).getName(0));
+        return !Path.of(link)
+                .resolveSibling(target)
+                .normalize()
+                .startsWith(Path.of(link).getName(0));
     }
 
     private static boolean hasExtendedAttributes(Path file) {
@@ -188,7 +213,8 @@ final class StateFiles {
         Path top = directories.get(parts[0]);
         if (top == null || parts.length < 2 || name.indexOf(0) >= 0) throw outside(name);
         Path file = top.resolve(parts[1]);
-        if (!file.startsWith(top) || !Path.of(parts[1]).normalize().equals(Path.of(parts[1]))
+        if (!file.startsWith(top)
+                || !Path.of(parts[1]).normalize().equals(Path.of(parts[1]))
                 || Path.of(parts[1]).startsWith("..")) {
             throw outside(name);
         }
@@ -227,8 +253,8 @@ final class StateFiles {
     private static void applyAttributes(Entry entry, Path file) throws IOException {
         if (Files.isSymbolicLink(file)) return;
         Files.setLastModifiedTime(file, FileTime.fromMillis(entry.modifiedMillis()));
-        Files.setAttribute(file, "unix:mode",
-                (entry.mode() & PERMISSIONS) | (entry.type() == Type.DIRECTORY ? OWNER_ONLY : 0));
+        Files.setAttribute(
+                file, "unix:mode", (entry.mode() & PERMISSIONS) | (entry.type() == Type.DIRECTORY ? OWNER_ONLY : 0));
         if (Files.getAttribute(file, "unix:uid").equals(0) && entry.uid() != 0) {
             Files.setAttribute(file, "unix:gid", entry.gid());
             Files.setAttribute(file, "unix:uid", entry.uid());

@@ -44,8 +44,13 @@ public final class BallastWriter {
     private @Nullable RecordedStore client;
     private String process = "";
 
-    private BallastWriter(BallastWorkload ballast, SystemUnderTest system, Supplier<RecordedStore> connect,
-            ProcessIds ids, long pauseMillis, ShapeDraw shapes) {
+    private BallastWriter(
+            BallastWorkload ballast,
+            SystemUnderTest system,
+            Supplier<RecordedStore> connect,
+            ProcessIds ids,
+            long pauseMillis,
+            ShapeDraw shapes) {
         this.shapes = shapes;
         this.ballast = ballast;
         this.system = system;
@@ -55,18 +60,25 @@ public final class BallastWriter {
     }
 
     /** An existing cluster gets no more requests per second than the scenario's load sends. */
-    public static void write(BallastWorkload ballast, Scenario scenario, SystemUnderTest system, Recorder recorder,
-            ProcessIds ids) {
+    public static void write(
+            BallastWorkload ballast, Scenario scenario, SystemUnderTest system, Recorder recorder, ProcessIds ids) {
         int count = Math.min(WRITERS_MAX, scenario.concurrency());
-        long pauseMillis = scenario.cluster().target().endpoints().isEmpty() ? 0
+        long pauseMillis = scenario.cluster().target().endpoints().isEmpty()
+                ? 0
                 : (long) Math.ceil(1_000.0 * count / scenario.rate());
         // So many keys meet every form, whatever the seed. The ballast has its own size of values.
         Shapes sent = RunShapes.of(scenario, system.capability(Shapes.class).orElse(Shapes.NONE));
         var shapes = new ShapeDraw(new Shapes(sent.kinds(), 0, sent.keyBytes()), new SplittableRandom(0));
         Concurrently.Task writer = first -> {
             String node = system.nodes().get(first % system.nodes().size());
-            new BallastWriter(ballast, system, () -> new RecordedStore(recorder, system.connect(node, TIMEOUT), node),
-                    ids, pauseMillis, shapes).writeKeys(first, count);
+            new BallastWriter(
+                            ballast,
+                            system,
+                            () -> new RecordedStore(recorder, system.connect(node, TIMEOUT), node),
+                            ids,
+                            pauseMillis,
+                            shapes)
+                    .writeKeys(first, count);
         };
         try {
             Concurrently.run("ballast", count, writer);
@@ -80,10 +92,13 @@ public final class BallastWriter {
         Deadline deadline = Deadline.after(ballast.within());
         Map<Integer, Action> repeats = new HashMap<>(); // By the step that changes their key.
         try {
-            for (int i = 0; first + i * stride < ballast.keys() && abandoned.size() < ERRORS_MAX
-                    && !deadline.hasPassed(); i++) {
+            for (int i = 0;
+                    first + i * stride < ballast.keys() && abandoned.size() < ERRORS_MAX && !deadline.hasPassed();
+                    i++) {
                 Action original = put(first + i * stride, 0);
-                if (shapes.draws(Shape.REPEATED_VALUES) && (first + i) % REPEATED_ONE_IN == 0) repeats.put(2 * i + 1, original);
+                if (shapes.draws(Shape.REPEATED_VALUES) && (first + i) % REPEATED_ONE_IN == 0) {
+                    repeats.put(2 * i + 1, original);
+                }
                 int earlier = first + i / 2 * stride;
                 // Of eight earlier keys, two are overwritten, two deleted, and one is deleted and written again.
                 if (Set.of(3, 7, 11).contains(i % 16) && system.answers(F.DELETE)) {
@@ -103,7 +118,8 @@ public final class BallastWriter {
     private Action put(int key, int version) throws InterruptedException {
         long number = 2L * key + version;
         var value = new StringBuilder("b" + number);
-        new SplittableRandom(number).ints(Math.max(0, ballast.valueBytes() - value.length()), 'a', 'z' + 1)
+        new SplittableRandom(number)
+                .ints(Math.max(0, ballast.valueBytes() - value.length()), 'a', 'z' + 1)
                 .forEach(value::appendCodePoint);
         Action write = shapes.shaped(new Action.Write(ballast.key(key), value.toString()), ballast, false);
         send(key, write);
@@ -118,7 +134,8 @@ public final class BallastWriter {
             client.keepSession();
             process = ids.next();
         }
-        Outcome<Answer> outcome = client.perform(process, Operation.request(request)).join();
+        Outcome<Answer> outcome =
+                client.perform(process, Operation.request(request)).join();
         if (outcome.success().isEmpty()) {
             abandoned.add(key);
             hangUp();

@@ -62,8 +62,12 @@ public final class IdleConnections implements AutoCloseable {
         }
 
         void send(Action request) {
-            broken = broken || store.lostSession()
-                    || store.perform(process, Operation.request(request)).join().success().isEmpty();
+            broken = broken
+                    || store.lostSession()
+                    || store.perform(process, Operation.request(request))
+                            .join()
+                            .success()
+                            .isEmpty();
         }
     }
 }

@@ -19,6 +19,7 @@ public final class LastingLease implements AutoCloseable {
     private static final long IDS_FROM = 500_000;
     /** It outlasts most outages, and ends while the final reads still wait for leases. */
     private static final int TTL_SECONDS_MIN = 8;
+
     private static final long RENEW_MILLIS = 500;
 
     private final LeaseWorkload workload;
@@ -32,18 +33,21 @@ public final class LastingLease implements AutoCloseable {
         this.workload = workload;
         this.nodes = nodes;
         this.client = client;
-        holder = CompletableFuture.runAsync(() -> {
-            long id = IDS_FROM;
-            do {
-                hold(id++);
-            } while (goesOn());
-        }, task -> Daemons.start("lasting-lease", task));
+        holder = CompletableFuture.runAsync(
+                () -> {
+                    long id = IDS_FROM;
+                    do {
+                        hold(id++);
+                    } while (goesOn());
+                },
+                task -> Daemons.start("lasting-lease", task));
     }
 
     /** Its key is under the prefix of the workload, whose clients read it all the time. */
     private void hold(long id) {
         String prefix = workload.prefix() + id + "/";
-        if (send(new LeaseAction.Grant(id, Math.max(TTL_SECONDS_MIN, workload.ttlSeconds()))).isEmpty()
+        if (send(new LeaseAction.Grant(id, Math.max(TTL_SECONDS_MIN, workload.ttlSeconds())))
+                        .isEmpty()
                 || send(new LeaseAction.Put(id, prefix + 0, "v" + id)).isEmpty()) {
             return;
         }
@@ -55,7 +59,8 @@ public final class LastingLease implements AutoCloseable {
     }
 
     private Optional<Action> send(Action request) {
-        return client.attempt(nodes.get(turn++ % nodes.size()), Operation.request(request)).map(Answer::told);
+        return client.attempt(nodes.get(turn++ % nodes.size()), Operation.request(request))
+                .map(Answer::told);
     }
 
     private boolean goesOn() {

@@ -32,19 +32,24 @@ public final class UnansweredRequests {
     private static final int OUTAGES_MAX = 10;
     private static final long REST_MILLIS = 250;
     /** A store has no reason to refuse these for ever. It may refuse others, such as a second insert of a row. */
-    private static final Set<String> REPEATABLE = Set.of(F.READ, F.WRITE, F.DELETE, F.CAS, F.TXN, F.GUARDED_TXN,
-            F.LIST_TXN, F.COUNTER_READ, F.BALANCES);
+    private static final Set<String> REPEATABLE =
+            Set.of(F.READ, F.WRITE, F.DELETE, F.CAS, F.TXN, F.GUARDED_TXN, F.LIST_TXN, F.COUNTER_READ, F.BALANCES);
 
     private final Map<String, Operation> byKey = new LinkedHashMap<>();
 
     synchronized void observe(Operation request, Outcome<Answer> outcome) {
         if (request.asked() instanceof CustomAction) return; // A user's operation may wait for others by design.
-        outcome.success().map(answer -> answer.told().effects()).filter(Effects::isWrite).ifPresent(effects ->
-                (effects.writes().isEmpty() ? effects.keys().stream()
-                        : effects.writes().stream().map(Effects.Write::key)).forEach(byKey::remove));
+        outcome.success()
+                .map(answer -> answer.told().effects())
+                .filter(Effects::isWrite)
+                .ifPresent(effects -> (effects.writes().isEmpty()
+                                ? effects.keys().stream()
+                                : effects.writes().stream().map(Effects.Write::key))
+                        .forEach(byKey::remove));
         outcome.problem().ifPresent(error -> {
             for (String key : request.asked().effects().keys()) {
-                if (byKey.containsKey(key) ? !request.readOnly()
+                if (byKey.containsKey(key)
+                        ? !request.readOnly()
                         : !error.definite() || error.name().equals(VanishingWorkload.ERROR)) {
                     byKey.put(key, request);
                 }
@@ -58,16 +63,21 @@ public final class UnansweredRequests {
         ObjectNode note = JsonNodeFactory.instance.objectNode();
         Set<Operation> answered = new HashSet<>();
         for (Map.Entry<String, Operation> last : byKey.entrySet()) {
-            Optional<ObjectNode> stuck = answered.contains(last.getValue()) ? Optional.empty()
+            Optional<ObjectNode> stuck = answered.contains(last.getValue())
+                    ? Optional.empty()
                     : awaitResponse(last.getValue(), workload.releaseWithin(), system);
             if (stuck.isPresent()) {
-                note.set("stuck", stuck.get().put("key", last.getKey()).put("f", last.getValue().f()));
+                note.set(
+                        "stuck",
+                        stuck.get()
+                                .put("key", last.getKey())
+                                .put("f", last.getValue().f()));
                 break;
             }
             answered.add(last.getValue());
         }
-        recorder.record(Event.RUNNER, null, Event.Type.INFO, StuckKeys.NOTE, note.put("answered", answered.size()),
-                null, null);
+        recorder.record(
+                Event.RUNNER, null, Event.Type.INFO, StuckKeys.NOTE, note.put("answered", answered.size()), null, null);
     }
 
     /** Returns the failed attempts if there is no response. They count only while their nodes write another key. */
@@ -92,8 +102,11 @@ public final class UnansweredRequests {
                 sinceNanos = System.nanoTime();
             }
             if (outages == OUTAGES_MAX || (millis >= bound.toMillis() && attempts >= Math.max(3, nodes.size()))) {
-                return Optional.of(JsonNodeFactory.instance.objectNode().put("attempts", attempts)
-                        .put("millis", millis).put("error", error.get().name()));
+                return Optional.of(JsonNodeFactory.instance
+                        .objectNode()
+                        .put("attempts", attempts)
+                        .put("millis", millis)
+                        .put("error", error.get().name()));
             }
             Thread.sleep(REST_MILLIS);
         }

@@ -53,9 +53,11 @@ public final class VanishingClients {
 
     private synchronized OptionalLong abortAfterNanos(Operation request) {
         Long latency = latencyNanos.get(request.f());
-        return latency == null || System.nanoTime() - dueNanos < 0
-                || (request.readOnly() && random.nextInt(READS_ONE_IN) > 0)
-                ? OptionalLong.empty() : OptionalLong.of(random.nextLong(latency + 1));
+        return latency == null
+                        || System.nanoTime() - dueNanos < 0
+                        || (request.readOnly() && random.nextInt(READS_ONE_IN) > 0)
+                ? OptionalLong.empty()
+                : OptionalLong.of(random.nextLong(latency + 1));
     }
 
     private synchronized boolean takeTurn() {
@@ -85,10 +87,11 @@ public final class VanishingClients {
                     return CompletableFuture.completedFuture(error(true));
                 } else if (isOfData(request.asked())) {
                     long number = ended;
-                    abortAfterNanos(request).ifPresent(delay -> Daemons.start("vanishing", () -> {
-                        LockSupport.parkNanos(delay);
-                        vanishDuring(number);
-                    }));
+                    abortAfterNanos(request)
+                            .ifPresent(delay -> Daemons.start("vanishing", () -> {
+                                LockSupport.parkNanos(delay);
+                                vanishDuring(number);
+                            }));
                 }
             }
             long startNanos = System.nanoTime();

@@ -54,6 +54,7 @@ public final class CommandLauncher implements AutoCloseable {
     private final Map<String, String> environment;
     /** An {@code anytime_} command runs beside the drivers, and its requests must not be taken for theirs. */
     private final Map<String, String> directEnvironment;
+
     private final AtomicInteger runningDrivers = new AtomicInteger();
     private final AtomicBoolean hasReached = new AtomicBoolean();
     private final ExecutorService threads = Executors.newCachedThreadPool(Daemons.named("test-command"));
@@ -62,22 +63,31 @@ public final class CommandLauncher implements AutoCloseable {
     private volatile boolean killed;
 
     /** Creates the working directory. The type of each event that it records goes to {@code progress}. */
-    public CommandLauncher(TestCommandsWorkload workload, Path run, CommandAccess cluster, Recorder recorder,
-            ProcessIds ids, Consumer<Event.Type> progress) throws IOException {
+    public CommandLauncher(
+            TestCommandsWorkload workload,
+            Path run,
+            CommandAccess cluster,
+            Recorder recorder,
+            ProcessIds ids,
+            Consumer<Event.Type> progress)
+            throws IOException {
         this.workload = workload;
         this.run = run.toAbsolutePath();
         this.recorder = recorder;
         this.ids = ids;
         this.progress = progress;
-        List<InetSocketAddress> addresses = cluster.nodes().stream().map(cluster::entrance).toList();
+        List<InetSocketAddress> addresses =
+                cluster.nodes().stream().map(cluster::entrance).toList();
         directEnvironment = environment(cluster, addresses);
         if (!cluster.isExisting() || addresses.stream().allMatch(CommandRelay::isLoopback)) {
             for (InetSocketAddress address : addresses) {
                 relays.add(new CommandRelay(address, this::responded));
             }
         }
-        environment = relays.isEmpty() ? directEnvironment
-                : environment(cluster, relays.stream().map(CommandRelay::address).toList());
+        environment = relays.isEmpty()
+                ? directEnvironment
+                : environment(
+                        cluster, relays.stream().map(CommandRelay::address).toList());
         noteTraffic(false);
     }
 
@@ -88,9 +98,17 @@ public final class CommandLauncher implements AutoCloseable {
     }
 
     private void noteTraffic(boolean hasResponse) {
-        recorder.record(Event.RUNNER, null, Event.Type.INFO, TestCommandsCheck.TRAFFIC,
-                JsonNodeFactory.instance.objectNode().put(TestCommandsCheck.RELAYED, !relays.isEmpty())
-                        .put(TestCommandsCheck.RESPONDED, hasResponse), null, null);
+        recorder.record(
+                Event.RUNNER,
+                null,
+                Event.Type.INFO,
+                TestCommandsCheck.TRAFFIC,
+                JsonNodeFactory.instance
+                        .objectNode()
+                        .put(TestCommandsCheck.RELAYED, !relays.isEmpty())
+                        .put(TestCommandsCheck.RESPONDED, hasResponse),
+                null,
+                null);
     }
 
     private Map<String, String> environment(CommandAccess cluster, List<InetSocketAddress> addresses)
@@ -98,11 +116,15 @@ public final class CommandLauncher implements AutoCloseable {
         List<String> data = new ArrayList<>();
         Optional<DataFiles> files = cluster.capabilities().find(DataFiles.class);
         for (String node : cluster.nodes()) {
-            if (files.isPresent()) data.add(files.get().data(node).toAbsolutePath().toString());
+            if (files.isPresent()) {
+                data.add(files.get().data(node).toAbsolutePath().toString());
+            }
         }
         Map<String, String> values = Map.of(
-                "endpoints", addresses.stream().map(each -> host(each) + ":" + each.getPort())
-                        .collect(Collectors.joining(",")),
+                "endpoints",
+                        addresses.stream()
+                                .map(each -> host(each) + ":" + each.getPort())
+                                .collect(Collectors.joining(",")),
                 "host", host(addresses.get(0)),
                 "port", Integer.toString(addresses.get(0).getPort()),
                 "prefix", cluster.commandPrefix(),
@@ -116,13 +138,19 @@ public final class CommandLauncher implements AutoCloseable {
     }
 
     private static String host(InetSocketAddress address) {
-        return address.isUnresolved() ? address.getHostString() : address.getAddress().getHostAddress();
+        return address.isUnresolved()
+                ? address.getHostString()
+                : address.getAddress().getHostAddress();
     }
 
     /** Starts a command. The result says whether it has succeeded, and comes soon after its timeout at the latest. */
     synchronized CompletableFuture<Boolean> start(String command) {
         started++;
-        String log = String.format(Locale.ROOT, "%s%04d-%." + NAME_LENGTH_MAX + "s.log", workload.prefix(), started,
+        String log = String.format(
+                Locale.ROOT,
+                "%s%04d-%." + NAME_LENGTH_MAX + "s.log",
+                workload.prefix(),
+                started,
                 command.replaceAll("[^\\w.-]", "_"));
         var action = new CustomAction(workload.kind(), command, log, false, JsonNodeFactory.instance.nullNode(), null);
         return CompletableFuture.supplyAsync(() -> perform(action), threads);
@@ -136,7 +164,8 @@ public final class CommandLauncher implements AutoCloseable {
     private boolean perform(CustomAction action) {
         String process = ids.next();
         Path log = run.resolve(action.key());
-        progress.accept(recorder.record(process, null, Event.Type.INVOKE, action.f(), action, null, null).type());
+        progress.accept(recorder.record(process, null, Event.Type.INVOKE, action.f(), action, null, null)
+                .type());
         int drivers = CommandRole.isDriver(action.name()) ? 1 : 0;
         runningDrivers.addAndGet(drivers);
         Optional<Integer> status = execute(action.name(), log);
@@ -144,11 +173,26 @@ public final class CommandLauncher implements AutoCloseable {
         Event end;
         if (status.isEmpty()) {
             killed = true;
-            end = recorder.recordError(process, null, Event.Type.INFO, action.f(), action, "timeout", "was killed "
-                    + (closed.isDone() ? "when the run ended" : "after " + Quantities.duration(workload.timeout())));
+            end = recorder.recordError(
+                    process,
+                    null,
+                    Event.Type.INFO,
+                    action.f(),
+                    action,
+                    "timeout",
+                    "was killed "
+                            + (closed.isDone()
+                                    ? "when the run ended"
+                                    : "after " + Quantities.duration(workload.timeout())));
         } else if (status.get() != 0) {
-            end = recorder.recordError(process, null, Event.Type.INFO, action.f(), action,
-                    TestCommandsCheck.NONZERO_EXIT, "exited with status " + status.get()
+            end = recorder.recordError(
+                    process,
+                    null,
+                    Event.Type.INFO,
+                    action.f(),
+                    action,
+                    TestCommandsCheck.NONZERO_EXIT,
+                    "exited with status " + status.get()
                             + (log.toFile().length() == 0 ? "" : ": " + LastError.of(log)));
         } else {
             end = recorder.record(process, null, Event.Type.OK, action.f(), action.answered(0), null, null);
@@ -159,14 +203,18 @@ public final class CommandLauncher implements AutoCloseable {
 
     /** Returns the exit status, or nothing if the command had to be killed. None of its children outlives it. */
     private Optional<Integer> execute(String command, Path log) {
-        ProcessBuilder builder = new ProcessBuilder(workload.directory().resolve(command).toString())
-                .directory(run.resolve(WORK).toFile()).redirectErrorStream(true).redirectOutput(Artifacts.outputTo(log));
+        ProcessBuilder builder = new ProcessBuilder(
+                        workload.directory().resolve(command).toString())
+                .directory(run.resolve(WORK).toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(Artifacts.outputTo(log));
         builder.environment().putAll(CommandRole.ANYTIME.includes(command) ? directEnvironment : environment);
         try {
             Files.createDirectories(run.resolve(WORK)); // An earlier command may have removed it.
             TiedProcess process = AssertionCollector.start(builder, log, TiedProcess::start);
             CompletableFuture.anyOf(Daemons.exitStatus(process.root()), closed)
-                    .completeOnTimeout("", workload.timeout().toMillis(), TimeUnit.MILLISECONDS).join();
+                    .completeOnTimeout("", workload.timeout().toMillis(), TimeUnit.MILLISECONDS)
+                    .join();
             boolean ended = !process.root().isAlive();
             process.end();
             return ended ? Optional.of(process.root().exitValue()) : Optional.empty();

@@ -29,8 +29,8 @@ final class CommandRelay implements AutoCloseable {
     CommandRelay(InetSocketAddress node, Runnable responded) throws IOException {
         this.node = node;
         this.responded = responded;
-        listener = new ServerSocket(0, BACKLOG,
-                isLoopback(node) ? node.getAddress() : InetAddress.getLoopbackAddress());
+        listener =
+                new ServerSocket(0, BACKLOG, isLoopback(node) ? node.getAddress() : InetAddress.getLoopbackAddress());
         Daemons.start("command-relay", this::accept);
     }
 

@@ -51,7 +51,9 @@ final class CommandSchedule {
 
     /** Returns a command that may start beside those that are running. */
     Optional<String> next(Collection<String> running) {
-        List<String> driving = running.stream().filter(command -> !CommandRole.ANYTIME.includes(command)).toList();
+        List<String> driving = running.stream()
+                .filter(command -> !CommandRole.ANYTIME.includes(command))
+                .toList();
         boolean hasRoom = driving.size() < parallel && driving.stream().allMatch(CommandRole.PARALLEL_DRIVER::includes);
         return drivers.takeIf(next -> driving.isEmpty() || (hasRoom && CommandRole.PARALLEL_DRIVER.includes(next)))
                 .or(() -> anytime.takeIf(next -> running.size() == driving.size()));

@@ -18,6 +18,7 @@ public final class TestComposer implements AutoCloseable {
     private static final long POLL_MILLIS = 10;
     /** Each start costs a process and a log, so the rate of a scenario counts only up to this many a second. */
     private static final double RATE_MAX = 20;
+
     private static final Duration RESUMED = Duration.ofSeconds(1);
 
     private final TestTemplate template;

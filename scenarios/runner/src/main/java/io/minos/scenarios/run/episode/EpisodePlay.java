@@ -101,12 +101,15 @@ public final class EpisodePlay {
     }
 
     private void chooseNode() throws Missed {
-        require(scheduler.until(TARGET_WITHIN, QUERY_MILLIS, () -> {
-            leaders = stage.cluster().leadingNodes();
-            leader = leaders.stream().findFirst();
-            return leader.isPresent() || !episode.node().needsLeader();
-        }), "no node was the leader");
-        List<String> tier = stage.tierOf(episode.node().named().findFirst().or(() -> leader).orElse(""));
+        require(
+                scheduler.until(TARGET_WITHIN, QUERY_MILLIS, () -> {
+                    leaders = stage.cluster().leadingNodes();
+                    leader = leaders.stream().findFirst();
+                    return leader.isPresent() || !episode.node().needsLeader();
+                }),
+                "no node was the leader");
+        List<String> tier =
+                stage.tierOf(episode.node().named().findFirst().or(() -> leader).orElse(""));
         try {
             node = episode.node().chooseAmong(tier, leaders, random).get(0);
             if (leaders.contains(node)) leader = Optional.of(node);
@@ -121,14 +124,19 @@ public final class EpisodePlay {
         if (step instanceof EpisodeStep.Inject inject) {
             ScheduledFault fault = inject(inject.fault());
             // A planned restart starts its nodes whatever other faults do to them, so none may come meanwhile.
-            if (fault.kind().needs().contains(Capability.RESTARTS) && !inject.fault().stopsAtOnce()) {
+            if (fault.kind().needs().contains(Capability.RESTARTS)
+                    && !inject.fault().stopsAtOnce()) {
                 scheduler.until(FaultScheduler.HEALED_WITHIN, POLL_MILLIS, fault::isInjected);
             } else if (sign.isEmpty()) {
                 settle(fault::isInjected);
             }
         } else if (step instanceof EpisodeStep.Heal heal) {
-            List<ScheduledFault> due = heal.kind().map(kind -> faults.stream()
-                    .filter(fault -> fault.kind() == kind && !fault.isReleased()).limit(1).toList()).orElse(faults);
+            List<ScheduledFault> due = heal.kind()
+                    .map(kind -> faults.stream()
+                            .filter(fault -> fault.kind() == kind && !fault.isReleased())
+                            .limit(1)
+                            .toList())
+                    .orElse(faults);
             due.forEach(ScheduledFault::release);
             if (sign.isEmpty() && heal.kind().isEmpty()) {
                 healAll();
@@ -141,7 +149,9 @@ public final class EpisodePlay {
         } else if (step instanceof EpisodeStep.Writes writes) {
             long goal = stage.clients().writes() + writes.count();
             stage.clients().pace(OptionalDouble.of(RATE_PER_WRITE * writes.count()));
-            boolean done = scheduler.until(writes.within(), POLL_MILLIS,
+            boolean done = scheduler.until(
+                    writes.within(),
+                    POLL_MILLIS,
                     () -> shown.getAsBoolean() || stage.clients().writes() >= goal);
             stage.clients().pace(pace);
             require(done || episode.optional(), "fewer than " + writes.count() + " writes were acknowledged in time");
@@ -164,10 +174,19 @@ public final class EpisodePlay {
             require(!nodes(target).isEmpty(), node + " has no peer");
             target = new Target.Named(nodes(target));
         }
-        var spec = new FaultSpec(written.kind(), target, written.parameters(),
-                new Trigger.When(new Moment.InEpisode(state), written.trigger()), written.duration(), episode.optional());
-        require(scheduler.until(episode.optional() ? OPTIONAL_TARGET_WITHIN : TARGET_WITHIN, QUERY_MILLIS,
-                () -> scheduler.hasTarget(spec)), spec.kind().text() + " found no target that runs and is free of such faults");
+        var spec = new FaultSpec(
+                written.kind(),
+                target,
+                written.parameters(),
+                new Trigger.When(new Moment.InEpisode(state), written.trigger()),
+                written.duration(),
+                episode.optional());
+        require(
+                scheduler.until(
+                        episode.optional() ? OPTIONAL_TARGET_WITHIN : TARGET_WITHIN,
+                        QUERY_MILLIS,
+                        () -> scheduler.hasTarget(spec)),
+                spec.kind().text() + " found no target that runs and is free of such faults");
         state = "";
         faults.add(stage.begin(spec));
         return faults.get(faults.size() - 1);
@@ -175,11 +194,14 @@ public final class EpisodePlay {
 
     private boolean pad(EpisodeStep.Padding padding, BooleanSupplier shown) {
         String through = Stream.concat(leader.stream(), stage.cluster().nodes().stream())
-                .filter(one -> stage.cluster().nodes().contains(one) && !isAway(one)).findFirst()
+                .filter(one -> stage.cluster().nodes().contains(one) && !isAway(one))
+                .findFirst()
                 .orElse(stage.cluster().nodes().get(0));
         var left = new AtomicLong(padding.bytes());
         try {
-            return scheduler.until(padding.within(), POLL_MILLIS,
+            return scheduler.until(
+                    padding.within(),
+                    POLL_MILLIS,
                     () -> left.addAndGet(-stage.clients().pad(through)) <= 0 || shown.getAsBoolean());
         } finally {
             stage.clients().endPadding();
@@ -191,17 +213,25 @@ public final class EpisodePlay {
         List<String> among = nodes(step.among());
         var situation = new StateSensors.Situation(faults, leader, leaders, stage.tierOf(leader.orElse(node)));
         int before = signs.size();
-        try (Sensor sensor = stage.sensors().of(step, among, situation)
+        try (Sensor sensor = stage.sensors()
+                .of(step, among, situation)
                 .orElseThrow(() -> new Missed("this store has no sign for " + step.state()))) {
             BooleanSupplier shown = () -> {
                 if (signs.size() == before) {
-                    sensor.look().ifPresent(sign -> sign.node().filter(among::contains).ifPresent(at -> signs.add(
-                            new PlayedEpisode.Sighting(step.state(), at, sign.detail(), stage.historyNanos().getAsLong()))));
+                    sensor.look()
+                            .ifPresent(sign -> sign.node()
+                                    .filter(among::contains)
+                                    .ifPresent(at -> signs.add(new PlayedEpisode.Sighting(
+                                            step.state(),
+                                            at,
+                                            sign.detail(),
+                                            stage.historyNanos().getAsLong()))));
                 }
                 return signs.size() > before;
             };
             perform(cause, Optional.of(shown));
-            require(scheduler.until(step.within(), POLL_MILLIS, shown),
+            require(
+                    scheduler.until(step.within(), POLL_MILLIS, shown),
                     "no sign of " + step.state() + " came within " + Quantities.duration(step.within()));
         }
         node = signs.get(before).node();
@@ -217,9 +247,14 @@ public final class EpisodePlay {
     private List<String> nodes(Target role) {
         List<String> tier = stage.tierOf(node);
         if (role.equals(Episode.NODE)) return List.of(node);
-        return role instanceof Target.All ? tier : tier.stream().filter(other -> !other.equals(node))
-                .sorted(Comparator.comparing(this::isAway).thenComparing(other -> !leader.equals(Optional.of(other))))
-                .limit(role.equals(Episode.PEER) ? 1 : tier.size()).toList();
+        return role instanceof Target.All
+                ? tier
+                : tier.stream()
+                        .filter(other -> !other.equals(node))
+                        .sorted(Comparator.comparing(this::isAway)
+                                .thenComparing(other -> !leader.equals(Optional.of(other))))
+                        .limit(role.equals(Episode.PEER) ? 1 : tier.size())
+                        .toList();
     }
 
     private boolean isAway(String one) {

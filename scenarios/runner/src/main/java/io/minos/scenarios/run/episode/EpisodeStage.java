@@ -14,15 +14,20 @@ import java.util.List;
 import java.util.function.LongSupplier;
 
 /** The running cluster on which episodes and storms are played. */
-public record EpisodeStage(ClusterLifecycle cluster, ClusterState state, FaultScheduler scheduler, StateSensors sensors,
-        EpisodeClients clients, LongSupplier historyNanos) {
+public record EpisodeStage(
+        ClusterLifecycle cluster,
+        ClusterState state,
+        FaultScheduler scheduler,
+        StateSensors sensors,
+        EpisodeClients clients,
+        LongSupplier historyNanos) {
     /** A read has reached its node by then, ahead of the messages that the heal lets through. */
     private static final Duration HEAD_START = Duration.ofMillis(3);
 
     /** Begins a fault. A node that it takes away is read as it returns, when its state is the most likely to be stale. */
     public ScheduledFault begin(FaultSpec fault) {
-        boolean isOutage = fault.kind().definition().drawRule().stream()
-                .allMatch(rule -> rule.role() == DrawRule.Role.OUTAGE);
+        boolean isOutage =
+                fault.kind().definition().drawRule().stream().allMatch(rule -> rule.role() == DrawRule.Role.OUTAGE);
         List<String> away = isOutage ? fault.target().named().toList() : List.of();
         return scheduler.begin(fault, clients::writes, () -> {
             away.forEach(clients::readAt);
@@ -31,7 +36,8 @@ public record EpisodeStage(ClusterLifecycle cluster, ClusterState state, FaultSc
     }
 
     public List<String> backends() {
-        return cluster.capability(NodeInspection.class).map(nodes -> nodes.capabilities().nodes().backends())
+        return cluster.capability(NodeInspection.class)
+                .map(nodes -> nodes.capabilities().nodes().backends())
                 .orElse(List.of());
     }
 

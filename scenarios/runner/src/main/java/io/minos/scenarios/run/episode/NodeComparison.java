@@ -48,10 +48,13 @@ public final class NodeComparison {
     /** Returns whether the nodes can be compared, and have to agree under all of the scenario's faults. */
     static boolean applies(Scenario scenario, SystemUnderTest system) {
         String check = new Convergence().name();
-        return system.nodes().size() > 1 && system.answers(F.READ) && !system.notJudged().contains(check)
+        return system.nodes().size() > 1
+                && system.answers(F.READ)
+                && !system.notJudged().contains(check)
                 && system.answers(new Operation.FinalRead(SystemUnderTest.OWN_PREFIX, true))
                 && (scenario.checks().isEmpty() || scenario.checks().contains(check))
-                && scenario.allFaults().stream().flatMap(fault -> fault.kindsToCover().stream())
+                && scenario.allFaults().stream()
+                        .flatMap(fault -> fault.kindsToCover().stream())
                         .allMatch(kind -> scenario.promises().covers(kind.text()));
     }
 
@@ -63,7 +66,8 @@ public final class NodeComparison {
             waited = Duration.ofNanos(scheduler.nanos() - startNanos);
             difference = "";
             unsettled.removeIf(this::agreeOn);
-            if (linearizable && !difference.isEmpty()
+            if (linearizable
+                    && !difference.isEmpty()
                     && unsettled.stream().anyMatch(prefix -> LastingDifference.isShown(nodes, prefix, ask::apply))) {
                 break;
             }

@@ -33,6 +33,7 @@ import java.util.function.IntConsumer;
 public final class SteeredClients implements EpisodeClients, AutoCloseable {
     /** No workload reads or watches this key. */
     private static final String PADDED = "minos/padding";
+
     private static final int PADDING_BYTES_MIN = 64;
     private static final int PADDING_BYTES_MAX = 512 << 10;
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
@@ -47,11 +48,12 @@ public final class SteeredClients implements EpisodeClients, AutoCloseable {
     private final Set<String> written = ConcurrentHashMap.newKeySet();
     private final Map<String, Store> connections = new ConcurrentHashMap<>();
     private volatile OptionalDouble pace = OptionalDouble.empty();
-    private volatile IntConsumer spotReads = node -> { };
+    private volatile IntConsumer spotReads = node -> {};
     private volatile OptionalLong failingSinceNanos = OptionalLong.empty();
     private String padding = "";
     /** The writes of padding that were sent since the last {@link #endPadding}, and those that were acknowledged. */
     private long paddingSent;
+
     private long paddingAcknowledged;
 
     public SteeredClients(Scenario scenario, SystemUnderTest system, ProbeClient probes, Recorder recorder) {
@@ -59,13 +61,16 @@ public final class SteeredClients implements EpisodeClients, AutoCloseable {
         this.recorder = recorder;
         this.system = system;
         this.probes = probes;
-        registers = scenario.workloads(RegisterWorkload.class).map(RegisterWorkload::prefix).toList();
+        registers = scenario.workloads(RegisterWorkload.class)
+                .map(RegisterWorkload::prefix)
+                .toList();
     }
 
     public void acknowledged(Action request) {
         if (request.readOnly()) return;
         writes.incrementAndGet();
-        if (written.size() < KEYS_READ_BACK && request instanceof Action.OfKey one
+        if (written.size() < KEYS_READ_BACK
+                && request instanceof Action.OfKey one
                 && registers.stream().anyMatch(one.key()::startsWith)) {
             written.add(one.key());
         }
@@ -78,7 +83,9 @@ public final class SteeredClients implements EpisodeClients, AutoCloseable {
 
     @Override
     public void readAt(String node) {
-        if (!isMeasured() && system.nodes().contains(node)) spotReads.accept(system.nodes().indexOf(node));
+        if (!isMeasured() && system.nodes().contains(node)) {
+            spotReads.accept(system.nodes().indexOf(node));
+        }
     }
 
     @Override
@@ -118,14 +125,16 @@ public final class SteeredClients implements EpisodeClients, AutoCloseable {
     @Override
     public synchronized int pad(String node) {
         if (padding.isEmpty()) {
-            int accepted = system.capability(Shapes.class).map(Shapes::valueBytes).orElse(0);
+            int accepted =
+                    system.capability(Shapes.class).map(Shapes::valueBytes).orElse(0);
             padding = new SplittableRandom(0)
                     .ints(Math.max(PADDING_BYTES_MIN, Math.min(PADDING_BYTES_MAX, accepted)), 'a', 'z' + 1)
-                    .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append).toString();
+                    .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
+                    .toString();
         }
         boolean makesRevision = !system.answers(F.ALARMS);
-        Operation request = Operation.request(makesRevision ? new Action.Write(PADDED, padding)
-                : new Action.Cas(PADDED, "never", padding));
+        Operation request = Operation.request(
+                makesRevision ? new Action.Write(PADDED, padding) : new Action.Cas(PADDED, "never", padding));
         if (system.answers(request)) {
             if (makesRevision && paddingSent++ == 0) record(Padding.BEGINS, Padding.beginning(PADDED));
             if (ask(node, request).isPresent()) {
@@ -147,7 +156,10 @@ public final class SteeredClients implements EpisodeClients, AutoCloseable {
     }
 
     private Optional<Answer> ask(String node, Operation request) {
-        return connections.computeIfAbsent(node, to -> system.connectDirectly(to, TIMEOUT)).perform(request).join()
+        return connections
+                .computeIfAbsent(node, to -> system.connectDirectly(to, TIMEOUT))
+                .perform(request)
+                .join()
                 .success();
     }
 
@@ -171,7 +183,8 @@ public final class SteeredClients implements EpisodeClients, AutoCloseable {
     public void readBack(String node) {
         close();
         for (String key : List.copyOf(written)) {
-            if (probes.askDirectly(node, Operation.request(new Action.Read(key))).isEmpty()) break;
+            if (probes.askDirectly(node, Operation.request(new Action.Read(key)))
+                    .isEmpty()) break;
         }
         written.clear();
         probes.hangUp();

@@ -30,6 +30,7 @@ import java.util.function.Supplier;
 public final class EtcdFinalRequests {
     /** These peer URLs are for learners that never start. */
     private static final String LEARNER_URL = "http://127.0.0.1:1";
+
     private static final String SECOND_LEARNER_URL = "http://127.0.0.1:2";
     /** etcd takes no change of members before each of them has been connected for five seconds. */
     private static final Duration HEALTHY_WITHIN = Duration.ofSeconds(20);
@@ -56,7 +57,9 @@ public final class EtcdFinalRequests {
 
     /** Sends new audits to each node that has recovered, by the way clients go, where users have their certificates. */
     public void audit(Supplier<List<Audit>> audits) throws InterruptedException {
-        for (String node : system.nodes().stream().filter(node -> !recovery.down().contains(node)).toList()) {
+        for (String node : system.nodes().stream()
+                .filter(node -> !recovery.down().contains(node))
+                .toList()) {
             for (Audit audit : audits.get()) {
                 var store = client.connect(node);
                 try {
@@ -72,7 +75,9 @@ public final class EtcdFinalRequests {
     private void perform(Audit audit, RecordedStore store) throws InterruptedException {
         long deadline = System.nanoTime() + ProbeClient.READ_WITHIN.toNanos();
         while (audit.pending().isPresent() && System.nanoTime() - deadline < 0) {
-            if (LoadPlan.advance(audit, store.perform(client.nextProcess(), audit.pending().get()).join())) {
+            if (LoadPlan.advance(
+                    audit,
+                    store.perform(client.nextProcess(), audit.pending().get()).join())) {
                 deadline = System.nanoTime() + ProbeClient.READ_WITHIN.toNanos();
             } else {
                 Thread.sleep(ProbeClient.REST_MILLIS);
@@ -97,7 +102,8 @@ public final class EtcdFinalRequests {
         for (String node : system.nodes()) {
             for (String space : spaces) {
                 while (client.askDirectly(node, FinalReads.ofKeySpace(space)).isEmpty()
-                        && !recovery.down().contains(node) && !deadline.hasPassed()) {
+                        && !recovery.down().contains(node)
+                        && !deadline.hasPassed()) {
                     Thread.sleep(ProbeClient.REST_MILLIS);
                 }
             }
@@ -109,9 +115,13 @@ public final class EtcdFinalRequests {
         for (String node : system.nodes()) {
             client.askDirectly(node, Operation.request(new MaintenanceAction.Status()));
             client.askDirectly(node, Operation.request(new MaintenanceAction.HashKv(0)));
-            client.askDirectly(node, Operation.request(new Administration.MemberList()))
+            client
+                    .askDirectly(node, Operation.request(new Administration.MemberList()))
                     .map(list -> ((Administration.MemberList) list.told()).attributes())
-                    .orElse(List.of()).stream().filter(MemberAttributes::neverStarts).forEach(learner ->
+                    .orElse(List.of())
+                    .stream()
+                    .filter(MemberAttributes::neverStarts)
+                    .forEach(learner ->
                             client.askDirectly(node, Operation.request(new Administration.MemberRemove(learner.id()))));
         }
     }
@@ -136,15 +146,17 @@ public final class EtcdFinalRequests {
             listed(Operation.request(new Administration.MemberList()));
             String remover = nodes.get((turn + 1) % nodes.size());
             added.map(answer -> ((Administration.MemberAdd) answer.told()).id())
-                    .ifPresent(id -> client.askDirectly(remover,
-                            Operation.request(new Administration.MemberRemove(id))));
+                    .ifPresent(
+                            id -> client.askDirectly(remover, Operation.request(new Administration.MemberRemove(id))));
         }
     }
 
     private Optional<Answer> addLearner(String node) {
         Outcome<Answer> added = addLearner(node, LEARNER_URL);
         // etcd derives the id from the URL and the second, and rightly refuses that of the learner that has just left.
-        boolean idIsTaken = added.problem().filter(error -> error.definite() && error.name().equals("members")).isPresent();
+        boolean idIsTaken = added.problem()
+                .filter(error -> error.definite() && error.name().equals("members"))
+                .isPresent();
         return (idIsTaken ? addLearner(node, SECOND_LEARNER_URL) : added).success();
     }
 
@@ -158,7 +170,10 @@ public final class EtcdFinalRequests {
      */
     private void list() throws InterruptedException {
         Deadline deadline = Deadline.after(FinalState.ALIKE_WITHIN);
-        for (Operation list : List.of(Operation.request(new Administration.MemberList()), Operation.request(new Administration.Alarms()), Operation.request(new Administration.Leases()))) {
+        for (Operation list : List.of(
+                Operation.request(new Administration.MemberList()),
+                Operation.request(new Administration.Alarms()),
+                Operation.request(new Administration.Leases()))) {
             while (system.answers(list.f()) && listed(list).size() > 1 && !deadline.hasPassed()) {
                 Thread.sleep(ProbeClient.REST_MILLIS);
             }
@@ -169,7 +184,8 @@ public final class EtcdFinalRequests {
     private Set<Optional<Set<?>>> listed(Operation list) {
         Set<Optional<Set<?>>> answers = new HashSet<>();
         for (String node : system.nodes()) {
-            answers.add(client.askDirectly(node, list).flatMap(answer -> ((Action.Administration) answer.told()).listed()));
+            answers.add(
+                    client.askDirectly(node, list).flatMap(answer -> ((Action.Administration) answer.told()).listed()));
         }
         return answers;
     }

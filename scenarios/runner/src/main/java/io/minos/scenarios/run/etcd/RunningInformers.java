@@ -33,7 +33,8 @@ public final class RunningInformers implements Informers.Driver, AutoCloseable {
     private final Informers informers;
     private volatile @Nullable RuntimeException failure;
 
-    public RunningInformers(int count, SystemUnderTest system, Recorder recorder, ProcessIds ids, RandomGenerator random) {
+    public RunningInformers(
+            int count, SystemUnderTest system, Recorder recorder, ProcessIds ids, RandomGenerator random) {
         this.system = system;
         this.recorder = recorder;
         this.ids = ids;
@@ -42,7 +43,8 @@ public final class RunningInformers implements Informers.Driver, AutoCloseable {
 
     @Override
     public RecordedStore connect(int node) {
-        return connections.computeIfAbsent(system.nodes().get(node % system.nodes().size()),
+        return connections.computeIfAbsent(
+                system.nodes().get(node % system.nodes().size()),
                 name -> new RecordedStore(recorder, system.connect(name, TIMEOUT), name));
     }
 

@@ -19,7 +19,8 @@ public record HeldLogs(Map<Path, Long> bytes) {
     private static final String SUFFIX = ".held";
 
     public static HeldLogs of(HeldNodes nodes) {
-        return new HeldLogs(nodes.names().stream().map(nodes::log)
+        return new HeldLogs(nodes.names().stream()
+                .map(nodes::log)
                 .collect(Collectors.toMap(log -> log, log -> log.toFile().length())));
     }
 
@@ -31,8 +32,10 @@ public record HeldLogs(Map<Path, Long> bytes) {
             if (log.toFile().length() <= size.getValue()) continue;
             try (FileChannel whole = FileChannel.open(log, READ, WRITE)) {
                 try {
-                    Files.copy(Channels.newInputStream(whole.position(size.getValue())),
-                            log.resolveSibling(log.getFileName() + SUFFIX), StandardCopyOption.REPLACE_EXISTING);
+                    Files.copy(
+                            Channels.newInputStream(whole.position(size.getValue())),
+                            log.resolveSibling(log.getFileName() + SUFFIX),
+                            StandardCopyOption.REPLACE_EXISTING);
                 } finally {
                     whole.truncate(size.getValue());
                 }

@@ -41,12 +41,14 @@ public final class Hold implements AutoCloseable {
         this.option = option;
         this.file = directory.resolve(FILE).toAbsolutePath().normalize();
         this.hasParent = hasParent;
-        watcher = Daemons.start("hold", () -> Waits.unlessInterrupted(() -> {
-            while (true) {
-                Thread.sleep(POLL_MILLIS);
-                attend();
-            }
-        }));
+        watcher = Daemons.start(
+                "hold",
+                () -> Waits.unlessInterrupted(() -> {
+                    while (true) {
+                        Thread.sleep(POLL_MILLIS);
+                        attend();
+                    }
+                }));
     }
 
     /** Returns whether a violation would still be held. */
@@ -64,10 +66,14 @@ public final class Hold implements AutoCloseable {
         String enter = hasParent ? "nsenter -t " + ProcessHandle.current().pid() + " -U -n --preserve-credentials" : "";
         long startNanos = System.nanoTime();
         try {
-            Reports.replace(file, notice.lines(option.baseline, enter).stream()
-                    .map(line -> PlainText.line("|" + line).substring(1)).collect(Collectors.joining("\n", "", "\n")));
+            Reports.replace(
+                    file,
+                    notice.lines(option.baseline, enter).stream()
+                            .map(line -> PlainText.line("|" + line).substring(1))
+                            .collect(Collectors.joining("\n", "", "\n")));
             attend();
-            while (Files.exists(file) && option.time().minusNanos(System.nanoTime() - startNanos).toMillis() > 0) {
+            while (Files.exists(file)
+                    && option.time().minusNanos(System.nanoTime() - startNanos).toMillis() > 0) {
                 Thread.sleep(POLL_MILLIS);
             }
         } finally {

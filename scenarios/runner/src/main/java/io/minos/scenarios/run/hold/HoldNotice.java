@@ -41,11 +41,13 @@ public record HoldNotice(Judgement judgement, History history, HeldNodes nodes, 
         lines.add("HELD: " + anomaly.map(Anomaly::summary).orElse(judgement.reason()));
         lines.add("");
         showing.ifPresent(operation -> lines.add(row("request", operation.describe())));
-        anomaly.flatMap(found -> command(found, showing)).ifPresent(command ->
-                lines.add(row("send", enter.isEmpty() ? command : enter + " sh -c " + NextCommands.quoted(command))));
+        anomaly.flatMap(found -> command(found, showing))
+                .ifPresent(command -> lines.add(
+                        row("send", enter.isEmpty() ? command : enter + " sh -c " + NextCommands.quoted(command))));
         lines.add(row("faults", faults()));
         anomaly.map(this::cautions).orElse(List.of()).forEach(caution -> lines.add(row("caution", caution)));
-        report.ifPresent(file -> lines.add(row("report", file.toAbsolutePath().normalize().toString())));
+        report.ifPresent(file ->
+                lines.add(row("report", file.toAbsolutePath().normalize().toString())));
         if (!enter.isEmpty()) lines.add(row("network", "the addresses can be reached only after " + enter));
         lines.addAll(new NodeListing(nodes, enter).lines());
         return lines;
@@ -57,32 +59,46 @@ public record HoldNotice(Judgement judgement, History history, HeldNodes nodes, 
 
     /** Returns the reports' example of the first new finding, or another of its kind if only that one is undisturbed. */
     private Optional<Anomaly> anomaly(Baseline baseline) {
-        List<Anomaly> all = judgement.checks().stream().filter(check -> check.verdict() == Verdict.INVALID)
-                .map(CheckResult::anomalies).flatMap(List::stream).toList();
+        List<Anomaly> all = judgement.checks().stream()
+                .filter(check -> check.verdict() == Verdict.INVALID)
+                .map(CheckResult::anomalies)
+                .flatMap(List::stream)
+                .toList();
         Optional<Anomaly> example = RunFindings.of(judgement).stream()
                 .flatMap(finding -> baseline.unaccepted(finding).stream())
-                .flatMap(symptom -> all.stream().filter(one -> one.summary().equals(symptom.summary()))).findFirst()
+                .flatMap(symptom -> all.stream().filter(one -> one.summary().equals(symptom.summary())))
+                .findFirst()
                 .or(() -> all.stream().findFirst());
         return example.flatMap(first -> Stream.concat(Stream.of(first), all.stream())
-                .filter(one -> one.kind().equals(first.kind()) && showing(one).isPresent() && cautions(one).isEmpty())
-                .findFirst()).or(() -> example);
+                        .filter(one -> one.kind().equals(first.kind())
+                                && showing(one).isPresent()
+                                && cautions(one).isEmpty())
+                        .findFirst())
+                .or(() -> example);
     }
 
     /** Returns the operation whose response is impossible, or else the last one of the counterexample. */
     private Optional<Operation> showing(Anomaly anomaly) {
-        Stream<Long> indices = anomaly.impossible() != null ? Stream.of(anomaly.impossible().operation())
+        Stream<Long> indices = anomaly.impossible() != null
+                ? Stream.of(anomaly.impossible().operation())
                 : anomaly.operations().stream();
-        return indices.map(history::operation).flatMap(Optional::stream).filter(Operation::ok)
+        return indices.map(history::operation)
+                .flatMap(Optional::stream)
+                .filter(Operation::ok)
                 .max(Comparator.comparing(Operation::completedNanos));
     }
 
     /** A write would change what the person wants to see, so its key is read in its place. */
     private Optional<String> command(Anomaly anomaly, Optional<Operation> showing) {
-        Optional<String> node = showing.map(Operation::answeredBy).or(() -> showing.map(Operation::node))
-                .or(() -> anomaly.nodes().stream().findFirst()).filter(nodes.names()::contains);
+        Optional<String> node = showing.map(Operation::answeredBy)
+                .or(() -> showing.map(Operation::node))
+                .or(() -> anomaly.nodes().stream().findFirst())
+                .filter(nodes.names()::contains);
         Optional<Action> action = showing.map(Operation::action);
-        boolean isLocal = action.filter(one -> one instanceof Action.Range range && range.serializable()).isPresent();
-        return node.flatMap(asked -> showing.filter(one -> one.action().readOnly() && !one.f().equals(F.FINAL_READ))
+        boolean isLocal = action.filter(one -> one instanceof Action.Range range && range.serializable())
+                .isPresent();
+        return node.flatMap(asked -> showing.filter(
+                        one -> one.action().readOnly() && !one.f().equals(F.FINAL_READ))
                 .flatMap(read -> nodes.shellCommand(asked, request(read)))
                 .or(() -> Optional.ofNullable(anomaly.key())
                         .flatMap(key -> nodes.shellCommand(asked, new FinalRead(key, isLocal)))));
@@ -96,7 +112,8 @@ public record HoldNotice(Judgement judgement, History history, HeldNodes nodes, 
 
     private String faults() {
         String inForce = EventIndex.of(history).faults(RecordedFault.Stage.IN_FORCE).stream()
-                .filter(fault -> !fault.targets().isEmpty()).map(fault -> fault.record().describe())
+                .filter(fault -> !fault.targets().isEmpty())
+                .map(fault -> fault.record().describe())
                 .collect(Collectors.joining(", "));
         return inForce.isEmpty() ? "none is in force" : "still in force: " + inForce;
     }
@@ -109,18 +126,26 @@ public record HoldNotice(Judgement judgement, History history, HeldNodes nodes, 
     }
 
     private Optional<String> overwrite(Anomaly anomaly, Operation showing) {
-        return Optional.ofNullable(anomaly.key()).filter(key -> history.operations().stream().anyMatch(later ->
-                        later.invokedNanos() > showing.completedNanos() && later.didChange()
+        return Optional.ofNullable(anomaly.key())
+                .filter(key -> history.operations().stream()
+                        .anyMatch(later -> later.invokedNanos() > showing.completedNanos()
+                                && later.didChange()
                                 && later.effects().keys().contains(key)))
                 .map(key -> key + " was written again after this response, so its value may differ now");
     }
 
     private Optional<String> restarts(Operation showing) {
         String restarted = history.notes(F.NODE_STATE).stream()
-                .filter(event -> event.timeNanos() > showing.completedNanos()).map(Event::value)
-                .filter(Objects::nonNull).filter(state -> state.path("state").asText().equals("started"))
-                .map(state -> state.path("node").asText()).distinct().sorted().collect(Collectors.joining(", "));
-        return restarted.isEmpty() ? Optional.empty()
+                .filter(event -> event.timeNanos() > showing.completedNanos())
+                .map(Event::value)
+                .filter(Objects::nonNull)
+                .filter(state -> state.path("state").asText().equals("started"))
+                .map(state -> state.path("node").asText())
+                .distinct()
+                .sorted()
+                .collect(Collectors.joining(", "));
+        return restarted.isEmpty()
+                ? Optional.empty()
                 : Optional.of(restarted + " restarted after this response, so the wrong state may be gone");
     }
 }

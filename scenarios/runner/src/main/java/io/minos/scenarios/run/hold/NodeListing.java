@@ -33,7 +33,10 @@ record NodeListing(HeldNodes nodes, String enter) {
         for (String name : nodes.names()) {
             if (!nodes.log(name).toFile().exists()) continue; // A spare node has never run.
             lines.add("");
-            lines.addAll(running.stream().filter(node -> node.name().equals(name)).findFirst().map(this::describe)
+            lines.addAll(running.stream()
+                    .filter(node -> node.name().equals(name))
+                    .findFirst()
+                    .map(this::describe)
                     .orElse(List.of(row(name, "is down"))));
             lines.add(row("", "data " + nodes.data(name).toAbsolutePath().normalize()));
             lines.add(row("", "log  " + nodes.log(name).toAbsolutePath().normalize()));
@@ -46,9 +49,14 @@ record NodeListing(HeldNodes nodes, String enter) {
         try {
             List<NodeThreads.Task> processes = processes(node);
             if (processes.isEmpty()) return List.of(row(node.name(), "is down"));
-            List<String> lines = new ArrayList<>(List.of(row(node.name(), processes.stream().limit(PROCESSES_MAX)
-                    .map(one -> "pid " + one.id() + " (" + one.name() + (one.state() == 'T' ? ", paused)" : ")"))
-                    .collect(Collectors.joining(", ")) + address)));
+            List<String> lines = new ArrayList<>(List.of(row(
+                    node.name(),
+                    processes.stream()
+                                    .limit(PROCESSES_MAX)
+                                    .map(one -> "pid " + one.id() + " (" + one.name()
+                                            + (one.state() == 'T' ? ", paused)" : ")"))
+                                    .collect(Collectors.joining(", "))
+                            + address)));
             access(node.host(), Long.toString(processes.get(0).id())).forEach(line -> lines.add(row("", line)));
             return lines;
         } catch (IOException e) {
@@ -59,10 +67,15 @@ record NodeListing(HeldNodes nodes, String enter) {
     /** Returns the store's own processes. A wrapper has a well-known name, or else no socket. */
     private static List<NodeThreads.Task> processes(RunningNode node) throws IOException {
         NodeThreads threads = NodeThreads.of(node.host(), node.pid());
-        List<NodeThreads.Task> all = threads.tasks().stream().filter(one -> threads.pids().contains(one.id())).toList();
-        List<NodeThreads.Task> named = all.stream().filter(one -> !WRAPPERS.contains(one.name())).toList();
+        List<NodeThreads.Task> all = threads.tasks().stream()
+                .filter(one -> threads.pids().contains(one.id()))
+                .toList();
+        List<NodeThreads.Task> named =
+                all.stream().filter(one -> !WRAPPERS.contains(one.name())).toList();
         List<NodeThreads.Task> serving = named.stream()
-                .filter(one -> node.host().equals(Host.HERE) && !InetSocket.heldBy(one.id()).isEmpty()).toList();
+                .filter(one -> node.host().equals(Host.HERE)
+                        && !InetSocket.heldBy(one.id()).isEmpty())
+                .toList();
         return !serving.isEmpty() ? serving : !named.isEmpty() ? named : all;
     }
 
@@ -73,8 +86,10 @@ record NodeListing(HeldNodes nodes, String enter) {
         } else if (!host.run(HAS_OWN_NETWORK, pid).isBlank()) {
             lines.add("net  nsenter -t " + pid + (enter.isEmpty() ? " -n" : " -U -n --preserve-credentials"));
         }
-        Optional.of(host.run(TRACER, pid).strip()).filter(tracer -> !tracer.isEmpty()).ifPresent(tracer ->
-                lines.add("is traced by pid " + tracer + "; end that process before you attach a debugger"));
+        Optional.of(host.run(TRACER, pid).strip())
+                .filter(tracer -> !tracer.isEmpty())
+                .ifPresent(tracer ->
+                        lines.add("is traced by pid " + tracer + "; end that process before you attach a debugger"));
         return lines;
     }
 }

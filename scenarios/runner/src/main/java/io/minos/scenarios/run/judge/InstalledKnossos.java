@@ -36,9 +36,12 @@ public record InstalledKnossos(Path home, boolean isNamed) {
     public static Optional<InstalledKnossos> of(Map<String, String> environment) {
         String named = environment.getOrDefault(VARIABLE, "");
         if (named.equals("off")) return Optional.empty();
-        if (!named.isEmpty()) return Optional.of(new InstalledKnossos(Path.of(named).toAbsolutePath(), true));
+        if (!named.isEmpty()) {
+            return Optional.of(new InstalledKnossos(Path.of(named).toAbsolutePath(), true));
+        }
         String data = environment.getOrDefault("XDG_DATA_HOME", "");
-        Path share = data.startsWith("/") ? Path.of(data)
+        Path share = data.startsWith("/")
+                ? Path.of(data)
                 : Path.of(environment.getOrDefault("HOME", System.getProperty("user.home")), ".local", "share");
         return Optional.of(new InstalledKnossos(share.resolve("minos-knossos"), false));
     }
@@ -50,13 +53,16 @@ public record InstalledKnossos(Path home, boolean isNamed) {
 
     /** Returns a judge that cross-checks runs if the user has Knossos, and otherwise the same judge. */
     public static Judge addTo(Judge judge) {
-        return of(System.getenv()).filter(knossos -> knossos.isNamed || knossos.exists())
-                .map(knossos -> judge.crossCheckedBy(knossos::engine)).orElse(judge);
+        return of(System.getenv())
+                .filter(knossos -> knossos.isNamed || knossos.exists())
+                .map(knossos -> judge.crossCheckedBy(knossos::engine))
+                .orElse(judge);
     }
 
     /** Returns a sentence that says why {@link #find} finds nothing, and what to do. */
     public static String whyMissing() {
-        return of(System.getenv()).map(InstalledKnossos::notInstalled)
+        return of(System.getenv())
+                .map(InstalledKnossos::notInstalled)
                 .orElse("Knossos is turned off by " + VARIABLE + "=off: unset that variable, and install Knossos with `"
                         + command() + "`.");
     }
@@ -87,8 +93,12 @@ public record InstalledKnossos(Path home, boolean isNamed) {
         try {
             return LOADED.computeIfAbsent(home, absent -> startLoading()).get(LOADING_SECONDS_MAX, TimeUnit.SECONDS);
         } catch (ExecutionException e) {
-            throw new HarnessFailure(e.getCause() instanceof HarnessFailure explained ? explained.getMessage()
-                    : "Knossos cannot be loaded: " + e.getCause() + "; install it again with `" + command() + "`.", e);
+            throw new HarnessFailure(
+                    e.getCause() instanceof HarnessFailure explained
+                            ? explained.getMessage()
+                            : "Knossos cannot be loaded: " + e.getCause() + "; install it again with `" + command()
+                                    + "`.",
+                    e);
         } catch (TimeoutException e) {
             throw new HarnessFailure("Knossos did not load within " + LOADING_SECONDS_MAX + " s.", e);
         } catch (InterruptedException e) {

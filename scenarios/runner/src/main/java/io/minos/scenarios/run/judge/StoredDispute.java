@@ -21,13 +21,17 @@ public final class StoredDispute {
         List<CrossCheck> repeated = CrossCheck.in(again.checks());
         if (repeated.stream().anyMatch(each -> each.isDisputed() || each.isComplete()) || !isIn(directory)) return;
         throw new HarnessFailure("Knossos contradicted Minos in " + directory + ", so a pass needs its verdict on "
-                + "every small history. " + (!repeated.isEmpty() ? repeated.get(0).sentence()
-                : InstalledKnossos.find().isEmpty() ? InstalledKnossos.whyMissing() : "It has judged none."));
+                + "every small history. "
+                + (!repeated.isEmpty()
+                        ? repeated.get(0).sentence()
+                        : InstalledKnossos.find().isEmpty() ? InstalledKnossos.whyMissing() : "It has judged none."));
     }
 
     private static boolean isIn(Path directory) {
         try {
-            return CrossCheck.in(JudgementFile.read(directory.resolve(Reports.RESULT)).checks()).stream()
+            return CrossCheck.in(JudgementFile.read(directory.resolve(Reports.RESULT))
+                            .checks())
+                    .stream()
                     .anyMatch(CrossCheck::isDisputed);
         } catch (HarnessFailure missingOrDamaged) {
             return false;

@@ -31,24 +31,31 @@ public final class UnfinishedHistory {
     /** Returns whether a fault is in force whose later evidence may excuse a crash. */
     public static boolean mayBeExcused(History soFar) {
         return EventIndex.of(soFar).faults(RecordedFault.Stage.IN_FORCE).stream()
-                .anyMatch(fault -> fault.mayHave(FaultTrait.CONDITIONAL, FaultTrait.FAILS_DISK, FaultTrait.FILLS_DISK,
-                        FaultTrait.WRITE_PROTECTS_DISK, FaultTrait.DAMAGES_FILES));
+                .anyMatch(fault -> fault.mayHave(
+                        FaultTrait.CONDITIONAL,
+                        FaultTrait.FAILS_DISK,
+                        FaultTrait.FILLS_DISK,
+                        FaultTrait.WRITE_PROTECTS_DISK,
+                        FaultTrait.DAMAGES_FILES));
     }
 
     /** Returns the violation if a node has exited by itself, and no fault excuses a crash. */
     public static Optional<CheckResult> crash(History soFar, Map<String, Supplier<Stream<String>>> logs, Judge judge) {
         if (EventIndex.of(soFar).exits().stream().noneMatch(NodeExit::isUnexpected)) return Optional.empty();
         List<Check> ofLogs = CheckSelection.forRun(soFar, context(soFar, logs)).checks().stream()
-                .filter(check -> check.name().equals(NodeLogs.NAME) && check.concerns(soFar)).toList();
-        return judge.judge(soFar, ofLogs).checks().stream().filter(check -> check.verdict() == Verdict.INVALID)
+                .filter(check -> check.name().equals(NodeLogs.NAME) && check.concerns(soFar))
+                .toList();
+        return judge.judge(soFar, ofLogs).checks().stream()
+                .filter(check -> check.verdict() == Verdict.INVALID)
                 .findFirst();
     }
 
     /** Returns whether a node exited soon after a restart. Only the recovery shows whether it does so at each. */
     public static boolean mayBeCrashLoop(History soFar) {
         EventIndex events = EventIndex.of(soFar);
-        return events.exits().stream().anyMatch(exit -> exit.isUnexpected()
-                && events.exits(exit.node()).get(0).index() < exit.index()
-                && exit.nanos() - exit.startNanos() < CrashLoop.BOUND.toNanos());
+        return events.exits().stream()
+                .anyMatch(exit -> exit.isUnexpected()
+                        && events.exits(exit.node()).get(0).index() < exit.index()
+                        && exit.nanos() - exit.startNanos() < CrashLoop.BOUND.toNanos());
     }
 }

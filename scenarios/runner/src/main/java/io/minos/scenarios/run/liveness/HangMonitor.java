@@ -50,12 +50,14 @@ public final class HangMonitor implements AutoCloseable {
     private static final String DIRECTORY = "stacks";
     /** This is less than any check allows, since the next fault may end the hang. */
     private static final Duration SUSPECT_AFTER = Duration.ofSeconds(2);
+
     private static final Duration UNREADABLE_AFTER = Duration.ofSeconds(15);
     private static final Duration SAMPLE_AFTER = Duration.ofSeconds(1);
     private static final int EARLY_DUMPS_PER_NODE = 2;
     private static final Duration CLOSE_WITHIN = Duration.ofSeconds(10);
     /** A member that keeps up is only behind by what is in flight. */
     private static final long LAG_MIN = 500;
+
     private static final int WRITE_ATTEMPTS = 5;
 
     private record Requests(String node, String f) {}
@@ -77,6 +79,7 @@ public final class HangMonitor implements AutoCloseable {
     private final Map<String, Integer> earlyDumps = new HashMap<>();
     /** The requests that have failed for long without a fault, and have not succeeded on that process since. */
     private final Set<Requests> hung = new LinkedHashSet<>();
+
     private final Set<String> suspects = new HashSet<>();
     private long successNanos;
     private long sampledNanos;
@@ -107,14 +110,18 @@ public final class HangMonitor implements AutoCloseable {
     /** Returns the faults that have reached a node so far. */
     List<RecordedFault> faults() {
         synchronized (recorder) {
-            return events.faults().stream().filter(fault -> !fault.targets().isEmpty()).toList();
+            return events.faults().stream()
+                    .filter(fault -> !fault.targets().isEmpty())
+                    .toList();
         }
     }
 
     /** Returns those of them whose heal has not begun, since a node that catches up takes memory too. */
     List<RecordedFault> faultsInForce() {
         synchronized (recorder) {
-            return !hasFault ? List.of() : faults().stream().filter(fault -> !fault.hasHealBegun()).toList();
+            return !hasFault
+                    ? List.of()
+                    : faults().stream().filter(fault -> !fault.hasHealBegun()).toList();
         }
     }
 
@@ -129,7 +136,10 @@ public final class HangMonitor implements AutoCloseable {
         if (event.process().equals(Event.NEMESIS) || event.f().equals(F.NODE_STATE)) {
             events.observe(event);
             JsonNode state = event.f().equals(F.NODE_STATE) ? event.value() : null;
-            if (state != null) hung.removeIf(requests -> requests.node().equals(state.path("node").asText()));
+            if (state != null) {
+                hung.removeIf(
+                        requests -> requests.node().equals(state.path("node").asText()));
+            }
             hasFault = events.allHealedNanos() == Long.MAX_VALUE;
             failingSinceNanos.clear();
             suspects.clear();
@@ -165,8 +175,8 @@ public final class HangMonitor implements AutoCloseable {
     private void sampleProcessors(long nanos) {
         sampledNanos = nanos;
         if (samples.isShutdown()) return;
-        samples.execute(() -> pressure.atFailure(recorder.timeNanos())
-                .ifPresent(sample -> record(LivenessNotes.PROCESSORS, sample)));
+        samples.execute(() ->
+                pressure.atFailure(recorder.timeNanos()).ifPresent(sample -> record(LivenessNotes.PROCESSORS, sample)));
     }
 
     private static boolean isSerializable(Event event) {
@@ -175,7 +185,8 @@ public final class HangMonitor implements AutoCloseable {
     }
 
     private void suspect(Requests failing) {
-        if (!thread.isShutdown() && suspects.add(failing.node())
+        if (!thread.isShutdown()
+                && suspects.add(failing.node())
                 && earlyDumps.merge(failing.node(), 1, Integer::sum) <= EARLY_DUMPS_PER_NODE) {
             thread.execute(() -> dump(failing.node()::equals, "its " + failing.f() + " requests kept failing", false));
         }
@@ -185,19 +196,27 @@ public final class HangMonitor implements AutoCloseable {
     boolean isStuck(String node, Duration waited) {
         long from = recorder.timeNanos() - RecoveryCheck.BOUND.toNanos();
         Capabilities nodes = cluster.capabilities();
-        List<RecordedFault> recent = faults().stream().filter(fault -> fault.healedNanos() > from).toList();
-        if (waited.compareTo(RecoveryCheck.BOUND) < 0 || nodes.pid(node).isEmpty() || recent.size() != 1
+        List<RecordedFault> recent =
+                faults().stream().filter(fault -> fault.healedNanos() > from).toList();
+        if (waited.compareTo(RecoveryCheck.BOUND) < 0
+                || nodes.pid(node).isEmpty()
+                || recent.size() != 1
                 || !recent.get(0).has(FaultTrait.CRASHES, FaultTrait.CHANGES_MEMBERS, FaultTrait.DAMAGES_FILES)
                 || nodes.names().stream().anyMatch(other -> nodes.pid(other).isEmpty())) {
             return false;
         }
         boolean answers = nodes.nodes().answers(node, CLOSE_WITHIN);
         long lag = answers ? cluster.state().lags().getOrDefault(node, 0L) : 0;
-        if ((answers && lag < LAG_MIN) || IntStream.range(0, WRITE_ATTEMPTS).noneMatch(attempt -> cluster.nodes()
-                .stream().anyMatch(other -> !other.equals(node) && nodes.writes().takesWrites(other)))) {
+        if ((answers && lag < LAG_MIN)
+                || IntStream.range(0, WRITE_ATTEMPTS)
+                        .noneMatch(attempt -> cluster.nodes().stream()
+                                .anyMatch(other ->
+                                        !other.equals(node) && nodes.writes().takesWrites(other)))) {
             return false;
         }
-        ObjectNode note = JsonNodeFactory.instance.objectNode().put("node", node)
+        ObjectNode note = JsonNodeFactory.instance
+                .objectNode()
+                .put("node", node)
                 .put("waitedMillis", RecoveryCheck.BOUND.toMillis());
         record(LivenessNotes.STUCK_MEMBER, answers ? note.put("lag", lag) : note);
         dumpAtEnd(node + " never caught up");
@@ -218,8 +237,10 @@ public final class HangMonitor implements AutoCloseable {
     public void beforeStop() {
         stalls.finish();
         synchronized (recorder) {
-            hung.stream().findFirst().ifPresent(failing ->
-                    dumpAtEnd("the " + failing.f() + " requests of " + failing.node() + " failed until the end"));
+            hung.stream()
+                    .findFirst()
+                    .ifPresent(failing -> dumpAtEnd(
+                            "the " + failing.f() + " requests of " + failing.node() + " failed until the end"));
         }
         String reason = reasonAtEnd;
         if (reason != null) dump(node -> true, reason, true);
@@ -228,14 +249,23 @@ public final class HangMonitor implements AutoCloseable {
     /** Dumps the nodes side by side, so that none has reacted to the end of another. */
     void dump(Predicate<String> nodes, String reason, boolean mayDisturb) {
         Map<String, CompletableFuture<String>> texts = new LinkedHashMap<>();
-        cluster.runningNodes().stream().filter(node -> nodes.test(node.name())).forEach(node -> texts.put(node.name(),
-                CompletableFuture.supplyAsync(() -> StackDump.of(node, profile.stacks(), mayDisturb),
-                        task -> Daemons.start("stack-dump-" + node.name(), task))));
+        cluster.runningNodes().stream()
+                .filter(node -> nodes.test(node.name()))
+                .forEach(node -> texts.put(
+                        node.name(),
+                        CompletableFuture.supplyAsync(
+                                () -> StackDump.of(node, profile.stacks(), mayDisturb),
+                                task -> Daemons.start("stack-dump-" + node.name(), task))));
         Map<String, ThreadDump> threads = new LinkedHashMap<>();
         texts.forEach((node, text) -> threads.put(node, new ThreadDump(text.join(), logFormat)));
         threads.forEach((node, own) -> {
-            ObjectNode note = JsonNodeFactory.instance.objectNode().put("node", node).put("reason", reason);
-            own.summarizeIn(note, threads.values().stream().filter(other -> !other.equals(own)).toList());
+            ObjectNode note =
+                    JsonNodeFactory.instance.objectNode().put("node", node).put("reason", reason);
+            own.summarizeIn(
+                    note,
+                    threads.values().stream()
+                            .filter(other -> !other.equals(own))
+                            .toList());
             write(node, Objects.requireNonNull(texts.get(node)).join(), note);
         });
     }

@@ -44,7 +44,9 @@ public final class LeakRounds {
     /** Samples a healed cluster whose clients have closed, and returns whether another round is needed. */
     public boolean endRound() throws InterruptedException {
         record(new ResourceSample(samples.size(), 0, measureSettled()));
-        List<ResourceTrend> suspects = ResourceTrend.of(samples).stream().filter(ResourceTrend::looksLikeLeak).toList();
+        List<ResourceTrend> suspects = ResourceTrend.of(samples).stream()
+                .filter(ResourceTrend::looksLikeLeak)
+                .toList();
         if (!suspects.isEmpty()) {
             awaitRelease(suspects);
         }
@@ -80,8 +82,8 @@ public final class LeakRounds {
         long startNanos = System.nanoTime();
         while (true) {
             Thread.sleep(Math.max(1, Math.min(LINGER_POLL_MILLIS, linger.toMillis())));
-            var sample = new ResourceSample(samples.size() - 1, (System.nanoTime() - startNanos) / 1_000_000,
-                    measure());
+            var sample =
+                    new ResourceSample(samples.size() - 1, (System.nanoTime() - startNanos) / 1_000_000, measure());
             boolean stays = suspects.stream().anyMatch(trend -> trend.isConfirmedBy(sample));
             if (!stays || sample.waitedMillis() >= linger.toMillis()) {
                 if (stays) monitor.dumpAtEnd(growth);
@@ -93,8 +95,9 @@ public final class LeakRounds {
 
     private Map<String, ResourceSample.OfNode> measure() {
         Map<String, ResourceSample.OfNode> nodes = new TreeMap<>();
-        monitor.cluster().runningNodes().forEach(node ->
-                nodes.put(node.name(), NodeResources.of(node, monitor.profile())));
+        monitor.cluster()
+                .runningNodes()
+                .forEach(node -> nodes.put(node.name(), NodeResources.of(node, monitor.profile())));
         return nodes;
     }
 
@@ -110,21 +113,33 @@ public final class LeakRounds {
     public List<FaultSpec> repeated(List<FaultSpec> faults) {
         Nodes nodes = monitor.cluster().capabilities().nodes();
         List<String> withData = nodes.withData();
-        String victim = monitor.faults().stream().filter(fault -> fault.mayHave(FaultTrait.ENDS_PROCESS))
-                .flatMap(fault -> fault.targets().stream()).filter(withData::contains).findFirst()
+        String victim = monitor.faults().stream()
+                .filter(fault -> fault.mayHave(FaultTrait.ENDS_PROCESS))
+                .flatMap(fault -> fault.targets().stream())
+                .filter(withData::contains)
+                .findFirst()
                 .orElse(withData.get(0));
         return faults.stream()
                 .filter(fault -> !fault.facts().has(FaultTrait.CHANGES_VERSION))
                 .filter(fault -> !fault.kind().needs().contains(Capability.STANDBYS))
                 .filter(fault -> !mayEndProcess(fault) || nodes.nodes().size() > 1)
-                .map(fault -> new FaultSpec(fault.kind(),
-                        mayEndProcess(fault) ? new Target.Named(List.of(victim)) : fault.target(), fault.parameters(),
-                        fault.trigger(), fault.duration(), true))
+                .map(fault -> new FaultSpec(
+                        fault.kind(),
+                        mayEndProcess(fault) ? new Target.Named(List.of(victim)) : fault.target(),
+                        fault.parameters(),
+                        fault.trigger(),
+                        fault.duration(),
+                        true))
                 .toList();
     }
 
     private static boolean mayEndProcess(FaultSpec fault) {
-        return !fault.fillsQuota() && Stream.of(FaultTrait.ENDS_PROCESS, FaultTrait.FAILS_DISK, FaultTrait.FILLS_DISK,
-                FaultTrait.SETS_FAILPOINT).anyMatch(fault.facts().traits()::contains);
+        return !fault.fillsQuota()
+                && Stream.of(
+                                FaultTrait.ENDS_PROCESS,
+                                FaultTrait.FAILS_DISK,
+                                FaultTrait.FILLS_DISK,
+                                FaultTrait.SETS_FAILPOINT)
+                        .anyMatch(fault.facts().traits()::contains);
     }
 }

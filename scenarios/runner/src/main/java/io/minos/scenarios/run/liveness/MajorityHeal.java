@@ -37,7 +37,8 @@ public final class MajorityHeal {
 
         /** A node that is only partly cut off may disturb the others, and few stores guarantee progress then. */
         public static boolean isolates(FaultSpec spec) {
-            return spec.facts().has(FaultTrait.CRASHES) || spec.kind() == FaultKind.PAUSE
+            return spec.facts().has(FaultTrait.CRASHES)
+                    || spec.kind() == FaultKind.PAUSE
                     || (spec.kind() == FaultKind.PARTITION && !spec.namesItsNodes());
         }
     }
@@ -72,9 +73,15 @@ public final class MajorityHeal {
     public boolean perform(List<OpenFault> open, String stale) throws InterruptedException {
         List<String> nodes = cluster.names();
         List<OpenFault> kept = missedMemberChange() ? List.of() : kept(open, stale, (nodes.size() - 1) / 2);
-        Daemons.runSideBySide("heal", open.stream().filter(one -> !kept.contains(one)).map(OpenFault::heal).toList());
+        Daemons.runSideBySide(
+                "heal",
+                open.stream()
+                        .filter(one -> !kept.contains(one))
+                        .map(OpenFault::heal)
+                        .toList());
         List<String> healed = nodes.stream()
-                .filter(node -> kept.stream().noneMatch(fault -> fault.targets().contains(node))).toList();
+                .filter(node -> kept.stream().noneMatch(fault -> fault.targets().contains(node)))
+                .toList();
         Optional<String> obstacle = obstacle(monitor.faults(), guarantees).or(() -> startDead(healed));
         if (obstacle.isPresent()) {
             skip(obstacle.get());
@@ -94,12 +101,14 @@ public final class MajorityHeal {
     /** Returns the node that has been under a fault for longest, or else the one that was healed last, if any. */
     static String mostStale(List<RecordedFault> faults) {
         return faults.stream()
-                .filter(fault -> fault.mayHave(FaultTrait.ENDS_PROCESS, FaultTrait.STALLS, FaultTrait.CUTS_LINKS,
-                        FaultTrait.FAILS_DISK))
-                .min(Comparator.comparing((RecordedFault fault) -> fault.targets().size() > 1)
+                .filter(fault -> fault.mayHave(
+                        FaultTrait.ENDS_PROCESS, FaultTrait.STALLS, FaultTrait.CUTS_LINKS, FaultTrait.FAILS_DISK))
+                .min(Comparator.comparing(
+                                (RecordedFault fault) -> fault.targets().size() > 1)
                         .thenComparing(RecordedFault::healedNanos, Comparator.reverseOrder())
                         .thenComparing(RecordedFault::injectedNanos))
-                .map(fault -> fault.targets().get(0)).orElse("");
+                .map(fault -> fault.targets().get(0))
+                .orElse("");
     }
 
     /** Returns the faults that stay in force: the latest that isolate a minority without the stale node. */
@@ -107,9 +116,13 @@ public final class MajorityHeal {
         List<OpenFault> kept = new ArrayList<>();
         for (int i = open.size() - 1; i >= 0; i--) {
             OpenFault fault = open.get(i);
-            long away = Stream.concat(kept.stream(), Stream.of(fault)).flatMap(one -> one.targets().stream())
-                    .distinct().count();
-            if (OpenFault.isolates(fault.spec()) && !fault.targets().isEmpty() && !fault.targets().contains(stale)
+            long away = Stream.concat(kept.stream(), Stream.of(fault))
+                    .flatMap(one -> one.targets().stream())
+                    .distinct()
+                    .count();
+            if (OpenFault.isolates(fault.spec())
+                    && !fault.targets().isEmpty()
+                    && !fault.targets().contains(stale)
                     && away <= minority) {
                 kept.add(fault);
             }
@@ -120,9 +133,11 @@ public final class MajorityHeal {
     /** A node that was unreachable while the members changed may rightly not know its new majority. */
     private boolean missedMemberChange() {
         List<RecordedFault> faults = monitor.faults();
-        return faults.stream().filter(MajorityHeal::changesMembers).anyMatch(change -> faults.stream()
-                .anyMatch(other -> other.healedNanos() == Long.MAX_VALUE
-                        && other.injectedNanos() - ALL_SERVE_WITHIN.toNanos() < change.healedNanos()));
+        return faults.stream()
+                .filter(MajorityHeal::changesMembers)
+                .anyMatch(change -> faults.stream()
+                        .anyMatch(other -> other.healedNanos() == Long.MAX_VALUE
+                                && other.injectedNanos() - ALL_SERVE_WITHIN.toNanos() < change.healedNanos()));
     }
 
     private static boolean changesMembers(RecordedFault fault) {
@@ -135,8 +150,11 @@ public final class MajorityHeal {
             if (!fault.kinds().stream().allMatch(guarantees::covers)) {
                 return Optional.of("the guarantees do not cover fault " + fault.id());
             }
-            if (fault.warning().isPresent() || fault.leftDamage() || (changesMembers(fault)
-                    && (!fault.record().effective() || !fault.evidence(EvidenceKind.HEAL_FAILED).isEmpty()))) {
+            if (fault.warning().isPresent()
+                    || fault.leftDamage()
+                    || (changesMembers(fault)
+                            && (!fault.record().effective()
+                                    || !fault.evidence(EvidenceKind.HEAL_FAILED).isEmpty()))) {
                 return Optional.of("fault " + fault.id() + " may have left the cluster with fewer sound members");
             }
         }
@@ -161,16 +179,25 @@ public final class MajorityHeal {
 
     private boolean reduceToBareMajority(List<String> serving, String stale) throws InterruptedException {
         String leader = cluster.leader().orElse("");
-        List<String> surplus = serving.stream().filter(node -> !node.equals(stale))
+        List<String> surplus = serving.stream()
+                .filter(node -> !node.equals(stale))
                 .sorted(Comparator.comparing(node -> !node.equals(leader)))
-                .limit(serving.size() - (cluster.names().size() / 2 + 1L)).toList();
+                .limit(serving.size() - (cluster.names().size() / 2 + 1L))
+                .toList();
         if (surplus.isEmpty()) return true;
         Optional<FaultSpec> outage = Stream.of(FaultKind.PAUSE, FaultKind.KILL)
-                .filter(kind -> guarantees.covers(kind.text())).findFirst()
-                .map(kind -> new FaultSpec(kind, new Target.Named(surplus), Map.of(), new Trigger.After(Duration.ZERO),
-                        Duration.ZERO, true));
+                .filter(kind -> guarantees.covers(kind.text()))
+                .findFirst()
+                .map(kind -> new FaultSpec(
+                        kind,
+                        new Target.Named(surplus),
+                        Map.of(),
+                        new Trigger.After(Duration.ZERO),
+                        Duration.ZERO,
+                        true));
         if (outage.isPresent() && injector.inject(outage.get())) {
-            return requireProgress(serving.stream().filter(node -> !surplus.contains(node)).toList());
+            return requireProgress(
+                    serving.stream().filter(node -> !surplus.contains(node)).toList());
         }
         skip(String.join(", ", surplus) + " may be neither paused nor killed");
         return false;
@@ -190,6 +217,7 @@ public final class MajorityHeal {
     }
 
     private void skip(String reason) {
-        monitor.record(LivenessNotes.MAJORITY, JsonNodeFactory.instance.objectNode().put("skipped", reason));
+        monitor.record(
+                LivenessNotes.MAJORITY, JsonNodeFactory.instance.objectNode().put("skipped", reason));
     }
 }

@@ -25,7 +25,8 @@ import java.util.Optional;
 public record MemberProof(HangMonitor monitor, SystemUnderTest system, JsonNode run, Duration timeout) {
     /** Returns whether a run with these faults still has to show its members. */
     public boolean isDue() {
-        return run.path(RunHeader.HIDDEN_COPIES).asBoolean() && !monitor.faults().isEmpty();
+        return run.path(RunHeader.HIDDEN_COPIES).asBoolean()
+                && !monitor.faults().isEmpty();
     }
 
     /** @param isMajorityFirst whether the scenario demands that a majority serves, whatever the profile says */
@@ -44,13 +45,15 @@ public record MemberProof(HangMonitor monitor, SystemUnderTest system, JsonNode 
     private Optional<String> obstacleOfStore(ProgramProfile profile, PausedMinority cluster) {
         if (system.nodes().size() < 3) return Optional.of("two nodes have no minority to pause");
         if (profile.needsAllNodes()) return Optional.of("the store does not guarantee that a majority serves");
-        if (!Guarantees.of(run).covers(FaultKind.PAUSE.text()) || profile.whole().logs().excused().stream()
-                .anyMatch(crash -> crash.traits().contains(FaultTrait.STALLS))) {
+        if (!Guarantees.of(run).covers(FaultKind.PAUSE.text())
+                || profile.whole().logs().excused().stream()
+                        .anyMatch(crash -> crash.traits().contains(FaultTrait.STALLS))) {
             return Optional.of("the store does not guarantee to survive a pause");
         }
         if (cluster.nextWrite().isEmpty()) return Optional.of("no workload has a write with which to probe");
         return monitor.cluster().capabilities().leaders().size() > 1
-                ? Optional.of("a majority of the nodes says nothing about each shard") : Optional.empty();
+                ? Optional.of("a majority of the nodes says nothing about each shard")
+                : Optional.empty();
     }
 
     private Optional<String> obstacleOfRun() {
@@ -58,8 +61,11 @@ public record MemberProof(HangMonitor monitor, SystemUnderTest system, JsonNode 
         if (pausedMax() < paused) {
             return Optional.of("the blast radius allows no pause of " + paused + " nodes");
         }
-        return MajorityHeal.obstacle(monitor.faults(), Guarantees.of(run)).or(() -> system.nodes().stream()
-                .filter(system::isCrashed).findFirst().map(node -> node + " has crashed"));
+        return MajorityHeal.obstacle(monitor.faults(), Guarantees.of(run))
+                .or(() -> system.nodes().stream()
+                        .filter(system::isCrashed)
+                        .findFirst()
+                        .map(node -> node + " has crashed"));
     }
 
     private int pausedMax() {
@@ -69,8 +75,12 @@ public record MemberProof(HangMonitor monitor, SystemUnderTest system, JsonNode 
     /** Puts the members with the latest faults first, since the first trial finds the cluster undisturbed. */
     private List<String> suspects() {
         List<RecordedFault> faults = monitor.faults();
-        return system.nodes().stream().sorted(Comparator.comparingLong(node -> -faults.stream()
-                .filter(fault -> fault.targets().contains(node)).mapToLong(RecordedFault::injectedNanos).max()
-                .orElse(0))).toList();
+        return system.nodes().stream()
+                .sorted(Comparator.comparingLong(node -> -faults.stream()
+                        .filter(fault -> fault.targets().contains(node))
+                        .mapToLong(RecordedFault::injectedNanos)
+                        .max()
+                        .orElse(0)))
+                .toList();
     }
 }

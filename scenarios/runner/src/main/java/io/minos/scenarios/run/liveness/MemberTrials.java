@@ -33,7 +33,11 @@ final class MemberTrials {
         void rest(Duration time) throws InterruptedException;
     }
 
-    enum Outcome { COMMITTED, FAILED, ABANDONED }
+    enum Outcome {
+        COMMITTED,
+        FAILED,
+        ABANDONED
+    }
 
     private final Cluster cluster;
     private final List<String> suspects;
@@ -83,15 +87,20 @@ final class MemberTrials {
         if (!failed.isEmpty() && !unshown.isEmpty() && unshown.size() < suspects.size()) {
             if (insist(failed.get(0)) != Outcome.COMMITTED) return;
         }
-        if (!dispensable.isEmpty() && minority(suspects.size()) < pausedMax) cluster.writeWithout(oneTooMany(), CONTROL);
+        if (!dispensable.isEmpty() && minority(suspects.size()) < pausedMax) {
+            cluster.writeWithout(oneTooMany(), CONTROL);
+        }
     }
 
     /** Returns the nodes whose pause leaves one less than a majority. The trials show nothing if those commit too. */
     private List<String> oneTooMany() {
         String leader = cluster.leader().orElse("");
-        return suspects.stream().filter(node -> !node.equals(leader))
+        return suspects.stream()
+                .filter(node -> !node.equals(leader))
                 .sorted(Comparator.comparing(node -> !dispensable.contains(node)))
-                .limit(minority(suspects.size()) + 1L).sorted().toList();
+                .limit(minority(suspects.size()) + 1L)
+                .sorted()
+                .toList();
     }
 
     /**
@@ -110,10 +119,14 @@ final class MemberTrials {
         if (unshown.isEmpty()) return List.of();
         int size = minority(suspects.size());
         String leader = cluster.leader().orElse("");
-        List<String> minority = suspects.stream().filter(node -> !node.equals(leader))
-                .sorted(Comparator.<String, Boolean>comparing(missed::contains).thenComparing(unshown::contains)
+        List<String> minority = suspects.stream()
+                .filter(node -> !node.equals(leader))
+                .sorted(Comparator.<String, Boolean>comparing(missed::contains)
+                        .thenComparing(unshown::contains)
                         .thenComparingInt(node -> -suspects.indexOf(node)))
-                .limit(size).sorted().toList();
+                .limit(size)
+                .sorted()
+                .toList();
         return missed.containsAll(minority) || minority.containsAll(unshown) ? List.of() : minority;
     }
 }

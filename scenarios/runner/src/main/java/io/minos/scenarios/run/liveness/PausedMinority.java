@@ -36,6 +36,7 @@ final class PausedMinority implements MemberTrials.Cluster {
     private final boolean isGuaranteed;
     /** The nodes that an earlier pause has shown to fall silent. */
     private final Set<String> silenced = new HashSet<>();
+
     private final AtomicLong written = new AtomicLong();
 
     /** @param timeout of one write */
@@ -51,7 +52,9 @@ final class PausedMinority implements MemberTrials.Cluster {
         long number = written.getAndIncrement();
         return system.answers(F.READ)
                 ? Optional.of(Operation.request(new Action.Write(SystemUnderTest.OWN_PREFIX + "trial-" + number, "w")))
-                : system.probes().stream().filter(probe -> !probe.asked().readOnly()).findFirst();
+                : system.probes().stream()
+                        .filter(probe -> !probe.asked().readOnly())
+                        .findFirst();
     }
 
     @Override
@@ -61,7 +64,8 @@ final class PausedMinority implements MemberTrials.Cluster {
 
     @Override
     public MemberTrials.Outcome writeWithout(List<String> paused, Duration within) throws InterruptedException {
-        List<String> majority = system.nodes().stream().filter(node -> !paused.contains(node)).toList();
+        List<String> majority =
+                system.nodes().stream().filter(node -> !paused.contains(node)).toList();
         List<Evidence> seen = new ArrayList<>();
         var writes = new Writes();
         Pause pause = Pause.of(monitor.cluster().capabilities(), paused, silenced.containsAll(paused));
@@ -100,7 +104,8 @@ final class PausedMinority implements MemberTrials.Cluster {
         writes.sendTo(system.nodes(), RecoveryCheck.BOUND);
         writes.awaitEnd();
         if (!writes.hasCommitted) {
-            monitor.record(MemberTrial.EVENT, writes.outcome(system.nodes(), List.of()).json());
+            monitor.record(
+                    MemberTrial.EVENT, writes.outcome(system.nodes(), List.of()).json());
             monitor.dumpAtEnd("the cluster committed no write after a pause");
         }
         return writes.hasCommitted;
@@ -124,11 +129,14 @@ final class PausedMinority implements MemberTrials.Cluster {
             long startNanos = System.nanoTime();
             // Only a write that began after the bound can show that the outage is permanent.
             boolean awaitsLast = within.equals(RecoveryCheck.BOUND);
-            long limitNanos = within.plus(awaitsLast ? timeout.multipliedBy(3) : Duration.ZERO).toNanos();
+            long limitNanos = within.plus(awaitsLast ? timeout.multipliedBy(3) : Duration.ZERO)
+                    .toNanos();
             nodes.forEach(node -> writers.add(Daemons.start("member-trial", () -> write(node, startNanos))));
             try {
-                while (!isAcknowledged && failedAfterNanos.get() < within.toNanos()
-                        && System.nanoTime() - startNanos < limitNanos && nodes.stream().noneMatch(system::isCrashed)) {
+                while (!isAcknowledged
+                        && failedAfterNanos.get() < within.toNanos()
+                        && System.nanoTime() - startNanos < limitNanos
+                        && nodes.stream().noneMatch(system::isCrashed)) {
                     Thread.sleep(POLL_MILLIS);
                 }
                 hasCommitted = isAcknowledged;
@@ -142,7 +150,9 @@ final class PausedMinority implements MemberTrials.Cluster {
                 long afterNanos = System.nanoTime() - startNanos;
                 Store client = system.connectDirectly(node, timeout);
                 Optional<CallError> problem = client.perform(nextWrite().orElseThrow())
-                        .whenComplete((outcome, failure) -> client.disconnect()).join().problem();
+                        .whenComplete((outcome, failure) -> client.disconnect())
+                        .join()
+                        .problem();
                 if (isOver) return;
                 if (problem.isEmpty()) {
                     isAcknowledged = true;
@@ -159,8 +169,12 @@ final class PausedMinority implements MemberTrials.Cluster {
         }
 
         MemberTrial outcome(List<String> majority, List<String> paused) {
-            return new MemberTrial(majority, paused, Duration.ofNanos(failedAfterNanos.get()),
-                    hasCommitted ? "" : error, isGuaranteed);
+            return new MemberTrial(
+                    majority,
+                    paused,
+                    Duration.ofNanos(failedAfterNanos.get()),
+                    hasCommitted ? "" : error,
+                    isGuaranteed);
         }
     }
 }

@@ -18,9 +18,11 @@ final class ProcessorPressure {
     private static final Duration SAMPLE = Duration.ofSeconds(5);
     /** A failure that comes so long after the last one begins another outage. */
     private static final Duration OUTAGE_ENDS_AFTER = Duration.ofSeconds(30);
+
     private static final Pattern STALLED_MICROS = Pattern.compile("^some .* total=(\\d+)");
     /** The columns of {@code /proc/stat} from user to steal. The later ones are part of these. */
     private static final int COLUMNS = 8;
+
     private static final int IDLE = 3;
     private static final int IOWAIT = 4;
 
@@ -45,7 +47,9 @@ final class ProcessorPressure {
         if (before == null || now.ticks() <= before.ticks() || nanos - before.nanos() > OUTAGE_ENDS_AFTER.toNanos()) {
             return Optional.empty();
         }
-        return Optional.of(JsonNodeFactory.instance.objectNode().put("millis", (nanos - before.nanos()) / 1_000_000)
+        return Optional.of(JsonNodeFactory.instance
+                .objectNode()
+                .put("millis", (nanos - before.nanos()) / 1_000_000)
                 .put("starved", Math.round(100 * starved(before, now)) / 100.0));
     }
 
@@ -64,13 +68,18 @@ final class ProcessorPressure {
     }
 
     private Reading read(long nanos) {
-        long[] ticks = Stream.of(firstLine("stat").split(" +", -1)).skip(1).limit(COLUMNS)
-                .filter(word -> word.matches("\\d{1,18}")).mapToLong(Long::parseLong).toArray();
+        long[] ticks = Stream.of(firstLine("stat").split(" +", -1))
+                .skip(1)
+                .limit(COLUMNS)
+                .filter(word -> word.matches("\\d{1,18}"))
+                .mapToLong(Long::parseLong)
+                .toArray();
         if (ticks.length < COLUMNS) return new Reading(nanos, 0, 0, 0);
         long all = 0;
         for (long column : ticks) all += column;
         Matcher stalled = STALLED_MICROS.matcher(firstLine("pressure/cpu"));
-        return new Reading(nanos, all, ticks[IDLE] + ticks[IOWAIT], stalled.find() ? Long.parseLong(stalled.group(1)) : 0);
+        return new Reading(
+                nanos, all, ticks[IDLE] + ticks[IOWAIT], stalled.find() ? Long.parseLong(stalled.group(1)) : 0);
     }
 
     /** Returns an empty text if the kernel has no such file. */

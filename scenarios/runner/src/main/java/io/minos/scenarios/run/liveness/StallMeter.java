@@ -20,6 +20,7 @@ public final class StallMeter implements AutoCloseable {
     static final long TICK_NANOS = Duration.ofMillis(10).toNanos();
     /** Shorter delays are ordinary on saturated processors, which have their own note. */
     private static final long STALL_NANOS_MIN = Duration.ofMillis(20).toNanos();
+
     private static final long SAMPLE_NANOS = Duration.ofMillis(250).toNanos();
     private static final long BUSY_NOTE_NANOS_MAX = Duration.ofSeconds(5).toNanos();
     private static final double SATURATED_FROM = 0.8;
@@ -30,6 +31,7 @@ public final class StallMeter implements AutoCloseable {
     private long sampleNanos;
     /** The start of the saturation that is not yet recorded; equal to {@code sampleNanos} if there is none. */
     private long busyNanos;
+
     private volatile boolean closed;
 
     /** @param pressure returns the share of the time since its last call for which the processors were saturated */
@@ -73,7 +75,9 @@ public final class StallMeter implements AutoCloseable {
     private void recordStall(long nowNanos) {
         long late = nowNanos - tickNanos - TICK_NANOS;
         tickNanos = nowNanos;
-        if (late >= STALL_NANOS_MIN) record(F.STALL, note(late + TICK_NANOS).put("reason", "Minos did not get to run."));
+        if (late >= STALL_NANOS_MIN) {
+            record(F.STALL, note(late + TICK_NANOS).put("reason", "Minos did not get to run."));
+        }
     }
 
     /** The note includes the current sample, in which the saturation has ended at an unknown time. */

@@ -28,6 +28,7 @@ final class StallSampler {
     private static final long PERIOD_MILLIS = 250;
     /** At this number every other sample is dropped, and the period is doubled. */
     private static final int SAMPLES_MAX = 128;
+
     private static final long FINISH_WITHIN_MILLIS = 10_000;
 
     private final HangMonitor monitor;
@@ -46,8 +47,11 @@ final class StallSampler {
         Waits.unlessInterrupted(() -> thread.join(FINISH_WITHIN_MILLIS));
         for (StallMemory stall = telling.poll(); stall != null; stall = telling.poll()) {
             Map<String, List<Long>> stalled = processes(stall.stalled()::contains);
-            OptionalLong most = stalled.size() < stall.stalled().size() ? OptionalLong.empty()
-                    : stalled.values().stream().mapToLong(StallSampler::memoryBytes).max();
+            OptionalLong most = stalled.size() < stall.stalled().size()
+                    ? OptionalLong.empty()
+                    : stalled.values().stream()
+                            .mapToLong(StallSampler::memoryBytes)
+                            .max();
             monitor.record(LivenessNotes.STALL_MEMORY, stall.withCaughtUp(most).toJson());
         }
     }
@@ -75,21 +79,30 @@ final class StallSampler {
     }
 
     private void follow(List<RecordedFault> faults) {
-        List<String> stalled = faults.stream().flatMap(fault -> fault.targets().stream()).distinct().sorted().toList();
+        List<String> stalled = faults.stream()
+                .flatMap(fault -> fault.targets().stream())
+                .distinct()
+                .sorted()
+                .toList();
         Map<String, List<Long>> processes = processes(node -> !stalled.contains(node));
         Map<String, List<Long>> bytes = new TreeMap<>();
         long startNanos = System.nanoTime();
         long stride = 1;
         for (long period = 0; monitor.faultsInForce().equals(faults); period++) {
             if (period % stride == 0 && sample(processes, bytes) == SAMPLES_MAX) {
-                bytes.replaceAll((node, all) -> new ArrayList<>(
-                        IntStream.range(0, SAMPLES_MAX / 2).mapToObj(i -> all.get(2 * i)).toList()));
+                bytes.replaceAll((node, all) -> new ArrayList<>(IntStream.range(0, SAMPLES_MAX / 2)
+                        .mapToObj(i -> all.get(2 * i))
+                        .toList()));
                 stride *= 2;
             }
             if (!pause()) break;
         }
         bytes.values().removeIf(samples -> samples.contains(0L)); // The node has ended.
-        var memory = new StallMemory(stalled, (System.nanoTime() - startNanos) / 1_000_000, bytes, OptionalLong.empty(),
+        var memory = new StallMemory(
+                stalled,
+                (System.nanoTime() - startNanos) / 1_000_000,
+                bytes,
+                OptionalLong.empty(),
                 processes.values().stream().flatMap(List::stream).anyMatch(NodeResources::mayKeepGarbage),
                 monitor.profile().backlogBytesMax());
         if (memory.isComplete() && memory.isTelling()) {
@@ -99,8 +112,8 @@ final class StallSampler {
 
     /** Returns how many samples each node has now. */
     private static int sample(Map<String, List<Long>> processes, Map<String, List<Long>> bytes) {
-        processes.forEach((node, pids) -> bytes.computeIfAbsent(node, first -> new ArrayList<>())
-                .add(memoryBytes(pids)));
+        processes.forEach((node, pids) ->
+                bytes.computeIfAbsent(node, first -> new ArrayList<>()).add(memoryBytes(pids)));
         return bytes.values().stream().mapToInt(List::size).max().orElse(0);
     }
 
@@ -113,9 +126,12 @@ final class StallSampler {
         List<String> replicas = monitor.cluster().replicas();
         Map<String, List<Long>> processes = new TreeMap<>();
         for (RunningNode node : monitor.cluster().runningNodes()) {
-            if (replicas.contains(node.name()) && nodes.test(node.name()) && node.host().equals(Host.HERE)) {
+            if (replicas.contains(node.name())
+                    && nodes.test(node.name())
+                    && node.host().equals(Host.HERE)) {
                 try {
-                    processes.put(node.name(), NodeThreads.of(node.host(), node.pid()).pids());
+                    processes.put(
+                            node.name(), NodeThreads.of(node.host(), node.pid()).pids());
                 } catch (IOException unreadable) {
                     return Map.of();
                 }

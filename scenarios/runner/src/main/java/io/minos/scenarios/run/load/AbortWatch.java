@@ -17,6 +17,7 @@ public final class AbortWatch {
     private final Deque<Look> looks = new ArrayDeque<>();
     /** The newest that is as old as the window; the first, as long as none is. */
     private Look before;
+
     private Look lastSuccess;
 
     /** The load begins now. */
@@ -57,7 +58,8 @@ public final class AbortWatch {
         long ended = now.ok() - before.ok() + errors;
         boolean whole = now.nanos() - before.nanos() >= window;
         return whole && ended > 0 && errors * 100 >= ended * condition.errorsPercent()
-                ? Optional.of(errors * 100 / ended + "% of the operations within " + Quantities.duration(condition.errorsFor()) + " were errors")
+                ? Optional.of(errors * 100 / ended + "% of the operations within "
+                        + Quantities.duration(condition.errorsFor()) + " were errors")
                 : Optional.empty();
     }
 }

@@ -40,7 +40,8 @@ final class ArrivalSchedule {
         }
         if (!inForce.equals(surges)) {
             coming.removeIf(attempt -> attempt.surge() != null && !inForce.contains(attempt.surge()));
-            inForce.stream().filter(surge -> !surges.contains(surge))
+            inForce.stream()
+                    .filter(surge -> !surges.contains(surge))
                     .forEach(surge -> coming.add(new Attempt(nowNanos, nowNanos, 1, surge.targets(), null, surge)));
             surges = inForce;
         }
@@ -60,8 +61,10 @@ final class ArrivalSchedule {
         Attempt due = coming.remove();
         if (due.number() > 1) return Optional.of(due);
         Surge surge = due.surge();
-        var pace = new Pace(surge == null ? rate
-                : scenarioRate * (surge.factor() - 1) * surge.targets().size() / nodes.size());
+        var pace = new Pace(
+                surge == null
+                        ? rate
+                        : scenarioRate * (surge.factor() - 1) * surge.targets().size() / nodes.size());
         long tooOldNanos = Math.max(0, nowNanos - ARREARS_MAX.toNanos() - due.dueNanos());
         long passed = 1 + (long) (tooOldNanos / 1e9 * pace.perSecond());
         long nextNanos = due.dueNanos() + tooOldNanos + pace.intervalNanos(random);

@@ -14,7 +14,12 @@ import org.jspecify.annotations.Nullable;
  * @param f the name of the operation that it retries; null in a first attempt
  * @param surge the surge that added it; null in a usual request and in every retry
  */
-public record Attempt(long dueNanos, long arrivedNanos, int number, List<String> nodes, @Nullable String f,
+public record Attempt(
+        long dueNanos,
+        long arrivedNanos,
+        int number,
+        List<String> nodes,
+        @Nullable String f,
         @Nullable Surge surge) {
     Attempt retry(String operation, long atNanos) {
         return new Attempt(atNanos, arrivedNanos, number + 1, nodes, operation, null);

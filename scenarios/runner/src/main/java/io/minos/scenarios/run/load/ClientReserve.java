@@ -16,6 +16,7 @@ final class ClientReserve<C> {
     private final Set<C> busy = new HashSet<>();
     /** Those that have sent their requests after the last one that has ended, in that order. */
     private final List<C> unanswered = new ArrayList<>();
+
     private long sentNanos;
 
     ClientReserve(int clients, Duration timeout) {

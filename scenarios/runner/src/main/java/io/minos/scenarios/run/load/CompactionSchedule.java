@@ -19,6 +19,7 @@ final class CompactionSchedule {
     private final long everyNanos;
     /** The revisions at which a key was deleted, since what the last compaction left. */
     private final NavigableSet<Long> deletions = new TreeSet<>();
+
     private long dueNanos;
     private boolean aimsAtDeletion = true;
     private long last = 1;
@@ -48,8 +49,13 @@ final class CompactionSchedule {
     /** Some come close to the newest revision, and the store must refuse those that are past or future. */
     private Action.Compact drawn(long revision, RandomGenerator random) {
         int kind = random.nextInt(10);
-        long target = kind == 0 ? last : kind == 1 ? revision + random.nextInt(10)
-                : atMost(revision - random.nextLong(kind < 5 ? 10 : Math.min(REVISIONS_KEPT, Math.max(1, revision - last))));
+        long target = kind == 0
+                ? last
+                : kind == 1
+                        ? revision + random.nextInt(10)
+                        : atMost(revision
+                                - random.nextLong(
+                                        kind < 5 ? 10 : Math.min(REVISIONS_KEPT, Math.max(1, revision - last))));
         // A short load may send only one compaction, and its check needs one that succeeds.
         target = last == 1 ? Math.min(target, revision) : target;
         last = Math.max(last, Math.min(target, revision));

@@ -27,7 +27,9 @@ final class FollowUps {
     private final boolean hasLeases;
 
     FollowUps(Scenario scenario) {
-        registers = scenario.workloads(RegisterWorkload.class).map(RegisterWorkload::prefix).toList();
+        registers = scenario.workloads(RegisterWorkload.class)
+                .map(RegisterWorkload::prefix)
+                .toList();
         hasLeases = scenario.workloads(LeaseWorkload.class).findAny().isPresent();
     }
 
@@ -36,16 +38,31 @@ final class FollowUps {
         Action response = answer.told();
         if (hasLeases && (response instanceof LeaseAction.Grant || response instanceof LeaseAction.Revoke)) {
             long lease = ((LeaseAction) response).lease();
-            return oneIn(ONE_LEASE_IN, random, () -> random.nextBoolean() ? new LeaseAction.KeepAlive(lease)
-                    : new LeaseAction.TimeToLive(lease, false));
+            return oneIn(
+                    ONE_LEASE_IN,
+                    random,
+                    () -> random.nextBoolean()
+                            ? new LeaseAction.KeepAlive(lease)
+                            : new LeaseAction.TimeToLive(lease, false));
         } else if (hasLeases && response instanceof LeaseAction.Put put) {
             return oneIn(ONE_WRITE_IN, random, () -> new LeaseAction.TimeToLive(put.lease(), true));
-        } else if (response instanceof ApiCall call && call.firstKey().equals(RequestDraw.LAST_SPACE)
+        } else if (response instanceof ApiCall call
+                && call.firstKey().equals(RequestDraw.LAST_SPACE)
                 && call.madeRevision()) {
-            return oneIn(ONE_WRITE_IN, random, () -> ApiJson.call(RequestDraw.LAST_SPACE,
-                    RequestDraw.everything(RequestDraw.LAST_SPACE).toBuilder().setSerializable(random.nextBoolean())
-                            .setRevision(random.nextBoolean() ? answer.facts().revision() : 0).build()));
-        } else if (response instanceof Action.OfKey change && change.effects().mayChange()
+            return oneIn(
+                    ONE_WRITE_IN,
+                    random,
+                    () -> ApiJson.call(
+                            RequestDraw.LAST_SPACE,
+                            RequestDraw.everything(RequestDraw.LAST_SPACE).toBuilder()
+                                    .setSerializable(random.nextBoolean())
+                                    .setRevision(
+                                            random.nextBoolean()
+                                                    ? answer.facts().revision()
+                                                    : 0)
+                                    .build()));
+        } else if (response instanceof Action.OfKey change
+                && change.effects().mayChange()
                 && registers.stream().anyMatch(change.key()::startsWith)) {
             return oneIn(ONE_WRITE_IN, random, () -> new Action.Read(change.key()));
         }

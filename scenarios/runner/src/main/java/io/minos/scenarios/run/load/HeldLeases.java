@@ -33,6 +33,8 @@ final class HeldLeases {
     /** Until the first of them runs out, if nobody renews it. */
     Optional<Duration> end(long nowNanos) {
         endNanos.values().removeIf(end -> end - nowNanos <= 0);
-        return endNanos.values().stream().map(end -> Duration.ofNanos(end - nowNanos)).min(Duration::compareTo);
+        return endNanos.values().stream()
+                .map(end -> Duration.ofNanos(end - nowNanos))
+                .min(Duration::compareTo);
     }
 }

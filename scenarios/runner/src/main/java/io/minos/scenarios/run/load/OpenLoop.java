@@ -58,6 +58,7 @@ public final class OpenLoop<C> {
     private final CallError notSent;
     /** There is a queue for each set of nodes, so that a surge on one node does not hold up the others. */
     private final Map<List<String>, Deque<Waiting>> waiting = new LinkedHashMap<>();
+
     private final Map<C, Attempt> open = new LinkedHashMap<>();
     private List<Surge> surges = List.of();
     private boolean paused = true;
@@ -68,8 +69,13 @@ public final class OpenLoop<C> {
     private long unsent;
     private int openMax;
 
-    public OpenLoop(Scenario scenario, List<String> nodes, LoadPlan<C> plan, Function<C, String> nodeOf,
-            Driver<C> driver, RandomGenerator random) {
+    public OpenLoop(
+            Scenario scenario,
+            List<String> nodes,
+            LoadPlan<C> plan,
+            Function<C, String> nodeOf,
+            Driver<C> driver,
+            RandomGenerator random) {
         this.scenario = scenario;
         this.plan = plan;
         this.nodeOf = nodeOf;
@@ -77,7 +83,9 @@ public final class OpenLoop<C> {
         this.random = random;
         schedule = new ArrivalSchedule(List.copyOf(nodes), scenario.rate(), random);
         budget = new RetryBudget(scenario.retry().budgetPercent(), scenario.rate());
-        notSent = new CallError(ArrivalAccount.NO_FREE_CLIENT, true,
+        notSent = new CallError(
+                ArrivalAccount.NO_FREE_CLIENT,
+                true,
                 "every client had an open request; concurrency is " + scenario.concurrency());
     }
 
@@ -97,7 +105,8 @@ public final class OpenLoop<C> {
         Deque<Waiting> first = null;
         for (Deque<Waiting> queue : waiting.values()) {
             if (isReady(queue, nowNanos)
-                    && (first == null || queue.element().untilNanos() < first.element().untilNanos())) {
+                    && (first == null
+                            || queue.element().untilNanos() < first.element().untilNanos())) {
                 first = queue;
             }
         }
@@ -107,8 +116,9 @@ public final class OpenLoop<C> {
         }
         if (schedule.nextDueNanos() > nowNanos) return false;
         noteLateness(schedule.nextDueNanos(), nowNanos);
-        schedule.take(nowNanos).ifPresent(attempt -> waiting.computeIfAbsent(attempt.nodes(), any -> new ArrayDeque<>())
-                .add(new Waiting(attempt, nowNanos + WAIT_MAX.toNanos())));
+        schedule.take(nowNanos)
+                .ifPresent(attempt -> waiting.computeIfAbsent(attempt.nodes(), any -> new ArrayDeque<>())
+                        .add(new Waiting(attempt, nowNanos + WAIT_MAX.toNanos())));
         return true;
     }
 
@@ -182,9 +192,12 @@ public final class OpenLoop<C> {
         Attempt attempt = open.remove(client);
         if (attempt == null) return;
         if (attempt.surge() != null) attempt.surge().countEnded(outcome instanceof Outcome.Ok);
-        if (!paused && isWorthRetrying(operation, outcome) && attempt.number() < scenario.retry().attempts()
+        if (!paused
+                && isWorthRetrying(operation, outcome)
+                && attempt.number() < scenario.retry().attempts()
                 && budget.withdraw()) {
-            schedule.add(attempt.retry(operation.f(), nowNanos + scenario.retry().waitNanos(attempt.number(), random)));
+            schedule.add(
+                    attempt.retry(operation.f(), nowNanos + scenario.retry().waitNanos(attempt.number(), random)));
         }
     }
 
@@ -196,7 +209,13 @@ public final class OpenLoop<C> {
     }
 
     public ArrivalAccount account() {
-        return new ArrivalAccount(requests, retries, scenario.concurrency(), openMax, unsent, schedule.skipped(),
+        return new ArrivalAccount(
+                requests,
+                retries,
+                scenario.concurrency(),
+                openMax,
+                unsent,
+                schedule.skipped(),
                 Duration.ofNanos(lateNanosMax).toMillis());
     }
 }

@@ -29,9 +29,10 @@ public final class OpenLoopNotes {
     }
 
     public void reject(String node, Operation operation, Attempt attempt, CallError error) {
-        recorder.recordAttempt(process, node, operation.f(), operation.asked(), attempt.arrivedNanos(), attempt.number());
-        recorder.recordError(process, node, Event.Type.FAIL, operation.f(), operation.asked(), error.name(),
-                error.detail());
+        recorder.recordAttempt(
+                process, node, operation.f(), operation.asked(), attempt.arrivedNanos(), attempt.number());
+        recorder.recordError(
+                process, node, Event.Type.FAIL, operation.f(), operation.asked(), error.name(), error.detail());
         if (!saidLimit) {
             saidLimit = true;
             console.accept("The load has reached its limit of " + Quantity.of(limit, "open request")
@@ -41,9 +42,16 @@ public final class OpenLoopNotes {
 
     /** @param lateMillis how far Minos has been behind at most */
     public void stall(long nanos, long lateMillis) {
-        String reason = "Minos was behind its schedule of arrivals for " + Duration.ofNanos(nanos).toMillis() + " ms.";
-        recorder.record(Event.RUNNER, null, Event.Type.INFO, F.STALL,
-                JsonNodeFactory.instance.objectNode().put("nanos", nanos).put("reason", reason), null, null);
+        String reason = "Minos was behind its schedule of arrivals for "
+                + Duration.ofNanos(nanos).toMillis() + " ms.";
+        recorder.record(
+                Event.RUNNER,
+                null,
+                Event.Type.INFO,
+                F.STALL,
+                JsonNodeFactory.instance.objectNode().put("nanos", nanos).put("reason", reason),
+                null,
+                null);
         if (!saidLate && lateMillis >= ArrivalAccount.LATE_MILLIS_MIN) {
             saidLate = true;
             console.accept("Minos has fallen behind its schedule of arrivals, by " + lateMillis

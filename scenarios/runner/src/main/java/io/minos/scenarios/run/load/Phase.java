@@ -35,7 +35,13 @@ public enum Phase {
 
     /** Records that this phase begins now. */
     public void record(Recorder recorder) {
-        recorder.record(Event.RUNNER, null, Event.Type.INFO, F.PHASE,
-                JsonNodeFactory.instance.objectNode().put("name", text()), null, null);
+        recorder.record(
+                Event.RUNNER,
+                null,
+                Event.Type.INFO,
+                F.PHASE,
+                JsonNodeFactory.instance.objectNode().put("name", text()),
+                null,
+                null);
     }
 }

@@ -6,6 +6,7 @@ import java.util.OptionalInt;
 final class RetryBudget {
     /** Counting in hundredths of a token keeps percentages exact. */
     private static final int TOKEN = 100;
+
     private static final int TOKENS_MIN = 10;
 
     private final OptionalInt percent;

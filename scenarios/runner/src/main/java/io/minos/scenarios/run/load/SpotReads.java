@@ -22,6 +22,7 @@ import java.util.function.IntFunction;
 final class SpotReads<C> {
     /** Each of these shows all earlier writes of its object. */
     private static final Set<String> OF_WHOLE_OBJECTS = Set.of(F.MEMBERS, F.COUNTER_READ, F.BALANCES);
+
     private static final long FIRST_REST_NANOS = Duration.ofMillis(30).toNanos();
     private static final int FAILURES_MAX = 5;
 
@@ -31,19 +32,24 @@ final class SpotReads<C> {
     private final List<String> registers;
     /** By their names in the history. The read of a register comes first. */
     private final Map<String, Operation> latest = new TreeMap<>(Comparator.reverseOrder());
+
     private final Map<Integer, Visit> waiting = new TreeMap<>();
     private final Map<C, Visit> underWay = new LinkedHashMap<>();
 
     SpotReads(Scenario scenario) {
-        registers = scenario.workloads(RegisterWorkload.class).map(RegisterWorkload::prefix).toList();
+        registers = scenario.workloads(RegisterWorkload.class)
+                .map(RegisterWorkload::prefix)
+                .toList();
     }
 
     /** Notes a successful operation of the workloads. */
     void observe(Operation request, Action response) {
         if (OF_WHOLE_OBJECTS.contains(request.f())) {
             latest.put(request.f(), request);
-        } else if (response instanceof Action.OfKey one && registers.stream().anyMatch(one.key()::startsWith)
-                && !response.readOnly() && !(response instanceof Action.Cas cas && Boolean.FALSE.equals(cas.succeeded()))) {
+        } else if (response instanceof Action.OfKey one
+                && registers.stream().anyMatch(one.key()::startsWith)
+                && !response.readOnly()
+                && !(response instanceof Action.Cas cas && Boolean.FALSE.equals(cas.succeeded()))) {
             latest.put(F.READ, Operation.request(new Action.Read(one.key())));
         }
     }
@@ -65,7 +71,8 @@ final class SpotReads<C> {
             if (client.isPresent()) {
                 waiting.remove(visit.node());
                 underWay.put(client.get(), visit);
-                return Optional.of(new LoadPlan.Order<>(client.get(), visit.reads().get(0)));
+                return Optional.of(
+                        new LoadPlan.Order<>(client.get(), visit.reads().get(0)));
             }
         }
         return Optional.empty();
@@ -75,7 +82,13 @@ final class SpotReads<C> {
         Visit visit = underWay.remove(client);
         if (visit == null) return;
         List<Operation> reads = visit.reads();
-        goOn(ok ? new Visit(visit.node(), reads.subList(1, reads.size()), visit.failures(), nowNanos)
-                : new Visit(visit.node(), reads, visit.failures() + 1, nowNanos + (FIRST_REST_NANOS << visit.failures())));
+        goOn(
+                ok
+                        ? new Visit(visit.node(), reads.subList(1, reads.size()), visit.failures(), nowNanos)
+                        : new Visit(
+                                visit.node(),
+                                reads,
+                                visit.failures() + 1,
+                                nowNanos + (FIRST_REST_NANOS << visit.failures())));
     }
 }

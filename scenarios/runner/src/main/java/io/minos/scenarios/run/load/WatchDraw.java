@@ -23,6 +23,7 @@ final class WatchDraw {
     private static final int REVISIONS_BACK_MAX = 1_000;
     /** Far enough for several large values, so that their response must be split. */
     private static final int REVISIONS_BACK_FOR_FRAGMENTS = 1_500;
+
     private static final int REVISIONS_AHEAD_MAX = 30;
     /**
      * Above all ids that a server assigns. No id is used twice: etcd keeps the events that were queued for a canceled
@@ -51,7 +52,8 @@ final class WatchDraw {
         revision = Math.max(revision, response.revision());
         compacted = Math.max(compacted, response.compactRevision());
         if (!response.events().isEmpty()) {
-            String key = response.events().get(response.events().size() - 1).kv().key();
+            String key =
+                    response.events().get(response.events().size() - 1).kv().key();
             List<String> keys = recentKeys.computeIfAbsent(prefix, absent -> new ArrayList<>());
             // A request has one character for each byte, and the events of text keys have one for each code point.
             boolean isBytes = keySpaces.contains(prefix) || key.chars().allMatch(c -> c < 0x80);
@@ -76,8 +78,15 @@ final class WatchDraw {
         boolean noPut = filters <= 3;
         boolean noDelete = filters >= 3 && filters <= 6;
         boolean fragment = random.nextInt(3) == 0;
-        var options = new WatchOptions(keys.first(), keys.end(), binary, noPut, noDelete, fragment,
-                random.nextBoolean(), id(takenIds, random));
+        var options = new WatchOptions(
+                keys.first(),
+                keys.end(),
+                binary,
+                noPut,
+                noDelete,
+                fragment,
+                random.nextBoolean(),
+                id(takenIds, random));
         return new WatchSpec(prefix, start(options, random), random.nextInt(3) > 0, asksProgress, options);
     }
 
@@ -108,7 +117,8 @@ final class WatchDraw {
     }
 
     private static String prefixEnd(String key) {
-        return ByteText.of(EtcdStore.prefixEnd(ByteString.copyFrom(ByteText.bytes(key))).toByteArray());
+        return ByteText.of(
+                EtcdStore.prefixEnd(ByteString.copyFrom(ByteText.bytes(key))).toByteArray());
     }
 
     private long id(List<Long> takenIds, RandomGenerator random) {

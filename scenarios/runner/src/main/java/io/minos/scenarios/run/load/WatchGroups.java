@@ -47,12 +47,17 @@ public final class WatchGroups {
      * @param keySpaces of the workloads of calls. They get the first streams, as evidence for their replay.
      * @param processes returns a process id that has not been used
      */
-    public WatchGroups(WatchWorkload workload, List<String> prefixes, List<String> keySpaces,
-            Supplier<String> processes, RandomGenerator random) {
+    public WatchGroups(
+            WatchWorkload workload,
+            List<String> prefixes,
+            List<String> keySpaces,
+            Supplier<String> processes,
+            RandomGenerator random) {
         this.workload = workload;
         // A key space without a slash is a single key, whose changes kine does not report.
         this.keySpaces = keySpaces.stream().filter(space -> space.endsWith("/")).toList();
-        this.prefixes = Stream.concat(this.keySpaces.stream(), prefixes.stream()).toList();
+        this.prefixes =
+                Stream.concat(this.keySpaces.stream(), prefixes.stream()).toList();
         this.processes = processes;
         this.random = random;
         this.draw = new WatchDraw(workload, this.prefixes, this.keySpaces);
@@ -67,7 +72,8 @@ public final class WatchGroups {
 
     /** Returns the course of a further stream, which resumes only on this node. */
     public WatchCourse pinnedCourse(int node) {
-        return courseOf(prefixes.get((workload.streams() + node) % prefixes.size()), node).pinned();
+        return courseOf(prefixes.get((workload.streams() + node) % prefixes.size()), node)
+                .pinned();
     }
 
     /** Returns the course of a further stream, which begins on this node. */
@@ -120,9 +126,16 @@ public final class WatchGroups {
             this.slow = slow;
             asksProgress = spec.asksProgress();
             drawnMax = store.supportsWatchOptions() ? workload.perStream() - 1 : 0;
-            shared = store.openWatchStream("s" + nextWatch, TICK.multipliedBy(slow ? PAUSE_TICKS : 0)).orElse(null);
-            first = new Watch(store.supported(new WatchSpec(spec.prefix(), spec.startRevision(), spec.prevKv(), asksProgress,
-                    WatchOptions.wholePrefix(keySpaces.contains(spec.prefix())))), sink);
+            shared = store.openWatchStream("s" + nextWatch, TICK.multipliedBy(slow ? PAUSE_TICKS : 0))
+                    .orElse(null);
+            first = new Watch(
+                    store.supported(new WatchSpec(
+                            spec.prefix(),
+                            spec.startRevision(),
+                            spec.prevKv(),
+                            asksProgress,
+                            WatchOptions.wholePrefix(keySpaces.contains(spec.prefix())))),
+                    sink);
             if (workload.askProgress()) {
                 requestProgress();
             }
@@ -144,7 +157,8 @@ public final class WatchGroups {
             if (slow && shared != null) {
                 shared.pauseReading(ticks % (READING_TICKS + PAUSE_TICKS) >= READING_TICKS);
             }
-            long ticksPerWatch = Math.max(1, workload.restartEvery().dividedBy(workload.perStream()).dividedBy(TICK));
+            long ticksPerWatch = Math.max(
+                    1, workload.restartEvery().dividedBy(workload.perStream()).dividedBy(TICK));
             if (ticks % ticksPerWatch == 0 && !drawn.isEmpty() && drawn.size() == drawnMax) {
                 drawn.remove(random.nextInt(drawn.size())).handle.close();
             }
@@ -196,7 +210,8 @@ public final class WatchGroups {
                 this.sink = sink;
                 open.incrementAndGet();
                 String name = "w" + nextWatch++;
-                handle = shared == null ? recorded.watch(processes.get(), name, spec, this)
+                handle = shared == null
+                        ? recorded.watch(processes.get(), name, spec, this)
                         : recorded.watch(processes.get(), name, spec, shared, this);
             }
 

@@ -18,7 +18,14 @@ public record Journal(Recorder recorder) {
 
     /** To be called before anything is sent. */
     public Event asks(String process, String node, Request request) {
-        return recorder.record(process, node, Event.Type.INVOKE, request.f(), field(MaelstromHistory.REQUEST, request.body()), null, null);
+        return recorder.record(
+                process,
+                node,
+                Event.Type.INVOKE,
+                request.f(),
+                field(MaelstromHistory.REQUEST, request.body()),
+                null,
+                null);
     }
 
     /**
@@ -29,19 +36,38 @@ public record Journal(Recorder recorder) {
      */
     public Event.Type told(Event asked, Request request, @Nullable ObjectNode response) {
         if (response == null) {
-            return recorder.record(asked.process(), asked.node(), Event.Type.INFO, request.f(), (Value) null, ErrorCode.TIMEOUT.text(), null).type();
+            return recorder.record(
+                            asked.process(),
+                            asked.node(),
+                            Event.Type.INFO,
+                            request.f(),
+                            (Value) null,
+                            ErrorCode.TIMEOUT.text(),
+                            null)
+                    .type();
         }
-        CallError error = response.path("type").asText().equals("error") && !request.findsNothing(response) ? ErrorCode.of(response) : null;
+        CallError error = response.path("type").asText().equals("error") && !request.findsNothing(response)
+                ? ErrorCode.of(response)
+                : null;
         Event.Type type = error == null ? Event.Type.OK : error.definite() ? Event.Type.FAIL : Event.Type.INFO;
         // The ids have paired it with its request, and say nothing else.
         ObjectNode content = JsonNodeFactory.instance.objectNode().setAll(response);
         content.remove(List.of("msg_id", "in_reply_to"));
-        return recorder.record(asked.process(), asked.node(), type, request.f(), field(MaelstromHistory.RESPONSE, content), error == null ? null : error.name(), null).type();
+        return recorder.record(
+                        asked.process(),
+                        asked.node(),
+                        type,
+                        request.f(),
+                        field(MaelstromHistory.RESPONSE, content),
+                        error == null ? null : error.name(),
+                        null)
+                .type();
     }
 
     /** Completes a request that was not sent. */
     public Event.Type refused(Event asked) {
-        return recorder.record(asked.process(), asked.node(), Event.Type.FAIL, asked.f(), (Value) null, NODE_DOWN, null).type();
+        return recorder.record(asked.process(), asked.node(), Event.Type.FAIL, asked.f(), (Value) null, NODE_DOWN, null)
+                .type();
     }
 
     private static Value field(String name, ObjectNode body) {

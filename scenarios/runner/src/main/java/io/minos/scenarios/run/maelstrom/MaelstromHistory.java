@@ -39,6 +39,7 @@ public record MaelstromHistory(Recording recording, History history) {
     public static final String WORKLOAD = "workload";
     /** The value of the fact {@link Recording#RECORDED_AS}. */
     public static final String RECORDED_AS = "maelstrom";
+
     static final String REQUEST = "request";
     static final String RESPONSE = "response";
     static final String FINAL_PHASE = "final";
@@ -54,10 +55,11 @@ public record MaelstromHistory(Recording recording, History history) {
      * @throws HarnessFailure one line, if they are not those of a Maelstrom run
      */
     public static MaelstromHistory of(String file, List<Event> events) {
-        String name = events.isEmpty() ? "" : value(events.get(0)).path(WORKLOAD).asText();
-        Workload workload = Workloads.named(name).orElseThrow(
-                () -> new HarnessFailure(file + " is not a history of a Maelstrom run: there is no workload \"" + name
-                        + "\"."));
+        String name =
+                events.isEmpty() ? "" : value(events.get(0)).path(WORKLOAD).asText();
+        Workload workload = Workloads.named(name)
+                .orElseThrow(() -> new HarnessFailure(
+                        file + " is not a history of a Maelstrom run: there is no workload \"" + name + "\"."));
         return of(file, events, workload);
     }
 
@@ -68,7 +70,8 @@ public record MaelstromHistory(Recording recording, History history) {
         boolean finalPhase = false;
         for (Event event : events) {
             if (event.process().equals(Event.RUNNER) || event.process().equals(Event.NEMESIS)) {
-                finalPhase |= event.f().equals(F.PHASE) && value(event).path("name").asText().equals(FINAL_PHASE);
+                finalPhase |= event.f().equals(F.PHASE)
+                        && value(event).path("name").asText().equals(FINAL_PHASE);
                 inWords.add(event);
                 continue;
             }
@@ -79,8 +82,16 @@ public record MaelstromHistory(Recording recording, History history) {
             Recorded operation = invoked == null ? null : invoked.completedBy(invokes ? null : event);
             if (operation != null && !invokes) operations.add(operation);
             Value words = new Action.Other(TextNode.valueOf(operation == null ? "" : operation.words()));
-            inWords.add(new Event(event.index(), event.timeNanos(), event.process(), event.node(), event.type(),
-                    event.f(), words, event.error(), null));
+            inWords.add(new Event(
+                    event.index(),
+                    event.timeNanos(),
+                    event.process(),
+                    event.node(),
+                    event.type(),
+                    event.f(),
+                    words,
+                    event.error(),
+                    null));
         }
         History history = History.of(inWords);
         open.values().forEach(invoked -> operations.add(invoked.completedBy(null)));
@@ -115,8 +126,8 @@ public record MaelstromHistory(Recording recording, History history) {
             if (completion.type() != Event.Type.OK) {
                 CallError error = response.path("type").asText().equals("error") ? ErrorCode.of(response) : null;
                 Event.Type outcome = error == null || error.definite() ? completion.type() : Event.Type.INFO;
-                return operation(completion, outcome, Datum.NIL, error == null ? completion.error()
-                        : error.name(), null);
+                return operation(
+                        completion, outcome, Datum.NIL, error == null ? completion.error() : error.name(), null);
             }
             try {
                 return operation(completion, Event.Type.OK, request.completion(response), null, null);
@@ -125,13 +136,25 @@ public record MaelstromHistory(Recording recording, History history) {
             }
         }
 
-        private Recorded operation(Event end, Event.Type outcome, Datum answered, @Nullable String error,
-                @Nullable String malformed) {
-            return new Recorded(invocation.index(), 0, invocation.process(), request.f(), request.key(),
-                    request.asked(), answered,
-                    outcome, error == null ? Datum.NIL : Datum.of(error), invocation.index(),
-                    outcome == Event.Type.INFO ? Recorded.NEVER : end.index(), invocation.timeNanos(), end.timeNanos(),
-                    invocation.node(), finalPhase, malformed);
+        private Recorded operation(
+                Event end, Event.Type outcome, Datum answered, @Nullable String error, @Nullable String malformed) {
+            return new Recorded(
+                    invocation.index(),
+                    0,
+                    invocation.process(),
+                    request.f(),
+                    request.key(),
+                    request.asked(),
+                    answered,
+                    outcome,
+                    error == null ? Datum.NIL : Datum.of(error),
+                    invocation.index(),
+                    outcome == Event.Type.INFO ? Recorded.NEVER : end.index(),
+                    invocation.timeNanos(),
+                    end.timeNanos(),
+                    invocation.node(),
+                    finalPhase,
+                    malformed);
         }
     }
 }

@@ -23,6 +23,7 @@ public final class NodeLogFollower implements AutoCloseable {
     private final Consumer<String> lines;
     /** For each node, how many bytes of its log were given on. */
     private final Map<String, Long> positions = new LinkedHashMap<>();
+
     private final CountDownLatch closed = new CountDownLatch(1);
     private final Thread thread;
 

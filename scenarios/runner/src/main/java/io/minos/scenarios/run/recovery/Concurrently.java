@@ -22,10 +22,12 @@ public final class Concurrently {
     public static void run(String name, int clients, Task task) throws InterruptedException {
         ExecutorService threads = Executors.newCachedThreadPool(Daemons.named(name));
         try {
-            List<Callable<Integer>> calls = IntStream.range(0, clients).<Callable<Integer>>mapToObj(client -> () -> {
-                task.run(client);
-                return client;
-            }).toList();
+            List<Callable<Integer>> calls = IntStream.range(0, clients)
+                    .<Callable<Integer>>mapToObj(client -> () -> {
+                        task.run(client);
+                        return client;
+                    })
+                    .toList();
             for (Future<Integer> ended : threads.invokeAll(calls)) {
                 ended.get();
             }

@@ -38,6 +38,7 @@ public final class FinalState implements LoadDriver {
     public static final Duration ALIKE_WITHIN = Duration.ofSeconds(12);
     /** On top of their time to live; longer than the check allows them. */
     public static final Duration LEASES_END_WITHIN = Duration.ofSeconds(10);
+
     public static final long LOOK_MILLIS = 250;
     private static final long REREAD_MILLIS = 1_000;
     private static final int BALLAST_READERS_PER_NODE = 2;
@@ -63,16 +64,22 @@ public final class FinalState implements LoadDriver {
         this(system, recovery, prefixes, scenario.ballastPrefixes(), LastingDifference.isProvable(scenario));
     }
 
-    private FinalState(SystemUnderTest system, NodeRecovery recovery, Collection<String> prefixes,
-            List<String> ballast, boolean linearizable) {
+    private FinalState(
+            SystemUnderTest system,
+            NodeRecovery recovery,
+            Collection<String> prefixes,
+            List<String> ballast,
+            boolean linearizable) {
         this.linearizable = linearizable;
         this.ballast = ballast;
         this.system = system;
         this.recovery = recovery;
         this.client = recovery.client();
         this.shared = system.facts().containsKey(RevisionMonotonic.SHARED);
-        this.prefixes = !system.answers(F.READ) ? List.of()
-                : Stream.concat(prefixes.stream(), Stream.of(SystemUnderTest.OWN_PREFIX)).toList();
+        this.prefixes = !system.answers(F.READ)
+                ? List.of()
+                : Stream.concat(prefixes.stream(), Stream.of(SystemUnderTest.OWN_PREFIX))
+                        .toList();
     }
 
     /** Lets the nodes catch up for this time after their recovery, before they are read. */
@@ -96,8 +103,11 @@ public final class FinalState implements LoadDriver {
         Deadline deadline = Deadline.after(timeToLive.plus(LEASES_END_WITHIN));
         List<String> nodes = recoveredNodes();
         for (int look = 0; !nodes.isEmpty() && !recovery.hasLostQuorum() && !deadline.hasPassed(); look++) {
-            Optional<Answer> answer = client.attempt(nodes.get(look % nodes.size()), Operation.request(new Action.Range(prefix)));
-            if (answer.isPresent() && answer.get().told() instanceof Action.Range range && range.kvs() != null
+            Optional<Answer> answer =
+                    client.attempt(nodes.get(look % nodes.size()), Operation.request(new Action.Range(prefix)));
+            if (answer.isPresent()
+                    && answer.get().told() instanceof Action.Range range
+                    && range.kvs() != null
                     && range.kvs().stream()
                             .allMatch(kv -> kv.lease() == 0 || kv.key().startsWith(prefix + ScriptDraw.OUTLASTING))) {
                 return;
@@ -128,14 +138,21 @@ public final class FinalState implements LoadDriver {
             throws InterruptedException {
         List<FinalReads.FinalRead> due = FinalReads.of(system.nodes(), prefixes).stream()
                 .filter(read -> read.operation().serializable() == serializable)
-                .filter(read -> !serializable || system.answers(read.operation())).toList();
+                .filter(read -> !serializable || system.answers(read.operation()))
+                .toList();
         Map<String, Map<String, Answer>> states = new ConcurrentSkipListMap<>();
-        BiConsumer<FinalReads.FinalRead, Answer> keep = (read, answer) -> states
-                .computeIfAbsent(read.operation().prefix(), absent -> new ConcurrentSkipListMap<>())
+        BiConsumer<FinalReads.FinalRead, Answer> keep = (read, answer) -> states.computeIfAbsent(
+                        read.operation().prefix(), absent -> new ConcurrentSkipListMap<>())
                 .put(read.node(), answer);
-        List<CompletableFuture<Void>> ofDownNodes = recovery.down().stream().map(node -> CompletableFuture.runAsync(
-                () -> readUntilSilent(due.stream().filter(read -> read.node().equals(node)).toList(), keep),
-                task -> Daemons.start("final-reads", task))).toList();
+        List<CompletableFuture<Void>> ofDownNodes = recovery.down().stream()
+                .map(node -> CompletableFuture.runAsync(
+                        () -> readUntilSilent(
+                                due.stream()
+                                        .filter(read -> read.node().equals(node))
+                                        .toList(),
+                                keep),
+                        task -> Daemons.start("final-reads", task)))
+                .toList();
         for (FinalReads.FinalRead read : due) {
             if (!recovery.down().contains(read.node())) {
                 Duration patience = System.nanoTime() - deadline < 0 ? RecoveryCheck.BOUND : Duration.ZERO;
@@ -160,8 +177,10 @@ public final class FinalState implements LoadDriver {
         int readers = Math.min(BALLAST_READERS_PER_NODE, ballast.size());
         Concurrently.run("final-reads", readers * nodes.size(), number -> {
             int node = number / readers;
-            List<String> share = IntStream.range(0, ballast.size()).filter(i -> i % readers == number % readers)
-                    .mapToObj(ballast::get).toList();
+            List<String> share = IntStream.range(0, ballast.size())
+                    .filter(i -> i % readers == number % readers)
+                    .mapToObj(ballast::get)
+                    .toList();
             for (FinalReads.FinalRead read : FinalReads.of(List.of(nodes.get(node)), share)) {
                 String prefix = read.operation().prefix();
                 boolean own = read.operation().serializable();
@@ -174,7 +193,8 @@ public final class FinalState implements LoadDriver {
                     return;
                 }
                 if (own) {
-                    states.computeIfAbsent(prefix, any -> new ConcurrentSkipListMap<>()).put(read.node(), answer.get());
+                    states.computeIfAbsent(prefix, any -> new ConcurrentSkipListMap<>())
+                            .put(read.node(), answer.get());
                 }
             }
         });
@@ -188,16 +208,21 @@ public final class FinalState implements LoadDriver {
     }
 
     private List<String> recoveredNodes() {
-        return system.nodes().stream().filter(node -> !recovery.down().contains(node)).toList();
+        return system.nodes().stream()
+                .filter(node -> !recovery.down().contains(node))
+                .toList();
     }
 
     private Optional<Answer> readHolding(Lock lock, Duration patience, FinalReads.FinalRead read)
             throws InterruptedException {
         lock.lockInterruptibly();
         try {
-            return readUntil(read.node(), patience, () -> client
-                    .send(read.node(), system::connectDirectly, ProbeClient.READ_TIMEOUT, read.operation())
-                    .join().success());
+            return readUntil(
+                    read.node(),
+                    patience,
+                    () -> client.send(read.node(), system::connectDirectly, ProbeClient.READ_TIMEOUT, read.operation())
+                            .join()
+                            .success());
         } finally {
             lock.unlock();
         }
@@ -217,13 +242,16 @@ public final class FinalState implements LoadDriver {
         long restMillis = ProbeClient.REST_MILLIS;
         Deadline alikeDeadline = Deadline.after(ALIKE_WITHIN);
         states.values().removeIf(this::agree);
-        nodesDiffer |= linearizable && states.entrySet().removeIf(state ->
-                LastingDifference.isShown(state.getValue().keySet(), state.getKey(), this::readOnce));
+        nodesDiffer |= linearizable
+                && states.entrySet()
+                        .removeIf(state ->
+                                LastingDifference.isShown(state.getValue().keySet(), state.getKey(), this::readOnce));
         for (boolean last = false; !states.isEmpty() && !last; states.values().removeIf(this::agree)) {
             Thread.sleep(restMillis);
             restMillis = Math.min(REREAD_MILLIS, 2 * restMillis);
             last = alikeDeadline.hasPassed();
-            states.forEach((prefix, byNode) -> byNode.replaceAll((node, before) -> readOnce(node, new Operation.FinalRead(prefix, true)).orElse(before)));
+            states.forEach((prefix, byNode) -> byNode.replaceAll((node, before) ->
+                    readOnce(node, new Operation.FinalRead(prefix, true)).orElse(before)));
         }
         nodesDiffer |= !states.isEmpty();
     }
@@ -235,7 +263,13 @@ public final class FinalState implements LoadDriver {
 
     /** The revision of a cluster that others write to never comes to rest. */
     private boolean agree(Map<String, Answer> byNode) {
-        return byNode.values().stream().map(answer -> List.of(new HashSet<>(kvs(answer.told())), shared ? 0L : answer.facts().revision())).distinct().count() <= 1;
+        return byNode.values().stream()
+                        .map(answer -> List.of(
+                                new HashSet<>(kvs(answer.told())),
+                                shared ? 0L : answer.facts().revision()))
+                        .distinct()
+                        .count()
+                <= 1;
     }
 
     /**
@@ -266,8 +300,11 @@ public final class FinalState implements LoadDriver {
 
     /** The greatest revision at which a key that is still there was written. */
     public long lastRevision(String prefix) {
-        return lastRevisions.entrySet().stream().filter(key -> key.getKey().startsWith(prefix))
-                .mapToLong(Map.Entry::getValue).max().orElse(0);
+        return lastRevisions.entrySet().stream()
+                .filter(key -> key.getKey().startsWith(prefix))
+                .mapToLong(Map.Entry::getValue)
+                .max()
+                .orElse(0);
     }
 
     /** Sends the final operations of a user's workload. */

@@ -19,9 +19,12 @@ public final class LastingDifference {
     /** Returns whether every node has to show every acknowledged write at once. */
     public static boolean isProvable(Scenario scenario) {
         Guarantees promises = scenario.promises();
-        return promises.reads() == Guarantees.Reads.LINEARIZABLE && promises.replicas().isEmpty()
-                && promises.waitBeforeFinalReads().isZero() && scenario.checks().isEmpty()
-                && scenario.allFaults().stream().flatMap(fault -> fault.kindsToCover().stream())
+        return promises.reads() == Guarantees.Reads.LINEARIZABLE
+                && promises.replicas().isEmpty()
+                && promises.waitBeforeFinalReads().isZero()
+                && scenario.checks().isEmpty()
+                && scenario.allFaults().stream()
+                        .flatMap(fault -> fault.kindsToCover().stream())
                         .allMatch(kind -> promises.covers(kind.text()));
     }
 
@@ -29,15 +32,23 @@ public final class LastingDifference {
      * Returns whether linearizable reads differ between nodes at one revision, in the same way twice in a row. A write
      * that takes effect late could explain only the first time.
      */
-    public static boolean isShown(Collection<String> nodes, String prefix,
-            BiFunction<String, Operation.FinalRead, Optional<Answer>> ask) {
+    public static boolean isShown(
+            Collection<String> nodes, String prefix, BiFunction<String, Operation.FinalRead, Optional<Answer>> ask) {
         Set<List<Set<Kv>>> passes = new HashSet<>();
         for (int pass = 0; pass < 2; pass++) {
             List<Answer> answers = nodes.stream()
-                    .flatMap(node -> ask.apply(node, new Operation.FinalRead(prefix, false)).stream()).toList();
-            List<Set<Kv>> copies = answers.stream().map(answer -> Set.copyOf(FinalState.kvs(answer.told()))).toList();
-            if (answers.size() < nodes.size() || Set.copyOf(copies).size() < 2
-                    || answers.stream().map(answer -> answer.facts().revision()).distinct().count() > 1) {
+                    .flatMap(node -> ask.apply(node, new Operation.FinalRead(prefix, false)).stream())
+                    .toList();
+            List<Set<Kv>> copies = answers.stream()
+                    .map(answer -> Set.copyOf(FinalState.kvs(answer.told())))
+                    .toList();
+            if (answers.size() < nodes.size()
+                    || Set.copyOf(copies).size() < 2
+                    || answers.stream()
+                                    .map(answer -> answer.facts().revision())
+                                    .distinct()
+                                    .count()
+                            > 1) {
                 return false;
             }
             passes.add(copies);

@@ -40,6 +40,7 @@ public final class NodeRecovery {
     private volatile boolean hasDeadNode;
     /** By node, when the first probe after its last successful one had failed. */
     private final Map<String, Long> failingSinceNanos = new ConcurrentHashMap<>();
+
     private int written;
     private BooleanSupplier givesUp = () -> false;
 
@@ -137,8 +138,7 @@ public final class NodeRecovery {
     }
 
     private CompletableFuture<Boolean> answersRead(String node) {
-        return client.send(node,
-                Operation.request(new Action.Read(SystemUnderTest.OWN_PREFIX + node)))
+        return client.send(node, Operation.request(new Action.Read(SystemUnderTest.OWN_PREFIX + node)))
                 .thenApply(outcome -> outcome.success().isPresent());
     }
 
@@ -159,13 +159,16 @@ public final class NodeRecovery {
     }
 
     private CompletableFuture<Boolean> serves(String node, String key) {
-        List<Operation> probes = !system.answers(F.READ) ? system.probes() : List.of(
-                Operation.request(new Action.Write(key, "recovered-" + written++)),
-                Operation.request(new Action.Read(key)));
+        List<Operation> probes = !system.answers(F.READ)
+                ? system.probes()
+                : List.of(
+                        Operation.request(new Action.Write(key, "recovered-" + written++)),
+                        Operation.request(new Action.Read(key)));
         return probes.stream()
                 .map(probe -> client.send(node, probe)
                         .thenApply(outcome -> outcome.success().isPresent()))
-                .reduce(CompletableFuture.completedFuture(true),
+                .reduce(
+                        CompletableFuture.completedFuture(true),
                         (one, other) -> one.thenCombine(other, Boolean::logicalAnd));
     }
 
@@ -191,8 +194,7 @@ public final class NodeRecovery {
 
     private void readBack(String node) {
         if (system.answers(F.READ)) {
-            client.attempt(node,
-                    Operation.request(new Action.Read(SystemUnderTest.OWN_PREFIX + node)));
+            client.attempt(node, Operation.request(new Action.Read(SystemUnderTest.OWN_PREFIX + node)));
         }
     }
 
@@ -203,7 +205,9 @@ public final class NodeRecovery {
 
     /** Returns whether the quorum is lost for good, so that nothing is left to wait for. */
     public boolean hasLostQuorum() {
-        return RecoveryCheck.leaveNoQuorum(down.stream().filter(this::isInCrashLoop).count(), system.nodes().size());
+        return RecoveryCheck.leaveNoQuorum(
+                down.stream().filter(this::isInCrashLoop).count(),
+                system.nodes().size());
     }
 
     /** Returns whether a request is sent only for the record, because nodes that it needs are dead for good. */

@@ -32,7 +32,11 @@ public final class ProbeClient {
     /** By node, the direct connection on which the last request succeeded. Connecting costs more than most requests. */
     private final Map<String, RecordedStore> connections = new ConcurrentHashMap<>();
 
-    ProbeClient(Duration timeout, SystemUnderTest system, Recorder recorder, ProcessIds ids,
+    ProbeClient(
+            Duration timeout,
+            SystemUnderTest system,
+            Recorder recorder,
+            ProcessIds ids,
             BiPredicate<String, Operation> isHopeless) {
         this.timeout = timeout;
         this.system = system;
@@ -59,8 +63,8 @@ public final class ProbeClient {
         return send(node, system::connect, timeout, operation);
     }
 
-    CompletableFuture<Outcome<Answer>> send(String node, BiFunction<String, Duration, Store> connection,
-            Duration timeout, Operation operation) {
+    CompletableFuture<Outcome<Answer>> send(
+            String node, BiFunction<String, Duration, Store> connection, Duration timeout, Operation operation) {
         Duration within = isHopeless.test(node, operation) ? HOPELESS_TIMEOUT : timeout;
         var client = new RecordedStore(recorder, connection.apply(node, within), node);
         String process = ids.next();
@@ -73,7 +77,8 @@ public final class ProbeClient {
     }
 
     private boolean hasSeenCrash() {
-        return system.nodes().stream().anyMatch(node -> !system.crashesNanos(node).isEmpty());
+        return system.nodes().stream()
+                .anyMatch(node -> !system.crashesNanos(node).isEmpty());
     }
 
     private static void inBackground(Runnable request) {
@@ -92,7 +97,8 @@ public final class ProbeClient {
         }
         Outcome<Answer> outcome = connections
                 .computeIfAbsent(node, to -> new RecordedStore(recorder, system.connectDirectly(to, READ_TIMEOUT), to))
-                .perform(ids.next(), operation).join();
+                .perform(ids.next(), operation)
+                .join();
         if (outcome.success().isEmpty()) {
             Optional.ofNullable(connections.remove(node)).ifPresent(RecordedStore::disconnect);
         }

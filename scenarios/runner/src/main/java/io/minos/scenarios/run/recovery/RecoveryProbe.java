@@ -55,7 +55,9 @@ final class RecoveryProbe {
 
     /** Takes the responses that have arrived, and returns the nodes that they show to have recovered. */
     List<String> collect() {
-        return take(outstanding.keySet().stream().filter(node -> outstanding.get(node).isDone()).toList());
+        return take(outstanding.keySet().stream()
+                .filter(node -> outstanding.get(node).isDone())
+                .toList());
     }
 
     /** As {@link #collect}, but waits for all outstanding probes. */
@@ -64,7 +66,8 @@ final class RecoveryProbe {
     }
 
     private List<String> take(List<String> nodes) {
-        List<String> recovered = nodes.stream().filter(node -> outstanding.get(node).join()).toList();
+        List<String> recovered =
+                nodes.stream().filter(node -> outstanding.get(node).join()).toList();
         nodes.forEach(outstanding::remove);
         recovered.forEach(down::remove);
         return recovered;

@@ -35,13 +35,19 @@ public final class RestartedLoad implements LoadDriver {
      * @param earlier the operations that may have taken effect before the restart
      * @param settle how long the nodes may catch up before they are read
      */
-    public RestartedLoad(Scenario scenario, SystemUnderTest system, Recorder recorder, ProcessIds ids,
-            List<Action> earlier, Duration settle) {
+    public RestartedLoad(
+            Scenario scenario,
+            SystemUnderTest system,
+            Recorder recorder,
+            ProcessIds ids,
+            List<Action> earlier,
+            Duration settle) {
         this.system = system;
         recovery = new NodeRecovery(scenario.timeout(), system, recorder, ids);
         recovery.numberWritesFrom(Integer.parseInt(ids.next())); // Every earlier probe has taken an id.
         followsRecovery = earlier.stream()
-                .anyMatch(action -> action instanceof Action.Write write && write.key().equals(AFTER_RECOVERY));
+                .anyMatch(action ->
+                        action instanceof Action.Write write && write.key().equals(AFTER_RECOVERY));
         finals = new FinalState(system, recovery, prefixesAfter(earlier, scenario, system), scenario)
                 .settlingFor(settle);
         for (WorkloadDefinition workload : scenario.workloads()) {
@@ -55,8 +61,11 @@ public final class RestartedLoad implements LoadDriver {
         List<String> prefixes = new ArrayList<>(scenario.writtenPrefixes());
         if (!system.answers(F.GUARDED_TXN)) {
             scenario.workloads(BankWorkload.class).forEach(bank -> prefixes.remove(bank.prefix()));
-            earlier.stream().filter(ObjectAction.OpenAccounts.class::isInstance).map(Action::firstKey)
-                    .map(account -> account.substring(0, account.lastIndexOf('/') + 1)).distinct()
+            earlier.stream()
+                    .filter(ObjectAction.OpenAccounts.class::isInstance)
+                    .map(Action::firstKey)
+                    .map(account -> account.substring(0, account.lastIndexOf('/') + 1))
+                    .distinct()
                     .forEach(prefixes::add);
         }
         return prefixes;
@@ -98,7 +107,8 @@ public final class RestartedLoad implements LoadDriver {
 
     private void send(Action request) {
         if (!system.answers(F.READ)) return;
-        recovery.client().send(system.nodes().get(0), system::connect, ProbeClient.READ_TIMEOUT, Operation.request(request))
+        recovery.client()
+                .send(system.nodes().get(0), system::connect, ProbeClient.READ_TIMEOUT, Operation.request(request))
                 .join();
     }
 

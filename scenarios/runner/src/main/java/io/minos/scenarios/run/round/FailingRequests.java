@@ -15,6 +15,7 @@ final class FailingRequests {
     private final Map<String, Long> invokedNanos = new HashMap<>();
     /** By node and kind of request, when the last one failed, unless one has been answered since. */
     private final Map<String, Long> failedNanos = new HashMap<>();
+
     private long fromNanos;
 
     /** Disregards the requests that were sent before, since a fault may have hit them. */
@@ -29,7 +30,8 @@ final class FailingRequests {
         if (event.type() == Event.Type.INVOKE) {
             invokedNanos.put(event.process(), event.timeNanos());
         } else if (invokedNanos.remove(event.process()) != null) {
-            failedNanos.compute(event.node() + " " + event.f(),
+            failedNanos.compute(
+                    event.node() + " " + event.f(),
                     (requests, before) -> ServiceErrors.isOutage(event.error()) ? event.timeNanos() : null);
         }
     }

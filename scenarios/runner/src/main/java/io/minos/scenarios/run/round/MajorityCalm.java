@@ -22,13 +22,16 @@ public record MajorityCalm(Function<MajorityHeal.Injector, MajorityHeal> heals) 
     boolean perform(EpisodeStage stage, StormPlay.Ending ending) {
         FaultScheduler scheduler = stage.scheduler();
         List<ScheduledFault> away = new ArrayList<>(ending.kept());
-        List<MajorityHeal.OpenFault> open = away.stream().map(fault ->
-                new MajorityHeal.OpenFault(fault.spec(), fault.targets(), () -> heal(List.of(fault), scheduler))).toList();
+        List<MajorityHeal.OpenFault> open = away.stream()
+                .map(fault -> new MajorityHeal.OpenFault(
+                        fault.spec(), fault.targets(), () -> heal(List.of(fault), scheduler)))
+                .toList();
         MajorityHeal majority = heals.apply(fault -> {
             if (!scheduler.hasTarget(fault)) return false;
             ScheduledFault begun = stage.begin(fault);
             away.add(begun);
-            return scheduler.until(INJECTED_WITHIN, POLL_MILLIS, begun::isInjected) && !begun.targets().isEmpty();
+            return scheduler.until(INJECTED_WITHIN, POLL_MILLIS, begun::isInjected)
+                    && !begun.targets().isEmpty();
         });
         try {
             if (!scheduler.isStopped()) majority.perform(open, ending.stale());

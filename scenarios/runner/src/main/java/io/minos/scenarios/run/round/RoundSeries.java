@@ -29,14 +29,17 @@ import java.util.random.RandomGenerator;
 public final class RoundSeries {
     /** The load first gives the store something to lose. A store that cannot be probed also gets this to recover. */
     private static final Duration LEAD = Duration.ofSeconds(1);
+
     private static final int LEAD_WRITES = 100;
     /** A cluster that a burst has overloaded would never work off its queues under the full load. */
     private static final Duration EASED_AFTER = Duration.ofSeconds(2);
+
     public static final double EASED_RATE = 10;
     private static final long PROBE_MILLIS = 30;
     private static final Duration SHORT_CALM = Duration.ofMillis(300);
     /** The checks for hangs have what they need by then. */
     private static final Duration SUSPICIOUS_CALM = Duration.ofSeconds(16);
+
     private static final int ROUNDS_PER_LONG_CALM = 4;
 
     private final EpisodeStage stage;
@@ -44,7 +47,7 @@ public final class RoundSeries {
     private final HistoryWriter history;
     private final RandomGenerator random;
     private final boolean canProbe;
-    private volatile Runnable afterRound = () -> { };
+    private volatile Runnable afterRound = () -> {};
     private volatile Optional<MajorityCalm> majority = Optional.empty();
     private volatile boolean healthy = true;
     private volatile boolean nodesDiffer;
@@ -93,7 +96,9 @@ public final class RoundSeries {
                 var play = new EpisodePlay(episode, stage, random);
                 String missed = play.perform();
                 boolean recovered = endRound(0, began, () -> {
-                    if (stage.cluster().nodes().contains(play.node())) stage.clients().readBack(play.node());
+                    if (stage.cluster().nodes().contains(play.node())) {
+                        stage.clients().readBack(play.node());
+                    }
                 });
                 record(number, episode, began, play.signs(), missed, recovered);
             }
@@ -103,10 +108,23 @@ public final class RoundSeries {
         }
     }
 
-    private void record(int number, Episode episode, long began, List<PlayedEpisode.Sighting> seen, String missed,
+    private void record(
+            int number,
+            Episode episode,
+            long began,
+            List<PlayedEpisode.Sighting> seen,
+            String missed,
             boolean recovered) {
-        var played = new PlayedEpisode(number, episode.name(), episode.optional(), began, history.timeNanos(),
-                episode.states(), seen, missed, recovered);
+        var played = new PlayedEpisode(
+                number,
+                episode.name(),
+                episode.optional(),
+                began,
+                history.timeNanos(),
+                episode.states(),
+                seen,
+                missed,
+                recovered);
         history.record(Event.RUNNER, null, Event.Type.INFO, PlayedEpisode.EVENT, played.json(), null, null);
     }
 
@@ -122,7 +140,8 @@ public final class RoundSeries {
         history.tell(requests::observe);
         scheduler.until(LEAD, PROBE_MILLIS, () -> stage.clients().writes() >= LEAD_WRITES);
         for (int number = 1; goesOn(); number++) {
-            Duration left = Duration.ofNanos(endNanos + storm.stalledNanos() - scheduler.nanos()).minus(LEAD);
+            Duration left = Duration.ofNanos(endNanos + storm.stalledNanos() - scheduler.nanos())
+                    .minus(LEAD);
             boolean isLate = left.compareTo(LEAD) < 0;
             if (isLate && number > 1) return;
             long began = history.timeNanos();
@@ -132,7 +151,8 @@ public final class RoundSeries {
             StormPlay.Ending ending = storm.perform(length, isBare);
             scheduler.show("calm " + number);
             boolean served = !isBare || servesWithMajority(ending);
-            boolean isLong = number % ROUNDS_PER_LONG_CALM == 0 && scheduler.nanos() + 2 * LEAD.toNanos() - endNanos < 0;
+            boolean isLong =
+                    number % ROUNDS_PER_LONG_CALM == 0 && scheduler.nanos() + 2 * LEAD.toNanos() - endNanos < 0;
             Duration calm = isLong ? settings.calm() : SHORT_CALM;
             endRound(settings.rate(), began, () -> {
                 requests.countFrom(history.timeNanos());
@@ -156,8 +176,15 @@ public final class RoundSeries {
         boolean recovered = awaitRecovery();
         if (recovered) calm.run();
         NodeComparison.Result compared = recovered ? stage.clients().compareNodes(scheduler) : NodeComparison.NONE;
-        new PlayedRound(rate, beganNanos, healedNanos, history.timeNanos(), recovered, compared.keys(),
-                compared.difference()).recordIn(history);
+        new PlayedRound(
+                        rate,
+                        beganNanos,
+                        healedNanos,
+                        history.timeNanos(),
+                        recovered,
+                        compared.keys(),
+                        compared.difference())
+                .recordIn(history);
         nodesDiffer = !compared.difference().isEmpty();
         healthy = (recovered || !canProbe) && !nodesDiffer;
         afterRound.run();
@@ -165,12 +192,14 @@ public final class RoundSeries {
     }
 
     private boolean awaitRecovery() {
-        BooleanSupplier serves = () -> canProbe && !scheduler.isStopped() && stage.state().hasRecovered();
+        BooleanSupplier serves =
+                () -> canProbe && !scheduler.isStopped() && stage.state().hasRecovered();
         boolean recovered = scheduler.until(canProbe ? EASED_AFTER : LEAD, PROBE_MILLIS, serves);
         if (recovered || !canProbe) return recovered;
         stage.clients().pace(OptionalDouble.of(EASED_RATE));
         long sinceNanos = System.nanoTime();
-        recovered = scheduler.until(RecoveryCheck.BOUND, PROBE_MILLIS, () -> stage.hasDeadNode() || serves.getAsBoolean());
+        recovered =
+                scheduler.until(RecoveryCheck.BOUND, PROBE_MILLIS, () -> stage.hasDeadNode() || serves.getAsBoolean());
         stage.clients().pace(OptionalDouble.empty());
         if (!recovered && !scheduler.hasFault()) stage.clients().probedInVain(sinceNanos);
         return recovered && !stage.hasDeadNode();

@@ -41,19 +41,28 @@ final class StormPlay {
     private final Optional<Sensor> elections;
     /** The faults whose heal the schedule has not seen yet, by their numbers. */
     private final Map<Integer, ScheduledFault> faults = new HashMap<>();
+
     private final Map<StormStep.Watch, Sensor> watches = new HashMap<>();
     private StormState state;
 
     StormPlay(StormTable table, EpisodeStage stage, RandomGenerator random, boolean mayLoseMajority) {
         this.stage = stage;
         scheduler = stage.scheduler();
-        nodes = Stream.concat(stage.cluster().nodes().stream(), stage.backends().stream()).toList();
+        nodes = Stream.concat(stage.cluster().nodes().stream(), stage.backends().stream())
+                .toList();
         StateSensors sensors = stage.sensors();
         elections = sensors.declared(GeneralState.JUST_ELECTED.text(), nodes);
         boolean hasLogs = stage.cluster().capability(NodeInspection.class).isPresent();
-        state = StormSchedule.initial(new StormSetup(table, stage.cluster().nodes(), stage.backends(), mayLoseMajority,
-                elections.isPresent(), hasLogs ? sensors.loggedInStorms() : List.of(),
-                hasLogs ? sensors.loggedUnderLoad() : List.of()), random.nextLong());
+        state = StormSchedule.initial(
+                new StormSetup(
+                        table,
+                        stage.cluster().nodes(),
+                        stage.backends(),
+                        mayLoseMajority,
+                        elections.isPresent(),
+                        hasLogs ? sensors.loggedInStorms() : List.of(),
+                        hasLogs ? sensors.loggedUnderLoad() : List.of()),
+                random.nextLong());
     }
 
     /**
@@ -85,8 +94,12 @@ final class StormPlay {
     private StormSigns perform(StormStep step, StormSigns signs) {
         if (step instanceof StormStep.Wait wait) {
             watches.keySet().retainAll(wait.watches());
-            wait.watches().forEach(watch -> watches.computeIfAbsent(watch,
-                    absent -> stage.sensors().declared(watch.state(), nodes).orElseThrow()));
+            wait.watches()
+                    .forEach(watch -> watches.computeIfAbsent(
+                            watch,
+                            absent -> stage.sensors()
+                                    .declared(watch.state(), nodes)
+                                    .orElseThrow()));
             scheduler.rest(wait.time());
             return look(wait.watches());
         } else if (step instanceof StormStep.AskLeaders) {
@@ -124,8 +137,15 @@ final class StormPlay {
         Map<Integer, StormSigns.Progress> progress = new HashMap<>();
         faults.forEach((number, fault) -> progress.put(number, progress(fault)));
         faults.keySet().removeIf(number -> progress.get(number).isHealed());
-        return new StormSigns(scheduler.nanos(), stage.clients().writes(), scheduler.isStopped(),
-                scheduler.awaitsSteadyState(), progress, elected, sightings, StormSigns.Answers.NONE);
+        return new StormSigns(
+                scheduler.nanos(),
+                stage.clients().writes(),
+                scheduler.isStopped(),
+                scheduler.awaitsSteadyState(),
+                progress,
+                elected,
+                sightings,
+                StormSigns.Answers.NONE);
     }
 
     /** The fault's lane goes on meanwhile, so its stages are read before the values that those stages set. */
@@ -133,7 +153,7 @@ final class StormPlay {
         boolean isHealed = fault.isHealed();
         boolean isInjected = fault.isInjected();
         List<String> targets = fault.targets();
-        return new StormSigns.Progress(targets, targets.stream().filter(fault::isOutageOf).toList(), isInjected,
-                isHealed, fault.restart());
+        return new StormSigns.Progress(
+                targets, targets.stream().filter(fault::isOutageOf).toList(), isInjected, isHealed, fault.restart());
     }
 }

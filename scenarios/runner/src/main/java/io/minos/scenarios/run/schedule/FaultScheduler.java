@@ -32,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 public final class FaultScheduler implements Faults {
     /** A heal may restart every node and free a disk, and is tried three times; each step has a deadline of its own. */
     public static final Duration HEALED_WITHIN = Duration.ofMinutes(10);
+
     static final long POLL_MILLIS = 20;
     private static final Duration OBSERVE_EVERY = Duration.ofSeconds(1);
 
@@ -148,7 +149,7 @@ public final class FaultScheduler implements Faults {
     /** Injects a fault on the caller's lane. */
     @Override
     public Injected inject(FaultSpec spec, List<Evidence> known) {
-        if (held) return new Tracked(spec.kind().text(), List.of(), () -> { });
+        if (held) return new Tracked(spec.kind().text(), List.of(), () -> {});
         markInjecting(true);
         try {
             Injected fault = faults.inject(spec, known);

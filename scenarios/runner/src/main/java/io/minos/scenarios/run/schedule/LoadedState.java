@@ -23,7 +23,10 @@ public final class LoadedState implements ClusterState {
     private long electedAfterNanos;
     private long lookedNanos;
 
-    public LoadedState(SystemUnderTest system, Supplier<Optional<Duration>> leaseEnds, BooleanSupplier recovered,
+    public LoadedState(
+            SystemUnderTest system,
+            Supplier<Optional<Duration>> leaseEnds,
+            BooleanSupplier recovered,
             LongSupplier nanos) {
         this.system = system;
         this.leaseEnds = leaseEnds;
@@ -42,7 +45,8 @@ public final class LoadedState implements ClusterState {
             electedAfterNanos = lookedNanos;
         }
         lookedNanos = now;
-        return leads.map(leader -> new Reign(leader.node(), leader.term(), Duration.ofNanos(nanos.getAsLong() - electedAfterNanos)));
+        return leads.map(leader ->
+                new Reign(leader.node(), leader.term(), Duration.ofNanos(nanos.getAsLong() - electedAfterNanos)));
     }
 
     @Override

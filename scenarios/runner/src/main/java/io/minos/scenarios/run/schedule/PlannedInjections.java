@@ -26,9 +26,11 @@ public final class PlannedInjections implements Faults {
     /** Returns the counts by kind. A fault that waits for a trigger is planned once, and so is each kind of a storm. */
     public static Map<String, Long> of(List<FaultSpec> specs, Duration load) {
         var ideal = new PlannedInjections();
-        List<FaultSpec> repeated = specs.stream().flatMap(spec -> timed(spec).stream()).toList();
+        List<FaultSpec> repeated =
+                specs.stream().flatMap(spec -> timed(spec).stream()).toList();
         specs.stream().filter(spec -> timed(spec).isEmpty()).forEach(ideal::inject);
-        var timetable = new Timetable(repeated, ideal, ClusterState.UNKNOWN, load, () -> ideal.nanos, () -> 0, text -> {});
+        var timetable =
+                new Timetable(repeated, ideal, ClusterState.UNKNOWN, load, () -> ideal.nanos, () -> 0, text -> {});
         for (long steps = 0; ideal.nanos < load.toNanos() && steps < STEPS_MAX; steps++) {
             timetable.next(() -> false);
             ideal.nanos += Math.max(1, timetable.nanosUntilDue(load));
@@ -41,9 +43,10 @@ public final class PlannedInjections implements Faults {
     private static Optional<FaultSpec> timed(FaultSpec spec) {
         Trigger trigger = spec.trigger();
         if (spec.isOfStorm()) return Optional.empty();
-        return trigger.repetition().filter(every -> trigger.moment().isEmpty() || trigger.awaitsRecovery())
-                .map(every -> new FaultSpec(spec.kind(), spec.target(), spec.parameters(), every, spec.duration(),
-                        spec.optional()));
+        return trigger.repetition()
+                .filter(every -> trigger.moment().isEmpty() || trigger.awaitsRecovery())
+                .map(every -> new FaultSpec(
+                        spec.kind(), spec.target(), spec.parameters(), every, spec.duration(), spec.optional()));
     }
 
     @Override

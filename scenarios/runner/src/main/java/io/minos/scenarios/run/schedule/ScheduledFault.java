@@ -13,6 +13,7 @@ import java.util.function.LongSupplier;
 public final class ScheduledFault {
     /** A fault without a duration is released by a step, and every step has a deadline. */
     private static final Duration UNTIL_RELEASED = Duration.ofDays(1);
+
     private static final long RELEASE_POLL_MILLIS = 2;
     private static final long STORM_POLL_MILLIS = 10;
 
@@ -28,7 +29,8 @@ public final class ScheduledFault {
     ScheduledFault(FaultSpec spec, FaultScheduler scheduler, LongSupplier writes, Runnable atReturn) {
         this.spec = spec;
         this.writes = writes;
-        targets = spec.namesItsNodes() ? spec.namedNodes() : spec.target().named().toList();
+        targets =
+                spec.namesItsNodes() ? spec.namedNodes() : spec.target().named().toList();
         healed = scheduler.lane(spec.kind().text(), () -> live(scheduler, atReturn));
     }
 
@@ -90,8 +92,10 @@ public final class ScheduledFault {
 
     /** Returns whether the fault has taken this node away from the others. */
     public boolean isOutageOf(String node) {
-        return targets.contains(node) && (kind().definition().freezesProcess()
-                || spec.facts().has(FaultTrait.ENDS_PROCESS) || spec.facts().has(FaultTrait.CUTS_LINKS));
+        return targets.contains(node)
+                && (kind().definition().freezesProcess()
+                        || spec.facts().has(FaultTrait.ENDS_PROCESS)
+                        || spec.facts().has(FaultTrait.CUTS_LINKS));
     }
 
     /** Returns how many writes were acknowledged while the fault was in force. */

@@ -21,6 +21,7 @@ public final class TimedLanes {
     private static final Duration POLL = Duration.ofMillis(50);
     /** A lane with a sensor spends its time waiting for that, and rests only while its fault is not due. */
     private static final Duration POLL_WITH_SENSOR = Duration.ofMillis(10);
+
     private static final Set<FaultKind> OF_PROCESSES = Set.of(FaultKind.KILL, FaultKind.PAUSE, FaultKind.POWER_CUT);
 
     /** What a lane has to tell other threads about its timetable. */
@@ -35,21 +36,29 @@ public final class TimedLanes {
      * @param load how long it is, as the scenario says
      * @param operations counts the invocations so far
      */
-    public TimedLanes(List<FaultSpec> specs, Duration load, FaultScheduler scheduler, ClusterState state,
+    public TimedLanes(
+            List<FaultSpec> specs,
+            Duration load,
+            FaultScheduler scheduler,
+            ClusterState state,
             LongSupplier operations) {
         this.scheduler = scheduler;
-        BiFunction<List<FaultSpec>, ClusterState, Timetable> timetable = (own, seen) ->
-                new Timetable(own, scheduler, seen, load, scheduler::nanos, operations, scheduler::show)
-                        .standingStillWhile(scheduler::awaitsSteadyState).healingOnLanesOf(scheduler);
+        BiFunction<List<FaultSpec>, ClusterState, Timetable> timetable =
+                (own, seen) -> new Timetable(own, scheduler, seen, load, scheduler::nanos, operations, scheduler::show)
+                        .standingStillWhile(scheduler::awaitsSteadyState)
+                        .healingOnLanesOf(scheduler);
         List<FaultSpec> inTurns = new ArrayList<>();
         for (FaultSpec spec : specs) {
             if (specs.stream().allMatch(TimedLanes::isIndependent)) {
                 start(timetable.apply(List.of(spec), state).keepingRate(), POLL, () -> {});
                 continue;
             }
-            spec.trigger().event().flatMap(event -> Sensor.of(event, scheduler)).ifPresentOrElse(
-                    sensor -> start(timetable.apply(List.of(spec), sensor), POLL_WITH_SENSOR, sensor::close),
-                    () -> inTurns.add(spec));
+            spec.trigger()
+                    .event()
+                    .flatMap(event -> Sensor.of(event, scheduler))
+                    .ifPresentOrElse(
+                            sensor -> start(timetable.apply(List.of(spec), sensor), POLL_WITH_SENSOR, sensor::close),
+                            () -> inTurns.add(spec));
         }
         if (!inTurns.isEmpty()) start(timetable.apply(inTurns, state), POLL, () -> {});
     }
@@ -59,23 +68,27 @@ public final class TimedLanes {
      * takes turns nor needs healthy peers, as a change of members does.
      */
     private static boolean isIndependent(FaultSpec spec) {
-        return spec.optional() && spec.trigger() instanceof Trigger.Every every && every.overlaps()
+        return spec.optional()
+                && spec.trigger() instanceof Trigger.Every every
+                && every.overlaps()
                 && (spec.kind().isBetweenNodes() || spec.kind().needsClients() || OF_PROCESSES.contains(spec.kind()));
     }
 
     private void start(Timetable timetable, Duration period, Runnable atEnd) {
         var standing = new AtomicReference<>(new Standing(false, false, timetable.neverInjected()));
         standings.add(standing);
-        boolean mayAwaitRecovery = timetable.neverInjected().stream().anyMatch(one -> one.trigger().awaitsRecovery());
+        boolean mayAwaitRecovery =
+                timetable.neverInjected().stream().anyMatch(one -> one.trigger().awaitsRecovery());
         scheduler.lane("timed", () -> {
             try {
                 while (!scheduler.isStopped()) {
                     long nextNanos = scheduler.nanos() + period.toNanos();
                     timetable.next(scheduler::isStopped);
                     if (mayAwaitRecovery) scheduler.awaitsRecovery(timetable.awaitsRecovery());
-                    standing.set(new Standing(timetable.areThrough(), timetable.arePlayed(), timetable.neverInjected()));
-                    scheduler.rest(Duration.ofNanos(
-                            Math.min(nextNanos - scheduler.nanos(), timetable.nanosUntilDue(period))));
+                    standing.set(
+                            new Standing(timetable.areThrough(), timetable.arePlayed(), timetable.neverInjected()));
+                    scheduler.rest(
+                            Duration.ofNanos(Math.min(nextNanos - scheduler.nanos(), timetable.nanosUntilDue(period))));
                 }
             } finally {
                 atEnd.run();
@@ -94,6 +107,8 @@ public final class TimedLanes {
     }
 
     public List<FaultSpec> neverInjected() {
-        return standings.stream().flatMap(lane -> lane.get().neverInjected().stream()).toList();
+        return standings.stream()
+                .flatMap(lane -> lane.get().neverInjected().stream())
+                .toList();
     }
 }

@@ -66,7 +66,14 @@ final class Timetable {
      * @param operations invoked so far
      * @param show told what is going on, in a few words, whenever that changes
      */
-    Timetable(List<FaultSpec> specs, Faults faults, ClusterState state, Duration load, LongSupplier nanos, LongSupplier operations, Consumer<String> show) {
+    Timetable(
+            List<FaultSpec> specs,
+            Faults faults,
+            ClusterState state,
+            Duration load,
+            LongSupplier nanos,
+            LongSupplier operations,
+            Consumer<String> show) {
         this.faults = faults;
         this.state = state;
         this.plan = new FaultPlan(specs, 0);
@@ -125,7 +132,9 @@ final class Timetable {
     /** One heal or one injection. On a busy machine this thread may come late, and find several due. */
     private boolean step() {
         FaultClock.Reading now = clock.read();
-        Optional<InForce> over = inForce.stream().min(Comparator.comparingLong(InForce::healAtNanos)).filter(fault -> now.nanos() >= fault.healAtNanos());
+        Optional<InForce> over = inForce.stream()
+                .min(Comparator.comparingLong(InForce::healAtNanos))
+                .filter(fault -> now.nanos() >= fault.healAtNanos());
         lookedAt = new FaultClock.Reading(over.map(InForce::healAtNanos).orElse(now.nanos()), now.operations());
         withoutTarget = Optional.empty();
         awaitingRecovery = Optional.empty();
@@ -151,7 +160,10 @@ final class Timetable {
             return false;
         }
         Optional<Trigger.Every> repetition = spec.trigger().repetition();
-        if (repetition.isPresent() && inForce.stream().anyMatch(other -> other.spec() == spec || other.repeats() && !repetition.get().overlaps())) {
+        if (repetition.isPresent()
+                && inForce.stream()
+                        .anyMatch(other -> other.spec() == spec
+                                || other.repeats() && !repetition.get().overlaps())) {
             return false;
         }
         Optional<Moment> awaited = spec.trigger().moment();
@@ -180,10 +192,14 @@ final class Timetable {
             return spec;
         }
         return inForce.stream()
-                .filter(other -> other.spec().target() instanceof Target.Leader && time(other.spec()).equals(time(spec)))
-                .filter(other -> leavesRunning(other.spec().kind()) && !other.fault().targets().isEmpty())
+                .filter(other -> other.spec().target() instanceof Target.Leader
+                        && time(other.spec()).equals(time(spec)))
+                .filter(other -> leavesRunning(other.spec().kind())
+                        && !other.fault().targets().isEmpty())
                 .map(other -> spec.withTarget(new Target.Named(other.fault().targets())))
-                .filter(faults::hasTarget).findFirst().orElse(spec);
+                .filter(faults::hasTarget)
+                .findFirst()
+                .orElse(spec);
     }
 
     /** Waiting for a recovery does not change a fault's time, because the clock stands still meanwhile. */
@@ -202,8 +218,12 @@ final class Timetable {
                 .orElseGet(() -> faults.inject(aimed(spec)));
         FaultClock.Reading due = due(spec);
         if (!keepsRate) clock.setBack(due);
-        inForce.add(new InForce(watch.apply(fault, spec.duration()),
-                spec.duration().isZero() ? Long.MAX_VALUE : due.nanos() + spec.duration().toNanos(), spec));
+        inForce.add(new InForce(
+                watch.apply(fault, spec.duration()),
+                spec.duration().isZero()
+                        ? Long.MAX_VALUE
+                        : due.nanos() + spec.duration().toNanos(),
+                spec));
         show();
     }
 
@@ -215,16 +235,20 @@ final class Timetable {
         if (spec.trigger() instanceof Trigger.After after) {
             return new FaultClock.Reading(after.delay().toNanos(), lookedAt.operations());
         }
-        return spec.trigger() instanceof Trigger.Operations enough ? new FaultClock.Reading(lookedAt.nanos(), enough.count()) : lookedAt;
+        return spec.trigger() instanceof Trigger.Operations enough
+                ? new FaultClock.Reading(lookedAt.nanos(), enough.count())
+                : lookedAt;
     }
 
     private void show() {
         String names = inForce.stream().map(fault -> fault.fault().describe()).collect(Collectors.joining(", "));
-        show.accept(names + waiting().map(text -> (names.isEmpty() ? "" : ", ") + text).orElse(""));
+        show.accept(names
+                + waiting().map(text -> (names.isEmpty() ? "" : ", ") + text).orElse(""));
     }
 
     private Optional<String> waiting() {
-        return awaitingRecovery.map(spec -> spec.kind().text() + " waits for recovery")
+        return awaitingRecovery
+                .map(spec -> spec.kind().text() + " waits for recovery")
                 .or(() -> isHeldBack ? Optional.of("waiting for the steady state") : Optional.empty())
                 .or(() -> withoutTarget.map(spec -> spec.kind().text() + " waits for a target"));
     }
@@ -237,7 +261,8 @@ final class Timetable {
     long nanosUntilDue(Duration bound) {
         long now = clock.read().nanos();
         long due = plan.askAgainNanos(now, bound);
-        return inForce.stream().mapToLong(fault -> fault.healAtNanos() - now)
+        return inForce.stream()
+                .mapToLong(fault -> fault.healAtNanos() - now)
                 .reduce(Math.min(bound.toNanos(), due - now), Math::min);
     }
 
@@ -246,8 +271,11 @@ final class Timetable {
         if (awaitsRecovery() && recoveryNanos >= RecoveryCheck.BOUND.toNanos()) {
             return true;
         }
-        boolean waits = awaitingRecovery.filter(spec -> spec.trigger().repetition().isEmpty()).isPresent();
-        return clock.read().nanos() >= loadNanos || !waits && plan.allHadTheirTurn() && inForce.stream().allMatch(InForce::repeats);
+        boolean waits = awaitingRecovery
+                .filter(spec -> spec.trigger().repetition().isEmpty())
+                .isPresent();
+        return clock.read().nanos() >= loadNanos
+                || !waits && plan.allHadTheirTurn() && inForce.stream().allMatch(InForce::repeats);
     }
 
     /** Returns whether no fault is to come in the time of the load, and those in force last until the load ends. */

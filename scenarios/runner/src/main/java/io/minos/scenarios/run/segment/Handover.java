@@ -39,6 +39,7 @@ public final class Handover {
     private static final String KEPT = "kept/";
     /** Beyond that many, no more long-lived keys are written, so that they stay a small part of the store. */
     private static final int KEPT_MAX = 1_000;
+
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final Duration WITHIN = Duration.ofMinutes(2);
     private static final int DELETERS = 32;
@@ -55,14 +56,17 @@ public final class Handover {
 
     public Handover(Scenario scenario, SystemUnderTest system) {
         this.system = system;
-        prefixes = Stream.of(scenario.writtenPrefixes(), scenario.ballastPrefixes(),
-                List.of(SystemUnderTest.OWN_PREFIX)).flatMap(List::stream).toList();
+        prefixes = Stream.of(
+                        scenario.writtenPrefixes(), scenario.ballastPrefixes(), List.of(SystemUnderTest.OWN_PREFIX))
+                .flatMap(List::stream)
+                .toList();
         keySpaces = scenario.keySpaces();
     }
 
     /** Returns whether the store can delete ranges, list its leases and forget its revisions, as etcd can. */
     static boolean resetsEverything(Predicate<String> answers) {
-        return Stream.of(ApiCall.DELETE_RANGE, F.LEASES, F.LEASE_REVOKE, F.COMPACT).allMatch(answers);
+        return Stream.of(ApiCall.DELETE_RANGE, F.LEASES, F.LEASE_REVOKE, F.COMPACT)
+                .allMatch(answers);
     }
 
     /** Returns the long-lived keys as they were written. */
@@ -74,7 +78,8 @@ public final class Handover {
     public Map<String, List<Kv>> readKept() throws InterruptedException {
         Map<String, List<Kv>> seen = new LinkedHashMap<>();
         for (String node : kept.isEmpty() ? List.<String>of() : system.nodes()) {
-            until(System.nanoTime() + TIMEOUT.toNanos(), () -> list(node, KEPT, false)).ifPresent(keys -> seen.put(node, keys));
+            until(System.nanoTime() + TIMEOUT.toNanos(), () -> list(node, KEPT, false))
+                    .ifPresent(keys -> seen.put(node, keys));
         }
         return seen;
     }
@@ -84,42 +89,66 @@ public final class Handover {
         long deadline = System.nanoTime() + WITHIN.toNanos();
         String node = system.nodes().get(segment % system.nodes().size());
         opening.clear();
-        if (until(deadline, () -> Optional.of(node).filter(this::deleteAll).filter(any -> isEmpty())).isEmpty()) {
-            return Optional.of("after segment " + segment + ", its keys and leases could not be removed from every node");
+        if (until(deadline, () -> Optional.of(node).filter(this::deleteAll).filter(any -> isEmpty()))
+                .isEmpty()) {
+            return Optional.of(
+                    "after segment " + segment + ", its keys and leases could not be removed from every node");
         }
-        boolean ready = (kept.size() == KEPT_MAX || keep(node, segment, deadline)) && forgetRevisions(node, segment, deadline);
-        return ready ? Optional.empty() : Optional.of("after segment " + segment + ", the store did not accept requests");
+        boolean ready =
+                (kept.size() == KEPT_MAX || keep(node, segment, deadline)) && forgetRevisions(node, segment, deadline);
+        return ready
+                ? Optional.empty()
+                : Optional.of("after segment " + segment + ", the store did not accept requests");
     }
 
     /** Records the requests that the store has served since it was emptied. */
     public void open(Recorder recorder, ProcessIds ids) {
         for (Sent sent : opening) {
             new RecordedStore(recorder, any -> CompletableFuture.completedFuture(sent.outcome()), sent.node())
-                    .perform(ids.next(), sent.operation()).join();
+                    .perform(ids.next(), sent.operation())
+                    .join();
         }
     }
 
     private boolean deleteAll(String node) {
         if (!resetsEverything(system::answers)) {
-            return prefixes.stream().allMatch(prefix -> list(node, prefix, false).filter(keys -> delete(node, keys)).isPresent());
+            return prefixes.stream()
+                    .allMatch(prefix -> list(node, prefix, false)
+                            .filter(keys -> delete(node, keys))
+                            .isPresent());
         }
-        Stream<Action> deletions = Stream.concat(prefixes.stream(), keySpaces.stream()).map(space -> {
-            RangeRequest all = RequestDraw.everything(space);
-            return ApiJson.call(space, DeleteRangeRequest.newBuilder().setKey(all.getKey()).setRangeEnd(all.getRangeEnd()).build());
-        });
-        leases(node).orElse(List.of()).forEach(id -> send(node, Operation.request(new LeaseAction.Revoke(Long.parseUnsignedLong(id, 16)))));
-        return deletions.allMatch(deletion -> send(node, Operation.request(deletion)).success().isPresent());
+        Stream<Action> deletions = Stream.concat(prefixes.stream(), keySpaces.stream())
+                .map(space -> {
+                    RangeRequest all = RequestDraw.everything(space);
+                    return ApiJson.call(
+                            space,
+                            DeleteRangeRequest.newBuilder()
+                                    .setKey(all.getKey())
+                                    .setRangeEnd(all.getRangeEnd())
+                                    .build());
+                });
+        leases(node)
+                .orElse(List.of())
+                .forEach(id -> send(node, Operation.request(new LeaseAction.Revoke(Long.parseUnsignedLong(id, 16)))));
+        return deletions.allMatch(
+                deletion -> send(node, Operation.request(deletion)).success().isPresent());
     }
 
     /** A client sends one request at a time, so several share the keys. */
     private boolean delete(String node, List<Kv> keys) {
-        List<Store> clients = Stream.generate(() -> system.connectDirectly(node, TIMEOUT)).limit(Math.min(DELETERS, keys.size())).toList();
+        List<Store> clients = Stream.generate(() -> system.connectDirectly(node, TIMEOUT))
+                .limit(Math.min(DELETERS, keys.size()))
+                .toList();
         try {
             for (int first = 0; first < keys.size(); first += clients.size()) {
                 List<Kv> some = keys.subList(first, Math.min(keys.size(), first + clients.size()));
                 List<CompletableFuture<Outcome<Answer>>> sent = IntStream.range(0, some.size())
-                        .mapToObj(i -> clients.get(i).perform(Operation.request(new Action.Delete(some.get(i).key(), null, null)))).toList();
-                if (sent.stream().map(CompletableFuture::join).toList().stream().anyMatch(outcome -> outcome.success().isEmpty())) {
+                        .mapToObj(i -> clients.get(i)
+                                .perform(Operation.request(
+                                        new Action.Delete(some.get(i).key(), null, null))))
+                        .toList();
+                if (sent.stream().map(CompletableFuture::join).toList().stream()
+                        .anyMatch(outcome -> outcome.success().isEmpty())) {
                     return false;
                 }
             }
@@ -131,10 +160,11 @@ public final class Handover {
 
     private boolean isEmpty() {
         boolean ownState = system.answers(new Operation.FinalRead(KEPT, true));
-        return system.nodes().stream().allMatch(node ->
-                Stream.concat(prefixes.stream(), keySpaces.stream()).allMatch(prefix -> isEmpty(list(node, prefix, false))
-                        && (!ownState || isEmpty(list(node, prefix, true))))
-                && (!resetsEverything(system::answers) || isEmpty(leases(node))));
+        return system.nodes().stream()
+                .allMatch(node -> Stream.concat(prefixes.stream(), keySpaces.stream())
+                                .allMatch(prefix -> isEmpty(list(node, prefix, false))
+                                        && (!ownState || isEmpty(list(node, prefix, true))))
+                        && (!resetsEverything(system::answers) || isEmpty(leases(node))));
     }
 
     private static boolean isEmpty(Optional<? extends List<?>> response) {
@@ -146,13 +176,21 @@ public final class Handover {
         String value = "segment-" + segment;
         // After two writes, a key's version and create revision depend on a revision that is soon compacted.
         for (String written : List.of("replaced", value)) {
-            if (until(deadline, () -> send(node, Operation.request(new Action.Write(key, written))).success()).isEmpty()) {
+            if (until(
+                            deadline,
+                            () -> send(node, Operation.request(new Action.Write(key, written)))
+                                    .success())
+                    .isEmpty()) {
                 return false;
             }
         }
         // The read tells the revisions. If it lacks the acknowledged write, the next segment's check reports that.
-        return until(deadline, () -> list(node, KEPT, false)).map(keys -> kept.add(keys.stream()
-                .filter(kv -> kv.key().equals(key) && kv.value().equals(value)).findFirst().orElse(new Kv(key, value)))).isPresent();
+        return until(deadline, () -> list(node, KEPT, false))
+                .map(keys -> kept.add(keys.stream()
+                        .filter(kv -> kv.key().equals(key) && kv.value().equals(value))
+                        .findFirst()
+                        .orElse(new Kv(key, value))))
+                .isPresent();
     }
 
     /** Compacts at a write of its own, because a watch from the compact revision still gets that revision's events. */
@@ -161,11 +199,16 @@ public final class Handover {
             return true;
         }
         String key = SystemUnderTest.OWN_PREFIX + "segment";
-        boolean compacted = until(deadline, () -> note(node, new Action.Write(key, "after-" + segment + "-" + opening.size()))
-                .flatMap(written -> note(node, new Action.Compact(written.facts().revision())))).isPresent();
+        boolean compacted = until(
+                        deadline,
+                        () -> note(node, new Action.Write(key, "after-" + segment + "-" + opening.size()))
+                                .flatMap(written -> note(
+                                        node, new Action.Compact(written.facts().revision()))))
+                .isPresent();
         for (String other : system.nodes()) {
             // A node that has answered a linearizable read has applied the compaction.
-            compacted = compacted && until(deadline, () -> note(other, new Action.Read(key))).isPresent();
+            compacted = compacted
+                    && until(deadline, () -> note(other, new Action.Read(key))).isPresent();
         }
         return compacted;
     }
@@ -178,11 +221,14 @@ public final class Handover {
     }
 
     private Optional<List<Kv>> list(String node, String prefix, boolean serializable) {
-        return send(node, new Operation.FinalRead(prefix, serializable)).success().map(answer -> ((Action.Range) answer.told()).kvs());
+        return send(node, new Operation.FinalRead(prefix, serializable))
+                .success()
+                .map(answer -> ((Action.Range) answer.told()).kvs());
     }
 
     private Optional<List<String>> leases(String node) {
-        return send(node, Operation.request(new Action.Administration.Leases())).success()
+        return send(node, Operation.request(new Action.Administration.Leases()))
+                .success()
                 .map(answer -> ((Action.Administration.Leases) answer.told()).ids());
     }
 

@@ -33,16 +33,22 @@ public final class LogSlices {
     static void completeAfterCrash(Path run, int last) throws IOException {
         var slices = new LogSlices(run);
         Path segment = LongRunReports.segment(run, last);
-        if (!Files.isDirectory(slices.nodes) || Files.exists(segment.resolve(RunLogs.NODES)) || Files.exists(segment.resolve(Reports.RESULT))) {
+        if (!Files.isDirectory(slices.nodes)
+                || Files.exists(segment.resolve(RunLogs.NODES))
+                || Files.exists(segment.resolve(Reports.RESULT))) {
             return;
         }
         for (int number = 1; number < last; number++) {
             Path earlier = LongRunReports.segment(run, number).resolve(RunLogs.NODES);
             for (String node : RunLogs.in(earlier.getParent()).keySet()) {
                 Path plain = earlier.resolve(node + RunLogs.SUFFIX);
-                try (InputStream in = Files.exists(plain) ? Files.newInputStream(plain)
+                try (InputStream in = Files.exists(plain)
+                        ? Files.newInputStream(plain)
                         : new GZIPInputStream(Files.newInputStream(earlier.resolve(plain.getFileName() + ".gz")))) {
-                    slices.copiedBytes.merge(slices.nodes.resolve(plain.getFileName()), in.transferTo(OutputStream.nullOutputStream()), Long::sum);
+                    slices.copiedBytes.merge(
+                            slices.nodes.resolve(plain.getFileName()),
+                            in.transferTo(OutputStream.nullOutputStream()),
+                            Long::sum);
                 }
             }
         }

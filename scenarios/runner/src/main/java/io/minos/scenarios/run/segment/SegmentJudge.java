@@ -64,7 +64,12 @@ public final class SegmentJudge {
      */
     public static Judgement recheck(Path run, Judge judge, Consumer<String> console) throws IOException {
         Path first = Reports.history(LongRunReports.segment(run, 1));
-        var segments = new SegmentJudge(run, HistoryReader.run(first).orElseGet(() -> HistoryReader.read(first).run()), judge, console);
+        var segments = new SegmentJudge(
+                run,
+                HistoryReader.run(first)
+                        .orElseGet(() -> HistoryReader.read(first).run()),
+                judge,
+                console);
         int last = LongRunReports.lastSegment(run);
         LogSlices.completeAfterCrash(run, last);
         // A segment that was checked and is lost must not take its violation out of the reports.
@@ -103,15 +108,26 @@ public final class SegmentJudge {
         History history = HistoryReader.read(file);
         Map<String, Supplier<Stream<String>>> logs = RunLogs.in(directory);
         Judgement judgement = judge.judgeRun(history, CheckContext.expectingLogs(history, logs));
-        if (judgement.verdict() != Verdict.INVALID && SegmentEnd.of(history).isEmpty() && wasLonger(number, judgement)) {
+        if (judgement.verdict() != Verdict.INVALID
+                && SegmentEnd.of(history).isEmpty()
+                && wasLonger(number, judgement)) {
             throw new HarnessFailure("The history " + file + " has lost its end.");
         }
         StoredDispute.requireJudgedAgain(directory, judgement);
         Segment segment = whole.add(history, judgement);
-        console.accept(String.format(Locale.ROOT, "segment %d of %d is %s (%s so far): %s%s", number, whole.planned(),
-                segment.verdict(), whole.soFar(), segment.reason(),
-                judgement.run().containsKey(Judge.EXCUSED_VIOLATIONS) ? " It has violations that the store's guarantees allow."
-                        : judgement.checksWithLostWrites().isEmpty() ? "" : " It lost writes, which the store's guarantees allow."));
+        console.accept(String.format(
+                Locale.ROOT,
+                "segment %d of %d is %s (%s so far): %s%s",
+                number,
+                whole.planned(),
+                segment.verdict(),
+                whole.soFar(),
+                segment.reason(),
+                judgement.run().containsKey(Judge.EXCUSED_VIOLATIONS)
+                        ? " It has violations that the store's guarantees allow."
+                        : judgement.checksWithLostWrites().isEmpty()
+                                ? ""
+                                : " It lost writes, which the store's guarantees allow."));
         try {
             StoredCertificate.write(history, directory);
             write(directory, judgement, logs);
@@ -134,7 +150,8 @@ public final class SegmentJudge {
         }
     }
 
-    private static void write(Path directory, Judgement judgement, Map<String, Supplier<Stream<String>>> logs) throws IOException {
+    private static void write(Path directory, Judgement judgement, Map<String, Supplier<Stream<String>>> logs)
+            throws IOException {
         if (judgement.verdict() != Verdict.VALID || Files.exists(directory.resolve(Reports.HTML))) {
             Reports.write(directory, judgement, logs);
             return;
@@ -147,7 +164,8 @@ public final class SegmentJudge {
     }
 
     private void warn(Path directory, Exception unwritable) {
-        console.accept("The reports in " + directory + " could not be written (" + unwritable.getMessage() + "). To write them later, run "
+        console.accept("The reports in " + directory + " could not be written (" + unwritable.getMessage()
+                + "). To write them later, run "
                 + NextCommands.recheck(run, Reports.history(LongRunReports.segment(run, 1))));
     }
 
@@ -180,7 +198,8 @@ public final class SegmentJudge {
             return;
         }
         Path aside = file.resolveSibling("." + file.getFileName() + ".new");
-        try (var stream = new FileOutputStream(aside.toFile()); var out = new FastGzip(stream)) {
+        try (var stream = new FileOutputStream(aside.toFile());
+                var out = new FastGzip(stream)) {
             Files.copy(file, out);
             out.finish();
             stream.getFD().sync();

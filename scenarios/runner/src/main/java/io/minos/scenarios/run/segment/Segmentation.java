@@ -30,6 +30,7 @@ public record Segmentation(Duration length, int count) {
     private static final double LONG_OPERATIONS = 1_000_000;
     /** A run at the rate {@code max} is long from this duration on. */
     private static final Duration LONG_AT_MAX = Duration.ofMinutes(10);
+
     private static final double SEGMENT_OPERATIONS = 60_000;
     private static final Duration SHORTEST = Duration.ofSeconds(20);
     private static final Duration LONGEST = Duration.ofMinutes(5);
@@ -50,7 +51,8 @@ public record Segmentation(Duration length, int count) {
 
     /** Returns whether the history of this scenario would be too long to be checked as a whole. */
     public static boolean isLong(Scenario scenario) {
-        return scenario.rate() == Rate.MAX ? scenario.duration().compareTo(LONG_AT_MAX) > 0
+        return scenario.rate() == Rate.MAX
+                ? scenario.duration().compareTo(LONG_AT_MAX) > 0
                 : operationsPerSecond(scenario) * scenario.duration().toSeconds() > LONG_OPERATIONS;
     }
 
@@ -59,33 +61,44 @@ public record Segmentation(Duration length, int count) {
      * scenario is repeated as it is written.
      */
     public static Duration usualLength(Scenario written) {
-        if (written.faults().stream().anyMatch(fault -> fault.trigger().repetition().isEmpty())) {
+        if (written.faults().stream()
+                .anyMatch(fault -> fault.trigger().repetition().isEmpty())) {
             return written.duration();
         }
         Duration byRate = Duration.ofSeconds((long) (SEGMENT_OPERATIONS / operationsPerSecond(written)));
-        Duration twoRounds = written.faults().stream().flatMap(fault -> fault.trigger().repetition().stream())
-                .map(every -> every.first().plus(every.period().multipliedBy(2))).max(Comparator.naturalOrder()).orElse(SHORTEST);
+        Duration twoRounds = written.faults().stream()
+                .flatMap(fault -> fault.trigger().repetition().stream())
+                .map(every -> every.first().plus(every.period().multipliedBy(2)))
+                .max(Comparator.naturalOrder())
+                .orElse(SHORTEST);
         return Collections.max(List.of(SHORTEST, twoRounds, Collections.min(List.of(byRate, LONGEST))));
     }
 
     private static double operationsPerSecond(Scenario scenario) {
-        return scenario.rate() + LoadPlan.readsPerSecond(scenario) * scenario.cluster().nodes()
-                + LoadPlan.sessions(scenario).map(sessions -> sessions.clients() * sessions.rate()).orElse(0);
+        return scenario.rate()
+                + LoadPlan.readsPerSecond(scenario) * scenario.cluster().nodes()
+                + LoadPlan.sessions(scenario)
+                        .map(sessions -> sessions.clients() * sessions.rate())
+                        .orElse(0);
     }
 
     /** Returns why a {@link Handover} cannot bring the store back to a known state after this scenario. */
     public static Optional<String> whyImpossible(Scenario scenario, StoreProgram program) {
         Predicate<String> answers = program::answers;
-        Guarantees promises = scenario.promises().stated() ? scenario.promises() : program.documentedPromises(scenario.cluster().flags());
+        Guarantees promises = scenario.promises().stated()
+                ? scenario.promises()
+                : program.documentedPromises(scenario.cluster().flags());
         if (!promises.durable() || !promises.hasLinearizableReads()) {
-            return Optional.of("segments need a store that guarantees durable writes and linearizable reads; if this one"
-                    + " does, state that under promises");
+            return Optional.of(
+                    "segments need a store that guarantees durable writes and linearizable reads; if this one"
+                            + " does, state that under promises");
         } else if (!scenario.episodes().isEmpty()) {
             return Optional.of("episodes take no fixed time, so they cannot be divided into segments");
         } else if (scenario.hasFaultThat(FaultTrait.CHANGES_VERSION)) {
             return Optional.of("an upgrade cannot be repeated in each segment");
         } else if (scenario.workloads().stream().anyMatch(CustomWorkload.class::isInstance)) {
-            return Optional.of("only plain keys can be reset between segments, and no queues, logs or objects of your own");
+            return Optional.of(
+                    "only plain keys can be reset between segments, and no queues, logs or objects of your own");
         } else if (TestCommandsWorkload.in(scenario.workloads()).isPresent()) {
             return Optional.of("what test commands have written cannot be reset between segments");
         } else if (scenario.hasUsers()) {
@@ -97,8 +110,12 @@ public record Segmentation(Duration length, int count) {
         }
         List<String> plain = ScenarioFile.workloads().stream()
                 .filter(workload -> workload.traits().contains(WorkloadDefinition.Trait.PLAIN_KEYS))
-                .map(WorkloadDefinition::kind).toList();
-        return scenario.workloads().stream().map(WorkloadDefinition::kind).filter(kind -> !plain.contains(kind)).findFirst()
+                .map(WorkloadDefinition::kind)
+                .toList();
+        return scenario.workloads().stream()
+                .map(WorkloadDefinition::kind)
+                .filter(kind -> !plain.contains(kind))
+                .findFirst()
                 .map(kind -> "on this store, segments can have only the workloads "
                         + String.join(", ", plain).replaceFirst(", (?=[^,]*$)", " and ") + ", and not " + kind);
     }

@@ -19,6 +19,7 @@ final class ClientWrites {
 
     /** When each process that waits for a write has invoked it. */
     private final Map<String, Long> invokedNanos = new HashMap<>();
+
     private long storedNanos = MemberHealth.NEVER;
     private long failedNanos = MemberHealth.NEVER;
 
@@ -37,7 +38,9 @@ final class ClientWrites {
 
     /** Minos cannot tell the writes of test commands from their reads. */
     private static boolean isWrite(Event invocation) {
-        return invocation.said() instanceof Action action && action.effects().isWrite() && !action.effects().blocks()
+        return invocation.said() instanceof Action action
+                && action.effects().isWrite()
+                && !action.effects().blocks()
                 && !(action instanceof CustomAction custom && custom.workload().equals(F.TEST_COMMANDS));
     }
 
@@ -52,6 +55,7 @@ final class ClientWrites {
     synchronized boolean areFailing(long nowNanos) {
         long hangsIfBefore = nowNanos - HANGS_AFTER_NANOS;
         return failedNanos > Math.max(storedNanos, nowNanos - ERROR_COUNTS_NANOS)
-                || (storedNanos < hangsIfBefore && invokedNanos.values().stream().anyMatch(at -> at < hangsIfBefore));
+                || (storedNanos < hangsIfBefore
+                        && invokedNanos.values().stream().anyMatch(at -> at < hangsIfBefore));
     }
 }

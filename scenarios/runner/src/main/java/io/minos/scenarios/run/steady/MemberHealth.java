@@ -37,12 +37,14 @@ final class MemberHealth {
     final Failures ownStatus = new Failures();
     /** Status requests that have timed out while those of a peer have not, and that may have waited for peers. */
     final Failures relayedStatus = new Failures();
+
     long servedNanos = NEVER;
     long answeredNanos = NEVER;
     /** When the last probe of either kind failed. */
     long failedNanos = NEVER;
     /** How many of Minos's faults are in force on the member. */
     int faults;
+
     long healedNanos = NEVER;
     /** Whether the member has not served since an outage of the whole cluster that Minos's faults explain. */
     boolean sharesOutage;

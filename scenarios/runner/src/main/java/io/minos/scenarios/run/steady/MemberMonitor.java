@@ -61,11 +61,13 @@ public final class MemberMonitor implements AutoCloseable {
         /** Returns nothing unless the scenario has faults, and either a blast radius or an existing cluster. */
         public static Optional<Subject> of(Scenario scenario, ClusterLifecycle cluster) {
             boolean isAttached = Place.of(scenario.cluster()).isAttached();
-            if (scenario.allFaults().isEmpty() || !(isAttached || scenario.experiment().isBounded())) {
+            if (scenario.allFaults().isEmpty()
+                    || !(isAttached || scenario.experiment().isBounded())) {
                 return Optional.empty();
             }
             SystemUnderTest store = cluster.capability(SystemUnderTest.class).orElse(null);
-            return cluster.capability(CommandAccess.class).map(CommandAccess::capabilities)
+            return cluster.capability(CommandAccess.class)
+                    .map(CommandAccess::capabilities)
                     .or(() -> cluster.capability(Nodes.class).map(Capabilities::of))
                     .map(members -> new Subject(members, store, isAttached, scenario.timeout()));
         }
@@ -81,8 +83,8 @@ public final class MemberMonitor implements AutoCloseable {
         history.tell(this::observe);
         history.tell(writes::observe);
         for (String node : nodes) {
-            var probe = new MemberProbe(node, subject.cluster(), backends.contains(node) ? null : subject.store(),
-                    subject.timeout());
+            var probe = new MemberProbe(
+                    node, subject.cluster(), backends.contains(node) ? null : subject.store(), subject.timeout());
             threads.add(Daemons.start("status-of-" + node, () -> repeat(node, () -> askStatus(node, probe))));
             if (probe.canRead()) threads.add(Daemons.start("reads-of-" + node, () -> keepReading(node, probe)));
         }
@@ -99,15 +101,19 @@ public final class MemberMonitor implements AutoCloseable {
         JsonNode value = isNote ? event.value() : null;
         if (value == null) return;
         switch (event.f()) {
-            case F.FAULT_INJECT -> state.injected(value.path("id").asText(),
-                    value.path("target").valueStream().map(JsonNode::asText).toList());
+            case F.FAULT_INJECT ->
+                state.injected(
+                        value.path("id").asText(),
+                        value.path("target").valueStream().map(JsonNode::asText).toList());
             case F.FAULT_HEALED -> state.healed(value.path("id").asText());
             case F.PHASE -> {
                 String phase = value.path("name").asText();
                 quiet = QUIET_PHASES.contains(phase);
                 if (!phase.equals(Phase.OVERTIME.text())) state.cancelWait();
             }
-            default -> { /* The evidence of a fault says nothing about the other members. */ }
+            default -> {
+                /* The evidence of a fault says nothing about the other members. */
+            }
         }
     }
 
@@ -166,8 +172,11 @@ public final class MemberMonitor implements AutoCloseable {
             note(F.MEMBER_UP, value.put("node", up.node()));
             console.accept(up.node() + " serves again.");
         } else if (finding instanceof Finding.Waited waited) {
-            note(F.STEADY_STATE, value.put("kind", waited.kind()).put("waitedNanos", waited.nanos())
-                    .put("reached", waited.isReached()));
+            note(
+                    F.STEADY_STATE,
+                    value.put("kind", waited.kind())
+                            .put("waitedNanos", waited.nanos())
+                            .put("reached", waited.isReached()));
         }
     }
 
@@ -179,6 +188,7 @@ public final class MemberMonitor implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
-        Waits.unlessInterrupted(() -> Deadline.await(ENDS_WITHIN, () -> threads.stream().noneMatch(Thread::isAlive)));
+        Waits.unlessInterrupted(
+                () -> Deadline.await(ENDS_WITHIN, () -> threads.stream().noneMatch(Thread::isAlive)));
     }
 }

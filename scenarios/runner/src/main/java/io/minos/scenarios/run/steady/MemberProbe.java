@@ -67,7 +67,8 @@ final class MemberProbe implements AutoCloseable {
     private boolean isFrozen() {
         OptionalLong pid = cluster.pid(node);
         try {
-            return pid.isPresent() && cluster.nodes().machine(node).equals(Host.HERE)
+            return pid.isPresent()
+                    && cluster.nodes().machine(node).equals(Host.HERE)
                     && HostProcess.of(Host.HERE, pid.getAsLong()).states().startsWith("T");
         } catch (IOException e) {
             return false; // The process has ended, so the next request is refused.

@@ -29,11 +29,13 @@ public final class SteadyState implements FaultGate {
     static final Duration STEADY_WITHIN = Duration.ofSeconds(15);
     /** A response that is older than this does not show that a member serves now. */
     static final Duration RECENT = Duration.ofMillis(400);
+
     private static final Duration DOWN_AFTER = Duration.ofMillis(1_500);
     /** After an election or a failover, the members do not all resume at the same time. */
     private static final Duration REJOINS_WITHIN = Duration.ofSeconds(5);
     /** A fault that has not been asked for in this time has lost its turn, and the next one needs newer responses. */
     private static final Duration TURN_LASTS = Duration.ofSeconds(3);
+
     private static final Duration BRIEF_WAIT = Duration.ofMillis(500);
     private static final long NEVER = MemberHealth.NEVER;
 
@@ -56,11 +58,13 @@ public final class SteadyState implements FaultGate {
     private final long startNanos;
     /** The targets of the faults in force, by the faults' ids. */
     private final Map<String, List<String>> inForce = new HashMap<>();
+
     private final List<Finding> findings = new ArrayList<>();
     private boolean hasInjected;
     private boolean writesFail;
     /** Whether the writes have failed ever since a time at which Minos's faults explained that. */
     private boolean writesShareOutage;
+
     private long dueNanos = NEVER;
     private long askedNanos = NEVER;
     private @Nullable Wait waiting;
@@ -152,7 +156,8 @@ public final class SteadyState implements FaultGate {
     /** Notes whether the clients' writes are in an outage, which a read does not show. */
     synchronized void writesFail(boolean fail) {
         writesFail = fail;
-        writesShareOutage = fail && (writesShareOutage || members.values().stream().anyMatch(MemberHealth::isHit));
+        writesShareOutage =
+                fail && (writesShareOutage || members.values().stream().anyMatch(MemberHealth::isHit));
     }
 
     private boolean hasPeer(MemberHealth member, Predicate<MemberHealth> test) {
@@ -203,17 +208,21 @@ public final class SteadyState implements FaultGate {
     private boolean isSteadyFor(FaultSpec spec, long sinceNanos) {
         List<String> aimedAt = isTriggered(spec) ? spec.target().named().toList() : List.of();
         boolean writesAllow = !writesFail || mayOwnOutage() || known(aimedAt).anyMatch(MemberHealth::isRecovering);
-        return writesAllow && unseenSince(sinceNanos).stream()
-                .allMatch(member -> member.isRecovering() && aimedAt.contains(member.name));
+        return writesAllow
+                && unseenSince(sinceNanos).stream()
+                        .allMatch(member -> member.isRecovering() && aimedAt.contains(member.name));
     }
 
     /** Returns the members outside Minos's faults that keep the steady state from being shown. */
     private List<MemberHealth> unseenSince(long sinceNanos) {
         boolean needsOnlyLife = isOwnOutage();
-        return members.values().stream().filter(member -> member.faults == 0)
-                .filter(member -> member.isDown || member.isRecovering() || (needsOnlyLife
-                        ? member.answeredNanos < sinceNanos
-                        : member.seenNanos() < sinceNanos || member.seenNanos() < member.failedNanos))
+        return members.values().stream()
+                .filter(member -> member.faults == 0)
+                .filter(member -> member.isDown
+                        || member.isRecovering()
+                        || (needsOnlyLife
+                                ? member.answeredNanos < sinceNanos
+                                : member.seenNanos() < sinceNanos || member.seenNanos() < member.failedNanos))
                 .toList();
     }
 
@@ -222,8 +231,10 @@ public final class SteadyState implements FaultGate {
      * faults could never show more than the members' life.
      */
     private boolean isOwnOutage() {
-        return mayOwnOutage() && members.values().stream()
-                .filter(member -> member.faults == 0 && member.hasClients).allMatch(member -> member.sharesOutage);
+        return mayOwnOutage()
+                && members.values().stream()
+                        .filter(member -> member.faults == 0 && member.hasClients)
+                        .allMatch(member -> member.sharesOutage);
     }
 
     /**
@@ -240,11 +251,14 @@ public final class SteadyState implements FaultGate {
         for (MemberHealth member : members.values()) {
             if (member.isDown ? member.seenNanos() > member.failedNanos : hasFailed(member)) {
                 member.isDown = !member.isDown;
-                findings.add(member.isDown ? new Finding.Down(member.name, lastSeenNanos(member))
-                        : new Finding.Up(member.name));
+                findings.add(
+                        member.isDown
+                                ? new Finding.Down(member.name, lastSeenNanos(member))
+                                : new Finding.Up(member.name));
             }
         }
-        List<MemberHealth> down = members.values().stream().filter(member -> member.isDown).toList();
+        List<MemberHealth> down =
+                members.values().stream().filter(member -> member.isDown).toList();
         if (abortReason == null && !down.isEmpty() && !inForce.isEmpty()) {
             abortReason = names(down) + " went down during a fault that did not target "
                     + (down.size() == 1 ? "it" : "them") + ", so Minos healed its faults at once";
@@ -291,10 +305,16 @@ public final class SteadyState implements FaultGate {
     }
 
     private String whyUnseen(List<MemberHealth> unseen, long nowNanos) {
-        List<MemberHealth> down = unseen.stream().filter(member -> member.isDown).toList();
-        return (down.isEmpty() ? unseen : down).stream().map(member -> String.format(Locale.ROOT,
-                "%s had not served for %.1f s", member.name, (nowNanos - lastSeenNanos(member)) / 1e9))
-                .collect(Collectors.joining(", "));
+        List<MemberHealth> down =
+                unseen.stream().filter(member -> member.isDown).toList();
+        return (down.isEmpty() ? unseen : down)
+                .stream()
+                        .map(member -> String.format(
+                                Locale.ROOT,
+                                "%s had not served for %.1f s",
+                                member.name,
+                                (nowNanos - lastSeenNanos(member)) / 1e9))
+                        .collect(Collectors.joining(", "));
     }
 
     private static String names(List<MemberHealth> some) {

@@ -51,7 +51,8 @@ sealed interface DrawPhase extends StormPhase {
     record CountingLeaders(FaultSpec fault, long seed) implements DrawPhase {
         @Override
         public StormPhase advance(StormTurn turn) {
-            return turn.leaders().size() == 1 ? new BeforeSeries(fault, seed).advance(turn)
+            return turn.leaders().size() == 1
+                    ? new BeforeSeries(fault, seed).advance(turn)
                     : plan(turn, fault, new SplittableRandom(seed));
         }
     }
@@ -69,19 +70,25 @@ sealed interface DrawPhase extends StormPhase {
     }
 
     /** What follows the injection of a drawn fault. */
-    enum Manner { PLAIN, ALONE, WITH_BURST }
+    enum Manner {
+        PLAIN,
+        ALONE,
+        WITH_BURST
+    }
 
     /** Waits until the fault's targets can have it. Each attempt throws the same dice, so waiting changes no odds. */
     record Aiming(FaultSpec fault, Manner manner, long seed) implements DrawPhase {
         @Override
         public StormPhase advance(StormTurn turn) {
             var dice = new SplittableRandom(seed);
-            boolean isBrief = manner != Manner.ALONE && turn.setup().table().isBrief(fault)
+            boolean isBrief = manner != Manner.ALONE
+                    && turn.setup().table().isBrief(fault)
                     && !fault.facts().has(FaultTrait.ENDS_PROCESS);
-            Optional<StormFault> begun = new StormTargets(turn).asDrawn(fault, isBrief, dice.split())
-                    .flatMap(turn::inject);
+            Optional<StormFault> begun =
+                    new StormTargets(turn).asDrawn(fault, isBrief, dice.split()).flatMap(turn::inject);
             // A fault that has no target even while no other is in force is dropped.
-            if (begun.isEmpty() && (!turn.faults().inForce().isEmpty() || turn.signs().awaitsSteadyState())) {
+            if (begun.isEmpty()
+                    && (!turn.faults().inForce().isEmpty() || turn.signs().awaitsSteadyState())) {
                 return turn.isRoundOver() ? RoundPhase.end(turn) : this;
             }
             turn.set(turn.state().draws().counted().withBegun(fault.kind()));
@@ -92,8 +99,10 @@ sealed interface DrawPhase extends StormPhase {
             long healNanos = turn.nanos() + fault.duration().toNanos();
             return switch (manner) {
                 case PLAIN -> begun.role() == DrawRule.Role.OPERATION ? new Injecting(begun, healNanos) : new Gap();
-                case ALONE -> begun.role() == DrawRule.Role.OUTAGE ? new Probing(begun, healNanos)
-                        : new Injecting(begun, turn.state().pace().endNanos());
+                case ALONE ->
+                    begun.role() == DrawRule.Role.OUTAGE
+                            ? new Probing(begun, healNanos)
+                            : new Injecting(begun, turn.state().pace().endNanos());
                 case WITH_BURST -> {
                     WriteBurst.begin(turn, begun, dice);
                     yield new Gap();
@@ -132,7 +141,8 @@ sealed interface DrawPhase extends StormPhase {
     private static StormPhase draw(StormTurn turn) {
         StormSetup setup = turn.setup();
         RandomGenerator dice = StormDraws.nextDice(turn);
-        turn.set(turn.state().pace().dueAt(turn.nanos() + setup.table().gap(dice).toNanos()));
+        turn.set(
+                turn.state().pace().dueAt(turn.nanos() + setup.table().gap(dice).toNanos()));
         long number = turn.state().draws().count();
         FaultSpec fault = StormDraws.nextTable(turn).draw(number, dice);
         if (!setup.reactsToSigns()) return plan(turn, fault, dice);
@@ -142,14 +152,17 @@ sealed interface DrawPhase extends StormPhase {
             return new Gap();
         }
         if (number < setup.table().entries().size() || !FaultRoles.followsSigns(fault)) return plan(turn, fault, dice);
-        if (fault.facts().has(FaultTrait.CRASHES) && Odds.CRASH_WAITS_FOR_STATE.draw(dice)
+        if (fault.facts().has(FaultTrait.CRASHES)
+                && Odds.CRASH_WAITS_FOR_STATE.draw(dice)
                 && WaitingFault.canAwaitState(turn)) {
             WaitingFault.awaitState(turn, fault, dice);
             return new Gap();
         }
         Odds series = turn.faults().any(other -> other.kind() == FaultKind.LATENCY)
-                ? Odds.SERIES_OF_LEADERS_UNDER_LATENCY : Odds.SERIES_OF_LEADERS;
-        return setup.nodes().size() > 2 && series.draw(dice) ? new CountingLeaders(fault, dice.nextLong())
+                ? Odds.SERIES_OF_LEADERS_UNDER_LATENCY
+                : Odds.SERIES_OF_LEADERS;
+        return setup.nodes().size() > 2 && series.draw(dice)
+                ? new CountingLeaders(fault, dice.nextLong())
                 : plan(turn, fault, dice);
     }
 
@@ -158,11 +171,15 @@ sealed interface DrawPhase extends StormPhase {
         if (drawn.target() instanceof Target.All && turn.faults().any(other -> other.kind() == drawn.kind())) {
             return new Gap();
         } else if (turn.state().draws().sendsProbes(drawn)) {
-            Duration longest = Collections.max(List.of(ALONE_AT_MOST, StormTable.trigger(drawn).shortest()));
-            return new Aiming(drawn.lasting(Collections.min(List.of(longest, drawn.duration()))), Manner.ALONE,
-                    dice.nextLong());
-        } else if (turn.state().burst().isEmpty() && FaultRoles.followsSigns(drawn) && setup.reactsToSigns()
-                && setup.nodes().size() > 2 && Odds.FAULT_WITH_BURST.draw(dice)) {
+            Duration longest = Collections.max(
+                    List.of(ALONE_AT_MOST, StormTable.trigger(drawn).shortest()));
+            return new Aiming(
+                    drawn.lasting(Collections.min(List.of(longest, drawn.duration()))), Manner.ALONE, dice.nextLong());
+        } else if (turn.state().burst().isEmpty()
+                && FaultRoles.followsSigns(drawn)
+                && setup.reactsToSigns()
+                && setup.nodes().size() > 2
+                && Odds.FAULT_WITH_BURST.draw(dice)) {
             return new Aiming(setup.table().longest(drawn), Manner.WITH_BURST, dice.nextLong());
         }
         return new Aiming(drawn, Manner.PLAIN, dice.nextLong());

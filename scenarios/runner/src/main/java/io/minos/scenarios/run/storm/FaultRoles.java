@@ -11,7 +11,11 @@ final class FaultRoles {
     private FaultRoles() {}
 
     static DrawRule.Role role(FaultSpec fault) {
-        return fault.kind().definition().drawRule().filter(rule -> !fault.stopsAtOnce()).map(DrawRule::role)
+        return fault.kind()
+                .definition()
+                .drawRule()
+                .filter(rule -> !fault.stopsAtOnce())
+                .map(DrawRule::role)
                 .orElse(DrawRule.Role.OUTAGE);
     }
 
@@ -56,8 +60,10 @@ final class FaultRoles {
     /** Returns whether the fault attaches to a process, waits for the node to notice it, or is a procedure. */
     private static boolean needsRunningNode(FaultSpec fault) {
         FaultDefinition definition = fault.kind().definition();
-        return role(fault) == DrawRule.Role.PROCEDURE || definition.uses(FaultDefinition.Mechanism.TRACER)
+        return role(fault) == DrawRule.Role.PROCEDURE
+                || definition.uses(FaultDefinition.Mechanism.TRACER)
                 || definition.uses(FaultDefinition.Mechanism.MEMORY_LIMIT)
-                || definition.uses(FaultDefinition.Mechanism.CPU_LIMIT) || definition.has(FaultTrait.SKEWS_CLOCK);
+                || definition.uses(FaultDefinition.Mechanism.CPU_LIMIT)
+                || definition.has(FaultTrait.SKEWS_CLOCK);
     }
 }

@@ -22,8 +22,8 @@ import java.util.stream.Stream;
  * @param last the outage of the latest leader
  * @param held the faults that hold messages of former leaders
  */
-record LeaderSeries(StormTable outages, int wanted, int count, List<String> hit, Optional<StormFault> last,
-        List<Held> held) {
+record LeaderSeries(
+        StormTable outages, int wanted, int count, List<String> hit, Optional<StormFault> last, List<Held> held) {
     private static final int LEADERS_MAX = 8;
     /** The factors of the rate of writes under one leader. */
     private static final List<Double> LOADS = List.of(0.0, 1.0, 1.0, 4.0, 4.0);
@@ -55,7 +55,8 @@ record LeaderSeries(StormTable outages, int wanted, int count, List<String> hit,
         @Override
         public StormPhase advance(StormTurn turn) {
             var dice = new SplittableRandom(seed);
-            Optional<String> successor = turn.leaders().stream().filter(node -> !node.equals(leader)).findFirst();
+            Optional<String> successor =
+                    turn.leaders().stream().filter(node -> !node.equals(leader)).findFirst();
             if (successor.isEmpty()) {
                 return turn.faults().isHealed(outage) || turn.isRoundOver() ? series.end(turn, dice) : this;
             }
@@ -81,9 +82,15 @@ record LeaderSeries(StormTable outages, int wanted, int count, List<String> hit,
 
     static StormPhase begin(StormTurn turn, RandomGenerator dice) {
         StormTable all = turn.setup().outages();
-        List<FaultSpec> cuts = all.entries().stream().filter(LeaderSeries::cutsBothWays).toList();
-        var series = new LeaderSeries(Odds.SERIES_OF_CUTS.draw(dice) && !cuts.isEmpty() ? new StormTable(cuts) : all,
-                dice.nextInt(2, LEADERS_MAX + 1), 0, turn.faults().lastHit(), Optional.empty(), List.of());
+        List<FaultSpec> cuts =
+                all.entries().stream().filter(LeaderSeries::cutsBothWays).toList();
+        var series = new LeaderSeries(
+                Odds.SERIES_OF_CUTS.draw(dice) && !cuts.isEmpty() ? new StormTable(cuts) : all,
+                dice.nextInt(2, LEADERS_MAX + 1),
+                0,
+                turn.faults().lastHit(),
+                Optional.empty(),
+                List.of());
         List<String> leaders = turn.leaders();
         return leaders.isEmpty() ? series.end(turn, dice) : series.hit(turn, leaders.get(0), dice);
     }
@@ -100,15 +107,21 @@ record LeaderSeries(StormTable outages, int wanted, int count, List<String> hit,
         boolean holds = drawn.kind() != FaultKind.PARTITION && Odds.SERIES_HOLDS_MESSAGES.draw(dice);
         LeaderSeries next = holds ? holdMessages(turn, leader, dice) : this;
         Optional<StormFault> outage = depose(turn, drawn, leader, dice);
-        return outage.isPresent() ? new Deposing(next, leader, outage.get(), dice.nextLong())
+        return outage.isPresent()
+                ? new Deposing(next, leader, outage.get(), dice.nextLong())
                 : next.afterHit(turn, leader, outage, dice).end(turn, dice);
     }
 
     private LeaderSeries afterHit(StormTurn turn, String leader, Optional<StormFault> outage, RandomGenerator dice) {
         last.ifPresent(turn::heal);
         turn.add(new StormStep.ScaleWrites(LOADS.get(dice.nextInt(LOADS.size()))));
-        return new LeaderSeries(outages, wanted, count + 1, Stream.concat(Stream.of(leader), hit.stream()).toList(),
-                outage, held);
+        return new LeaderSeries(
+                outages,
+                wanted,
+                count + 1,
+                Stream.concat(Stream.of(leader), hit.stream()).toList(),
+                outage,
+                held);
     }
 
     private StormPhase end(StormTurn turn, RandomGenerator dice) {
@@ -121,13 +134,17 @@ record LeaderSeries(StormTable outages, int wanted, int count, List<String> hit,
 
     /** Holds the leader's requests to one peer, or that peer's replies, at most until the node leads again. */
     private LeaderSeries holdMessages(StormTurn turn, String leader, RandomGenerator dice) {
-        List<String> ends = StormTargets.shuffled(turn.setup().tierOf(leader), List.of(leader), dice).stream().limit(2)
+        List<String> ends = StormTargets.shuffled(turn.setup().tierOf(leader), List.of(leader), dice).stream()
+                .limit(2)
                 .toList();
         String link = String.join("-", StormTargets.shuffled(ends, List.of(), dice));
         Optional<FaultSpec> clog = turn.setup().outages().entries().stream()
-                .filter(fault -> ends.size() == 2 && fault.kind() == FaultKind.CLOG && !cutsBothWays(fault)).findFirst()
-                .map(fault -> StormTable.fitted(fault, StormTable.USUAL_ELECTION).with("links", link));
-        return clog.flatMap(turn::inject).map(fault -> holding(StormFaults.appended(held, new Held(leader, fault))))
+                .filter(fault -> ends.size() == 2 && fault.kind() == FaultKind.CLOG && !cutsBothWays(fault))
+                .findFirst()
+                .map(fault ->
+                        StormTable.fitted(fault, StormTable.USUAL_ELECTION).with("links", link));
+        return clog.flatMap(turn::inject)
+                .map(fault -> holding(StormFaults.appended(held, new Held(leader, fault))))
                 .orElse(this);
     }
 
@@ -146,7 +163,11 @@ record LeaderSeries(StormTable outages, int wanted, int count, List<String> hit,
             return new StormTargets(turn).at(fault, leader, dice).flatMap(turn::inject);
         }
         FaultSpec aimed = fault.withTarget(new Target.Named(List.of(leader)));
-        List<String> earlier = hit.stream().distinct().filter(node -> nodes.indexOf(node) > 0).limit(2).toList();
+        List<String> earlier = hit.stream()
+                .distinct()
+                .filter(node -> nodes.indexOf(node) > 0)
+                .limit(2)
+                .toList();
         if (nodes.size() > 3 && !earlier.isEmpty() && Odds.SERIES_FAVOURS_EARLIER_LEADER.draw(dice)) {
             Collections.swap(nodes, 1, nodes.indexOf(earlier.get(dice.nextInt(earlier.size()))));
             return turn.inject(PartitionShapes.star(aimed, nodes));

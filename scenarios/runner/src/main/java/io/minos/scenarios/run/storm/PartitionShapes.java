@@ -20,7 +20,8 @@ final class PartitionShapes {
             // A bridge: only the last node reaches both halves.
             case 0 -> cutting(partition, nodes, (low, high) -> low < size / 2 && high >= size / 2 && high < size - 1);
             // A ring: each node reaches a majority, and no two reach the same one.
-            case 1 -> cutting(partition, nodes, (low, high) -> Math.min(high - low, low + size - high) > (size + 2) / 4);
+            case 1 ->
+                cutting(partition, nodes, (low, high) -> Math.min(high - low, low + size - high) > (size + 2) / 4);
             default -> partition.withTarget(new Target.Named(nodes.subList(0, 2)));
         };
     }

@@ -35,7 +35,8 @@ sealed interface RoundPhase extends StormPhase {
     record Isolating(FaultSpec outage, long deadlineNanos, List<String> lastHit) implements RoundPhase {
         @Override
         public StormPhase advance(StormTurn turn) {
-            Optional<StormFault> kept = turn.leaders().stream().findFirst()
+            Optional<StormFault> kept = turn.leaders().stream()
+                    .findFirst()
                     .flatMap(leader -> turn.inject(outage.withTarget(new Target.Named(List.of(leader)))));
             if (kept.isPresent()) return new Keeping(kept.get(), turn.nanos() + STALL_MAX.toNanos(), lastHit);
             return turn.hasReached(deadlineNanos) ? beginCalm(turn, Optional.empty(), lastHit) : this;
@@ -47,7 +48,8 @@ sealed interface RoundPhase extends StormPhase {
         @Override
         public StormPhase advance(StormTurn turn) {
             return turn.faults().isInjected(outage) || turn.hasReached(deadlineNanos)
-                    ? beginCalm(turn, Optional.of(outage.updated(turn.signs())), lastHit) : this;
+                    ? beginCalm(turn, Optional.of(outage.updated(turn.signs())), lastHit)
+                    : this;
         }
     }
 
@@ -56,12 +58,16 @@ sealed interface RoundPhase extends StormPhase {
         endDraws(turn);
         List<String> lastHit = turn.faults().lastHit();
         List<FaultSpec> isolating = turn.setup().outages().entries().stream()
-                .filter(MajorityHeal.OpenFault::isolates).toList();
-        if (!turn.state().pace().keepsOutage() || isolating.isEmpty() || turn.setup().nodes().size() < 3
+                .filter(MajorityHeal.OpenFault::isolates)
+                .toList();
+        if (!turn.state().pace().keepsOutage()
+                || isolating.isEmpty()
+                || turn.setup().nodes().size() < 3
                 || turn.faults().any(FaultRoles::takesTime)) {
             return beginCalm(turn, Optional.empty(), lastHit);
         }
-        FaultSpec outage = new StormTable(isolating).pick(StormDraws.nextDice(turn)).lasting(Duration.ZERO);
+        FaultSpec outage =
+                new StormTable(isolating).pick(StormDraws.nextDice(turn)).lasting(Duration.ZERO);
         return new Isolating(outage, turn.nanos() + OUTAGE_WITHIN.toNanos(), lastHit);
     }
 
@@ -82,12 +88,18 @@ sealed interface RoundPhase extends StormPhase {
     /** A condition such as latency ends with the round, and any other fault lasts for as long as it was drawn. */
     private static StormPhase beginCalm(StormTurn turn, Optional<StormFault> kept, List<String> lastHit) {
         List<StormFault> others = turn.faults().inForce().stream()
-                .filter(fault -> kept.stream().noneMatch(outage -> outage.number() == fault.number())).toList();
+                .filter(fault -> kept.stream().noneMatch(outage -> outage.number() == fault.number()))
+                .toList();
         others.stream().filter(fault -> fault.role() == DrawRule.Role.CONDITION).forEach(turn::heal);
-        turn.add(new StormStep.AwaitHeals(others.stream().map(StormFault::number).toList()));
+        turn.add(
+                new StormStep.AwaitHeals(others.stream().map(StormFault::number).toList()));
         List<String> away = kept.map(StormFault::targets).orElse(List.of());
-        turn.add(new StormStep.BeginCalm(kept.map(StormFault::number),
-                lastHit.stream().filter(node -> !away.contains(node)).findFirst().orElse("")));
+        turn.add(new StormStep.BeginCalm(
+                kept.map(StormFault::number),
+                lastHit.stream()
+                        .filter(node -> !away.contains(node))
+                        .findFirst()
+                        .orElse("")));
         return new Calm();
     }
 }

@@ -34,7 +34,8 @@ record StormDraws(long seed, long count, long countWithoutRestarts, Set<FaultKin
         StormDraws draws = turn.state().draws();
         StormTable all = turn.setup().table();
         StormTable withoutRestarts = turn.setup().only(fault -> !fault.facts().has(FaultTrait.ENDS_PROCESS));
-        if (draws.count < all.entries().size() || withoutRestarts.entries().isEmpty()
+        if (draws.count < all.entries().size()
+                || withoutRestarts.entries().isEmpty()
                 || draws.countWithoutRestarts >= turn.faults().restartSeconds()) {
             return all;
         }

@@ -7,7 +7,9 @@ import java.util.List;
 /** A fault that the storm has injected, as the last signs have shown it. */
 record StormFault(int number, FaultSpec spec, List<String> targets, boolean isInjected) {
     static StormFault of(int number, FaultSpec aimed) {
-        List<String> targets = aimed.namesItsNodes() ? aimed.namedNodes() : aimed.target().named().toList();
+        List<String> targets = aimed.namesItsNodes()
+                ? aimed.namedNodes()
+                : aimed.target().named().toList();
         return new StormFault(number, aimed, targets, false);
     }
 

@@ -19,8 +19,14 @@ import java.util.stream.Stream;
  * @param returns the nodes that have just returned from an outage
  * @param restartSeconds the sum of the full seconds that each restart has taken
  */
-record StormFaults(List<StormFault> inForce, int injections, List<FaultKind> procedures, List<String> lastHit,
-        List<Return> returns, long restartSeconds, List<String> leaders) {
+record StormFaults(
+        List<StormFault> inForce,
+        int injections,
+        List<FaultKind> procedures,
+        List<String> lastHit,
+        List<Return> returns,
+        long restartSeconds,
+        List<String> leaders) {
     static final StormFaults NONE = new StormFaults(List.of(), 0, List.of(), List.of(), List.of(), 0, List.of());
     private static final Duration JUST_RETURNED = Duration.ofMillis(50);
 
@@ -40,15 +46,24 @@ record StormFaults(List<StormFault> inForce, int injections, List<FaultKind> pro
             seconds += progress.restart().toSeconds();
             progress.away().forEach(node -> recent.add(new Return(node, signs.nanos())));
         }
-        return new StormFaults(List.copyOf(open), injections, procedures, lastHit, List.copyOf(recent), seconds,
-                leaders);
+        return new StormFaults(
+                List.copyOf(open), injections, procedures, lastHit, List.copyOf(recent), seconds, leaders);
     }
 
     StormFaults plus(StormFault fault) {
-        List<String> away = fault.role() == DrawRule.Role.OUTAGE ? fault.spec().target().named().toList() : List.of();
-        return new StormFaults(appended(inForce, fault), injections + 1,
-                fault.role() == DrawRule.Role.PROCEDURE ? appended(procedures, fault.spec().kind()) : procedures,
-                away.isEmpty() ? lastHit : away, returns, restartSeconds, leaders);
+        List<String> away = fault.role() == DrawRule.Role.OUTAGE
+                ? fault.spec().target().named().toList()
+                : List.of();
+        return new StormFaults(
+                appended(inForce, fault),
+                injections + 1,
+                fault.role() == DrawRule.Role.PROCEDURE
+                        ? appended(procedures, fault.spec().kind())
+                        : procedures,
+                away.isEmpty() ? lastHit : away,
+                returns,
+                restartSeconds,
+                leaders);
     }
 
     static <T> List<T> appended(List<T> list, T last) {

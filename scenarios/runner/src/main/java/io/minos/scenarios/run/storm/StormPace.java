@@ -11,16 +11,16 @@ import java.time.Duration;
  * @param writesSpent how many writes must have been acknowledged before the next fault
  * @param stalledNanos for how long Minos itself has held the storm up
  */
-record StormPace(long endNanos, boolean keepsOutage, long dueNanos, long owedNanos, long writesSpent,
-        long stalledNanos) {
+record StormPace(
+        long endNanos, boolean keepsOutage, long dueNanos, long owedNanos, long writesSpent, long stalledNanos) {
     static final StormPace INITIAL = new StormPace(0, false, 0, 0, 0, 0);
     private static final int WRITES_PER_FAULT = 2;
     /** So many faults may follow each other without a write in between. */
     private static final int IN_A_ROW = 3;
 
     StormPace beginRound(long nanos, Duration length, boolean endsWithOutage) {
-        return new StormPace(nanos + length.toNanos(), endsWithOutage, nanos + owedNanos, 0, Long.MIN_VALUE,
-                stalledNanos);
+        return new StormPace(
+                nanos + length.toNanos(), endsWithOutage, nanos + owedNanos, 0, Long.MIN_VALUE, stalledNanos);
     }
 
     StormPace endRound(long nanos) {

@@ -19,7 +19,10 @@ sealed interface StormPhase permits RoundPhase, DrawPhase, LeaderSeries.Phase {
     }
 
     default Duration poll(StormState state) {
-        return !state.waiting().isEmpty() || state.burst().flatMap(WriteBurst::ofLeader).isPresent() ? SIGN_POLL : POLL;
+        return !state.waiting().isEmpty()
+                        || state.burst().flatMap(WriteBurst::ofLeader).isPresent()
+                ? SIGN_POLL
+                : POLL;
     }
 
     default Duration restUntil(StormTurn turn, long deadlineNanos) {

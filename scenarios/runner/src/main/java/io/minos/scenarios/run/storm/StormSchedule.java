@@ -22,13 +22,21 @@ public final class StormSchedule {
 
     /** Returns a storm that has played no round yet. */
     public static StormState initial(StormSetup setup, long seed) {
-        return new StormState(setup, StormState.Part.SIGNS, new RoundPhase.Calm(), StormPace.INITIAL,
-                new StormDraws(seed, 0, 0, Set.of()), StormFaults.NONE, List.of(), Optional.empty());
+        return new StormState(
+                setup,
+                StormState.Part.SIGNS,
+                new RoundPhase.Calm(),
+                StormPace.INITIAL,
+                new StormDraws(seed, 0, 0, Set.of()),
+                StormFaults.NONE,
+                List.of(),
+                Optional.empty());
     }
 
     /** @param keepsOutage whether the round ends by taking the leader away, which stays away after the other heals */
     public static StormState beginRound(StormState calm, long nanos, Duration length, boolean keepsOutage) {
-        return calm.with(calm.pace().beginRound(nanos, length, keepsOutage)).with(new RoundPhase.Beginning())
+        return calm.with(calm.pace().beginRound(nanos, length, keepsOutage))
+                .with(new RoundPhase.Beginning())
                 .with(StormState.Part.SIGNS);
     }
 
@@ -54,7 +62,8 @@ public final class StormSchedule {
                 yield StormState.Part.SIGNS;
             }
         };
-        return turn.question().map(question -> new Transition(state, List.of(question)))
+        return turn.question()
+                .map(question -> new Transition(state, List.of(question)))
                 .orElseGet(() -> new Transition(turn.state().with(following), turn.steps()));
     }
 

@@ -17,8 +17,14 @@ import java.util.stream.Stream;
  * @param states the states whose beginning the nodes log, and that outages and a plain load can bring about
  * @param statesUnderLoad those of the states that need no outage
  */
-public record StormSetup(StormTable table, List<String> frontends, List<String> backends, boolean mayLoseMajority,
-        boolean seesElections, List<String> states, List<String> statesUnderLoad) {
+public record StormSetup(
+        StormTable table,
+        List<String> frontends,
+        List<String> backends,
+        boolean mayLoseMajority,
+        boolean seesElections,
+        List<String> states,
+        List<String> statesUnderLoad) {
     public StormSetup {
         frontends = List.copyOf(frontends);
         backends = List.copyOf(backends);
@@ -49,7 +55,9 @@ public record StormSetup(StormTable table, List<String> frontends, List<String> 
 
     /** Resets and delays may take a node away too, which must not cost an existing cluster its majority. */
     boolean isOutage(FaultSpec fault) {
-        return !mayLoseMajority || FaultRoles.role(fault) == DrawRule.Role.OUTAGE
-                || (FaultRoles.role(fault) == DrawRule.Role.PROCEDURE && !fault.facts().has(FaultTrait.ADDS_NODE));
+        return !mayLoseMajority
+                || FaultRoles.role(fault) == DrawRule.Role.OUTAGE
+                || (FaultRoles.role(fault) == DrawRule.Role.PROCEDURE
+                        && !fault.facts().has(FaultTrait.ADDS_NODE));
     }
 }

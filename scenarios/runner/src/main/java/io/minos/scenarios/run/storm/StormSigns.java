@@ -17,8 +17,14 @@ import java.util.stream.Stream;
  * @param elected the node that has won an election since the last signs
  * @param sightings the node that has entered each watched state since the last signs
  */
-public record StormSigns(long nanos, long writes, boolean isStopped, boolean awaitsSteadyState,
-        Map<Integer, Progress> faults, Optional<String> elected, Map<StormStep.Watch, String> sightings,
+public record StormSigns(
+        long nanos,
+        long writes,
+        boolean isStopped,
+        boolean awaitsSteadyState,
+        Map<Integer, Progress> faults,
+        Optional<String> elected,
+        Map<StormStep.Watch, String> sightings,
         Answers answers) {
     /**
      * How far a fault has come.
@@ -26,8 +32,8 @@ public record StormSigns(long nanos, long writes, boolean isStopped, boolean awa
      * @param away those of the targets that the fault takes away from the other nodes
      * @param restart how long the heal took to start the nodes again
      */
-    public record Progress(List<String> targets, List<String> away, boolean isInjected, boolean isHealed,
-            Duration restart) {}
+    public record Progress(
+            List<String> targets, List<String> away, boolean isInjected, boolean isHealed, Duration restart) {}
 
     /** The answers to the questions since the last wait. */
     public record Answers(Optional<List<String>> leaders, Map<FaultSpec, Boolean> hasTarget) {
@@ -40,8 +46,8 @@ public record StormSigns(long nanos, long writes, boolean isStopped, boolean awa
 
         public Answers withTarget(FaultSpec fault, boolean exists) {
             var all = Stream.concat(hasTarget.entrySet().stream(), Stream.of(Map.entry(fault, exists)));
-            return new Answers(leaders,
-                    all.collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue)));
+            return new Answers(
+                    leaders, all.collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue)));
         }
     }
 

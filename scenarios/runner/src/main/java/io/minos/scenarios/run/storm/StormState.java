@@ -5,10 +5,22 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** All that a storm remembers. A state never changes, and only {@link StormSchedule} makes the next one. */
-public record StormState(StormSetup setup, Part part, StormPhase phase, StormPace pace, StormDraws draws,
-        StormFaults faults, List<WaitingFault> waiting, Optional<WriteBurst> burst) {
+public record StormState(
+        StormSetup setup,
+        Part part,
+        StormPhase phase,
+        StormPace pace,
+        StormDraws draws,
+        StormFaults faults,
+        List<WaitingFault> waiting,
+        Optional<WriteBurst> burst) {
     /** The parts of a storm that run side by side, in the order in which they see the same signs. */
-    enum Part { SIGNS, WAITING_FAULTS, BURST, PHASE }
+    enum Part {
+        SIGNS,
+        WAITING_FAULTS,
+        BURST,
+        PHASE
+    }
 
     public StormState {
         waiting = List.copyOf(waiting);
@@ -20,8 +32,10 @@ public record StormState(StormSetup setup, Part part, StormPhase phase, StormPac
     }
 
     List<StormStep.Watch> watches() {
-        return Stream.concat(waiting.stream().flatMap(fault -> fault.watch().stream()),
-                burst.flatMap(WriteBurst::watch).stream()).toList();
+        return Stream.concat(
+                        waiting.stream().flatMap(fault -> fault.watch().stream()),
+                        burst.flatMap(WriteBurst::watch).stream())
+                .toList();
     }
 
     StormState with(Part next) {

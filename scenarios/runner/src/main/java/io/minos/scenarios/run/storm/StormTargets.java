@@ -36,10 +36,14 @@ final class StormTargets {
     Optional<FaultSpec> atAny(FaultSpec fault, List<String> candidates, RandomGenerator dice) {
         if (candidates.isEmpty() || isUnderWay(fault)) return Optional.empty();
         boolean isCareful = FaultRoles.role(fault) == DrawRule.Role.PROCEDURE;
-        return shuffled(candidates, Odds.FAULT_AT_LEADER.draw(dice) ? turn.faults().leaders() : List.of(), dice)
+        return shuffled(
+                        candidates,
+                        Odds.FAULT_AT_LEADER.draw(dice) ? turn.faults().leaders() : List.of(),
+                        dice)
                 .stream()
                 .filter(node -> (!isCareful || leavesMajority(node)) && isFree(fault, node, true))
-                .findFirst().map(node -> aimed(fault, List.of(node), dice));
+                .findFirst()
+                .map(node -> aimed(fault, List.of(node), dice));
     }
 
     /**
@@ -47,8 +51,10 @@ final class StormTargets {
      */
     Optional<FaultSpec> asDrawn(FaultSpec fault, boolean isBrief, RandomGenerator dice) {
         boolean mayBeReckless = setup.mayLoseMajority() && FaultRoles.role(fault) != DrawRule.Role.PROCEDURE;
-        boolean several = (fault.facts().has(FaultTrait.LOSES_UNSYNCED_DATA) ? Odds.POWER_CUT_AT_SEVERAL
-                : Odds.FAULT_AT_SEVERAL).draw(dice) && mayBeReckless;
+        boolean several =
+                (fault.facts().has(FaultTrait.LOSES_UNSYNCED_DATA) ? Odds.POWER_CUT_AT_SEVERAL : Odds.FAULT_AT_SEVERAL)
+                                .draw(dice)
+                        && mayBeReckless;
         boolean reckless = several || ((Odds.FAULT_RECKLESS.draw(dice) || isBrief) && mayBeReckless);
         boolean isOutage = setup.isOutage(fault);
         if (isUnderWay(fault)) return Optional.empty();
@@ -62,16 +68,23 @@ final class StormTargets {
 
     /** Returns the nodes that are cut off, paused or down. */
     List<String> away() {
-        return inForce().filter(fault -> fault.isInjected() && setup.isOutage(fault.spec()))
-                .flatMap(fault -> fault.targets().stream()).distinct().toList();
+        return inForce()
+                .filter(fault -> fault.isInjected() && setup.isOutage(fault.spec()))
+                .flatMap(fault -> fault.targets().stream())
+                .distinct()
+                .toList();
     }
 
     /** In a cluster of one or two, any one node may be away. */
     boolean leavesMajority(String node) {
         List<String> tier = setup.tierOf(node);
-        return tier.stream().filter(one -> one.equals(node) || inForce()
-                .anyMatch(fault -> setup.isOutage(fault.spec()) && fault.targets().contains(one)))
-                .count() <= Math.max(1, (tier.size() - 1) / 2);
+        return tier.stream()
+                        .filter(one -> one.equals(node)
+                                || inForce()
+                                        .anyMatch(fault -> setup.isOutage(fault.spec())
+                                                && fault.targets().contains(one)))
+                        .count()
+                <= Math.max(1, (tier.size() - 1) / 2);
     }
 
     private Stream<StormFault> inForce() {
@@ -83,8 +96,9 @@ final class StormTargets {
         if (FaultRoles.usesQueues(fault)) return turn.faults().any(FaultRoles::usesQueues);
         return switch (FaultRoles.role(fault)) {
             case OPERATION -> inForce().anyMatch(other -> other.spec().kind() == fault.kind() && !other.isInjected());
-            case PROCEDURE -> turn.faults().procedures().contains(fault.kind())
-                    || (FaultRoles.changesMembers(fault) && turn.faults().any(FaultRoles::changesMembers));
+            case PROCEDURE ->
+                turn.faults().procedures().contains(fault.kind())
+                        || (FaultRoles.changesMembers(fault) && turn.faults().any(FaultRoles::changesMembers));
             default -> false;
         };
     }
@@ -92,8 +106,12 @@ final class StormTargets {
     private FaultSpec aimed(FaultSpec fault, List<String> hit, RandomGenerator dice) {
         FaultSpec aimed = fault.withTarget(new Target.Named(hit));
         List<String> tier = setup.tierOf(hit.get(0));
-        boolean isShaped = fault.kind() == FaultKind.PARTITION && FaultRoles.isOpen(fault) && setup.mayLoseMajority()
-                && tier.size() > 2 && !turn.faults().any(setup::isOutage) && Odds.PARTITION_SHAPED.draw(dice);
+        boolean isShaped = fault.kind() == FaultKind.PARTITION
+                && FaultRoles.isOpen(fault)
+                && setup.mayLoseMajority()
+                && tier.size() > 2
+                && !turn.faults().any(setup::isOutage)
+                && Odds.PARTITION_SHAPED.draw(dice);
         return isShaped ? PartitionShapes.shaped(aimed, shuffled(tier, hit, dice), dice) : aimed;
     }
 
@@ -102,9 +120,12 @@ final class StormTargets {
     }
 
     private boolean isReady(FaultSpec fault, String node, boolean stacks) {
-        return inForce().filter(other -> other.targets().contains(node)).allMatch(other ->
-                (setup.mayLoseMajority() && other.role() == DrawRule.Role.OPERATION) || (other.isInjected()
-                        && (stacks || !setup.isOutage(other.spec())) && FaultRoles.mayShareNode(other.spec(), fault)));
+        return inForce()
+                .filter(other -> other.targets().contains(node))
+                .allMatch(other -> (setup.mayLoseMajority() && other.role() == DrawRule.Role.OPERATION)
+                        || (other.isInjected()
+                                && (stacks || !setup.isOutage(other.spec()))
+                                && FaultRoles.mayShareNode(other.spec(), fault)));
     }
 
     private List<String> targets(FaultSpec fault, List<String> free, boolean several, RandomGenerator dice) {
@@ -116,18 +137,24 @@ final class StormTargets {
         }
         List<String> order = shuffled(free, Odds.FAULT_AT_LEADER.draw(dice) ? turn.leaders() : List.of(), dice);
         int most = fault.kind().isBetweenNodes() ? nodes.size() / 2 : nodes.size();
-        if (several && Odds.SEVERAL_ARE_ALL.draw(dice)) return order.stream().limit(Math.max(1, most)).toList();
-        return order.stream().limit(several && most > 1 ? dice.nextInt(2, most + 1) : 1).toList();
+        if (several && Odds.SEVERAL_ARE_ALL.draw(dice)) {
+            return order.stream().limit(Math.max(1, most)).toList();
+        }
+        return order.stream()
+                .limit(several && most > 1 ? dice.nextInt(2, most + 1) : 1)
+                .toList();
     }
 
     /** A group is of one tier: that of the leader, the backends if the fault needs their data, or the other nodes. */
     private List<String> chosen(FaultSpec fault, Target target, List<String> leaders, RandomGenerator dice) {
         if (target instanceof Target.OneOf choice) {
-            return chosen(fault, choice.targets().get(dice.nextInt(choice.targets().size())), leaders, dice);
+            return chosen(
+                    fault, choice.targets().get(dice.nextInt(choice.targets().size())), leaders, dice);
         } else if (target.group().isEmpty()) {
             return target.chooseAmong(nodes, leaders, dice);
         }
-        List<String> tier = target.needsLeader() ? setup.tierOf(leaders.get(0))
+        List<String> tier = target.needsLeader()
+                ? setup.tierOf(leaders.get(0))
                 : fault.kind().needsData() && !setup.backends().isEmpty() ? setup.backends() : setup.frontends();
         boolean exists = target.nodesMax(tier.size()) > 0 && !(target.needsLeader() && leaders.containsAll(tier));
         return exists ? target.chooseAmong(tier, leaders, dice) : List.of();

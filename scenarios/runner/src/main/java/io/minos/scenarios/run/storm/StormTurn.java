@@ -119,6 +119,7 @@ final class StormTurn {
 
     /** Puts the next draw off by one gap, to pay for a fault that was injected outside of the draws. */
     void skipGap(RandomGenerator dice) {
-        set(state.pace().dueAt(state.pace().dueNanos() + setup().table().gap(dice).toNanos()));
+        set(state.pace()
+                .dueAt(state.pace().dueNanos() + setup().table().gap(dice).toNanos()));
     }
 }

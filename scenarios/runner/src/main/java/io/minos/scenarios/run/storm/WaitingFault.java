@@ -28,7 +28,9 @@ record WaitingFault(FaultSpec fault, Cue cue, long endNanos, boolean insists, lo
     }
 
     private enum NodeCue implements Cue {
-        AWAY, JUST_RETURNED, ANY;
+        AWAY,
+        JUST_RETURNED,
+        ANY;
 
         @Override
         public List<String> nodes(StormTurn turn) {
@@ -59,13 +61,15 @@ record WaitingFault(FaultSpec fault, Cue cue, long endNanos, boolean insists, lo
     }
 
     static Optional<StormStep.Watch> watchOneOf(List<String> states, RandomGenerator dice) {
-        return states.isEmpty() ? Optional.empty()
+        return states.isEmpty()
+                ? Optional.empty()
                 : Optional.of(new StormStep.Watch(states.get(dice.nextInt(states.size())), dice.nextLong()));
     }
 
     static boolean canAwaitState(StormTurn turn) {
         List<WaitingFault> waiting = turn.state().waiting();
-        return !turn.setup().states().isEmpty() && waiting.size() < WAITING_MAX
+        return !turn.setup().states().isEmpty()
+                && waiting.size() < WAITING_MAX
                 && waiting.stream().allMatch(WaitingFault::insists);
     }
 
@@ -81,7 +85,8 @@ record WaitingFault(FaultSpec fault, Cue cue, long endNanos, boolean insists, lo
         Cue cue = switch (dice.nextInt(4)) {
             case 0 -> NodeCue.AWAY;
             case 1 -> NodeCue.JUST_RETURNED;
-            case 2 -> watchOneOf(turn.setup().states(), dice).<Cue>map(InState::new).orElse(NodeCue.JUST_RETURNED);
+            case 2 ->
+                watchOneOf(turn.setup().states(), dice).<Cue>map(InState::new).orElse(NodeCue.JUST_RETURNED);
             default -> NodeCue.ANY;
         };
         add(turn, fault, cue, true, dice);
@@ -89,7 +94,8 @@ record WaitingFault(FaultSpec fault, Cue cue, long endNanos, boolean insists, lo
 
     private static void add(StormTurn turn, FaultSpec fault, Cue cue, boolean insists, RandomGenerator dice) {
         if (turn.state().waiting().size() >= WAITING_MAX) return;
-        turn.setWaiting(StormFaults.appended(turn.state().waiting(),
+        turn.setWaiting(StormFaults.appended(
+                turn.state().waiting(),
                 new WaitingFault(fault, cue, turn.nanos() + SIGN_WITHIN.toNanos(), insists, dice.nextLong())));
     }
 
@@ -101,11 +107,13 @@ record WaitingFault(FaultSpec fault, Cue cue, long endNanos, boolean insists, lo
             var dice = new SplittableRandom(one.seed);
             boolean settles = one.insists && one.endNanos - turn.nanos() < SIGN_WITHIN.toNanos() / 2;
             Optional<StormFault> begun = new StormTargets(turn)
-                    .atAny(one.fault, (settles ? NodeCue.ANY : one.cue).nodes(turn), dice).flatMap(turn::inject);
+                    .atAny(one.fault, (settles ? NodeCue.ANY : one.cue).nodes(turn), dice)
+                    .flatMap(turn::inject);
             if (begun.isPresent()) {
                 drawSequel(turn, begun.get(), dice);
             } else if (!turn.hasReached(one.endNanos)) {
-                turn.setWaiting(StormFaults.appended(turn.state().waiting(),
+                turn.setWaiting(StormFaults.appended(
+                        turn.state().waiting(),
                         new WaitingFault(one.fault, one.cue, one.endNanos, one.insists, dice.nextLong())));
             }
         }
@@ -118,8 +126,11 @@ record WaitingFault(FaultSpec fault, Cue cue, long endNanos, boolean insists, lo
     private static void drawSequel(StormTurn turn, StormFault action, RandomGenerator dice) {
         if (action.role() != DrawRule.Role.OPERATION || !Odds.ACTION_WITH_SEQUEL.draw(dice)) return;
         StormTable table = turn.setup().table();
-        FaultSpec sequel = table.draw(Odds.SEQUEL_OF_ANY_KIND.draw(dice) ? dice.nextInt(table.entries().size())
-                : Long.MAX_VALUE, dice);
+        FaultSpec sequel = table.draw(
+                Odds.SEQUEL_OF_ANY_KIND.draw(dice)
+                        ? dice.nextInt(table.entries().size())
+                        : Long.MAX_VALUE,
+                dice);
         if (!FaultRoles.isOpen(sequel) || turn.state().draws().sendsProbes(sequel)) return;
         long dueNanos = turn.nanos() + Math.round(1e6 * Math.pow(DELAY_MAX_MILLIS, dice.nextDouble()));
         add(turn, sequel, new AfterAction(action.targets(), dueNanos), false, dice);

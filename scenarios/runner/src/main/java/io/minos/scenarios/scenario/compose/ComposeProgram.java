@@ -42,12 +42,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A store whose nodes a Compose file describes. Another store lends it its clients, guarantees and profile. */
-public final class ComposeProgram implements ClusterShape, ReplicatedProgram, Shapes.Declaring, ImageBuild,
-        BuildSource.Described {
+public final class ComposeProgram
+        implements ClusterShape, ReplicatedProgram, Shapes.Declaring, ImageBuild, BuildSource.Described {
     private static final Pattern VERSION = Pattern.compile("\\d++\\.\\d++\\.\\d++");
 
     /** As the Compose file has it. */
     private final ComposeStack original;
+
     private final ComposeStack stack;
     private final StoreProgram described;
     private final ComposeService first;
@@ -72,18 +73,23 @@ public final class ComposeProgram implements ClusterShape, ReplicatedProgram, Sh
         ComposeSection section = stack.model.section();
         builtIn = Optional.ofNullable(builtIn().get(section.client()));
         first = stack.firstNode();
-        clients = builtIn.isPresent() ? builtIn.get().clients(imageVersion())
-                : AttachableStore.of(section.client()).isPresent() ? attached(Map.of("n1", "127.0.0.1:1"), Map.of())
-                : section.client().isEmpty() ? described : Stores.program(section.client());
+        clients = builtIn.isPresent()
+                ? builtIn.get().clients(imageVersion())
+                : AttachableStore.of(section.client()).isPresent()
+                        ? attached(Map.of("n1", "127.0.0.1:1"), Map.of())
+                        : section.client().isEmpty() ? described : Stores.program(section.client());
         ports = builtIn.map(ImageClients::usualPorts).orElse(List.of());
         section.nodes().forEach(this::clientPort);
     }
 
     private static ComposeSection withKnownClient(ComposeSection section) throws IOException {
         boolean isUrl = AttachableStore.of(section.client()).isPresent();
-        if (!builtIn().containsKey(section.client()) && !isUrl && !section.client().matches("|[\\w$]+\\..*")) {
+        if (!builtIn().containsKey(section.client())
+                && !isUrl
+                && !section.client().matches("|[\\w$]+\\..*")) {
             throw new IOException("cluster.compose.client cannot be " + section.client() + "; give "
-                    + String.join(", ", builtIn().keySet()) + ", a database's URL or a store's class, or use an adapter");
+                    + String.join(", ", builtIn().keySet())
+                    + ", a database's URL or a store's class, or use an adapter");
         }
         return section;
     }
@@ -110,7 +116,8 @@ public final class ComposeProgram implements ClusterShape, ReplicatedProgram, Sh
 
     /** Returns the built-in stores whose clients suit containers, by name. */
     static Map<String, ImageClients> builtIn() {
-        return new TreeMap<>(Stores.all().stream().filter(ImageClients.class::isInstance)
+        return new TreeMap<>(Stores.all().stream()
+                .filter(ImageClients.class::isInstance)
                 .collect(Collectors.toMap(StoreKind::name, ImageClients.class::cast)));
     }
 
@@ -123,15 +130,25 @@ public final class ComposeProgram implements ClusterShape, ReplicatedProgram, Sh
         }
         Map<String, String> urls = new TreeMap<>(addresses);
         urls.replaceAll((node, address) -> section().client().replace("{host}:{port}", address));
-        return AttachableStore.of(section().client()).orElseThrow().attach(new AttachableStore.Request(urls,
-                section().user(), variable.isEmpty() ? System.getenv().getOrDefault("MINOS_PASSWORD", "")
-                        : ComposeService.text(password), flags));
+        return AttachableStore.of(section().client())
+                .orElseThrow()
+                .attach(new AttachableStore.Request(
+                        urls,
+                        section().user(),
+                        variable.isEmpty()
+                                ? System.getenv().getOrDefault("MINOS_PASSWORD", "")
+                                : ComposeService.text(password),
+                        flags));
     }
 
     /** Returns the store that provides the clients for these nodes. */
     public StoreProgram clientsOf(List<NodePlace> nodes, Map<String, String> flags) throws IOException {
-        return AttachableStore.of(section().client()).isEmpty() ? clients : attached(nodes.stream()
-                .collect(Collectors.toMap(NodePlace::name, node -> InetSocket.text(node.client()))), flags);
+        return AttachableStore.of(section().client()).isEmpty()
+                ? clients
+                : attached(
+                        nodes.stream()
+                                .collect(Collectors.toMap(NodePlace::name, node -> InetSocket.text(node.client()))),
+                        flags);
     }
 
     ComposeStack stack() {
@@ -150,10 +167,13 @@ public final class ComposeProgram implements ClusterShape, ReplicatedProgram, Sh
         } else if (!section().ports().isEmpty()) {
             return section().ports().get(section().nodes().indexOf(service));
         } else if (ports.isEmpty() && declared.size() != 1) {
-            throw section().refusal(service + " declares " + (declared.isEmpty() ? "no port" : "the ports " + declared)
-                    + "; set cluster.compose.port to the one for clients, as it is inside the container");
+            throw section()
+                    .refusal(service + " declares " + (declared.isEmpty() ? "no port" : "the ports " + declared)
+                            + "; set cluster.compose.port to the one for clients, as it is inside the container");
         }
-        return ports.isEmpty() || (declared.size() == 1 && !ports.containsAll(declared)) ? declared.get(0) : ports.get(0);
+        return ports.isEmpty() || (declared.size() == 1 && !ports.containsAll(declared))
+                ? declared.get(0)
+                : ports.get(0);
     }
 
     public List<Integer> peerPorts(String service) {
@@ -163,18 +183,25 @@ public final class ComposeProgram implements ClusterShape, ReplicatedProgram, Sh
     /** Returns the container with which a service starts after its data is lost; empty if it cannot lose it. */
     Optional<ObjectNode> joining(ComposeService service, ObjectNode container) {
         Optional<ImageClients> store = builtIn.filter(any -> section().nodes().contains(service.name()));
-        return stack.mounts.data(service.name()).stream().flatMap(data -> store
-                .map(own -> own.joining(container, data.target())).orElse(Optional.of(container)).stream()).findFirst();
+        return stack.mounts.data(service.name()).stream()
+                .flatMap(data ->
+                        store.map(own -> own.joining(container, data.target())).orElse(Optional.of(container)).stream())
+                .findFirst();
     }
 
     /** Returns why faults cannot change the nodes' files, as {@code needs …}. */
     public Optional<String> missingForFiles() {
-        return (isStateless() ? section().backends() : section().members().values()).stream()
-                .map(stack.model.services()::get)
-                .filter(service -> joining(service, service.definition().deepCopy()).isEmpty()).findFirst()
-                .map(service -> stack.mounts.data(service.name()).isEmpty()
-                        ? "needs the volumes with all data of " + service.name() + "; cluster.compose.data can name them"
-                        : "needs the data directory and the peers of " + service.name() + " in its command or variables");
+        return (isStateless() ? section().backends() : section().members().values())
+                .stream()
+                        .map(stack.model.services()::get)
+                        .filter(service -> joining(service, service.definition().deepCopy())
+                                .isEmpty())
+                        .findFirst()
+                        .map(service -> stack.mounts.data(service.name()).isEmpty()
+                                ? "needs the volumes with all data of " + service.name()
+                                        + "; cluster.compose.data can name them"
+                                : "needs the data directory and the peers of " + service.name()
+                                        + " in its command or variables");
     }
 
     /** Returns why the nodes' volumes cannot be on disks of Minos's, as {@code needs …}. */
@@ -183,8 +210,15 @@ public final class ComposeProgram implements ClusterShape, ReplicatedProgram, Sh
         if (!stack.image(first).at("/GraphDriver/Name").asText("").matches("|overlay.*")) {
             return Optional.of("needs an engine whose storage driver is overlay");
         }
-        return section().members().values().stream().flatMap(service -> stack.mounts
-                .missingForDisk(service, isStateless() && section().nodes().contains(service)).stream()).findFirst();
+        return section().members().values().stream()
+                .flatMap(service ->
+                        stack
+                                .mounts
+                                .missingForDisk(
+                                        service,
+                                        isStateless() && section().nodes().contains(service))
+                                .stream())
+                .findFirst();
     }
 
     /** Returns the nodes and backends of which the service is a client. */
@@ -205,12 +239,23 @@ public final class ComposeProgram implements ClusterShape, ReplicatedProgram, Sh
     /** Returns sentences on what runs, and on how that differs from the Compose file. */
     public List<String> remarks() {
         List<String> others = stack.model.services().keySet().stream()
-                .filter(service -> !section().members().containsValue(service)).toList();
-        return Stream.concat(Stream.of(section().members().entrySet().stream()
-                .map(member -> member.getKey() + " is " + member.getValue()).collect(Collectors.joining(", ",
-                        "In containers, ", others.isEmpty() ? "." : "; no fault hits " + String.join(", ", others) + "."))),
-                Stream.concat(section().files().stream().skip(1).map(file -> "Compose merges " + file.getFileName()
-                        + " into " + section().files().get(0).getFileName() + "."), stack.mounts.remarks().stream()))
+                .filter(service -> !section().members().containsValue(service))
+                .toList();
+        return Stream.concat(
+                        Stream.of(section().members().entrySet().stream()
+                                .map(member -> member.getKey() + " is " + member.getValue())
+                                .collect(Collectors.joining(
+                                        ", ",
+                                        "In containers, ",
+                                        others.isEmpty()
+                                                ? "."
+                                                : "; no fault hits " + String.join(", ", others) + "."))),
+                        Stream.concat(
+                                section().files().stream()
+                                        .skip(1)
+                                        .map(file -> "Compose merges " + file.getFileName() + " into "
+                                                + section().files().get(0).getFileName() + "."),
+                                stack.mounts.remarks().stream()))
                 .toList();
     }
 
@@ -220,21 +265,28 @@ public final class ComposeProgram implements ClusterShape, ReplicatedProgram, Sh
         digests.putAll(mountedCode());
         BuildSource source = BuildSource.of(described);
         for (Path listed : source.listed()) {
-            digests.put(source.home().relativize(listed).toString(), Sha256.of(listed).orElseThrow(
-                    () -> section().refusal("cluster.build names " + listed + ", which is missing or unreadable")));
+            digests.put(
+                    source.home().relativize(listed).toString(),
+                    Sha256.of(listed)
+                            .orElseThrow(() -> section()
+                                    .refusal("cluster.build names " + listed + ", which is missing or unreadable")));
         }
         return digests;
     }
 
     @Override
     public List<String> mountedConfiguration() {
-        return mountedSources().filter(source -> !isCheckout(source)).flatMap(source -> Sha256.of(source).stream())
+        return mountedSources()
+                .filter(source -> !isCheckout(source))
+                .flatMap(source -> Sha256.of(source).stream())
                 .toList();
     }
 
     @Override
     public Optional<String> buildDoubt() {
-        return mountedSources().filter(source -> isCheckout(source) || Sha256.of(source).isEmpty()).findFirst()
+        return mountedSources()
+                .filter(source -> isCheckout(source) || Sha256.of(source).isEmpty())
+                .findFirst()
                 .filter(source -> BuildSource.of(described).listed().isEmpty())
                 .map(source -> "Minos cannot see which files of " + source + " the containers use, and cannot hash "
                         + "them all. List the files and directories of the build under cluster.build.");
@@ -242,16 +294,19 @@ public final class ComposeProgram implements ClusterShape, ReplicatedProgram, Sh
 
     /** Returns what the containers see of this machine's files, without those of its system. */
     private Stream<Path> mountedSources() {
-        return stack.model.services().keySet().stream().flatMap(service -> stack.mounts.of(service).stream())
+        return stack.model.services().keySet().stream()
+                .flatMap(service -> stack.mounts.of(service).stream())
                 .filter(mount -> mount.declared().path("type").asText().equals("bind")
                         && mount.kind() != IsolatedMounts.Kind.EMPTY_VOLUME)
-                .map(mount -> Path.of(ComposeService.text(mount.declared().path("source")))).distinct()
+                .map(mount -> Path.of(ComposeService.text(mount.declared().path("source"))))
+                .distinct()
                 .filter(source -> !MachineFiles.isIgnored(source) && !MachineFiles.isSystem(source));
     }
 
     /** A job writes its logs and runs into the directory of its scenario, or into one above. */
     private boolean isCheckout(Path source) {
-        return BuildSource.of(described).home().startsWith(source) || Path.of("").toAbsolutePath().startsWith(source);
+        return BuildSource.of(described).home().startsWith(source)
+                || Path.of("").toAbsolutePath().startsWith(source);
     }
 
     /** Its settings are the commands, variables and inline configuration that the Compose file gives. */
@@ -266,15 +321,28 @@ public final class ComposeProgram implements ClusterShape, ReplicatedProgram, Sh
                     settings.put("cluster.compose." + name + "." + field, String.join(" ", words));
                 }
             }
-            service.definition().path("environment").properties().forEach(variable -> settings.put("cluster.compose."
-                    + name + ".environment." + variable.getKey(), ComposeService.text(variable.getValue())));
+            service.definition()
+                    .path("environment")
+                    .properties()
+                    .forEach(variable -> settings.put(
+                            "cluster.compose." + name + ".environment." + variable.getKey(),
+                            ComposeService.text(variable.getValue())));
         });
-        stack.model.root().path("configs").properties().forEach(config -> settings.put(
-                "cluster.compose.configs." + config.getKey(), config.getValue().has("file")
-                        ? Sha256.of(Path.of(ComposeService.text(config.getValue().get("file")))).orElse("")
-                        : stack.secrets.content("configs", config.getKey()).orElse("")));
-        return new BuildSource(name(), file.home(), List.of(), file.listed(), List.of(), settings, file.defaults(),
-                file.remedy());
+        stack.model
+                .root()
+                .path("configs")
+                .properties()
+                .forEach(config -> settings.put(
+                        "cluster.compose.configs." + config.getKey(),
+                        config.getValue().has("file")
+                                ? Sha256.of(Path.of(ComposeService.text(
+                                                config.getValue().get("file"))))
+                                        .orElse("")
+                                : stack.secrets
+                                        .content("configs", config.getKey())
+                                        .orElse("")));
+        return new BuildSource(
+                name(), file.home(), List.of(), file.listed(), List.of(), settings, file.defaults(), file.remedy());
     }
 
     private Map<String, String> byImage(Function<ComposeService, String> digest) {
@@ -286,9 +354,10 @@ public final class ComposeProgram implements ClusterShape, ReplicatedProgram, Sh
     private Map<String, String> mountedCode() {
         Map<String, String> digests = new LinkedHashMap<>();
         for (ComposeService service : stack.model.services().values()) {
-            service.bindMounts().forEach(mount -> ImageContent
-                    .ofMounted(Path.of(ComposeService.text(mount.path("source")))).ifPresent(sha256 ->
-                            digests.put(service.name() + ":" + ComposeService.text(mount.path("target")), sha256)));
+            service.bindMounts()
+                    .forEach(mount -> ImageContent.ofMounted(Path.of(ComposeService.text(mount.path("source"))))
+                            .ifPresent(sha256 -> digests.put(
+                                    service.name() + ":" + ComposeService.text(mount.path("target")), sha256)));
         }
         return digests;
     }
@@ -306,8 +375,10 @@ public final class ComposeProgram implements ClusterShape, ReplicatedProgram, Sh
 
     private String imageVersion() {
         String tag = stack.imageName(first).replaceAll("@.*|.*/", "").replaceFirst("[^:]*:?", "");
-        Matcher number = VERSION.matcher(builtIn.flatMap(ImageClients::server)
-                .map(server -> stack.askVersion(first, server)).orElse("") + " " + tag);
+        Matcher number = VERSION.matcher(
+                builtIn.flatMap(ImageClients::server)
+                                .map(server -> stack.askVersion(first, server))
+                                .orElse("") + " " + tag);
         // A tag such as 3.9 would pass for an old release, with all its known bugs.
         return number.find() ? number.group() : builtIn.isPresent() ? "" : tag;
     }
@@ -355,7 +426,8 @@ public final class ComposeProgram implements ClusterShape, ReplicatedProgram, Sh
 
     @Override
     public Map<String, String> imposedSettings(NodePlace node, Map<String, String> flags) {
-        return builtIn.isPresent() ? ReplicatedProgram.super.imposedSettings(node, flags)
+        return builtIn.isPresent()
+                ? ReplicatedProgram.super.imposedSettings(node, flags)
                 : clients.imposedSettings(node, flags);
     }
 

@@ -46,6 +46,7 @@ import java.util.stream.Stream;
 public final class ComposeProject implements Closeable {
     /** Where commands on {@link #files} see a node's volumes. */
     private static final Path DATA = Path.of("/minos/data");
+
     private static final String REMOVE = ShellScripts.read(ComposeProject.class, "remove-project.sh");
     private static final int STOP_SECONDS = 10;
     /** An engine has each subnet once, so projects with static addresses take turns. */
@@ -62,9 +63,11 @@ public final class ComposeProject implements Closeable {
     private final ServiceNames names;
     /** The image of each service's present containers. */
     private final Map<String, ServiceImage> images = new ConcurrentHashMap<>();
+
     private final Map<String, List<InlineFile>> inlineFiles = new ConcurrentHashMap<>();
     /** Without the disks, whose entrypoints depend on the images. */
     private ObjectNode model = ContainerEngine.JSON.createObjectNode();
+
     private Optional<ContainerDisks> disks = Optional.empty();
     private volatile Optional<IOException> failedUpgrade = Optional.empty();
     private boolean hasTurn;
@@ -74,7 +77,8 @@ public final class ComposeProject implements Closeable {
     public ComposeProject(ComposeProgram program, Optional<ContainerDisks.Request> request) throws IOException {
         stack = program.stack();
         names = new ServiceNames(stack.model, service -> sandbox(service).host());
-        name = prefix(ProcessHandle.current().pid()) + UUID.randomUUID().toString().substring(0, 6);
+        name = prefix(ProcessHandle.current().pid())
+                + UUID.randomUUID().toString().substring(0, 6);
         // The pause lets the engine finish what a killed Compose has asked for.
         guard = Held.on(new Host(List.of("setsid"), false), "true", "sleep 2\n" + REMOVE, removal(name));
         atShutdown = new ShutdownHook("compose-shutdown", guard::letGo);
@@ -83,18 +87,24 @@ public final class ComposeProject implements Closeable {
             create(program, request);
         } catch (IOException | RuntimeException e) {
             close();
-            throw e instanceof RuntimeException own ? own : refusal(String.valueOf(e.getMessage())
-                    + (hasTurn ? "; its static addresses need a subnet that no other network has, so take the stack"
-                            + " down or override the addresses in a second file" : ""));
+            throw e instanceof RuntimeException own
+                    ? own
+                    : refusal(String.valueOf(e.getMessage())
+                            + (hasTurn
+                                    ? "; its static addresses need a subnet that no other network has, so take the stack"
+                                            + " down or override the addresses in a second file"
+                                    : ""));
         }
     }
 
     /** Returns how the names of a process's projects begin: with its machine and user, its id and its start. */
     private static String prefix(long pid) throws IOException {
-        String scope = System.getProperty("user.name") + Files.readSymbolicLink(Path.of("/proc/self/ns/pid"))
-                + machine();
+        String scope =
+                System.getProperty("user.name") + Files.readSymbolicLink(Path.of("/proc/self/ns/pid")) + machine();
         return "minos-" + Sha256.ofText(scope).substring(0, 5) + "-" + pid + "-"
-                + ProcFs.startTicks(pid).map(ticks -> Long.toString(ticks % 1296, 36)).orElse("") + "-";
+                + ProcFs.startTicks(pid)
+                        .map(ticks -> Long.toString(ticks % 1296, 36))
+                        .orElse("") + "-";
     }
 
     /** All machines give their first namespace the same number, and a remote engine has the live runs of another. */
@@ -107,7 +117,8 @@ public final class ComposeProject implements Closeable {
     private void removeAbandoned() throws IOException {
         Pattern inScope = Pattern.compile("minos-" + name.split("-", -1)[1] + "-(\\d{1,9})-\\w+-\\w+");
         for (String other : engine().run("network", "ls", "--filter=label=" + ProjectModel.LABEL, "--format={{.Name}}")
-                .lines().toList()) {
+                .lines()
+                .toList()) {
             Matcher owner = inScope.matcher(other);
             if (owner.matches() && !other.startsWith(prefix(Long.parseLong(owner.group(1))))) {
                 remove(other);
@@ -116,9 +127,10 @@ public final class ComposeProject implements Closeable {
     }
 
     private void create(ComposeProgram program, Optional<ContainerDisks.Request> request) throws IOException {
-        hasTurn = Waits.get(() -> stack.model.fixedSubnet().isPresent() && FIXED_SUBNET.tryAcquire(10, TimeUnit.MINUTES));
-        Path copies = Files.createDirectory(copies(name),
-                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        hasTurn =
+                Waits.get(() -> stack.model.fixedSubnet().isPresent() && FIXED_SUBNET.tryAcquire(10, TimeUnit.MINUTES));
+        Path copies = Files.createDirectory(
+                copies(name), PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         var writer = new ProjectModel(program, name, copies);
         model = writer.write();
         if (request.isPresent()) {
@@ -131,14 +143,18 @@ public final class ComposeProject implements Closeable {
         createContainers(images.keySet());
         // The engine might give a static address to a container that starts earlier.
         for (ComposeService service : services().stream()
-                .sorted(Comparator.comparing(one -> one.staticAddresses().isEmpty())).toList()) {
+                .sorted(Comparator.comparing(one -> one.staticAddresses().isEmpty()))
+                .toList()) {
             sandboxes.put(service.name(), startSandbox(container(service.name() + ProjectModel.SANDBOX)));
         }
-        var fence = new NetworkFence(program.section(), sandboxes.values().stream().map(Sandbox::address).toList(),
+        var fence = new NetworkFence(
+                program.section(),
+                sandboxes.values().stream().map(Sandbox::address).toList(),
                 program.section().outbound() ? NetworkFence.machineAddresses() : List.of());
         for (ComposeService service : services()) {
             Sandbox sandbox = sandbox(service.name());
-            String hostsFile = !fence.needsHostsFile() ? ""
+            String hostsFile = !fence.needsHostsFile()
+                    ? ""
                     : engine().run("exec", container(service.name() + ProjectModel.SANDBOX), "cat", "/etc/hosts");
             sandbox.host().run("printf %s \"$1\" | nft -f -", fence.rules(service, sandbox.gateway(), hostsFile));
         }
@@ -148,8 +164,10 @@ public final class ComposeProject implements Closeable {
     private void createContainers(Collection<String> missing) throws IOException {
         ObjectNode whole = model.deepCopy();
         images.forEach((service, image) -> Stream.of(service, service + ProjectModel.JOINING)
-                .filter(whole.path("services")::has).forEach(one -> whole.withObjectProperty("services")
-                        .withObjectProperty(one).put("image", "sha256:" + image.id())));
+                .filter(whole.path("services")::has)
+                .forEach(one -> whole.withObjectProperty("services")
+                        .withObjectProperty(one)
+                        .put("image", "sha256:" + image.id())));
         if (disks.isPresent()) {
             disks.get().addTo(whole, images);
         }
@@ -189,14 +207,18 @@ public final class ComposeProject implements Closeable {
                 disks.ifPresent(all -> all.forget(container));
             }
             createContainers(List.of(service));
-            String created = engine().inspect("container", container(service)).path("Image").asText();
+            String created = engine().inspect("container", container(service))
+                    .path("Image")
+                    .asText();
             if (!created.replace("sha256:", "").equals(image.id())) {
                 throw new IOException("the engine has taken the image " + created);
             }
         } catch (IOException e) {
             images.put(service, before);
-            var failure = new IOException("the container of " + service + " cannot be created from " + image + ": "
-                    + String.valueOf(e.getMessage()), e);
+            var failure = new IOException(
+                    "the container of " + service + " cannot be created from " + image + ": "
+                            + String.valueOf(e.getMessage()),
+                    e);
             failedUpgrade = Optional.of(failure);
             throw failure;
         }
@@ -219,16 +241,25 @@ public final class ComposeProject implements Closeable {
         JsonNode network = state.at("/NetworkSettings/Networks").path(name);
         long pid = state.at("/State/Pid").asLong();
         Path process = Path.of("/proc", Long.toString(pid));
-        if (!Files.exists(process) || !Files.getAttribute(process, "unix:uid").equals(0)
+        if (!Files.exists(process)
+                || !Files.getAttribute(process, "unix:uid").equals(0)
                 || !Files.readString(process.resolve("mountinfo"), StandardCharsets.ISO_8859_1)
                         .contains(state.path("Id").asText())
-                || NetworkInterface.getByInetAddress(InetAddress.getByName(network.path("Gateway").asText())) == null) {
+                || NetworkInterface.getByInetAddress(
+                                InetAddress.getByName(network.path("Gateway").asText()))
+                        == null) {
             throw refusal("Minos needs an engine that runs as root on this machine, and this one is rootless, remote"
                     + " or in a virtual machine; set DOCKER_HOST, or run Minos on the engine's machine");
         }
-        return new Sandbox(pid, network.path("IPAddress").asText(), network.path("Gateway").asText(),
-                new Host(NamespacePrivileges.areHeld() ? List.of("nsenter", "--target=" + pid, "--net", "--")
-                        : engine().words("exec", "-i", container), false));
+        return new Sandbox(
+                pid,
+                network.path("IPAddress").asText(),
+                network.path("Gateway").asText(),
+                new Host(
+                        NamespacePrivileges.areHeld()
+                                ? List.of("nsenter", "--target=" + pid, "--net", "--")
+                                : engine().words("exec", "-i", container),
+                        false));
     }
 
     public ScenarioException refusal(String what) {
@@ -271,19 +302,27 @@ public final class ComposeProject implements Closeable {
 
     /** Returns the TCP sockets that listen in the service's network, without Docker's name server. */
     public List<InetSocketAddress> listeners(String service) {
-        return Stream.of("tcp", "tcp6").flatMap(table -> {
-            try {
-                return InetSocket.parse(Files.readString(Path.of("/proc/" + sandbox(service).pid() + "/net", table)),
-                        (local, remote, inode) -> remote == 0).stream();
-            } catch (IOException noSuchProtocol) {
-                return Stream.empty();
-            }
-        }).map(InetSocket::local).filter(local -> !local.getAddress().getHostAddress().equals("127.0.0.11")).toList();
+        return Stream.of("tcp", "tcp6")
+                .flatMap(table -> {
+                    try {
+                        return InetSocket.parse(
+                                Files.readString(
+                                        Path.of("/proc/" + sandbox(service).pid() + "/net", table)),
+                                (local, remote, inode) -> remote == 0)
+                                .stream();
+                    } catch (IOException noSuchProtocol) {
+                        return Stream.empty();
+                    }
+                })
+                .map(InetSocket::local)
+                .filter(local -> !local.getAddress().getHostAddress().equals("127.0.0.11"))
+                .toList();
     }
 
     /** Returns a new monitor, if the file or the image gives the service a health check. */
     public Optional<HealthMonitor> healthMonitor(String service) {
-        return HealthCheck.of(service(service).definition(), image(service).details()).map(HealthMonitor::new);
+        return HealthCheck.of(service(service).definition(), image(service).details())
+                .map(HealthMonitor::new);
     }
 
     /** Probes the container in the background until this process, which is attached to it, ends. */
@@ -296,14 +335,18 @@ public final class ComposeProject implements Closeable {
         JsonNode stated = service(service).definition().path("stop_grace_period");
         long grace = stated.isTextual() ? ComposeService.duration(stated).toSeconds() : Math.min(seconds, STOP_SECONDS);
         ContainerEngine.client("the stop of " + service, engine().words("stop", "-t", Long.toString(grace), container))
-                .within(ContainerEngine.WITHIN.plusSeconds(grace)).output();
+                .within(ContainerEngine.WITHIN.plusSeconds(grace))
+                .output();
     }
 
     /** Returns where the engine keeps the service's data; a path that does not exist if no one volume has it. */
     public Path dataOnMachine(String service) throws IOException {
         List<IsolatedMounts.Mount> data = stack.mounts.data(service);
-        return data.size() != 1 ? copies(name).resolve("no-data")
-                : Path.of(engine().inspect("volume", name + "_" + data.get(0).source()).path("Mountpoint").asText());
+        return data.size() != 1
+                ? copies(name).resolve("no-data")
+                : Path.of(engine().inspect("volume", name + "_" + data.get(0).source())
+                        .path("Mountpoint")
+                        .asText());
     }
 
     /**
@@ -315,8 +358,12 @@ public final class ComposeProject implements Closeable {
         List<IsolatedMounts.Mount> data = stack.mounts.data(service);
         Path beside = copies(name).resolve(data.get(0).source());
         beside.resolve(DATA.getFileName()).toFile().mkdirs(); // If this fails, the engine says so.
-        List<String> words = new ArrayList<>(engine().words("run", "--rm", "--network=none",
-                "--label=" + ProjectModel.LABEL + "=" + name, "--volume=" + beside + ":" + DATA.getParent()));
+        List<String> words = new ArrayList<>(engine().words(
+                        "run",
+                        "--rm",
+                        "--network=none",
+                        "--label=" + ProjectModel.LABEL + "=" + name,
+                        "--volume=" + beside + ":" + DATA.getParent()));
         data.forEach(volume -> words.add("--volume=" + name + "_" + volume.source() + ":"
                 + stack.mounts.within(DATA, service, volume) + ":nocopy"));
         words.add(stack.tools);
@@ -333,13 +380,20 @@ public final class ComposeProject implements Closeable {
     }
 
     private String[] removal(String project) {
-        return Stream.concat(Stream.of(ProjectModel.LABEL + "=" + project, copies(project).toString(), stack.tools),
-                engine().command().stream()).toArray(String[]::new);
+        return Stream.concat(
+                        Stream.of(
+                                ProjectModel.LABEL + "=" + project,
+                                copies(project).toString(),
+                                stack.tools),
+                        engine().command().stream())
+                .toArray(String[]::new);
     }
 
     private void remove(String project) throws IOException {
-        ContainerEngine.client("the removal of " + project, ContainerEngine.joined(
-                List.of("sh", "-c", REMOVE, "minos"), removal(project))).output();
+        ContainerEngine.client(
+                        "the removal of " + project,
+                        ContainerEngine.joined(List.of("sh", "-c", REMOVE, "minos"), removal(project)))
+                .output();
     }
 
     /** Leaves it to the caller to close the project when the JVM shuts down, after it has ended the nodes. */

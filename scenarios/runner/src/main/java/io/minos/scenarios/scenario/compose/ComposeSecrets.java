@@ -28,18 +28,25 @@ final class ComposeSecrets {
         }
         root = model.root();
         included = root.path("secrets").findValuesAsText("environment").stream().allMatch(environment::containsKey)
-                ? ContainerEngine.JSON.missingNode() : uninterpolated(engine, model).path("secrets");
+                ? ContainerEngine.JSON.missingNode()
+                : uninterpolated(engine, model).path("secrets");
         new TreeMap<>(environment).forEach(Secrets::learnVariable);
         for (ComposeService service : model.services().values()) {
-            service.definition().path("environment").properties().forEach(variable ->
-                    Secrets.learnVariable(variable.getKey(), ComposeService.text(variable.getValue())));
+            service.definition()
+                    .path("environment")
+                    .properties()
+                    .forEach(variable ->
+                            Secrets.learnVariable(variable.getKey(), ComposeService.text(variable.getValue())));
         }
         texts(root).forEach(Secrets::learn);
         for (Map.Entry<String, JsonNode> secret : root.path("secrets").properties()) {
             var file = new File(ComposeService.text(secret.getValue().path("file")));
-            Secrets.add(secret.getKey(), (file.isFile() && file.canRead() && file.length() < FILE_BYTES_MAX
-                    ? new String(Files.readAllBytes(file.toPath()), StandardCharsets.UTF_8)
-                    : content("secrets", secret.getKey()).orElse("")).strip());
+            Secrets.add(
+                    secret.getKey(),
+                    (file.isFile() && file.canRead() && file.length() < FILE_BYTES_MAX
+                                    ? new String(Files.readAllBytes(file.toPath()), StandardCharsets.UTF_8)
+                                    : content("secrets", secret.getKey()).orElse(""))
+                            .strip());
         }
     }
 
@@ -70,7 +77,8 @@ final class ComposeSecrets {
         if (!definition.has("environment")) {
             return Optional.of(ComposeService.text(definition.path("content")));
         }
-        return Optional.ofNullable(environment.getOrDefault(definition.path("environment").asText(),
+        return Optional.ofNullable(environment.getOrDefault(
+                definition.path("environment").asText(),
                 kind.equals("secrets") ? included.path(name).path("x-#value").textValue() : null));
     }
 }

@@ -32,62 +32,110 @@ import java.util.stream.Stream;
  * @param outbound whether containers may connect to addresses outside the project, except those of this machine
  * @param reachable the addresses to which containers may connect in any case
  */
-public record ComposeSection(List<Path> files, List<String> nodes, List<String> backends, String client,
-        List<Integer> ports, String user, String passwordVariable, Map<String, String> variables,
-        List<String> profiles, List<String> without, List<String> data, List<String> copied, boolean outbound,
+public record ComposeSection(
+        List<Path> files,
+        List<String> nodes,
+        List<String> backends,
+        String client,
+        List<Integer> ports,
+        String user,
+        String passwordVariable,
+        Map<String, String> variables,
+        List<String> profiles,
+        List<String> without,
+        List<String> data,
+        List<String> copied,
+        boolean outbound,
         List<NetworkFence.Reachable> reachable) {
     /** The files that Compose takes if none is named, of each list the first that exists. */
     private static final List<String> DEFAULT_FILES =
             List.of("compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml");
-    private static final List<String> OVERRIDE_FILES = List.of("compose.override.yml", "compose.override.yaml",
-            "docker-compose.override.yml", "docker-compose.override.yaml");
+
+    private static final List<String> OVERRIDE_FILES = List.of(
+            "compose.override.yml",
+            "compose.override.yaml",
+            "docker-compose.override.yml",
+            "docker-compose.override.yaml");
 
     /** Returns the section of a scenario file, if it has one. */
     public static Optional<ComposeSection> in(ConfiguredFile source) {
         Path directory = source.path().toAbsolutePath().getParent();
-        return ScenarioFile.readTarget(source,
-                top -> ScenarioFile.composeSection(top).map(found -> read(found, directory)));
+        return ScenarioFile.readTarget(
+                source, top -> ScenarioFile.composeSection(top).map(found -> read(found, directory)));
     }
 
     /** Returns a section that names nothing but the file. */
     static ComposeSection of(Path file) {
-        return new ComposeSection(withOverride(file.toAbsolutePath()), List.of(), List.of(), "", List.of(), "", "",
-                Map.of(), List.of(), List.of(), List.of(), List.of(), false, List.of());
+        return new ComposeSection(
+                withOverride(file.toAbsolutePath()),
+                List.of(),
+                List.of(),
+                "",
+                List.of(),
+                "",
+                "",
+                Map.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                false,
+                List.of());
     }
 
     /** Returns the files that a plain {@code compose up} beside this file would merge, if it would take this one. */
     private static List<Path> withOverride(Path file) {
-        Function<List<String>, Stream<Path>> first =
-                names -> names.stream().map(file::resolveSibling).filter(Files::isRegularFile).limit(1);
-        return first.apply(DEFAULT_FILES).noneMatch(file::equals) ? List.of(file)
+        Function<List<String>, Stream<Path>> first = names -> names.stream()
+                .map(file::resolveSibling)
+                .filter(Files::isRegularFile)
+                .limit(1);
+        return first.apply(DEFAULT_FILES).noneMatch(file::equals)
+                ? List.of(file)
                 : Stream.concat(Stream.of(file), first.apply(OVERRIDE_FILES)).toList();
     }
 
     private static ComposeSection read(Mapping compose, Path directory) {
         List<String> files = compose.get(ComposeKeys.FILE);
         List<String> missing = files.stream()
-                .filter(file -> file.indexOf(0) >= 0 || !Files.isRegularFile(directory.resolve(file))).toList();
+                .filter(file -> file.indexOf(0) >= 0 || !Files.isRegularFile(directory.resolve(file)))
+                .toList();
         if (files.isEmpty() || !missing.isEmpty()) {
-            throw compose.wrong(ComposeKeys.FILE, "must name a Compose file, relative to this file"
-                    + (missing.isEmpty() ? "" : "; there is no " + missing.get(0)));
+            throw compose.wrong(
+                    ComposeKeys.FILE,
+                    "must name a Compose file, relative to this file"
+                            + (missing.isEmpty() ? "" : "; there is no " + missing.get(0)));
         }
         List<Integer> ports = ports(compose);
         String client = compose.get(ComposeKeys.CLIENT);
         if (AttachableStore.of(client).isPresent() && !client.matches("[\\w:]+//\\{host}:\\{port}([/;?].*)?")) {
-            throw compose.wrong(ComposeKeys.CLIENT,
+            throw compose.wrong(
+                    ComposeKeys.CLIENT,
                     "must have {host}:{port} as its only address, so that it leads to the run's own containers");
         }
-        List<Path> paths = files.stream().map(file -> directory.resolve(file).normalize()).toList();
+        List<Path> paths =
+                files.stream().map(file -> directory.resolve(file).normalize()).toList();
         boolean isExact = compose.at(ComposeKeys.FILE).node().isArray();
-        var section = new ComposeSection(isExact ? paths : withOverride(paths.get(0)),
-                compose.get(ComposeKeys.NODES), compose.get(ComposeKeys.BACKENDS), client, ports,
-                compose.get(ComposeKeys.USER), compose.get(ComposeKeys.PASSWORD_VARIABLE),
-                compose.get(ComposeKeys.VARIABLES), compose.get(ComposeKeys.PROFILES), compose.get(ComposeKeys.WITHOUT),
-                compose.get(ComposeKeys.DATA), compose.get(ComposeKeys.COPIED), compose.get(ComposeKeys.OUTBOUND),
-                compose.get(ComposeKeys.REACHABLE).stream().map(NetworkFence.Reachable::read).toList());
+        var section = new ComposeSection(
+                isExact ? paths : withOverride(paths.get(0)),
+                compose.get(ComposeKeys.NODES),
+                compose.get(ComposeKeys.BACKENDS),
+                client,
+                ports,
+                compose.get(ComposeKeys.USER),
+                compose.get(ComposeKeys.PASSWORD_VARIABLE),
+                compose.get(ComposeKeys.VARIABLES),
+                compose.get(ComposeKeys.PROFILES),
+                compose.get(ComposeKeys.WITHOUT),
+                compose.get(ComposeKeys.DATA),
+                compose.get(ComposeKeys.COPIED),
+                compose.get(ComposeKeys.OUTBOUND),
+                compose.get(ComposeKeys.REACHABLE).stream()
+                        .map(NetworkFence.Reachable::read)
+                        .toList());
         if (section.backends.size() > Scenario.NODES_MAX) {
             throw compose.wrong(ComposeKeys.BACKENDS, "must have at most " + Scenario.NODES_MAX + " services");
-        } else if (Set.copyOf(section.members().values()).size() < section.members().size()) {
+        } else if (Set.copyOf(section.members().values()).size()
+                < section.members().size()) {
             throw compose.wrong(ComposeKeys.NODES, "and backends must not name a service twice");
         }
         return section;
@@ -107,8 +155,21 @@ public record ComposeSection(List<Path> files, List<String> nodes, List<String> 
 
     /** Returns a section with which the files only start. A section needs a node, whose port is not used. */
     ComposeSection forTrial(String anyService, List<String> omitted, List<String> emptied) {
-        return new ComposeSection(files, List.of(anyService), List.of(), "", List.of(1), "", "", variables, profiles,
-                omitted, emptied, List.of(), false, List.of());
+        return new ComposeSection(
+                files,
+                List.of(anyService),
+                List.of(),
+                "",
+                List.of(1),
+                "",
+                "",
+                variables,
+                profiles,
+                omitted,
+                emptied,
+                List.of(),
+                false,
+                List.of());
     }
 
     /** Returns the service of each backend and then of each node, by Minos's names for them. */

@@ -27,12 +27,23 @@ public record ComposeService(String name, String declared, int number, JsonNode 
             Map.of("ns", 1.0, "us", 1e3, "µs", 1e3, "ms", 1e6, "s", 1e9, "m", 60e9, "h", 3600e9);
     /** The fields that reach beyond a container, each with the values that do so. */
     private static final Map<String, String> UNISOLATED = new TreeMap<>(Map.ofEntries(
-            Map.entry("network_mode", "(?!bridge$|default$|none$).+"), Map.entry("pid", ".+"), Map.entry("uts", ".+"),
-            Map.entry("ipc", "host|.+:.+"), Map.entry("cgroup", "host"), Map.entry("privileged", "true"),
-            Map.entry("cap_add", "(?i)(CAP_)?(ALL|SYS_(ADMIN|TIME|MODULE|RAWIO|BOOT))"), Map.entry("devices", ".*"),
-            Map.entry("volumes_from", ".*"), Map.entry("external_links", ".*"), Map.entry("provider", ".*"),
-            Map.entry("use_api_socket", "true"), Map.entry("models", ".*"), Map.entry("pre_start", ".*"),
-            Map.entry("post_start", ".*"), Map.entry("pre_stop", ".*"), Map.entry("device_cgroup_rules", ".*")));
+            Map.entry("network_mode", "(?!bridge$|default$|none$).+"),
+            Map.entry("pid", ".+"),
+            Map.entry("uts", ".+"),
+            Map.entry("ipc", "host|.+:.+"),
+            Map.entry("cgroup", "host"),
+            Map.entry("privileged", "true"),
+            Map.entry("cap_add", "(?i)(CAP_)?(ALL|SYS_(ADMIN|TIME|MODULE|RAWIO|BOOT))"),
+            Map.entry("devices", ".*"),
+            Map.entry("volumes_from", ".*"),
+            Map.entry("external_links", ".*"),
+            Map.entry("provider", ".*"),
+            Map.entry("use_api_socket", "true"),
+            Map.entry("models", ".*"),
+            Map.entry("pre_start", ".*"),
+            Map.entry("post_start", ".*"),
+            Map.entry("pre_stop", ".*"),
+            Map.entry("device_cgroup_rules", ".*")));
 
     /** Returns a text of the model as a container gets it. */
     static String text(JsonNode value) {
@@ -48,7 +59,8 @@ public record ComposeService(String name, String declared, int number, JsonNode 
     }
 
     ComposeService withImage(String image) {
-        ObjectNode edited = definition.<ObjectNode>deepCopy().put("image", image).without("build");
+        ObjectNode edited =
+                definition.<ObjectNode>deepCopy().put("image", image).without("build");
         return new ComposeService(name, declared, number, edited);
     }
 
@@ -58,54 +70,84 @@ public record ComposeService(String name, String declared, int number, JsonNode 
 
     /** Returns the first setting by which it could change the machine or other containers. */
     Optional<String> unisolated() {
-        Stream<String> fields = UNISOLATED.keySet().stream().filter(definition::hasNonNull).flatMap(field -> {
-            JsonNode value = definition.path(field);
-            return (value.isArray() ? texts(value) : List.of(text(value))).stream()
-                    .filter(one -> one.matches(UNISOLATED.get(field)))
-                    .map(one -> one.isEmpty() ? field : field + ": " + one);
-        });
-        return Stream.concat(fields, bindMounts().map(mount -> text(mount.path("source")))
-                .filter(ComposeService::leadsToMachine).map(source -> "a bind mount of " + source)).findFirst();
+        Stream<String> fields = UNISOLATED.keySet().stream()
+                .filter(definition::hasNonNull)
+                .flatMap(field -> {
+                    JsonNode value = definition.path(field);
+                    return (value.isArray() ? texts(value) : List.of(text(value)))
+                            .stream()
+                                    .filter(one -> one.matches(UNISOLATED.get(field)))
+                                    .map(one -> one.isEmpty() ? field : field + ": " + one);
+                });
+        return Stream.concat(
+                        fields,
+                        bindMounts()
+                                .map(mount -> text(mount.path("source")))
+                                .filter(ComposeService::leadsToMachine)
+                                .map(source -> "a bind mount of " + source))
+                .findFirst();
     }
 
     /** A socket takes requests also through a read-only mount. */
     private static boolean leadsToMachine(String source) {
         var file = new File(source);
-        return !source.matches("/dev/(null|u?random)") && !file.isFile() && ((file.exists() && !file.isDirectory())
-                || source.matches("/(var/?)?|(/var)?/run(/.*)?|/(proc|dev)(/.*)?|.*\\.sock"));
+        return !source.matches("/dev/(null|u?random)")
+                && !file.isFile()
+                && ((file.exists() && !file.isDirectory())
+                        || source.matches("/(var/?)?|(/var)?/run(/.*)?|/(proc|dev)(/.*)?|.*\\.sock"));
     }
 
     Stream<JsonNode> bindMounts() {
-        return elements(definition.path("volumes")).filter(mount -> mount.path("type").asText().equals("bind"));
+        return elements(definition.path("volumes"))
+                .filter(mount -> mount.path("type").asText().equals("bind"));
     }
 
     /** Returns its static addresses, by network. */
     Map<String, String> staticAddresses() {
-        return definition.path("networks").properties().stream().filter(one -> one.getValue().has("ipv4_address"))
-                .collect(Collectors.toMap(Map.Entry::getKey, one -> one.getValue().path("ipv4_address").asText()));
+        return definition.path("networks").properties().stream()
+                .filter(one -> one.getValue().has("ipv4_address"))
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey,
+                        one -> one.getValue().path("ipv4_address").asText()));
     }
 
     /** Returns the TCP ports inside the container that the file publishes or exposes. */
     List<Integer> ports() {
         Stream<String> published = elements(definition.path("ports"))
-                .map(port -> port.path("target").asText() + "/" + port.path("protocol").asText("tcp"));
-        return Stream.concat(published, texts(definition.path("expose")).stream()).map(port -> port.replace("/tcp", ""))
-                .filter(port -> port.matches("\\d{1,5}")).map(Integer::valueOf).distinct().toList();
+                .map(port -> port.path("target").asText() + "/"
+                        + port.path("protocol").asText("tcp"));
+        return Stream.concat(published, texts(definition.path("expose")).stream())
+                .map(port -> port.replace("/tcp", ""))
+                .filter(port -> port.matches("\\d{1,5}"))
+                .map(Integer::valueOf)
+                .distinct()
+                .toList();
     }
 
     /** Returns the condition of {@code depends_on} that the other must meet; empty if there is none. */
     public String awaits(ComposeService other) {
-        return definition.path("depends_on").path(other.declared).path("condition").asText("");
+        return definition
+                .path("depends_on")
+                .path(other.declared)
+                .path("condition")
+                .asText("");
     }
 
     /** Returns whether it cannot start without the other, which it awaits. */
     public boolean requires(ComposeService other) {
-        return definition.path("depends_on").path(other.declared).path("required").asBoolean(true);
+        return definition
+                .path("depends_on")
+                .path(other.declared)
+                .path("required")
+                .asBoolean(true);
     }
 
     /** Reads a duration as Go prints it, such as {@code 1m30s}. A missing one is zero. */
     static Duration duration(JsonNode text) {
-        return Duration.ofNanos(DURATION_PART.matcher(text.asText("")).results().mapToLong(part ->
-                Math.round(Double.parseDouble(part.group(1)) * UNIT_NANOS.get(part.group(2)))).sum());
+        return Duration.ofNanos(DURATION_PART
+                .matcher(text.asText(""))
+                .results()
+                .mapToLong(part -> Math.round(Double.parseDouble(part.group(1)) * UNIT_NANOS.get(part.group(2))))
+                .sum());
     }
 }

@@ -37,10 +37,12 @@ final class ComposeStack {
     final IsolatedMounts mounts;
     /** The image with this machine's shell and packet filter. */
     final String tools;
+
     private final Map<String, JsonNode> images = new HashMap<>();
     private final Set<String> builtNames = new HashSet<>();
     /** The stacks in which the nodes have another image, by its name. */
     private final Map<String, ComposeStack> upgraded = new HashMap<>();
+
     private final Map<List<String>, String> outputs = new ConcurrentHashMap<>();
 
     static synchronized ComposeStack of(ComposeSection section) throws IOException {
@@ -56,9 +58,10 @@ final class ComposeStack {
         model = ComposeModel.resolve(engine, section);
         model.requireIsolation();
         secrets = new ComposeSecrets(engine, model);
-        NamespacePrivileges.missingTool("nft:nftables", "ip:iproute2", "ldd:libc-bin").ifPresent(missing -> {
-            throw section.refusal("a cluster in containers " + missing);
-        });
+        NamespacePrivileges.missingTool("nft:nftables", "ip:iproute2", "ldd:libc-bin")
+                .ifPresent(missing -> {
+                    throw section.refusal("a cluster in containers " + missing);
+                });
         try {
             isPodman = engine.run("version").contains("Podman");
         } catch (IOException e) {
@@ -69,9 +72,13 @@ final class ComposeStack {
         } catch (IOException e) {
             throw section.refusal(String.valueOf(e.getMessage()));
         }
-        mounts = new IsolatedMounts(model, service -> image(service).at("/Config/Volumes").properties().stream()
-                .map(Map.Entry::getKey).toList());
-        tools = Host.HERE.run(ContainerEngine.WITHIN, MAKE_TOOLS, engine.command().toArray(String[]::new));
+        mounts = new IsolatedMounts(
+                model,
+                service -> image(service).at("/Config/Volumes").properties().stream()
+                        .map(Map.Entry::getKey)
+                        .toList());
+        tools = Host.HERE.run(
+                ContainerEngine.WITHIN, MAKE_TOOLS, engine.command().toArray(String[]::new));
     }
 
     /** An upgrade keeps the volumes, so the mounts stay those of the first image. */
@@ -111,23 +118,31 @@ final class ComposeStack {
         for (ComposeService service : model.services().values()) {
             String name = imageName(service);
             if (!images.containsKey(name)) {
-                images.put(name, source.forRunner(built.containsKey(name)
-                        ? source.engine().inspect("image", built.get(name)) : pulled(source.engine(), service)));
+                images.put(
+                        name,
+                        source.forRunner(
+                                built.containsKey(name)
+                                        ? source.engine().inspect("image", built.get(name))
+                                        : pulled(source.engine(), service)));
             }
         }
     }
 
     /** Builds under tags of Minos's own, because the user's stack would take a new image at its next start. */
     private Map<String, String> build(ContainerEngine source) throws IOException {
-        String project = "minos-build-" + Sha256.ofText(model.section().files() + " "
-                + new TreeMap<>(model.section().variables())).substring(0, 8);
+        String project = "minos-build-"
+                + Sha256.ofText(model.section().files() + " "
+                                + new TreeMap<>(model.section().variables()))
+                        .substring(0, 8);
         ObjectNode builds = ContainerEngine.JSON.createObjectNode().put("name", project);
         Map<String, String> tags = new HashMap<>();
         for (ComposeService service : model.services().values()) {
             String tag = project + "-" + service.declared().toLowerCase(Locale.ROOT);
             if (service.definition().has("build") && tags.putIfAbsent(imageName(service), tag) == null) {
                 ObjectNode copy = service.definition().deepCopy();
-                copy.retain("build", "platform").put("image", tag).withObjectProperty("build")
+                copy.retain("build", "platform")
+                        .put("image", tag)
+                        .withObjectProperty("build")
                         .remove(List.of("tags", "cache_to"));
                 builds.withObjectProperty("services").set(service.declared(), copy);
             }
@@ -144,20 +159,25 @@ final class ComposeStack {
             return source.inspect("image", imageName(service));
         } catch (IOException missing) {
             ObjectNode pull = ContainerEngine.JSON.createObjectNode().put("name", "minos-pull");
-            pull.withObjectProperty("services").set(service.declared(),
-                    service.definition().<ObjectNode>deepCopy().retain("image", "platform", "pull_policy"));
+            pull.withObjectProperty("services")
+                    .set(
+                            service.declared(),
+                            service.definition().<ObjectNode>deepCopy().retain("image", "platform", "pull_policy"));
             try {
                 source.apply(pull, IMAGES_WITHIN, "pull");
                 return source.inspect("image", imageName(service));
             } catch (IOException e) {
-                throw new IOException("pull or build the image " + imageName(service) + ImageSource.advice() + "; "
-                        + e.getMessage(), e);
+                throw new IOException(
+                        "pull or build the image " + imageName(service) + ImageSource.advice() + "; " + e.getMessage(),
+                        e);
             }
         }
     }
 
     String imageName(ComposeService service) {
-        return service.definition().path("image").asText(model.root().path("name").asText() + "-" + service.declared());
+        return service.definition()
+                .path("image")
+                .asText(model.root().path("name").asText() + "-" + service.declared());
     }
 
     JsonNode image(ComposeService service) {
@@ -175,8 +195,11 @@ final class ComposeStack {
 
     /** Returns what a program of the service's image prints for {@code --version}; empty if it has no such program. */
     String askVersion(ComposeService service, String program) {
-        return outputs.computeIfAbsent(engine.words("run", "--rm", "--network=none", "--entrypoint=" + program,
-                imageId(service), "--version"), words -> Optional.of(Exec.ask(words, Duration.ofSeconds(60)))
-                        .filter(Exec.Result::succeeded).map(Exec.Result::text).orElse(""));
+        return outputs.computeIfAbsent(
+                engine.words("run", "--rm", "--network=none", "--entrypoint=" + program, imageId(service), "--version"),
+                words -> Optional.of(Exec.ask(words, Duration.ofSeconds(60)))
+                        .filter(Exec.Result::succeeded)
+                        .map(Exec.Result::text)
+                        .orElse(""));
     }
 }

@@ -24,7 +24,9 @@ import java.util.regex.Pattern;
 /** Puts the data volumes of each node and backend on a disk of Minos's own, which can fill up and lose power. */
 public final class ContainerDisks implements NodePaths, AutoCloseable {
     /** A stateless node has its disk here, where it stays empty. */
-    private static final String UNUSED = RecordedEntrypoint.DIRECTORY.resolve("data").toString();
+    private static final String UNUSED =
+            RecordedEntrypoint.DIRECTORY.resolve("data").toString();
+
     private static final Pattern UPPER_LAYER = Pattern.compile("(?m)^(?:\\S+ ){4}/ .*,upperdir=(/[^,\\s]+)");
 
     /**
@@ -41,6 +43,7 @@ public final class ContainerDisks implements NodePaths, AutoCloseable {
     private final Optional<RecordedDisks> recorded;
     /** For each container that has run, where this machine has its writable mounts, by their targets. */
     private final Map<String, Map<Path, Path>> writable = new ConcurrentHashMap<>();
+
     private final Map<String, String> lastContainers = new ConcurrentHashMap<>();
 
     /** @param directory is private to the project, and visible to the engine */
@@ -51,7 +54,8 @@ public final class ContainerDisks implements NodePaths, AutoCloseable {
         entrypoint = request.recorded() ? Optional.of(new RecordedEntrypoint()) : Optional.empty();
         List<String> nodes = List.copyOf(services.keySet());
         disks = NodeDisks.shared(directory.resolve("disks"), nodes, request.bytesEach());
-        recorded = request.recorded() ? Optional.of(new RecordedDisks(disks, this, nodes, request.run()))
+        recorded = request.recorded()
+                ? Optional.of(new RecordedDisks(disks, this, nodes, request.run()))
                 : Optional.empty();
     }
 
@@ -62,8 +66,12 @@ public final class ContainerDisks implements NodePaths, AutoCloseable {
             List<IsolatedMounts.Mount> volumes = stack.mounts.data(member.getValue());
             for (IsolatedMounts.Mount volume : volumes) {
                 Path device = Files.createDirectories(stack.mounts.within(source, member.getValue(), volume));
-                model.withObjectProperty("volumes").withObjectProperty(volume.source()).putObject("driver_opts")
-                        .put("type", "none").put("o", "bind").put("device", device.toString().replace("$", "$$"));
+                model.withObjectProperty("volumes")
+                        .withObjectProperty(volume.source())
+                        .putObject("driver_opts")
+                        .put("type", "none")
+                        .put("o", "bind")
+                        .put("device", device.toString().replace("$", "$$"));
             }
             Path starter = starter(member.getKey());
             if (Files.notExists(starter)) {
@@ -72,13 +80,16 @@ public final class ContainerDisks implements NodePaths, AutoCloseable {
             for (String name : List.of(member.getValue(), member.getValue() + ProjectModel.JOINING)) {
                 if (model.path("services").path(name) instanceof ObjectNode container) {
                     if (volumes.isEmpty()) {
-                        container.withArrayProperty("volumes")
+                        container
+                                .withArrayProperty("volumes")
                                 .add(ProjectModel.mount("bind", source.toString(), UNUSED, true));
                     } else {
                         raiseMemoryLimits(container, disks.bytesEach());
                     }
                     if (entrypoint.isPresent()) {
-                        entrypoint.get().apply(container, images.get(member.getValue()).details(), starter);
+                        entrypoint
+                                .get()
+                                .apply(container, images.get(member.getValue()).details(), starter);
                     }
                 }
             }
@@ -90,8 +101,11 @@ public final class ContainerDisks implements NodePaths, AutoCloseable {
         for (String field : List.of("/mem_limit", "/memswap_limit", "/deploy/resources/limits/memory")) {
             JsonPointer limit = JsonPointer.compile(field);
             if (container.at(limit).asLong() > 0) {
-                container.withObject(limit.head())
-                        .put(limit.last().getMatchingProperty(), Long.toString(container.at(limit).asLong() + bytes));
+                container
+                        .withObject(limit.head())
+                        .put(
+                                limit.last().getMatchingProperty(),
+                                Long.toString(container.at(limit).asLong() + bytes));
             }
         }
     }
@@ -148,7 +162,9 @@ public final class ContainerDisks implements NodePaths, AutoCloseable {
         }
         for (JsonNode mount : stack.engine.inspect("container", container).path("Mounts")) {
             if (mount.path("RW").asBoolean() && mount.path("Source").asText().startsWith("/")) {
-                sources.put(Path.of(mount.path("Destination").asText()), Path.of(mount.path("Source").asText()));
+                sources.put(
+                        Path.of(mount.path("Destination").asText()),
+                        Path.of(mount.path("Source").asText()));
             }
         }
         return sources;
@@ -162,14 +178,17 @@ public final class ContainerDisks implements NodePaths, AutoCloseable {
     @Override
     public List<Path> volumes(String node) {
         List<IsolatedMounts.Mount> data = stack.mounts.data(services.get(node));
-        return data.isEmpty() ? List.of(Path.of(UNUSED)) : data.stream().map(mount -> Path.of(mount.target())).toList();
+        return data.isEmpty()
+                ? List.of(Path.of(UNUSED))
+                : data.stream().map(mount -> Path.of(mount.target())).toList();
     }
 
     /** Returns a path that does not exist for a file that ends with its container, or that the node cannot change. */
     @Override
     public Path fromHere(String node, Path file) {
         return writable.getOrDefault(lastContainers.getOrDefault(node, ""), Map.of()).entrySet().stream()
-                .filter(mount -> file.startsWith(mount.getKey())).max(Map.Entry.comparingByKey())
+                .filter(mount -> file.startsWith(mount.getKey()))
+                .max(Map.Entry.comparingByKey())
                 .flatMap(mount -> plainFile(mount.getValue(), mount.getKey().relativize(file)))
                 .orElse(directory.resolve("no-file"));
     }
@@ -198,8 +217,10 @@ public final class ContainerDisks implements NodePaths, AutoCloseable {
     }
 
     public Capabilities stackOn(Capabilities cluster) {
-        return recorded.map(all -> cluster.with(RecordedDisks.class, all)).orElse(cluster)
-                .with(NodeDisks.class, disks).with(NodePaths.class, this);
+        return recorded.map(all -> cluster.with(RecordedDisks.class, all))
+                .orElse(cluster)
+                .with(NodeDisks.class, disks)
+                .with(NodePaths.class, this);
     }
 
     public String describe() {

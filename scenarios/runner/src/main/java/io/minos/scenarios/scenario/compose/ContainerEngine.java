@@ -22,15 +22,19 @@ public record ContainerEngine(List<String> command, List<String> compose) {
     /** Finds the programs, and does not ask the engine yet. */
     static ContainerEngine find() throws IOException {
         List<String> compose = Stream.of(List.of("docker", "compose"), List.of("docker-compose"))
-                .filter(words -> Exec.ask(joined(words, "version"), Duration.ofSeconds(30)).text().contains("Docker Compose version"))
-                .findFirst().orElseThrow(() -> new IOException("there is no Compose of version 2 or newer; install"
+                .filter(words -> Exec.ask(joined(words, "version"), Duration.ofSeconds(30))
+                        .text()
+                        .contains("Docker Compose version"))
+                .findFirst()
+                .orElseThrow(() -> new IOException("there is no Compose of version 2 or newer; install"
                         + " Docker's Compose plugin, or put docker-compose on the PATH"));
         Exec.Result docker = Exec.ask(List.of("docker", "--version"), Duration.ofSeconds(30));
         if (docker.succeeded() && !docker.text().contains("podman")) {
             return new ContainerEngine(List.of("docker"), compose);
         }
         String socket = System.getenv().getOrDefault("DOCKER_HOST", PODMAN_SOCKET);
-        return new ContainerEngine(List.of("podman", "--url", socket),
+        return new ContainerEngine(
+                List.of("podman", "--url", socket),
                 joined(List.of("env", "DOCKER_HOST=" + socket), compose.toArray(String[]::new)));
     }
 
@@ -54,9 +58,21 @@ public record ContainerEngine(List<String> command, List<String> compose) {
 
     /** Gives Compose a resolved model. It has secrets, so it goes through a pipe and into no file. */
     void apply(JsonNode model, Duration within, String... subcommand) throws IOException {
-        client("compose " + subcommand[0], joined(joined(compose, "--env-file", "/dev/null", "--project-name",
-                model.path("name").asText(), "--file", "-"), subcommand))
-                .reading(model.toString()).within(within).output();
+        client(
+                        "compose " + subcommand[0],
+                        joined(
+                                joined(
+                                        compose,
+                                        "--env-file",
+                                        "/dev/null",
+                                        "--project-name",
+                                        model.path("name").asText(),
+                                        "--file",
+                                        "-"),
+                                subcommand))
+                .reading(model.toString())
+                .within(within)
+                .output();
     }
 
     /** Returns a command that Ctrl-C does not reach and that does not outlive Minos. */

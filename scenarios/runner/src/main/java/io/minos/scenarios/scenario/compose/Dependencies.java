@@ -21,18 +21,23 @@ record Dependencies(ComposeModel model) {
     List<String> of(String service) {
         ComposeService client = model.services().get(service);
         Set<ComposeService> used = reachedFrom(client);
-        return model.section().members().entrySet().stream().filter(member -> {
-            ComposeService other = model.services().get(member.getValue());
-            return !arePeers(client, other) && used.stream().anyMatch(one -> arePeers(one, other))
-                    && !reachedFrom(other).contains(client);
-        }).map(Map.Entry::getKey).toList();
+        return model.section().members().entrySet().stream()
+                .filter(member -> {
+                    ComposeService other = model.services().get(member.getValue());
+                    return !arePeers(client, other)
+                            && used.stream().anyMatch(one -> arePeers(one, other))
+                            && !reachedFrom(other).contains(client);
+                })
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     private Set<ComposeService> reachedFrom(ComposeService client) {
         Set<ComposeService> reached = new HashSet<>();
         for (Deque<ComposeService> next = new ArrayDeque<>(List.of(client)); !next.isEmpty(); ) {
             ComposeService one = next.pop();
-            model.services().values().stream().filter(other -> uses(one, other) && reached.add(other))
+            model.services().values().stream()
+                    .filter(other -> uses(one, other) && reached.add(other))
                     .forEach(next::add);
         }
         return reached;
@@ -44,16 +49,21 @@ record Dependencies(ComposeModel model) {
     }
 
     private boolean names(ComposeService client, ComposeService server) {
-        Pattern name = Pattern.compile(model.aliases(server).stream().map(Pattern::quote)
+        Pattern name = Pattern.compile(model.aliases(server).stream()
+                .map(Pattern::quote)
                 .collect(Collectors.joining("|", "(?<![\\w.-])(?<!(?<!/)/)(?:", ")(?![\\w.-]|://)")));
         JsonNode definition = client.definition();
-        return Stream.of("entrypoint", "command", "environment").map(definition::path).flatMap(ComposeService::elements)
-                .map(ComposeService::text).anyMatch(name.asPredicate());
+        return Stream.of("entrypoint", "command", "environment")
+                .map(definition::path)
+                .flatMap(ComposeService::elements)
+                .map(ComposeService::text)
+                .anyMatch(name.asPredicate());
     }
 
     private boolean arePeers(ComposeService one, ComposeService other) {
         List<String> both = List.of(one.name(), other.name());
-        return one.declared().equals(other.declared()) || model.section().nodes().containsAll(both)
+        return one.declared().equals(other.declared())
+                || model.section().nodes().containsAll(both)
                 || (model.section().backends().containsAll(both) && origin(one).equals(origin(other)));
     }
 

@@ -14,7 +14,11 @@ public final class HealthMonitor {
     /** Docker does not count the time that it takes to begin a probe, and here that includes the engine's client. */
     private static final Duration CLIENT_START = Duration.ofSeconds(2);
 
-    public enum Status { STARTING, HEALTHY, UNHEALTHY }
+    public enum Status {
+        STARTING,
+        HEALTHY,
+        UNHEALTHY
+    }
 
     private final HealthCheck check;
     private Status status = Status.STARTING;
@@ -54,8 +58,15 @@ public final class HealthMonitor {
             failures = 0;
             status = Status.HEALTHY;
         } else {
-            lastFailure = (probe.status().isEmpty() ? "timed out" : "ended with status " + probe.status().getAsInt())
-                    + probe.text().strip().lines().reduce((earlier, last) -> last).map(": "::concat).orElse("");
+            lastFailure = (probe.status().isEmpty()
+                            ? "timed out"
+                            : "ended with status " + probe.status().getAsInt())
+                    + probe.text()
+                            .strip()
+                            .lines()
+                            .reduce((earlier, last) -> last)
+                            .map(": "::concat)
+                            .orElse("");
             if (!isInStartPeriod(began)) {
                 failures++;
                 status = failures >= check.retries() ? Status.UNHEALTHY : status;
@@ -83,7 +94,8 @@ public final class HealthMonitor {
 
     /** Returns a clause on why the service is not healthy. */
     public synchronized String reason() {
-        return lastFailure.isEmpty() ? "its health check first runs after " + nextProbeAge.toSeconds() + " s"
+        return lastFailure.isEmpty()
+                ? "its health check first runs after " + nextProbeAge.toSeconds() + " s"
                 : "its health check last " + lastFailure;
     }
 }

@@ -14,6 +14,7 @@ final class ImageContent {
     /** These fields of an image's configuration decide what runs. Labels name the builder and the project. */
     private static final List<String> SETTINGS =
             List.of("Entrypoint", "Cmd", "Env", "User", "WorkingDir", "Volumes", "StopSignal");
+
     private static final String CODE = "**.{py,js,mjs,cjs,ts,rb,pl,pm,php,lua,sh,class,jar,so}";
 
     private ImageContent() {}
@@ -28,8 +29,11 @@ final class ImageContent {
         if (image.at("/RootFS/Layers").isEmpty()) {
             return image.path("Id").asText().replace("sha256:", "");
         }
-        Map<String, String> content = new TreeMap<>(Map.of("layers", image.at("/RootFS/Layers").toString(),
-                "platform", image.path("Os").asText() + "/" + image.path("Architecture").asText()));
+        Map<String, String> content = new TreeMap<>(Map.of(
+                "layers",
+                image.at("/RootFS/Layers").toString(),
+                "platform",
+                image.path("Os").asText() + "/" + image.path("Architecture").asText()));
         for (String setting : SETTINGS) {
             JsonNode value = image.path("Config").path(setting);
             // Engines print an unset field as null, as empty, or not at all.
@@ -43,7 +47,8 @@ final class ImageContent {
     /** Returns the digest of the programs, scripts and classes in the source of a bind mount, if it has any. */
     static Optional<String> ofMounted(Path source) {
         if (Files.isDirectory(source)) {
-            return Sha256.filesIn(source, CODE).filter(files -> !files.isEmpty())
+            return Sha256.filesIn(source, CODE)
+                    .filter(files -> !files.isEmpty())
                     .flatMap(files -> Sha256.ofDirectory(source, CODE));
         }
         boolean isCode = Files.isExecutable(source)

@@ -22,14 +22,19 @@ record ImageSource(ContainerEngine engine, ContainerEngine runner) {
 
     static ImageSource of(ContainerEngine runner) {
         String host = System.getenv().getOrDefault(VARIABLE, "");
-        return new ImageSource(host.isEmpty() ? runner : new ContainerEngine(List.of("docker", "--host", host),
-                List.of("docker", "--host", host, "compose")), runner);
+        return new ImageSource(
+                host.isEmpty()
+                        ? runner
+                        : new ContainerEngine(
+                                List.of("docker", "--host", host), List.of("docker", "--host", host, "compose")),
+                runner);
     }
 
     /** Returns what to do if the image of Minos has looked for the user's engine in vain, and else nothing. */
     static String advice() {
         return "".equals(System.getenv(VARIABLE))
-                ? ", and let Minos reach your engine with -v /var/run/docker.sock:/var/run/docker.sock" : "";
+                ? ", and let Minos reach your engine with -v /var/run/docker.sock:/var/run/docker.sock"
+                : "";
     }
 
     /** Returns what the runner knows of an image that this engine has, after copying it there if necessary. */
@@ -57,26 +62,44 @@ record ImageSource(ContainerEngine engine, ContainerEngine runner) {
      * Engines before Docker 28 ignore the parameter.
      */
     private Optional<List<String>> savePlatform(JsonNode image) {
-        Optional<String> socket = engine.command().stream().filter(word -> word.startsWith(UNIX)).findFirst();
+        Optional<String> socket =
+                engine.command().stream().filter(word -> word.startsWith(UNIX)).findFirst();
         if (socket.isEmpty() || image.path("Architecture").asText().isEmpty()) {
             return Optional.empty();
         }
-        ObjectNode platform = ContainerEngine.JSON.createObjectNode().put("os", image.path("Os").asText())
+        ObjectNode platform = ContainerEngine.JSON
+                .createObjectNode()
+                .put("os", image.path("Os").asText())
                 .put("architecture", image.path("Architecture").asText());
         if (!image.path("Variant").asText("").isEmpty()) {
             platform.set("variant", image.get("Variant"));
         }
-        return Optional.of(List.of("curl", "--silent", "--fail", "--noproxy", "*", "--unix-socket",
-                socket.get().substring(UNIX.length()), "--get", "--data-urlencode", "platform=" + platform,
+        return Optional.of(List.of(
+                "curl",
+                "--silent",
+                "--fail",
+                "--noproxy",
+                "*",
+                "--unix-socket",
+                socket.get().substring(UNIX.length()),
+                "--get",
+                "--data-urlencode",
+                "platform=" + platform,
                 "http://localhost/images/" + image.path("Id").asText() + "/get"));
     }
 
     /** Loads the archive that a command prints. Engines with different image stores give one image different ids. */
     private JsonNode load(List<String> save) throws IOException {
         String pipe = "\"${@:2:$1}\" | \"${@:$1+2}\" load --quiet";
-        List<String> words = Stream.of(List.of("bash", "-o", "pipefail", "-c", pipe, "minos", "" + save.size()), save,
-                runner.command()).flatMap(List::stream).toList();
-        String said = ContainerEngine.client("the copy of an image", words).within(COPY_WITHIN).output();
+        List<String> words = Stream.of(
+                        List.of("bash", "-o", "pipefail", "-c", pipe, "minos", "" + save.size()),
+                        save,
+                        runner.command())
+                .flatMap(List::stream)
+                .toList();
+        String said = ContainerEngine.client("the copy of an image", words)
+                .within(COPY_WITHIN)
+                .output();
         Matcher loaded = LOADED.matcher(said);
         if (!loaded.find()) {
             throw new IOException("docker load named no image: " + said);

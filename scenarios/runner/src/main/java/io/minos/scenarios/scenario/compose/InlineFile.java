@@ -16,8 +16,11 @@ record InlineFile(String target, String content, JsonNode use) {
     private static final int CHECKSUM_BYTE = 148;
 
     void copyInto(ContainerEngine engine, String container) throws IOException {
-        ContainerEngine.client("the copy of " + target, engine.words("cp",
-                "--archive=" + (use.has("uid") || use.has("gid")), "-", container + ":/")).reading(archive()).output();
+        ContainerEngine.client(
+                        "the copy of " + target,
+                        engine.words("cp", "--archive=" + (use.has("uid") || use.has("gid")), "-", container + ":/"))
+                .reading(archive())
+                .output();
     }
 
     /** Returns a tar archive in the format pax, whose extended header allows a path of any length. */
@@ -34,9 +37,14 @@ record InlineFile(String target, String content, JsonNode use) {
         String header = padded("file", 100)
                 + octal(mode.isNumber() ? mode.asLong() : Long.parseLong(mode.asText("444"), 8), 8)
                 + octal(use.path("uid").asLong(), 8) + octal(use.path("gid").asLong(), 8) + octal(bytes(body), 12)
-                + octal(Instant.now().getEpochSecond(), 12) + " ".repeat(8) + type + "\0".repeat(100) + "ustar\0" + "00";
-        return padded(header.substring(0, CHECKSUM_BYTE) + octal(header.chars().sum(), 8)
-                + header.substring(CHECKSUM_BYTE + 8), BLOCK_BYTES) + padded(body, BLOCK_BYTES);
+                + octal(Instant.now().getEpochSecond(), 12) + " ".repeat(8) + type + "\0".repeat(100) + "ustar\0"
+                + "00";
+        return padded(
+                        header.substring(0, CHECKSUM_BYTE)
+                                + octal(header.chars().sum(), 8)
+                                + header.substring(CHECKSUM_BYTE + 8),
+                        BLOCK_BYTES)
+                + padded(body, BLOCK_BYTES);
     }
 
     private static String octal(long number, int width) {

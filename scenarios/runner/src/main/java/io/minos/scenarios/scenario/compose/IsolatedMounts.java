@@ -21,7 +21,13 @@ import java.util.stream.Stream;
 
 /** Decides what takes the place of each mount, so that a run starts without data and writes to nothing of the user's. */
 final class IsolatedMounts {
-    enum Kind { EMPTY_VOLUME, COPY, READ_ONLY, UNCHANGED, VOLUME_IN_MEMORY }
+    enum Kind {
+        EMPTY_VOLUME,
+        COPY,
+        READ_ONLY,
+        UNCHANGED,
+        VOLUME_IN_MEMORY
+    }
 
     /**
      * @param source a path of this machine, or the name of a volume of the run
@@ -49,10 +55,14 @@ final class IsolatedMounts {
     IsolatedMounts(ComposeModel model, Function<ComposeService, List<String>> imageVolumes) {
         this.model = model;
         this.imageVolumes = imageVolumes;
-        model.services().values().forEach(service -> service.bindMounts()
-                .filter(mount -> !mount.path("read_only").asBoolean())
-                .forEach(mount -> writableSources.merge(ComposeService.text(mount.path("source")),
-                        kindOf(mount, imageVolumes.apply(service)), BinaryOperator.minBy(Comparator.naturalOrder()))));
+        model.services()
+                .values()
+                .forEach(service -> service.bindMounts()
+                        .filter(mount -> !mount.path("read_only").asBoolean())
+                        .forEach(mount -> writableSources.merge(
+                                ComposeService.text(mount.path("source")),
+                                kindOf(mount, imageVolumes.apply(service)),
+                                BinaryOperator.minBy(Comparator.naturalOrder()))));
         for (ComposeService service : model.services().values()) {
             List<Mount> mounts = new ArrayList<>();
             service.definition().path("volumes").forEach(mount -> mounts.add(replacing(service, mount)));
@@ -68,21 +78,28 @@ final class IsolatedMounts {
         }
         List<String> targets = all().map(Mount::target).distinct().toList();
         Stream.concat(model.section().data().stream(), model.section().copied().stream())
-                .filter(path -> !targets.contains(path)).findFirst().ifPresent(path -> {
-                    throw model.section().refusal("cluster.compose names the path " + path
-                            + ", and the containers have mounts only at " + targets);
+                .filter(path -> !targets.contains(path))
+                .findFirst()
+                .ifPresent(path -> {
+                    throw model.section()
+                            .refusal("cluster.compose names the path " + path
+                                    + ", and the containers have mounts only at " + targets);
                 });
     }
 
     /** The engine would have to create a missing mount point in the user's directory. */
     private void requireMountPoint(Mount inner, List<Mount> mounts) {
-        mounts.stream().filter(inner::isWithin).max(Comparator.comparing(Mount::target))
-                .filter(outer -> outer.kind() == Kind.READ_ONLY).ifPresent(outer -> {
+        mounts.stream()
+                .filter(inner::isWithin)
+                .max(Comparator.comparing(Mount::target))
+                .filter(outer -> outer.kind() == Kind.READ_ONLY)
+                .ifPresent(outer -> {
                     Path point = Path.of(outer.source())
                             .resolve(Path.of(outer.target()).relativize(Path.of(inner.target())));
                     if (Files.notExists(point)) {
-                        throw model.section().refusal("the mount at " + inner.target() + " needs " + point
-                                + "; create it, or list " + outer.target() + " under cluster.compose.copied");
+                        throw model.section()
+                                .refusal("the mount at " + inner.target() + " needs " + point + "; create it, or list "
+                                        + outer.target() + " under cluster.compose.copied");
                     }
                 });
     }
@@ -94,14 +111,17 @@ final class IsolatedMounts {
             return Kind.COPY;
         }
         String[] entries = source.list((directory, name) -> !name.matches("\\.(git)?keep|\\.gitignore"));
-        if (!source.exists() || (entries != null && entries.length == 0) || model.section().data().contains(target)) {
+        if (!source.exists()
+                || (entries != null && entries.length == 0)
+                || model.section().data().contains(target)) {
             return Kind.EMPTY_VOLUME;
         } else if (imageVolumes.stream().noneMatch(Path.of(target)::startsWith)) {
             return Kind.READ_ONLY;
         }
         // Images declare volumes for certificates and settings too. Only a server makes its directory unreadable.
         boolean isData = entries == null
-                || (isUsualForData(target) && imageVolumes.stream().map(Path::of).anyMatch(Path.of(target)::equals));
+                || (isUsualForData(target)
+                        && imageVolumes.stream().map(Path::of).anyMatch(Path.of(target)::equals));
         return isData ? Kind.EMPTY_VOLUME : Kind.COPY;
     }
 
@@ -112,13 +132,18 @@ final class IsolatedMounts {
 
     /** Returns whether it is the copy of a directory that the scenario does not list, and that may have data. */
     private boolean isCopiedByDefault(Mount mount) {
-        return mount.kind() == Kind.COPY && mount.isWritable() && new File(mount.source()).isDirectory()
+        return mount.kind() == Kind.COPY
+                && mount.isWritable()
+                && new File(mount.source()).isDirectory()
                 && !model.section().copied().contains(mount.target());
     }
 
     private boolean isOfOneMember(Mount mount) {
-        return model.section().members().values().stream().flatMap(member -> of(member).stream())
-                .filter(other -> other.source().equals(mount.source())).count() == 1;
+        return model.section().members().values().stream()
+                        .flatMap(member -> of(member).stream())
+                        .filter(other -> other.source().equals(mount.source()))
+                        .count()
+                == 1;
     }
 
     private Mount replacing(ComposeService service, JsonNode mount) {
@@ -126,28 +151,32 @@ final class IsolatedMounts {
         String target = ComposeService.text(mount.path("target"));
         // A volume in memory ends with its last container, and a store on it must not pass for durable.
         if (volumeOf(mount).at("/driver_opts/type").asText().equals("tmpfs")) {
-            return new Mount(Kind.VOLUME_IN_MEMORY, volume(source, target, mount).source(), target, mount);
+            return new Mount(
+                    Kind.VOLUME_IN_MEMORY, volume(source, target, mount).source(), target, mount);
         }
         Kind kind = switch (mount.path("type").asText()) {
             case "tmpfs", "image" -> Kind.UNCHANGED;
-            case "bind" -> writableSources.getOrDefault(source,
-                    new File(source).exists() ? Kind.READ_ONLY : Kind.EMPTY_VOLUME);
+            case "bind" ->
+                writableSources.getOrDefault(source, new File(source).exists() ? Kind.READ_ONLY : Kind.EMPTY_VOLUME);
             default -> Kind.EMPTY_VOLUME;
         };
         if (kind == Kind.READ_ONLY) {
             socketsIn(new File(source), SOCKET_DEPTH_MAX).findFirst().ifPresent(socket -> {
-                throw model.section().refusal(service.declared() + " could reach beyond the run through "
-                        + socket + "; mount a volume at " + target + " in a second file, or remove the socket");
+                throw model.section()
+                        .refusal(service.declared() + " could reach beyond the run through " + socket
+                                + "; mount a volume at " + target + " in a second file, or remove the socket");
             });
         }
-        return kind == Kind.EMPTY_VOLUME ? volume(source.isEmpty() ? service.name() + target : source, target, mount)
+        return kind == Kind.EMPTY_VOLUME
+                ? volume(source.isEmpty() ? service.name() + target : source, target, mount)
                 : new Mount(kind, source, target, mount);
     }
 
     /** A socket or a pipe takes requests also through a read-only mount. Git's own serves no data. */
     private static Stream<File> socketsIn(File directory, int depth) {
         File[] entries = depth == 0 || directory.getName().equals(".git") ? null : directory.listFiles();
-        return Stream.ofNullable(entries).flatMap(Stream::of)
+        return Stream.ofNullable(entries)
+                .flatMap(Stream::of)
                 .filter(entry -> !entry.isFile() && entry.exists() && !Files.isSymbolicLink(entry.toPath()))
                 .flatMap(entry -> entry.isDirectory() ? socketsIn(entry, depth - 1) : Stream.of(entry));
     }
@@ -169,21 +198,30 @@ final class IsolatedMounts {
      * several if the image declares them all. No guarantee covers a fault that hits only some of them.
      */
     List<Mount> data(String service) {
-        List<Mount> own = of(service).stream().filter(mount -> mount.kind() == Kind.EMPTY_VOLUME && mount.isWritable()
-                && isOfOneMember(mount)).toList();
-        List<Mount> named = of(service).stream().filter(mount -> model.section().data().contains(mount.target()))
+        List<Mount> own = of(service).stream()
+                .filter(mount -> mount.kind() == Kind.EMPTY_VOLUME && mount.isWritable() && isOfOneMember(mount))
+                .toList();
+        List<Mount> named = of(service).stream()
+                .filter(mount -> model.section().data().contains(mount.target()))
                 .toList();
         if (!named.isEmpty()) {
             // A directory that nodes share is listed there only to be emptied, but one in memory is their data.
             return named.stream().allMatch(mount -> mount.kind() == Kind.EMPTY_VOLUME)
-                    ? named.stream().filter(own::contains).toList() : List.of();
+                    ? named.stream().filter(own::contains).toList()
+                    : List.of();
         } else if (of(service).stream().anyMatch(mount -> isCopiedByDefault(mount) && isOfOneMember(mount))) {
             return List.of();
         }
-        Set<Path> ofImage = imageVolumes.apply(model.services().get(service)).stream().map(Path::of)
+        Set<Path> ofImage = imageVolumes.apply(model.services().get(service)).stream()
+                .map(Path::of)
                 .collect(Collectors.toSet());
-        return own.size() == 1 || own.stream().map(mount -> Path.of(mount.target())).collect(Collectors.toSet())
-                .equals(ofImage) ? own : List.of();
+        return own.size() == 1
+                        || own.stream()
+                                .map(mount -> Path.of(mount.target()))
+                                .collect(Collectors.toSet())
+                                .equals(ofImage)
+                ? own
+                : List.of();
     }
 
     /**
@@ -191,7 +229,8 @@ final class IsolatedMounts {
      * the paths that they have in the container.
      */
     Path within(Path directory, String service, Mount volume) {
-        return data(service).size() == 1 ? directory
+        return data(service).size() == 1
+                ? directory
                 : directory.resolve(Path.of("/").relativize(Path.of(volume.target())));
     }
 
@@ -201,40 +240,61 @@ final class IsolatedMounts {
             return Optional.of("needs the volumes, not in memory, with all data of " + service
                     + "; cluster.compose.data can name them, and cluster.stateless says that only backends keep data");
         }
-        return data(service).stream().flatMap(volume -> missingForDisk(service, volume).stream()).findFirst();
+        return data(service).stream()
+                .flatMap(volume -> missingForDisk(service, volume).stream())
+                .findFirst();
     }
 
     private Optional<String> missingForDisk(String service, Mount data) {
         if (data.declared().path("volume").has("subpath")) {
             return Optional.of("needs the whole volume of " + service + ", and not a subpath");
         }
-        return of(service).stream().filter(mount -> mount.isWithin(data)).findFirst().map(mount ->
-                "needs a volume without further mounts inside, and " + service + " has one at " + mount.target())
-                .or(() -> model.unlistedServers().filter(other -> of(other).stream()
-                                .anyMatch(mount -> mount.isWritable() && mount.source().equals(data.source())))
-                        .findFirst().map(other -> "needs a volume that only " + service + " writes to; list " + other
+        return of(service).stream()
+                .filter(mount -> mount.isWithin(data))
+                .findFirst()
+                .map(mount -> "needs a volume without further mounts inside, and " + service + " has one at "
+                        + mount.target())
+                .or(() -> model.unlistedServers()
+                        .filter(other -> of(other).stream()
+                                .anyMatch(mount ->
+                                        mount.isWritable() && mount.source().equals(data.source())))
+                        .findFirst()
+                        .map(other -> "needs a volume that only " + service + " writes to; list " + other
                                 + " under cluster.compose.without"));
     }
 
     /** Returns a sentence for each change that the user may not expect. */
     List<String> remarks() {
         return Stream.of(
-                remark(mount -> mount.kind() == Kind.VOLUME_IN_MEMORY,
-                        "The volumes at %s are in memory, and are emptied when their last container ends."),
-                remark(mount -> (mount.kind() == Kind.EMPTY_VOLUME && volumeOf(mount.declared()).has("driver_opts"))
-                        || !volumeOf(mount.declared()).path("driver").asText("local").equals("local"),
-                        "Plain volumes on disk replace those at %s, so their drivers and options are not tested."),
-                remark(mount -> mount.kind() == Kind.EMPTY_VOLUME && isForeign(mount.declared()),
-                        "Empty volumes replace the bind mounts and external volumes at %s."),
-                remark(this::isCopiedByDefault, "Private copies replace the bind mounts at %s;"
-                        + " if one has a store's data, list it under cluster.compose.data."),
-                remark(mount -> mount.kind() == Kind.READ_ONLY && mount.isWritable(), "The bind mounts at %s are"
-                        + " read-only; if a service writes to one, list it under cluster.compose.data or copied."))
-                .flatMap(Function.identity()).toList();
+                        remark(
+                                mount -> mount.kind() == Kind.VOLUME_IN_MEMORY,
+                                "The volumes at %s are in memory, and are emptied when their last container ends."),
+                        remark(
+                                mount -> (mount.kind() == Kind.EMPTY_VOLUME
+                                                && volumeOf(mount.declared()).has("driver_opts"))
+                                        || !volumeOf(mount.declared())
+                                                .path("driver")
+                                                .asText("local")
+                                                .equals("local"),
+                                "Plain volumes on disk replace those at %s, so their drivers and options are not tested."),
+                        remark(
+                                mount -> mount.kind() == Kind.EMPTY_VOLUME && isForeign(mount.declared()),
+                                "Empty volumes replace the bind mounts and external volumes at %s."),
+                        remark(
+                                this::isCopiedByDefault,
+                                "Private copies replace the bind mounts at %s;"
+                                        + " if one has a store's data, list it under cluster.compose.data."),
+                        remark(
+                                mount -> mount.kind() == Kind.READ_ONLY && mount.isWritable(),
+                                "The bind mounts at %s are"
+                                        + " read-only; if a service writes to one, list it under cluster.compose.data or copied."))
+                .flatMap(Function.identity())
+                .toList();
     }
 
     private boolean isForeign(JsonNode mount) {
-        return mount.path("type").asText().equals("bind") || volumeOf(mount).path("external").asBoolean();
+        return mount.path("type").asText().equals("bind")
+                || volumeOf(mount).path("external").asBoolean();
     }
 
     private JsonNode volumeOf(JsonNode mount) {
@@ -243,6 +303,7 @@ final class IsolatedMounts {
 
     private Stream<String> remark(Predicate<Mount> applies, String sentence) {
         return Stream.of(all().filter(applies).map(Mount::target).distinct().collect(Collectors.joining(", ")))
-                .filter(targets -> !targets.isEmpty()).map(sentence::formatted);
+                .filter(targets -> !targets.isEmpty())
+                .map(sentence::formatted);
     }
 }

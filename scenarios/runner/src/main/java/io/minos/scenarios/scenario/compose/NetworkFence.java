@@ -25,6 +25,7 @@ final class NetworkFence {
     private static final Pattern ADDRESS = Pattern.compile("[\\p{XDigit}.:]+(/\\d+)?");
     /** A local route also covers an interface that is down, and a range that the machine answers for. */
     private static final String LOCAL_ROUTES = "PATH=$PATH:/usr/sbin:/sbin; ip -o route show table all type local";
+
     private static final String RULES = """
             table inet minos-fence {
               chain closed {
@@ -51,14 +52,17 @@ final class NetworkFence {
     record Reachable(String host, int port) {
         static Reachable read(PlacedText element) {
             Matcher parts = ENTRY.matcher(element.text());
-            if (parts.matches() && (MACHINE_NAMES.contains(parts.group(1)) || IPV4.matcher(parts.group(1)).matches())) {
+            if (parts.matches()
+                    && (MACHINE_NAMES.contains(parts.group(1))
+                            || IPV4.matcher(parts.group(1)).matches())) {
                 int port = parts.group(2) == null ? 0 : Integer.parseInt(parts.group(2));
                 if (port <= 0xffff) {
                     return new Reachable(parts.group(1), port);
                 }
             }
-            throw element.place().wrong("must be host.docker.internal or an IPv4 address, with or without a :PORT, not "
-                    + element.text());
+            throw element.place()
+                    .wrong("must be host.docker.internal or an IPv4 address, with or without a :PORT, not "
+                            + element.text());
         }
     }
 
@@ -77,8 +81,12 @@ final class NetworkFence {
     }
 
     static List<String> machineAddresses() throws IOException {
-        return Host.HERE.run(LOCAL_ROUTES).lines().flatMap(route -> Stream.of(route.split(" ", -1)).limit(2))
-                .filter(ADDRESS.asMatchPredicate()).toList();
+        return Host.HERE
+                .run(LOCAL_ROUTES)
+                .lines()
+                .flatMap(route -> Stream.of(route.split(" ", -1)).limit(2))
+                .filter(ADDRESS.asMatchPredicate())
+                .toList();
     }
 
     /** Returns whether the rules depend on what the engine's names for this machine stand for. */
@@ -93,7 +101,9 @@ final class NetworkFence {
      * @param hostsFile the sandbox's {@code /etc/hosts}
      */
     String rules(ComposeService service, String gateway, String hostsFile) {
-        List<String> gateways = Stream.concat(Stream.of(gateway), gateways(service, hostsFile)).distinct().toList();
+        List<String> gateways = Stream.concat(Stream.of(gateway), gateways(service, hostsFile))
+                .distinct()
+                .toList();
         List<String> rules = new ArrayList<>();
         for (Reachable named : section.reachable()) {
             String port = named.port() == 0 ? "" : " meta l4proto { tcp, udp } th dport " + named.port();
@@ -102,7 +112,9 @@ final class NetworkFence {
             }
         }
         if (section.outbound()) {
-            Stream.of(gateways, machine, List.of("fe80::/10", "ff00::/8")).flatMap(List::stream).distinct()
+            Stream.of(gateways, machine, List.of("fe80::/10", "ff00::/8"))
+                    .flatMap(List::stream)
+                    .distinct()
                     .forEach(address -> rules.add(to(address) + " goto closed"));
         } else {
             rules.add("goto closed");
@@ -113,11 +125,15 @@ final class NetworkFence {
     /** An engine can be configured to give these names an address that no interface has. */
     private static Stream<String> gateways(ComposeService service, String hostsFile) {
         List<String> names = new ArrayList<>(MACHINE_NAMES);
-        ComposeService.texts(service.definition().path("extra_hosts")).stream().map(entry -> entry.split("[=:]", 2))
+        ComposeService.texts(service.definition().path("extra_hosts")).stream()
+                .map(entry -> entry.split("[=:]", 2))
                 .filter(entry -> entry.length == 2 && entry[1].equals(HOST_GATEWAY))
                 .forEach(entry -> names.add(entry[0]));
-        return hostsFile.lines().map(line -> List.of(line.strip().split("\\s+", -1)))
-                .filter(words -> words.stream().anyMatch(names::contains)).map(words -> words.get(0))
+        return hostsFile
+                .lines()
+                .map(line -> List.of(line.strip().split("\\s+", -1)))
+                .filter(words -> words.stream().anyMatch(names::contains))
+                .map(words -> words.get(0))
                 .filter(ADDRESS.asMatchPredicate());
     }
 

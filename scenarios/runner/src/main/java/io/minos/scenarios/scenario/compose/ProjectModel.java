@@ -26,9 +26,25 @@ final class ProjectModel {
     private static final List<String> OF_SANDBOX =
             List.of("domainname", "dns", "dns_opt", "dns_search", "extra_hosts", "mac_address");
     /** Labels are among them because a reverse proxy of the user's would send real requests to the run. */
-    private static final List<String> DROPPED = List.of("build", "ports", "expose", "networks", "links", "labels",
-            "label_file", "logging", "depends_on", "profiles", "scale", "develop", "env_file", "secrets", "configs",
-            "hostname", "platform", "volume_driver");
+    private static final List<String> DROPPED = List.of(
+            "build",
+            "ports",
+            "expose",
+            "networks",
+            "links",
+            "labels",
+            "label_file",
+            "logging",
+            "depends_on",
+            "profiles",
+            "scale",
+            "develop",
+            "env_file",
+            "secrets",
+            "configs",
+            "hostname",
+            "platform",
+            "volume_driver");
 
     private final ComposeProgram program;
     private final ComposeStack stack;
@@ -49,14 +65,16 @@ final class ProjectModel {
     ObjectNode write() throws IOException {
         stack.model.requireFiles();
         root.put("name", project);
-        ObjectNode network = labelled(root.putObject("networks").putObject("default").put("name", project))
+        ObjectNode network = labelled(
+                        root.putObject("networks").putObject("default").put("name", project))
                 .put("enable_ipv6", false);
         stack.model.fixedSubnet().ifPresent(ranges -> network.putObject("ipam").set("config", ranges));
         for (ComposeService service : stack.model.services().values()) {
             ObjectNode container = container(service);
             add(service.name() + SANDBOX, sandbox(service, container));
             add(service.name(), container);
-            program.joining(service, container).filter(other -> !other.equals(container))
+            program.joining(service, container)
+                    .filter(other -> !other.equals(container))
                     .ifPresent(other -> add(service.name() + JOINING, other));
         }
         return root;
@@ -68,12 +86,19 @@ final class ProjectModel {
     }
 
     private void add(String name, ObjectNode container) {
-        root.withObjectProperty("services").set(name, labelled(container).put("container_name", project + "-" + name)
-                .put("pull_policy", "never").put("restart", "no"));
+        root.withObjectProperty("services")
+                .set(
+                        name,
+                        labelled(container)
+                                .put("container_name", project + "-" + name)
+                                .put("pull_policy", "never")
+                                .put("restart", "no"));
     }
 
     private ObjectNode container(ComposeService service) throws IOException {
-        ObjectNode container = service.definition().<ObjectNode>deepCopy().remove(DROPPED)
+        ObjectNode container = service.definition()
+                .<ObjectNode>deepCopy()
+                .remove(DROPPED)
                 .put("network_mode", "service:" + service.name() + SANDBOX);
         if (stack.isPodman) {
             container.put("hostname", service.hostname()); // Docker takes the sandbox's, and refuses another.
@@ -83,20 +108,27 @@ final class ProjectModel {
         container.putObject("healthcheck").put("disable", true);
         ArrayNode mounts = container.putArray("volumes");
         for (IsolatedMounts.Mount mount : stack.mounts.of(service.name())) {
-            mounts.add(switch (mount.kind()) {
-                case UNCHANGED -> mount.declared();
-                case READ_ONLY -> mount("bind", mount.source(), mount.target(), false);
-                case COPY -> mount("bind", copy(mount.source()), mount.target(), mount.isWritable());
-                case EMPTY_VOLUME, VOLUME_IN_MEMORY -> {
-                    ObjectNode volume = labelled(root.withObjectProperty("volumes").putObject(mount.source()));
-                    if (mount.kind() == IsolatedMounts.Kind.VOLUME_IN_MEMORY) {
-                        volume.putObject("driver_opts").put("type", "tmpfs").put("device", "tmpfs");
-                    }
-                    yield mount("volume", mount.source(), mount.target(), mount.isWritable())
-                            .set("volume", mount.declared().has("volume") ? mount.declared().get("volume")
-                                    : root.objectNode());
-                }
-            });
+            mounts.add(
+                    switch (mount.kind()) {
+                        case UNCHANGED -> mount.declared();
+                        case READ_ONLY -> mount("bind", mount.source(), mount.target(), false);
+                        case COPY -> mount("bind", copy(mount.source()), mount.target(), mount.isWritable());
+                        case EMPTY_VOLUME, VOLUME_IN_MEMORY -> {
+                            ObjectNode volume =
+                                    labelled(root.withObjectProperty("volumes").putObject(mount.source()));
+                            if (mount.kind() == IsolatedMounts.Kind.VOLUME_IN_MEMORY) {
+                                volume.putObject("driver_opts")
+                                        .put("type", "tmpfs")
+                                        .put("device", "tmpfs");
+                            }
+                            yield mount("volume", mount.source(), mount.target(), mount.isWritable())
+                                    .set(
+                                            "volume",
+                                            mount.declared().has("volume")
+                                                    ? mount.declared().get("volume")
+                                                    : root.objectNode());
+                        }
+                    });
         }
         mountFiles(service, "secrets", Path.of("/run/secrets"), mounts);
         mountFiles(service, "configs", Path.of("/"), mounts);
@@ -108,20 +140,29 @@ final class ProjectModel {
             String name = use.path("source").asText();
             JsonNode definition = stack.model.root().path(kind).path(name);
             String file = ComposeService.text(definition.path("file"));
-            String target = directory.resolve(use.has("target") ? ComposeService.text(use.path("target")) : name)
+            String target = directory
+                    .resolve(use.has("target") ? ComposeService.text(use.path("target")) : name)
                     .toString();
             if (!file.isEmpty()) {
                 mounts.add(mount("bind", file, target, false));
                 continue;
             }
-            String content = stack.secrets.content(kind, name).orElseThrow(() -> stack.model.section().refusal(kind
-                    + "." + name + " needs the variable " + definition.path("environment").asText()
-                    + "; set it, for example under cluster.compose.variables"));
+            String content = stack.secrets
+                    .content(kind, name)
+                    .orElseThrow(() -> stack.model
+                            .section()
+                            .refusal(kind
+                                    + "." + name + " needs the variable "
+                                    + definition.path("environment").asText()
+                                    + "; set it, for example under cluster.compose.variables"));
             if (service.definition().path("read_only").asBoolean()) {
-                throw stack.model.section().refusal(kind + "." + name + " cannot be copied into the read-only service "
-                        + service.declared() + "; give it a file");
+                throw stack.model
+                        .section()
+                        .refusal(kind + "." + name + " cannot be copied into the read-only service "
+                                + service.declared() + "; give it a file");
             } else if (!content.isEmpty()) { // Compose leaves an empty one out.
-                inlineFiles.computeIfAbsent(service.name(), any -> new ArrayList<>())
+                inlineFiles
+                        .computeIfAbsent(service.name(), any -> new ArrayList<>())
                         .add(new InlineFile(target, content, use));
             }
         }
@@ -133,8 +174,12 @@ final class ProjectModel {
     }
 
     static ObjectNode mount(String type, String source, String target, boolean writable) {
-        return ContainerEngine.JSON.createObjectNode().put("type", type).put("source", source.replace("$", "$$"))
-                .put("target", target.replace("$", "$$")).put("read_only", !writable);
+        return ContainerEngine.JSON
+                .createObjectNode()
+                .put("type", type)
+                .put("source", source.replace("$", "$$"))
+                .put("target", target.replace("$", "$$"))
+                .put("read_only", !writable);
     }
 
     private String copy(String source) throws IOException {
@@ -147,13 +192,20 @@ final class ProjectModel {
 
     /** Moves the settings of the network from the container to its sandbox. */
     private ObjectNode sandbox(ComposeService service, ObjectNode container) {
-        ObjectNode sandbox = container.deepCopy().retain(OF_SANDBOX).put("image", stack.tools)
-                .put("hostname", service.hostname()).put("stop_signal", "SIGKILL");
+        ObjectNode sandbox = container
+                .deepCopy()
+                .retain(OF_SANDBOX)
+                .put("image", stack.tools)
+                .put("hostname", service.hostname())
+                .put("stop_signal", "SIGKILL");
         container.remove(OF_SANDBOX);
-        for (Map.Entry<String, JsonNode> sysctl : service.definition().path("sysctls").properties()) {
+        for (Map.Entry<String, JsonNode> sysctl :
+                service.definition().path("sysctls").properties()) {
             if (sysctl.getKey().startsWith("net.")) {
                 sandbox.withObjectProperty("sysctls")
-                        .set(sysctl.getKey(), container.withObjectProperty("sysctls").remove(sysctl.getKey()));
+                        .set(
+                                sysctl.getKey(),
+                                container.withObjectProperty("sysctls").remove(sysctl.getKey()));
             }
         }
         sandbox.putArray("command").add("sleep").add("9999d");

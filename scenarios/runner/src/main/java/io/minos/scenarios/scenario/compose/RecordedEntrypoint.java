@@ -29,11 +29,17 @@ final class RecordedEntrypoint {
     void apply(ObjectNode container, JsonNode image, Path starter) throws IOException {
         List<String> command = commandOf(container, image);
         command.forEach(container.putArray("command")::add);
-        container.putArray("entrypoint").add(inside(perl.get(0))).add("--library-path").add(DIRECTORY.toString())
-                .add(inside(perl.get(1))).add(inside(starter));
+        container
+                .putArray("entrypoint")
+                .add(inside(perl.get(0)))
+                .add("--library-path")
+                .add(DIRECTORY.toString())
+                .add(inside(perl.get(1)))
+                .add(inside(starter));
         container.withObjectProperty("environment").put("PERL_BADLANG", "0");
         for (Path file : Stream.concat(perl.stream(), Stream.of(starter)).toList()) {
-            container.withArrayProperty("volumes")
+            container
+                    .withArrayProperty("volumes")
                     .add(ProjectModel.mount("bind", file.toRealPath().toString(), inside(file), false));
         }
     }
@@ -47,10 +53,15 @@ final class RecordedEntrypoint {
         boolean hasEntrypoint = container.hasNonNull("entrypoint");
         Function<String, Stream<String>> own =
                 field -> ComposeService.elements(container.path(field)).map(JsonNode::asText);
-        Function<String, Stream<String>> inherited = field -> ComposeService.elements(image.path("Config").path(field))
-                .map(word -> word.asText().replace("$", "$$"));
-        return Stream.concat(hasEntrypoint ? own.apply("entrypoint") : inherited.apply("Entrypoint"),
-                hasEntrypoint || !container.path("command").isEmpty() ? own.apply("command") : inherited.apply("Cmd"))
-                .dropWhile(String::isEmpty).toList();
+        Function<String, Stream<String>> inherited =
+                field -> ComposeService.elements(image.path("Config").path(field))
+                        .map(word -> word.asText().replace("$", "$$"));
+        return Stream.concat(
+                        hasEntrypoint ? own.apply("entrypoint") : inherited.apply("Entrypoint"),
+                        hasEntrypoint || !container.path("command").isEmpty()
+                                ? own.apply("command")
+                                : inherited.apply("Cmd"))
+                .dropWhile(String::isEmpty)
+                .toList();
     }
 }

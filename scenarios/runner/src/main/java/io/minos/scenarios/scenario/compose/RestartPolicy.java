@@ -13,14 +13,17 @@ public final class RestartPolicy {
     private final String name;
     /** 0 for no limit. */
     private final int restartsMax;
+
     private int restarts;
     private long delayMillis;
 
     public RestartPolicy(ComposeService service) {
         JsonNode deployed = service.definition().at("/deploy/restart_policy");
         String[] words = (deployed.isObject()
-                ? deployed.path("condition").asText("any") + ":" + deployed.path("max_attempts").asInt()
-                : service.definition().path("restart").asText("no")).split(":", 2);
+                        ? deployed.path("condition").asText("any") + ":"
+                                + deployed.path("max_attempts").asInt()
+                        : service.definition().path("restart").asText("no"))
+                .split(":", 2);
         name = words[0];
         restartsMax = words.length == 2 && words[1].matches("\\d{1,9}") ? Integer.parseInt(words[1]) : 0;
     }
@@ -40,7 +43,8 @@ public final class RestartPolicy {
             return Optional.empty();
         }
         restarts++;
-        delayMillis = life.compareTo(FORGETS_AFTER) >= 0 ? DELAY_MILLIS_MIN
+        delayMillis = life.compareTo(FORGETS_AFTER) >= 0
+                ? DELAY_MILLIS_MIN
                 : Math.max(DELAY_MILLIS_MIN, Math.min(DELAY_MILLIS_MAX, 2 * delayMillis));
         return Optional.of(Duration.ofMillis(delayMillis));
     }

@@ -32,14 +32,17 @@ final class ServiceFacts {
     private static final Pattern NO_ADDRESS =
             Pattern.compile("(.*_)?(db|database|user(name)?|pass(word)?|(?<!host_)name|scope|token|role|mode|id)");
     /** These words come before the program that a statement runs. */
-    private static final Pattern PREFIX = Pattern.compile(
-            "(ba|a|da)?sh|exec|env|then|do|else|tini|dumb-init|docker-entrypoint\\.sh|-.*|\\w+=.*|");
+    private static final Pattern PREFIX =
+            Pattern.compile("(ba|a|da)?sh|exec|env|then|do|else|tini|dumb-init|docker-entrypoint\\.sh|-.*|\\w+=.*|");
 
     /** @param name in lower case, with underscores between its words */
     record Setting(String name, String value) {
         static Setting of(String name, String value) {
-            return new Setting(name.replaceAll("([a-z])([A-Z])", "$1_$2").toLowerCase(Locale.ROOT)
-                    .replaceAll("[.-]", "_"), value.replaceAll("[\"']", "").strip());
+            return new Setting(
+                    name.replaceAll("([a-z])([A-Z])", "$1_$2")
+                            .toLowerCase(Locale.ROOT)
+                            .replaceAll("[.-]", "_"),
+                    value.replaceAll("[\"']", "").strip());
         }
     }
 
@@ -60,12 +63,15 @@ final class ServiceFacts {
         JsonNode definition = service.definition();
         JsonNode recipe = dockerfile(definition.path("build"));
         image = inspected.isMissingNode() ? recipe : inspected.path("Config");
-        address = Pattern.compile(Stream.concat(model.aliases(service).stream(),
-                service.staticAddresses().values().stream()).map(Pattern::quote).collect(Collectors.joining("|",
-                        "(?<![\\w.-])(?<!(?<!/)/)(?:", ")(?![\\w-]|\\.\\w|://)(?::(\\d{2,5})(?!\\.?\\d))?")));
+        address = Pattern.compile(Stream.concat(
+                        model.aliases(service).stream(), service.staticAddresses().values().stream())
+                .map(Pattern::quote)
+                .collect(Collectors.joining(
+                        "|", "(?<![\\w.-])(?<!(?<!/)/)(?:", ")(?![\\w-]|\\.\\w|://)(?::(\\d{2,5})(?!\\.?\\d))?")));
         List<List<File>> mounted = mountedFiles(model);
         command = withScripts(Stream.of("entrypoint", "command").map(definition::path), mounted);
-        for (Map.Entry<String, JsonNode> variable : definition.path("environment").properties()) {
+        for (Map.Entry<String, JsonNode> variable :
+                definition.path("environment").properties()) {
             Setting setting = Setting.of(variable.getKey(), ComposeService.text(variable.getValue()));
             settings.add(setting);
             if (!NO_ADDRESS.matcher(setting.name).matches() || setting.value.contains(":")) {
@@ -74,14 +80,19 @@ final class ServiceFacts {
         }
         addSettings(FLAG, command);
         texts.append(command).append('\n').append(healthCheck()).append('\n');
-        mounted.forEach(files -> files.forEach(file ->
-                addFile(content(file), files.size() == 1 || command.contains(file.getName()))));
+        mounted.forEach(files ->
+                files.forEach(file -> addFile(content(file), files.size() == 1 || command.contains(file.getName()))));
         for (JsonNode use : definition.path("configs")) {
-            JsonNode config = model.root().path("configs").path(use.path("source").asText());
-            addFile(config.has("file") ? content(new File(config.path("file").asText()))
-                    : ComposeService.text(config.path("content")), true);
+            JsonNode config =
+                    model.root().path("configs").path(use.path("source").asText());
+            addFile(
+                    config.has("file")
+                            ? content(new File(config.path("file").asText()))
+                            : ComposeService.text(config.path("content")),
+                    true);
         }
-        String started = !command.isBlank() ? command
+        String started = !command.isBlank()
+                ? command
                 : withScripts(Stream.of("Entrypoint", "Cmd").map(image::path), mounted);
         known = KnownProgram.withSign(sign -> !isProgram(sign) && shows(sign, started))
                 .or(() -> KnownProgram.withSign(sign -> shows(sign, command)))
@@ -89,28 +100,35 @@ final class ServiceFacts {
                 .or(() -> KnownProgram.withImage(recipe.path("From").asText("")))
                 .or(() -> KnownProgram.withSign(sign -> shows(sign, started)))
                 // Most images have the name of their server.
-                .or(() -> statements(started).stream().flatMap(words -> KnownProgram.withImage(words.get(0)).stream())
-                        .filter(row -> row.signs().isEmpty()).findFirst());
+                .or(() -> statements(started).stream()
+                        .flatMap(words -> KnownProgram.withImage(words.get(0)).stream())
+                        .filter(row -> row.signs().isEmpty())
+                        .findFirst());
     }
 
     /** Returns what a Dockerfile says of its image, in the engine's words. */
     private static JsonNode dockerfile(JsonNode build) {
         ObjectNode config = ContainerEngine.JSON.createObjectNode();
         String name = build.path("dockerfile").asText("Dockerfile");
-        String text = build.has("dockerfile_inline") ? ComposeService.text(build.path("dockerfile_inline"))
-                : !build.has("context") ? ""
-                : content(new File(name).isAbsolute() ? new File(name)
-                        : new File(build.path("context").asText(), name));
+        String text = build.has("dockerfile_inline")
+                ? ComposeService.text(build.path("dockerfile_inline"))
+                : !build.has("context")
+                        ? ""
+                        : content(
+                                new File(name).isAbsolute()
+                                        ? new File(name)
+                                        : new File(build.path("context").asText(), name));
         for (String line : text.replace("\\\n", " ").lines().toList()) {
             List<String> words = Stream.of(line.strip().split("[\\s\\[\\]\",]+", -1))
-                    .filter(word -> !word.isEmpty() && !word.startsWith("--platform")).toList();
+                    .filter(word -> !word.isEmpty() && !word.startsWith("--platform"))
+                    .toList();
             List<String> rest = words.stream().skip(1).toList();
             switch (rest.isEmpty() ? "" : words.get(0).toUpperCase(Locale.ROOT)) {
                 case "FROM" -> config.removeAll().put("From", rest.get(0));
                 case "EXPOSE" -> rest.forEach(config.withObjectProperty("ExposedPorts")::putObject);
                 case "CMD" -> rest.forEach(config.putArray("Cmd")::add);
                 case "ENTRYPOINT" -> rest.forEach(config.putArray("Entrypoint")::add);
-                default -> { }
+                default -> {}
             }
         }
         return config;
@@ -118,21 +136,35 @@ final class ServiceFacts {
 
     /** Returns the files of each bind mount that may hold settings. */
     private List<List<File>> mountedFiles(ComposeModel model) {
-        return service.bindMounts().map(mount -> new File(ComposeService.text(mount.path("source"))))
+        return service.bindMounts()
+                .map(mount -> new File(ComposeService.text(mount.path("source"))))
                 // A directory with the Compose file is the whole project, and names every service.
                 .filter(source -> !model.section().files().get(0).normalize().startsWith(source.toPath()))
-                .map(source -> source.isFile() ? List.of(source) : Stream.ofNullable(source.listFiles())
-                        .flatMap(Arrays::stream).filter(file -> SETTINGS_FILE.matcher(file.getName()).matches())
-                        .sorted()
-                        .limit(FILES_MAX).toList()).toList();
+                .map(source -> source.isFile()
+                        ? List.of(source)
+                        : Stream.ofNullable(source.listFiles())
+                                .flatMap(Arrays::stream)
+                                .filter(file ->
+                                        SETTINGS_FILE.matcher(file.getName()).matches())
+                                .sorted()
+                                .limit(FILES_MAX)
+                                .toList())
+                .toList();
     }
 
     /** Returns the words of a command, followed by the mounted scripts that it runs. */
     private static String withScripts(Stream<JsonNode> lists, List<List<File>> mounted) {
-        String words = lists.flatMap(list -> ComposeService.texts(list).stream()).collect(Collectors.joining(" "));
-        return words + mounted.stream().flatMap(List::stream).filter(file -> file.getName().endsWith(".sh")
-                        && Pattern.compile("(?<![\\w.-])" + Pattern.quote(file.getName())).matcher(words).find())
-                .map(file -> "\n" + uncommented(content(file))).collect(Collectors.joining());
+        String words =
+                lists.flatMap(list -> ComposeService.texts(list).stream()).collect(Collectors.joining(" "));
+        return words
+                + mounted.stream()
+                        .flatMap(List::stream)
+                        .filter(file -> file.getName().endsWith(".sh")
+                                && Pattern.compile("(?<![\\w.-])" + Pattern.quote(file.getName()))
+                                        .matcher(words)
+                                        .find())
+                        .map(file -> "\n" + uncommented(content(file)))
+                        .collect(Collectors.joining());
     }
 
     private static String uncommented(String text) {
@@ -155,7 +187,8 @@ final class ServiceFacts {
     private static String content(File file) {
         try {
             return file.isFile() && file.length() < FILE_BYTES_MAX
-                    ? new String(Files.readAllBytes(file.toPath()), StandardCharsets.UTF_8) : "";
+                    ? new String(Files.readAllBytes(file.toPath()), StandardCharsets.UTF_8)
+                    : "";
         } catch (IOException unreadable) {
             return "";
         }
@@ -167,25 +200,34 @@ final class ServiceFacts {
 
     private boolean shows(String sign, String words) {
         if (isProgram(sign)) {
-            return statements(words).stream().anyMatch(statement -> statement.get(0).equals(sign));
+            return statements(words).stream()
+                    .anyMatch(statement -> statement.get(0).equals(sign));
         } else if (sign.startsWith("--")) {
-            return Pattern.compile("(?<!\\S)" + sign + "(?![\\w-]| no)").matcher(words).find();
+            return Pattern.compile("(?<!\\S)" + sign + "(?![\\w-]| no)")
+                    .matcher(words)
+                    .find();
         } else if (sign.startsWith(":")) {
             return ports().contains(Integer.valueOf(sign.substring(1)))
-                    && service.ports().stream().allMatch(port -> KnownProgram.withClientPort(port).isEmpty());
+                    && service.ports().stream()
+                            .allMatch(port -> KnownProgram.withClientPort(port).isEmpty());
         }
         Setting wanted = Setting.of(sign.replaceFirst("=.*", ""), sign.replaceFirst(".*=", ""));
-        return settings.stream().anyMatch(one -> one.name.endsWith(wanted.name)
-                && (wanted.value.equals("*") || one.value.equals(wanted.value)));
+        return settings.stream()
+                .anyMatch(one ->
+                        one.name.endsWith(wanted.name) && (wanted.value.equals("*") || one.value.equals(wanted.value)));
     }
 
     /** Returns the statements of a script, each from the file name of its program on. */
     private static List<List<String>> statements(String script) {
-        return Stream.of(script.replace("\\\n", " ").replaceAll("\\b(gosu|su-exec) \\S+", "").split("[;&|\\n]", -1))
+        return Stream.of(script.replace("\\\n", " ")
+                        .replaceAll("\\b(gosu|su-exec) \\S+", "")
+                        .split("[;&|\\n]", -1))
                 .map(statement -> Stream.of(statement.strip().split("[\\s\"']+", -1))
                         .map(word -> word.matches("[\\w./-]+") ? word.replaceFirst(".*/", "") : word)
-                        .dropWhile(PREFIX.asMatchPredicate()).toList())
-                .filter(words -> !words.isEmpty()).toList();
+                        .dropWhile(PREFIX.asMatchPredicate())
+                        .toList())
+                .filter(words -> !words.isEmpty())
+                .toList();
     }
 
     /** Returns the program and subcommand that the file gives it; empty if it runs its image's server. */
@@ -193,22 +235,34 @@ final class ServiceFacts {
         List<List<String>> statements = statements(command);
         if (command.strip().matches("(\\S*/)?(ba|a|da)?sh")) {
             return "sh";
-        } else if (statements.isEmpty() || command.strip().startsWith("-") || known.stream()
-                .flatMap(row -> row.signs().stream()).anyMatch(sign -> isProgram(sign) && shows(sign, command))) {
+        } else if (statements.isEmpty()
+                || command.strip().startsWith("-")
+                || known.stream()
+                        .flatMap(row -> row.signs().stream())
+                        .anyMatch(sign -> isProgram(sign) && shows(sign, command))) {
             return "";
         }
         List<String> last = statements.get(statements.size() - 1);
-        return Stream.concat(Stream.of(last.get(0).replaceAll("\\d", "")), last.stream().skip(1).limit(1)
-                .filter(word -> word.matches("[a-z][a-z-]*") && !address.matcher(word).matches()))
+        return Stream.concat(
+                        Stream.of(last.get(0).replaceAll("\\d", "")),
+                        last.stream()
+                                .skip(1)
+                                .limit(1)
+                                .filter(word -> word.matches("[a-z][a-z-]*")
+                                        && !address.matcher(word).matches()))
                 .collect(Collectors.joining(" "));
     }
 
     /** Returns what like services have in common: their known program, or else their image. */
     Object origin() {
         JsonNode definition = service.definition();
-        return known.isPresent() ? known.get() : definition.has("image") ? definition.path("image")
-                : definition.path("build").path("context") + " " + definition.path("build").path("dockerfile") + " "
-                        + definition.path("build").path("target");
+        return known.isPresent()
+                ? known.get()
+                : definition.has("image")
+                        ? definition.path("image")
+                        : definition.path("build").path("context") + " "
+                                + definition.path("build").path("dockerfile") + " "
+                                + definition.path("build").path("target");
     }
 
     boolean has(KnownProgram.Role role) {
@@ -225,7 +279,8 @@ final class ServiceFacts {
 
     /** Returns whether its command, its variables or its mounted settings have this pattern. */
     boolean mentions(Pattern pattern) {
-        return pattern.matcher(texts).find() || settings.stream().anyMatch(one -> pattern.matcher(one.name).find());
+        return pattern.matcher(texts).find()
+                || settings.stream().anyMatch(one -> pattern.matcher(one.name).find());
     }
 
     /** Returns whether the text has one of its names or static addresses. */
@@ -234,7 +289,10 @@ final class ServiceFacts {
     }
 
     List<String> values(String setting) {
-        return settings.stream().filter(one -> one.name.equals(setting)).map(Setting::value).toList();
+        return settings.stream()
+                .filter(one -> one.name.equals(setting))
+                .map(Setting::value)
+                .toList();
     }
 
     String healthCheck() {
@@ -244,15 +302,22 @@ final class ServiceFacts {
     /** Returns the TCP ports that the file or the image declares. */
     Set<Integer> ports() {
         Set<Integer> ports = new LinkedHashSet<>(service.ports());
-        image.path("ExposedPorts").properties().stream().map(Map.Entry::getKey).map(port -> port.replace("/tcp", ""))
-                .filter(port -> port.matches("\\d{1,5}")).map(Integer::valueOf).forEach(ports::add);
+        image.path("ExposedPorts").properties().stream()
+                .map(Map.Entry::getKey)
+                .map(port -> port.replace("/tcp", ""))
+                .filter(port -> port.matches("\\d{1,5}"))
+                .map(Integer::valueOf)
+                .forEach(ports::add);
         return ports;
     }
 
     /** Returns the ports that the file publishes at a fixed port of the host. */
     List<Integer> published() {
-        return ComposeService.elements(service.definition().path("ports")).filter(port -> port.has("published"))
-                .map(port -> port.path("target").asInt()).distinct().toList();
+        return ComposeService.elements(service.definition().path("ports"))
+                .filter(port -> port.has("published"))
+                .map(port -> port.path("target").asInt())
+                .distinct()
+                .toList();
     }
 
     /** Returns the mounts that it can write to, by their targets, with their sources. */
@@ -260,7 +325,8 @@ final class ServiceFacts {
         return ComposeService.elements(service.definition().path("volumes"))
                 .filter(mount -> !mount.path("read_only").asBoolean()
                         && !new File(mount.path("source").asText()).isFile())
-                .collect(Collectors.toMap(mount -> mount.path("target").asText(),
+                .collect(Collectors.toMap(
+                        mount -> mount.path("target").asText(),
                         mount -> mount.path("source").asText(),
                         (first, later) -> later));
     }
@@ -269,13 +335,15 @@ final class ServiceFacts {
     boolean uses(ServiceFacts other) {
         // A proxy's settings name its own program, after which another proxy may be called.
         boolean areProxies = has(KnownProgram.Role.PROXY) && other.has(KnownProgram.Role.PROXY);
-        return !service.awaits(other.service).isEmpty() || (!areProxies && other.address.matcher(texts).find())
+        return !service.awaits(other.service).isEmpty()
+                || (!areProxies && other.address.matcher(texts).find())
                 || !dials(other).isEmpty();
     }
 
     /** Returns the other's ports that it names, or was seen to connect to. */
     Set<Integer> dials(ServiceFacts other) {
-        Set<Integer> ports = new TreeSet<>(seen.map(its -> its.dialed().get(other.service.name())).orElse(Set.of()));
+        Set<Integer> ports = new TreeSet<>(
+                seen.map(its -> its.dialed().get(other.service.name())).orElse(Set.of()));
         for (Matcher named = other.address.matcher(texts); named.find(); ) {
             Optional.ofNullable(named.group(1)).map(Integer::valueOf).ifPresent(ports::add);
         }

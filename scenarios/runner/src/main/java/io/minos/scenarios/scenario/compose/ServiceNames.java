@@ -30,6 +30,7 @@ public final class ServiceNames {
     private static final String SEARCHED = ".dns.podman";
     /** The question follows the headers of UDP and DNS. */
     private static final int QUESTION_BYTE = 8 + 12;
+
     private static final int COMPARED_BYTES_MAX = 8;
     /**
      * The chain {@code unknown} sets the response's flags and code, and its counts of records (RFC 1035 §4.1.1). Then
@@ -57,6 +58,7 @@ public final class ServiceNames {
     private final Set<String> running = ConcurrentHashMap.newKeySet();
     /** The rules that each sandbox has. */
     private final Map<String, String> applied = new ConcurrentHashMap<>();
+
     private volatile Optional<IOException> failure = Optional.empty();
     private boolean closed;
 
@@ -78,8 +80,8 @@ public final class ServiceNames {
             try {
                 apply();
             } catch (IOException e) {
-                failure = Optional.of(new IOException("the names of " + service + " still resolved after its end: "
-                        + e.getMessage(), e));
+                failure = Optional.of(new IOException(
+                        "the names of " + service + " still resolved after its end: " + e.getMessage(), e));
             }
         });
     }
@@ -91,7 +93,10 @@ public final class ServiceNames {
     private synchronized void apply() throws IOException {
         Set<String> askers = Set.copyOf(running);
         String rules = rules(unknown(model, askers));
-        Attempts.together(askers.stream().filter(asker -> !closed && !rules.equals(applied.get(asker))).toList(),
+        Attempts.together(
+                askers.stream()
+                        .filter(asker -> !closed && !rules.equals(applied.get(asker)))
+                        .toList(),
                 asker -> {
                     sandboxes.apply(asker).run("printf %s \"$1\" | nft -f -", rules);
                     applied.put(asker, rules);
@@ -103,7 +108,8 @@ public final class ServiceNames {
         Set<String> unknown = new TreeSet<>();
         Set<String> known = new TreeSet<>();
         for (ComposeService service : model.services().values()) {
-            model.aliases(service).stream().map(name -> name.toLowerCase(Locale.ROOT))
+            model.aliases(service).stream()
+                    .map(name -> name.toLowerCase(Locale.ROOT))
                     .forEach(running.contains(service.name()) ? known::add : unknown::add);
         }
         unknown.removeAll(known);
@@ -111,8 +117,10 @@ public final class ServiceNames {
     }
 
     private static String rules(Set<String> unknown) {
-        return RULES.formatted(unknown.stream().flatMap(name -> Stream.of(name, name + SEARCHED))
-                .map(name -> "udp sport 53 " + asksFor(name) + " goto unknown").collect(Collectors.joining("\n")));
+        return RULES.formatted(unknown.stream()
+                .flatMap(name -> Stream.of(name, name + SEARCHED))
+                .map(name -> "udp sport 53 " + asksFor(name) + " goto unknown")
+                .collect(Collectors.joining("\n")));
     }
 
     /** Returns a condition on a message's question. Its mask makes capitals of small letters. */
@@ -133,7 +141,8 @@ public final class ServiceNames {
         for (int from = 0; from < question.length; from += COMPARED_BYTES_MAX) {
             int to = Math.min(question.length, from + COMPARED_BYTES_MAX);
             parts.add("@th," + 8 * (QUESTION_BYTE + from) + "," + 8 * (to - from) + " & 0x"
-                    + HexFormat.of().formatHex(mask, from, to) + " == 0x" + HexFormat.of().formatHex(question, from, to));
+                    + HexFormat.of().formatHex(mask, from, to) + " == 0x"
+                    + HexFormat.of().formatHex(question, from, to));
         }
         return String.join(" ", parts);
     }

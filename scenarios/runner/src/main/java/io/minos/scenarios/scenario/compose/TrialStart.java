@@ -56,11 +56,15 @@ public final class TrialStart {
     /** @param isReady says whether a service that listens at these ports has opened all that it is expected to */
     static Map<String, Seen> perform(ComposeSection section, Starter starter, BiPredicate<String, Set<Integer>> isReady)
             throws IOException {
-        StoreProgram unused = ComposeProgram.builtIn().values().iterator().next().clients(""); // No client starts.
+        StoreProgram unused =
+                ComposeProgram.builtIn().values().iterator().next().clients(""); // No client starts.
         try (var project = new ComposeProject(new ComposeProgram(section, unused), Optional.empty())) {
             var trial = new TrialStart(project);
-            Closeable following = starter.start(project, ComposeSection.of(section.files().get(0)),
-                    Files.createDirectory(project.privateDirectory().resolve("logs")), trial.exits::put);
+            Closeable following = starter.start(
+                    project,
+                    ComposeSection.of(section.files().get(0)),
+                    Files.createDirectory(project.privateDirectory().resolve("logs")),
+                    trial.exits::put);
             try (following) {
                 trial.watch(isReady);
             }
@@ -79,8 +83,8 @@ public final class TrialStart {
                 }
             }
             boolean areReady = seen.entrySet().stream()
-                    .allMatch(one -> exits.containsKey(one.getKey())
-                            || isReady.test(one.getKey(), one.getValue().listens));
+                    .allMatch(one ->
+                            exits.containsKey(one.getKey()) || isReady.test(one.getKey(), one.getValue().listens));
             if (System.nanoTime() - changed > (areReady ? SETTLED : GIVEN_UP).toNanos()) {
                 return;
             }
@@ -90,21 +94,28 @@ public final class TrialStart {
 
     private Seen look(String service) throws IOException {
         Map<String, Set<Integer>> dialed = new HashMap<>();
-        Optional.ofNullable(seen.get(service)).ifPresent(earlier ->
-                earlier.dialed.forEach((other, ports) -> dialed.put(other, new HashSet<>(ports))));
+        Optional.ofNullable(seen.get(service))
+                .ifPresent(
+                        earlier -> earlier.dialed.forEach((other, ports) -> dialed.put(other, new HashSet<>(ports))));
         Path tables = Path.of("/proc/" + project.sandbox(service).pid(), "net");
         String sockets = Files.readString(tables.resolve("tcp"))
                 + (Files.exists(tables.resolve("tcp6")) ? Files.readString(tables.resolve("tcp6")) : "");
         for (InetSocket socket : InetSocket.parse(sockets, (local, remote, inode) -> remote != 0)) {
             seen.forEach((other, its) -> {
-                if (project.sandbox(other).address().equals(socket.remote().getAddress().getHostAddress())
-                        && !other.equals(service) && its.listens.contains(socket.remote().getPort())) {
-                    dialed.computeIfAbsent(other, any -> new HashSet<>()).add(socket.remote().getPort());
+                if (project.sandbox(other)
+                                .address()
+                                .equals(socket.remote().getAddress().getHostAddress())
+                        && !other.equals(service)
+                        && its.listens.contains(socket.remote().getPort())) {
+                    dialed.computeIfAbsent(other, any -> new HashSet<>())
+                            .add(socket.remote().getPort());
                 }
             });
         }
-        Set<Integer> listens = project.listeners(service).stream().filter(at -> !at.getAddress().isLoopbackAddress())
-                .map(InetSocketAddress::getPort).collect(Collectors.toSet());
+        Set<Integer> listens = project.listeners(service).stream()
+                .filter(at -> !at.getAddress().isLoopbackAddress())
+                .map(InetSocketAddress::getPort)
+                .collect(Collectors.toSet());
         return new Seen(exits.getOrDefault(service, 1) == 0 && listens.isEmpty(), listens, dialed);
     }
 }

@@ -21,14 +21,18 @@ public final class MemberUrls {
     private static URI parsed(String text) {
         try {
             URI url = URI.create(text.contains("://") ? text : "http://" + text);
-            boolean complete = List.of("http", "https").contains(url.getScheme()) && url.getHost() != null && url.getPort() > 0;
-            boolean more = !List.of("", "/").contains(url.getRawPath()) || url.getRawQuery() != null || url.getRawFragment() != null;
+            boolean complete =
+                    List.of("http", "https").contains(url.getScheme()) && url.getHost() != null && url.getPort() > 0;
+            boolean more = !List.of("", "/").contains(url.getRawPath())
+                    || url.getRawQuery() != null
+                    || url.getRawFragment() != null;
             if (complete && !more) {
                 return URI.create(url.getScheme() + "://" + url.getRawAuthority());
             }
         } catch (IllegalArgumentException e) {
             // the complaint below serves both
         }
-        throw new IllegalArgumentException("must be the URLs of the members, such as " + EXAMPLE + ", not \"" + text + "\"");
+        throw new IllegalArgumentException(
+                "must be the URLs of the members, such as " + EXAMPLE + ", not \"" + text + "\"");
     }
 }

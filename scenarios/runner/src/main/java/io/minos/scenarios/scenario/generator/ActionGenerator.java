@@ -26,8 +26,9 @@ record ActionGenerator(OperationGenerator actions, String prefix, long number) i
     @Override
     public Optional<Step> next(RandomGenerator random, long nowNanos, int client) {
         var context = new OperationGenerator.Context(random, nowNanos, client, prefix + 0, number);
-        return UserFailure.inGenerator(prefix, () -> actions.next(context)).map(step ->
-                new Step(operation(step.f(), step.request()), new ActionGenerator(step.next(), prefix, number + 1)));
+        return UserFailure.inGenerator(prefix, () -> actions.next(context))
+                .map(step -> new Step(
+                        operation(step.f(), step.request()), new ActionGenerator(step.next(), prefix, number + 1)));
     }
 
     private static Operation operation(String f, Action request) {
@@ -39,8 +40,8 @@ record ActionGenerator(OperationGenerator actions, String prefix, long number) i
 
     @Override
     public Generator observe(Operation operation, Outcome<Answer> outcome) {
-        var completion = new Completion(operation.asked(), outcome.success().map(Answer::told).orElse(null),
-                outcome instanceof Outcome.Fail);
+        var completion = new Completion(
+                operation.asked(), outcome.success().map(Answer::told).orElse(null), outcome instanceof Outcome.Fail);
         return new ActionGenerator(UserFailure.inGenerator(prefix, () -> actions.observe(completion)), prefix, number);
     }
 }

@@ -57,7 +57,10 @@ public enum ErrorCode {
     public static CallError of(JsonNode body) {
         String detail = body.path("text").asText();
         int code = body.path("code").asInt(CRASH.code);
-        return Arrays.stream(values()).filter(known -> known.code == code).findFirst()
-                .map(known -> new CallError(known.text(), known.definite, detail)).orElseGet(() -> new CallError("error-" + code, false, detail));
+        return Arrays.stream(values())
+                .filter(known -> known.code == code)
+                .findFirst()
+                .map(known -> new CallError(known.text(), known.definite, detail))
+                .orElseGet(() -> new CallError("error-" + code, false, detail));
     }
 }

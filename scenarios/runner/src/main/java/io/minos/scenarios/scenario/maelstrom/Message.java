@@ -20,8 +20,13 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 public record Message(String src, String dest, ObjectNode body, long id) {
     public static final long NO_ID = -1;
     private static final int DEPTH_MAX = 500;
-    private static final JsonMapper JSON = JsonMapper.builder(JsonFactory.builder().streamReadConstraints(StreamReadConstraints.builder().maxNestingDepth(DEPTH_MAX).build()).build())
-            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).build();
+    private static final JsonMapper JSON = JsonMapper.builder(JsonFactory.builder()
+                    .streamReadConstraints(StreamReadConstraints.builder()
+                            .maxNestingDepth(DEPTH_MAX)
+                            .build())
+                    .build())
+            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+            .build();
     private static final String TYPE = "type";
     private static final String MSG_ID = "msg_id";
     private static final String IN_REPLY_TO = "in_reply_to";
@@ -39,11 +44,15 @@ public record Message(String src, String dest, ObjectNode body, long id) {
     public static Message parse(String line) {
         try {
             JsonNode message = JSON.readTree(line);
-            if (message.path("body") instanceof ObjectNode body && message.path("src").isTextual() && message.path("dest").isTextual()) {
-                return new Message(message.path("src").asText(), message.path("dest").asText(), body);
+            if (message.path("body") instanceof ObjectNode body
+                    && message.path("src").isTextual()
+                    && message.path("dest").isTextual()) {
+                return new Message(
+                        message.path("src").asText(), message.path("dest").asText(), body);
             }
         } catch (StreamConstraintsException e) {
-            throw new IllegalArgumentException("is nested deeper than " + DEPTH_MAX + ", or has a number of more than 1,000 digits", e);
+            throw new IllegalArgumentException(
+                    "is nested deeper than " + DEPTH_MAX + ", or has a number of more than 1,000 digits", e);
         } catch (JsonProcessingException e) {
             // the complaint below serves both
         }
@@ -71,7 +80,8 @@ public record Message(String src, String dest, ObjectNode body, long id) {
 
     /** Whether it answers the request with this id. */
     public boolean answers(long id) {
-        return body.path(IN_REPLY_TO).isIntegralNumber() && body.path(IN_REPLY_TO).asLong() == id;
+        return body.path(IN_REPLY_TO).isIntegralNumber()
+                && body.path(IN_REPLY_TO).asLong() == id;
     }
 
     /** One line of JSON, without its end. */

@@ -31,6 +31,7 @@ public final class TalkingProgram implements Closeable {
     private static final int LINE_BYTES_MAX = 16 << 20;
     /** A program that says more than anybody takes has to wait. */
     private static final int UNREAD_MAX = 64;
+
     private static final int SHOWN_MAX = 120;
     /** No line is empty. */
     private static final Line END = new Line("", false);
@@ -44,6 +45,7 @@ public final class TalkingProgram implements Closeable {
     private final BlockingQueue<Line> lines = new ArrayBlockingQueue<>(UNREAD_MAX);
     /** One for each character that may wait in {@code lines}. */
     private final Semaphore room = new Semaphore(LINE_BYTES_MAX);
+
     private final Thread reader;
 
     private TalkingProgram(TiedProcess process) {
@@ -57,9 +59,11 @@ public final class TalkingProgram implements Closeable {
     }
 
     /** The same in another directory, with more environment variables, and with a watch for the files that it uses. */
-    public static TalkingProgram start(List<String> command, Path log, Path directory, Map<String, String> variables,
-            Optional<FileWatch> watch) throws IOException {
-        ProcessBuilder builder = new ProcessBuilder(command).directory(directory.toFile()).redirectError(Artifacts.outputTo(log));
+    public static TalkingProgram start(
+            List<String> command, Path log, Path directory, Map<String, String> variables, Optional<FileWatch> watch)
+            throws IOException {
+        ProcessBuilder builder =
+                new ProcessBuilder(command).directory(directory.toFile()).redirectError(Artifacts.outputTo(log));
         builder.environment().putAll(variables);
         return new TalkingProgram(
                 AssertionCollector.start(builder, log, ready -> TiedProcess.startWithInput(ready, watch)));
@@ -124,7 +128,8 @@ public final class TalkingProgram implements Closeable {
             lines.offer(END); // whoever asks again is told the same
             throw new EOFException("ended" + status());
         } else if (line.equals(TOO_LONG)) {
-            throw new IllegalArgumentException("printed a line of more than " + (LINE_BYTES_MAX >> 20) + " MiB, the limit of a message");
+            throw new IllegalArgumentException(
+                    "printed a line of more than " + (LINE_BYTES_MAX >> 20) + " MiB, the limit of a message");
         }
         String text = line.text();
         room.release(text.length());
@@ -140,7 +145,9 @@ public final class TalkingProgram implements Closeable {
     }
 
     private String status() throws IOException {
-        return Waits.get(() -> process.root().waitFor(1, TimeUnit.SECONDS) ? " with exit status " + process.root().exitValue() : " its output");
+        return Waits.get(() -> process.root().waitFor(1, TimeUnit.SECONDS)
+                ? " with exit status " + process.root().exitValue()
+                : " its output");
     }
 
     public boolean isAlive() {

@@ -15,7 +15,8 @@ record AsyncIoOffer(boolean isInContainers) implements Offer {
 
     static Offer of(StoreProgram program) {
         return ProgramProfile.of(program.profile()).needsAsyncIo()
-                ? new AsyncIoOffer(program instanceof ComposeProgram) : new Offer() {};
+                ? new AsyncIoOffer(program instanceof ComposeProgram)
+                : new Offer() {};
     }
 
     @Override

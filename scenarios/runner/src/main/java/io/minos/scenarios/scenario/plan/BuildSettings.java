@@ -34,25 +34,36 @@ public record BuildSettings(String file, Map<String, String> values, Set<String>
     public static Map<String, String> of(StoreTarget target, Map<String, String> flags, BuildSource source) {
         Map<String, String> values = new TreeMap<>(ScenarioFile.flagsOfTarget(target));
         values.putAll(flags);
-        values.entrySet().removeIf(flag -> flag.getValue().equals(source.defaults().getOrDefault(flag.getKey(), "")));
+        values.entrySet()
+                .removeIf(flag -> flag.getValue().equals(source.defaults().getOrDefault(flag.getKey(), "")));
         values.putAll(ScenarioFile.parametersOfTarget(target));
         values.putAll(source.settings());
         return values;
     }
 
     /** @param written the flags in the scenario's own file, before any option */
-    public static BuildSettings ofRun(StoreTarget target, Map<String, String> flags, Map<String, String> written,
-            BuildSource source) {
+    public static BuildSettings ofRun(
+            StoreTarget target, Map<String, String> flags, Map<String, String> written, BuildSource source) {
         Optional<ConfiguredFile> file = target.file();
         Map<String, String> values = of(target, flags, source);
-        Map<String, String> stated = of(file.map(named -> target.describedBy(new ConfiguredFile(named.file(), Map.of()))).orElse(target), Map.of(), source);
+        Map<String, String> stated = of(
+                file.map(named -> target.describedBy(new ConfiguredFile(named.file(), Map.of())))
+                        .orElse(target),
+                Map.of(),
+                source);
         Set<String> overridden = differences(values, stated);
         if (file.isPresent() && !file.get().values().isEmpty()) {
             overridden.addAll(source.settings().keySet()); // The parameters may be in any command.
         }
-        return new BuildSettings(file.map(named -> target.kind() + ":" + named.path().getFileName()).orElse(""),
-                values, overridden, overridden.stream().filter(name -> written.containsKey(name)
-                        && written.get(name).equals(flags.get(name))).collect(Collectors.toCollection(TreeSet::new)));
+        return new BuildSettings(
+                file.map(named -> target.kind() + ":" + named.path().getFileName())
+                        .orElse(""),
+                values,
+                overridden,
+                overridden.stream()
+                        .filter(name ->
+                                written.containsKey(name) && written.get(name).equals(flags.get(name)))
+                        .collect(Collectors.toCollection(TreeSet::new)));
     }
 
     public void addTo(ObjectNode facts) {
@@ -70,12 +81,16 @@ public record BuildSettings(String file, Map<String, String> values, Set<String>
         }
         Map<String, String> values = new TreeMap<>();
         recorded.forEach((name, value) -> values.put(String.valueOf(name), String.valueOf(value)));
-        return Optional.of(new BuildSettings(Objects.toString(json.get("file"), ""), values,
-                names(json.get("overridden")), names(json.get("ofScenario"))));
+        return Optional.of(new BuildSettings(
+                Objects.toString(json.get("file"), ""),
+                values,
+                names(json.get("overridden")),
+                names(json.get("ofScenario"))));
     }
 
     private static Set<String> names(@Nullable Object list) {
-        return list instanceof List<?> names ? names.stream().map(String::valueOf).collect(Collectors.toSet())
+        return list instanceof List<?> names
+                ? names.stream().map(String::valueOf).collect(Collectors.toSet())
                 : Set.of();
     }
 
@@ -88,15 +103,18 @@ public record BuildSettings(String file, Map<String, String> values, Set<String>
 
     /** Returns a setting that the run took from the store's description, and that has surely changed there since. */
     public Optional<String> changedIn(Map<String, String> description) {
-        return differences(values, description).stream().filter(name -> !overridden.contains(name)
-                && !matches(values.get(name), description.get(name), ".*")).findFirst();
+        return differences(values, description).stream()
+                .filter(name -> !overridden.contains(name) && !matches(values.get(name), description.get(name), ".*"))
+                .findFirst();
     }
 
     private static boolean matches(@Nullable String recorded, @Nullable String present, String secret) {
         if (recorded == null || present == null || !MASK.matcher(recorded).find()) {
             return Objects.equals(recorded, present);
         }
-        return MASK.matcher(recorded).matches() || present.matches(Stream.of(MASK.split(recorded, -1))
-                .map(Pattern::quote).collect(Collectors.joining(secret, "(?s)", "")));
+        return MASK.matcher(recorded).matches()
+                || present.matches(Stream.of(MASK.split(recorded, -1))
+                        .map(Pattern::quote)
+                        .collect(Collectors.joining(secret, "(?s)", "")));
     }
 }

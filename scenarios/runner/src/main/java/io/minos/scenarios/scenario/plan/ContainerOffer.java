@@ -19,9 +19,10 @@ record ContainerOffer(ComposeProgram program, boolean isRoot) implements Offer {
 
     /** @throws ScenarioException if the cluster differs from the one that the Compose file describes */
     static Offer of(Scenario.Cluster cluster, ComposeProgram program) {
-        if (cluster.hosts().isPresent() || cluster.nodes() != program.section().nodes().size()) {
-            throw new ScenarioException("the nodes are the containers " + String.join(", ", program.section().nodes())
-                    + "; run it without --nodes and --hosts");
+        if (cluster.hosts().isPresent()
+                || cluster.nodes() != program.section().nodes().size()) {
+            throw new ScenarioException("the nodes are the containers "
+                    + String.join(", ", program.section().nodes()) + "; run it without --nodes and --hosts");
         }
         return new ContainerOffer(program, NamespacePrivileges.areHeld());
     }
@@ -33,16 +34,21 @@ record ContainerOffer(ComposeProgram program, boolean isRoot) implements Offer {
         } else if (kind.definition().uses(Mechanism.MEMORY_LIMIT) && !Files.isDirectory(MEMORY_CONTROLLER_V1)) {
             return Lack.byNature("needs cgroup v1 in containers, since a node cannot leave its container's cgroup v2");
         }
-        boolean needsRoot = kind.definition().uses(Mechanism.TRACER) || kind.definition().uses(Mechanism.MEMORY_LIMIT);
-        return Offer.super.lacks(kind).or(() -> needsRoot && !isRoot ? Lack.withRemedy(AS_ROOT) : Optional.empty())
+        boolean needsRoot =
+                kind.definition().uses(Mechanism.TRACER) || kind.definition().uses(Mechanism.MEMORY_LIMIT);
+        return Offer.super
+                .lacks(kind)
+                .or(() -> needsRoot && !isRoot ? Lack.withRemedy(AS_ROOT) : Optional.empty())
                 .or(() -> kind == FaultKind.POWER_CUT || kind == FaultKind.IO_POINT
-                        ? Canary.RECORDER.failure().map(Lack::of) : Optional.empty());
+                        ? Canary.RECORDER.failure().map(Lack::of)
+                        : Optional.empty());
     }
 
     @Override
     public Optional<Lack> lacksSweeps() {
-        return program.unlistedServer().flatMap(service -> Lack.byNature("needs to crash all services; list " + service
-                + " under cluster.compose.backends or without"));
+        return program.unlistedServer()
+                .flatMap(service -> Lack.byNature(
+                        "needs to crash all services; list " + service + " under cluster.compose.backends or without"));
     }
 
     @Override
@@ -50,8 +56,10 @@ record ContainerOffer(ComposeProgram program, boolean isRoot) implements Offer {
         return switch (capability) {
             case PROXIES, CLOCKS -> isRoot ? Optional.empty() : Lack.withRemedy(AS_ROOT);
             case FILES -> program.missingForFiles().flatMap(Lack::byNature);
-            case DISKS -> program.missingForDisks().flatMap(Lack::byNature)
-                    .or(() -> isRoot ? Optional.empty() : Lack.withRemedy(AS_ROOT));
+            case DISKS ->
+                program.missingForDisks()
+                        .flatMap(Lack::byNature)
+                        .or(() -> isRoot ? Optional.empty() : Lack.withRemedy(AS_ROOT));
             case ADDRESSES -> Lack.byNature("needs addresses that Minos assigns, and the engine assigns a container's");
             case SPARE_NODE, BACKUPS -> Lack.byNature("needs one more node, which the Compose file does not have");
             case DOWNGRADES -> Lack.byNature("needs a store whose program Minos starts itself");

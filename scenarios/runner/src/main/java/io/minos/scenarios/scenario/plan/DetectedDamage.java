@@ -15,7 +15,8 @@ public final class DetectedDamage {
 
     /** Returns what the store declares, and what the scenario's promises add. */
     public static List<Damage> of(Scenario scenario, StoreProgram program) {
-        return Stream.concat(program.detectedDamage().stream(), scenario.promises().detects().stream()).distinct()
+        return Stream.concat(program.detectedDamage().stream(), scenario.promises().detects().stream())
+                .distinct()
                 .toList();
     }
 
@@ -26,8 +27,12 @@ public final class DetectedDamage {
      */
     static Scenario promisedOnly(Scenario scenario, StoreProgram program, List<String> sentences) {
         List<Damage> detected = of(scenario, program);
-        List<Damage> others = scenario.allFaults().stream().filter(FaultSpec::needsDetection)
-                .map(fault -> damage(fault, program)).filter(damage -> !detected.contains(damage)).distinct().toList();
+        List<Damage> others = scenario.allFaults().stream()
+                .filter(FaultSpec::needsDetection)
+                .map(fault -> damage(fault, program))
+                .filter(damage -> !detected.contains(damage))
+                .distinct()
+                .toList();
         Guarantees promises = scenario.promises();
         for (Damage damage : others) {
             promises = promises.without(damage.kind());

@@ -22,17 +22,27 @@ final class EpisodeNeeds {
 
     static void require(Scenario asked, Offer offer) {
         if (!asked.episodes().isEmpty() && !asked.cluster().isMaelstrom() && !offer.reveals(new Moment.InEpisode(""))) {
-            throw new ScenarioException(asked.name() + ": episodes need real nodes that Minos starts; use faults instead");
+            throw new ScenarioException(
+                    asked.name() + ": episodes need real nodes that Minos starts; use faults instead");
         }
     }
 
     /** Refuses a step that waits for a state without a sign. */
     static void requireStates(Scenario asked, StoreProgram program) {
-        Set<String> known = new TreeSet<>(ProgramProfile.of(program.profile()).whole().states(program.name()).keySet());
+        Set<String> known = new TreeSet<>(ProgramProfile.of(program.profile())
+                .whole()
+                .states(program.name())
+                .keySet());
         Stream.of(GeneralState.values()).map(GeneralState::text).forEach(known::add);
-        find(asked, step -> step instanceof EpisodeStep.Await await && await.logLine().isEmpty()
-                && !known.contains(await.state())).ifPresent(path -> {
-                    throw new ScenarioException(asked.name(), path + ".await",
+        find(
+                        asked,
+                        step -> step instanceof EpisodeStep.Await await
+                                && await.logLine().isEmpty()
+                                && !known.contains(await.state()))
+                .ifPresent(path -> {
+                    throw new ScenarioException(
+                            asked.name(),
+                            path + ".await",
                             "needs a logLine, or must be one of this store's states: " + String.join(", ", known));
                 });
     }
@@ -40,19 +50,29 @@ final class EpisodeNeeds {
     /** Drops the episodes that have one of these kinds of fault, since their other steps depend on it. */
     static Scenario without(Set<String> kinds, Scenario asked) {
         return asked.withEpisodes(asked.episodes().stream()
-                .filter(episode -> episode.faults().noneMatch(fault -> kinds.contains(fault.kind().text()))).toList());
+                .filter(episode -> episode.faults()
+                        .noneMatch(fault -> kinds.contains(fault.kind().text())))
+                .toList());
     }
 
     static String pathOf(FaultKind kind, Scenario asked) {
-        return find(asked, step -> step instanceof EpisodeStep.Inject inject && inject.fault().kind() == kind)
-                .orElseThrow() + ".kind";
+        return find(
+                                asked,
+                                step -> step instanceof EpisodeStep.Inject inject
+                                        && inject.fault().kind() == kind)
+                        .orElseThrow()
+                + ".kind";
     }
 
     private static Optional<String> find(Scenario asked, Predicate<EpisodeStep> wanted) {
-        return IntStream.range(0, asked.episodes().size()).boxed().flatMap(episode -> {
-            List<EpisodeStep> steps = asked.episodes().get(episode).steps();
-            return IntStream.range(0, steps.size()).filter(step -> wanted.test(steps.get(step)))
-                    .mapToObj(step -> "episodes[" + episode + "].steps[" + step + "]");
-        }).findFirst();
+        return IntStream.range(0, asked.episodes().size())
+                .boxed()
+                .flatMap(episode -> {
+                    List<EpisodeStep> steps = asked.episodes().get(episode).steps();
+                    return IntStream.range(0, steps.size())
+                            .filter(step -> wanted.test(steps.get(step)))
+                            .mapToObj(step -> "episodes[" + episode + "].steps[" + step + "]");
+                })
+                .findFirst();
     }
 }

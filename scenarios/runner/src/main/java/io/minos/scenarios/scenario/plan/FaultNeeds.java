@@ -16,10 +16,14 @@ final class FaultNeeds {
 
     /** Refuses a fault whose trigger or commands need what this cluster cannot tell. */
     static void requireInputs(String scenario, FaultSpec fault, Offer offer) {
-        fault.promotingParameter().filter(parameter -> !offer.promotesLearners()).ifPresent(parameter -> {
-            throw new ScenarioException(scenario + ": this " + fault.kind().text() + " needs the operator actions"
-                    + " add-learner and promote; declare them, or give it the parameter " + parameter + ": false");
-        });
+        fault.promotingParameter()
+                .filter(parameter -> !offer.promotesLearners())
+                .ifPresent(parameter -> {
+                    throw new ScenarioException(
+                            scenario + ": this " + fault.kind().text() + " needs the operator actions"
+                                    + " add-learner and promote; declare them, or give it the parameter " + parameter
+                                    + ": false");
+                });
         if (CrashParameters.needDevices(fault.parameters())) {
             offer.lacks(FaultKind.READ_ONLY_DISK).ifPresent(lack -> {
                 throw new ScenarioException(scenario + ": the state ext4 " + lack.reason() + "; choose another state");
@@ -54,7 +58,8 @@ final class FaultNeeds {
 
     static void requireContainers(Scenario asked, FaultSpec fault) {
         if (fault.parameters().values().stream().anyMatch(line -> Placeholders.has(line, "container"))
-                && ByCommand.CONTAINERS.in(fault.parameters()).size() != asked.cluster().nodes()) {
+                && ByCommand.CONTAINERS.in(fault.parameters()).size()
+                        != asked.cluster().nodes()) {
             throw new ScenarioException(asked.name() + ": a command with {container} needs the parameter containers,"
                     + " with a name for each of the " + asked.cluster().nodes() + " nodes, such as \"kv-0 kv-1 kv-2\"");
         }

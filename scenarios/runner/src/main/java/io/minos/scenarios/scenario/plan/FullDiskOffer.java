@@ -12,7 +12,8 @@ import java.util.function.BooleanSupplier;
 record FullDiskOffer(boolean hasQuota, BooleanSupplier canMount) implements Offer {
     @Override
     public Optional<Lack> lacks(FaultKind kind) {
-        return !kind.definition().uses(Mechanism.SMALL_DISKS) || hasQuota || canMount.getAsBoolean() ? Optional.empty()
+        return !kind.definition().uses(Mechanism.SMALL_DISKS) || hasQuota || canMount.getAsBoolean()
+                ? Optional.empty()
                 : Lack.byNature("needs root or user namespaces, since the store has no quota to fill");
     }
 }

@@ -38,22 +38,27 @@ public record LeftOut(String what, String remedy, boolean isExcusable) {
                 parts.add(new LeftOut("the workload " + kind + " " + reason, "remove it"));
             }
         });
-        if (plan.retargeted() && played.cluster().nodes() > 1
+        if (plan.retargeted()
+                && played.cluster().nodes() > 1
                 && required(asked).anyMatch(fault -> fault.target().needsLeader())) {
-            parts.add(new LeftOut("a fault aims at the leader or a follower, and the store names no leader",
+            parts.add(new LeftOut(
+                    "a fault aims at the leader or a follower, and the store names no leader",
                     "give cluster.leader, or write target: random"));
         }
         if (played.promises().covers(FaultKind.POWER_CUT.text())
                 && required(played).anyMatch(fault -> fault.kindsToCover().contains(FaultKind.DISK_ERROR))) {
-            played.faultKinds().stream().filter(FaultKind::needsDevices).forEach(kind -> parts.add(new LeftOut(
-                    "a failed sync loses no pages on the disks that " + kind.text() + " needs",
-                    "give that fault a scenario of its own")));
+            played.faultKinds().stream()
+                    .filter(FaultKind::needsDevices)
+                    .forEach(kind -> parts.add(new LeftOut(
+                            "a failed sync loses no pages on the disks that " + kind.text() + " needs",
+                            "give that fault a scenario of its own")));
         }
-        SweepNeeds.unmetBy(played).filter(any -> !asked.sweep().isZero())
+        SweepNeeds.unmetBy(played)
+                .filter(any -> !asked.sweep().isZero())
                 .ifPresent(reason -> parts.add(new LeftOut("a sweep " + reason, "remove one of the two")));
         if (asked.aged() && !played.aged()) {
-            parts.add(new LeftOut("ageing needs plain keys, servers that Minos starts, and no test commands",
-                    "remove aged"));
+            parts.add(new LeftOut(
+                    "ageing needs plain keys, servers that Minos starts, and no test commands", "remove aged"));
         }
         return parts;
     }
@@ -65,9 +70,13 @@ public record LeftOut(String what, String remedy, boolean isExcusable) {
      *     cluster cannot have, as a run of a built-in scenario may.
      */
     public static void refuse(Plan plan, boolean isBorrowed) {
-        Stream<LeftOut> faults = required(plan.asked()).map(FaultSpec::kind)
-                .filter(kind -> plan.skippedFaults().containsKey(kind.text())).map(kind -> fault(kind, plan));
-        Stream.concat(faults, butFaults(plan).stream()).filter(part -> !(isBorrowed && part.isExcusable)).findFirst()
+        Stream<LeftOut> faults = required(plan.asked())
+                .map(FaultSpec::kind)
+                .filter(kind -> plan.skippedFaults().containsKey(kind.text()))
+                .map(kind -> fault(kind, plan));
+        Stream.concat(faults, butFaults(plan).stream())
+                .filter(part -> !(isBorrowed && part.isExcusable))
+                .findFirst()
                 .ifPresent(part -> {
                     throw new ScenarioException(plan.asked().name() + ": " + part.what + "; " + part.remedy);
                 });
@@ -76,10 +85,17 @@ public record LeftOut(String what, String remedy, boolean isExcusable) {
     /** Tells a gate in which ways the run plays less than the scenario as it is written. The plan names its faults. */
     public static void describe(Plan plan, Scenario written, ObjectNode facts) {
         Scenario asked = plan.asked();
-        Stream<String> replaced = written.workloads().stream().map(WorkloadDefinition::kind).distinct()
-                .filter(kind -> asked.workloads().stream().noneMatch(other -> other.kind().equals(kind)))
+        Stream<String> replaced = written.workloads().stream()
+                .map(WorkloadDefinition::kind)
+                .distinct()
+                .filter(kind -> asked.workloads().stream()
+                        .noneMatch(other -> other.kind().equals(kind)))
                 .map(kind -> "an option has removed the workload " + kind);
-        put(facts, Provenance.LEFT_OUT, Stream.concat(replaced, butFaults(plan).stream().map(LeftOut::what)).toList());
+        put(
+                facts,
+                Provenance.LEFT_OUT,
+                Stream.concat(replaced, butFaults(plan).stream().map(LeftOut::what))
+                        .toList());
         List<String> lowered = new ArrayList<>();
         if (asked.rate() < written.rate()) {
             lowered.add("the rate is " + Rate.text(asked.rate()) + " instead of " + Rate.text(written.rate()));
@@ -92,7 +108,9 @@ public record LeftOut(String what, String remedy, boolean isExcusable) {
     }
 
     private static long commands(Scenario scenario) {
-        return scenario.faults().stream().filter(fault -> fault.kind() == FaultKind.COMMAND).count();
+        return scenario.faults().stream()
+                .filter(fault -> fault.kind() == FaultKind.COMMAND)
+                .count();
     }
 
     private static void put(ObjectNode facts, String name, List<String> clauses) {
@@ -103,14 +121,20 @@ public record LeftOut(String what, String remedy, boolean isExcusable) {
     private static LeftOut fault(FaultKind kind, Plan plan) {
         String reason = plan.skippedFaults().getOrDefault(kind.text(), "");
         boolean isMachines = reason.startsWith(Canary.FAILS);
-        boolean wouldPass = Place.of(plan.scenario().cluster()).isAttached() && !plan.scenario().allFaults().isEmpty();
-        return new LeftOut("the fault " + kind.text() + " " + reason,
+        boolean wouldPass = Place.of(plan.scenario().cluster()).isAttached()
+                && !plan.scenario().allFaults().isEmpty();
+        return new LeftOut(
+                "the fault " + kind.text() + " " + reason,
                 (isMachines ? "use another machine" : "remove it") + ", or give it optional: true",
                 !isMachines && !wouldPass);
     }
 
     private static Stream<FaultSpec> required(Scenario scenario) {
-        return Stream.concat(scenario.faults().stream(), scenario.episodes().stream()
-                .filter(episode -> !episode.optional()).flatMap(Episode::faults)).filter(fault -> !fault.optional());
+        return Stream.concat(
+                        scenario.faults().stream(),
+                        scenario.episodes().stream()
+                                .filter(episode -> !episode.optional())
+                                .flatMap(Episode::faults))
+                .filter(fault -> !fault.optional());
     }
 }

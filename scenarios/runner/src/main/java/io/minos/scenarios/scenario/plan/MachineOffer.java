@@ -29,11 +29,14 @@ public record MachineOffer(Optional<Hosts> hosts, boolean askHosts) implements O
         Optional<Canary.Failure> failure = Canary.failureOf(kind.definition());
         if (failure.isPresent()) {
             // Without a mount, a quota may still be filled, which the FullDiskOffer knows.
-            return kind.definition().uses(Mechanism.SMALL_DISKS) && failure.get().remediable() ? Optional.empty()
-                : failure.map(Lack::of);
+            return kind.definition().uses(Mechanism.SMALL_DISKS)
+                            && failure.get().remediable()
+                    ? Optional.empty()
+                    : failure.map(Lack::of);
         }
         boolean needsNameServer = hosts.isPresent() && kind.needs().contains(Capability.NAMES);
-        return kind.missing().or(() -> needsNameServer ? NameServer.missing() : Optional.empty())
+        return kind.missing()
+                .or(() -> needsNameServer ? NameServer.missing() : Optional.empty())
                 .flatMap(Lack::withRemedy);
     }
 

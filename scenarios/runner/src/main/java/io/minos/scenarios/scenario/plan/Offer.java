@@ -102,7 +102,8 @@ public interface Offer {
 
             @Override
             public List<String> notJudged() {
-                return Stream.concat(first.notJudged().stream(), other.notJudged().stream()).toList();
+                return Stream.concat(first.notJudged().stream(), other.notJudged().stream())
+                        .toList();
             }
 
             @Override

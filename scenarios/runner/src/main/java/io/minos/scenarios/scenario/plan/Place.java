@@ -16,8 +16,10 @@ public enum Place implements Offer {
     LOCAL {
         @Override
         public Optional<Lack> lacks(Capability capability) {
-            return EnumSet.of(Capability.PACKETS, Capability.ADDRESSES, Capability.NAMES).contains(capability)
-                    ? Lack.withRemedy("needs an address for each node: add --hosts namespaces") : Optional.empty();
+            return EnumSet.of(Capability.PACKETS, Capability.ADDRESSES, Capability.NAMES)
+                            .contains(capability)
+                    ? Lack.withRemedy("needs an address for each node: add --hosts namespaces")
+                    : Optional.empty();
         }
     },
 
@@ -30,17 +32,22 @@ public enum Place implements Offer {
         public Optional<Lack> lacks(Capability capability) {
             String remedy = ": remove hosts, or use --hosts namespaces";
             return switch (capability) {
-                case PROXIES -> Lack.withRemedy("needs Minos's proxies between the nodes, and other hosts reach each"
-                        + " other directly" + remedy);
-                case DISKS -> Lack.withRemedy("needs a file system that Minos has mounted, and on other hosts the"
-                        + " nodes use the host's own" + remedy);
-                case ADDRESSES -> Lack.withRemedy("needs addresses that Minos assigns, and other hosts have their own:"
-                        + " use --hosts namespaces");
-                case NAMES -> Lack.withRemedy("needs nodes that know each other by name, and other hosts know each"
-                        + " other by address: use --hosts namespaces, or --attach");
+                case PROXIES ->
+                    Lack.withRemedy("needs Minos's proxies between the nodes, and other hosts reach each"
+                            + " other directly" + remedy);
+                case DISKS ->
+                    Lack.withRemedy("needs a file system that Minos has mounted, and on other hosts the"
+                            + " nodes use the host's own" + remedy);
+                case ADDRESSES ->
+                    Lack.withRemedy("needs addresses that Minos assigns, and other hosts have their own:"
+                            + " use --hosts namespaces");
+                case NAMES ->
+                    Lack.withRemedy("needs nodes that know each other by name, and other hosts know each"
+                            + " other by address: use --hosts namespaces, or --attach");
                 case SPARE_NODE -> Lack.withRemedy("needs one more node, and each host has one already" + remedy);
-                case FAILPOINTS -> Lack.withRemedy("needs the failpoints' port, which listens only on each host's"
-                        + " loopback" + remedy);
+                case FAILPOINTS ->
+                    Lack.withRemedy(
+                            "needs the failpoints' port, which listens only on each host's" + " loopback" + remedy);
                 default -> Optional.empty();
             };
         }
@@ -53,9 +60,9 @@ public enum Place implements Offer {
             return switch (capability) {
                 case LINKS, PACKETS, NAMES, COMMANDS, LEADER, CLIENT_LINKS -> Optional.empty();
                 case PROXIES ->
-                        Lack.byNature("needs Minos's proxies, and the addresses of an existing cluster are fixed");
+                    Lack.byNature("needs Minos's proxies, and the addresses of an existing cluster are fixed");
                 case MEMBERS, OPERATORS, BACKUPS ->
-                        Lack.byNature("reaches beyond the run's own keys, and others use this cluster");
+                    Lack.byNature("reaches beyond the run's own keys, and others use this cluster");
                 default -> Lack.byNature("needs nodes that Minos has started");
             };
         }
@@ -65,20 +72,31 @@ public enum Place implements Offer {
     ATTACHED {
         @Override
         public Optional<Lack> lacks(Capability capability) {
-            return EnumSet.of(Capability.LINKS, Capability.PACKETS, Capability.NAMES).contains(capability)
+            return EnumSet.of(Capability.LINKS, Capability.PACKETS, Capability.NAMES)
+                            .contains(capability)
                     ? Lack.byNature("needs the members' packet filters, which --hosts would reach")
                     : ATTACHED_WITH_HOSTS.lacks(capability);
         }
     };
 
-    private static final Set<String> BEYOND_OWN_KEYS = Set.of(F.COMPACT, F.DEFRAGMENT, F.ALARMS, F.DISARM, F.LEASES,
-            F.MEMBER_LIST, F.MEMBER_ADD, F.MEMBER_REMOVE, F.MEMBER_PROMOTE);
+    private static final Set<String> BEYOND_OWN_KEYS = Set.of(
+            F.COMPACT,
+            F.DEFRAGMENT,
+            F.ALARMS,
+            F.DISARM,
+            F.LEASES,
+            F.MEMBER_LIST,
+            F.MEMBER_ADD,
+            F.MEMBER_REMOVE,
+            F.MEMBER_PROMOTE);
 
     public static Place of(Scenario.Cluster cluster) {
         if (cluster.target().endpoints().isPresent()) {
             return cluster.hosts().isPresent() ? ATTACHED_WITH_HOSTS : ATTACHED;
         }
-        return cluster.hosts().map(hosts -> hosts.areNamespaces() ? NAMESPACES : HOSTS).orElse(LOCAL);
+        return cluster.hosts()
+                .map(hosts -> hosts.areNamespaces() ? NAMESPACES : HOSTS)
+                .orElse(LOCAL);
     }
 
     /** Returns whether somebody else has started the nodes. */

@@ -66,9 +66,15 @@ import java.util.stream.Stream;
  * @param storeLimits a sentence for each limit of the store that has shaped the plan
  * @param repeatRate {@code failed} and {@code runs}, if the scenario's file says how often it failed before a fix
  */
-public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippedWorkloads,
-        Map<String, String> skippedFaults, Map<String, String> skippedChecks, boolean retargeted,
-        List<String> storeLimits, Map<String, Integer> repeatRate) {
+public record Plan(
+        Scenario asked,
+        Scenario scenario,
+        Map<String, String> skippedWorkloads,
+        Map<String, String> skippedFaults,
+        Map<String, String> skippedChecks,
+        boolean retargeted,
+        List<String> storeLimits,
+        Map<String, Integer> repeatRate) {
 
     /** What a cluster of one node allows. */
     public static final Offer SINGLE_NODE = new Offer() {
@@ -87,15 +93,25 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
     }
 
     /** Creates the plan for a scenario without a repeat rate. */
-    public Plan(Scenario asked, Scenario scenario, Map<String, String> skippedWorkloads,
-            Map<String, String> skippedFaults, Map<String, String> skippedChecks, boolean retargeted,
+    public Plan(
+            Scenario asked,
+            Scenario scenario,
+            Map<String, String> skippedWorkloads,
+            Map<String, String> skippedFaults,
+            Map<String, String> skippedChecks,
+            boolean retargeted,
             List<String> storeLimits) {
         this(asked, scenario, skippedWorkloads, skippedFaults, skippedChecks, retargeted, storeLimits, Map.of());
     }
 
     /** Creates the plan for a store without such limits. */
-    public Plan(Scenario asked, Scenario scenario, Map<String, String> skippedWorkloads,
-            Map<String, String> skippedFaults, Map<String, String> skippedChecks, boolean retargeted) {
+    public Plan(
+            Scenario asked,
+            Scenario scenario,
+            Map<String, String> skippedWorkloads,
+            Map<String, String> skippedFaults,
+            Map<String, String> skippedChecks,
+            boolean retargeted) {
         this(asked, scenario, skippedWorkloads, skippedFaults, skippedChecks, retargeted, List.of());
     }
 
@@ -106,13 +122,15 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
      * @throws ScenarioException if the run is refused
      */
     public static Plan of(Scenario asked, StoreProgram program, boolean askHosts) {
-        List<String> limits = new ArrayList<>(program.support().describe().stream().toList());
+        List<String> limits =
+                new ArrayList<>(program.support().describe().stream().toList());
         if (program instanceof ComposeProgram compose) {
             limits.addAll(compose.remarks());
         }
         boolean shrinks = program.isSingleNode() && asked.cluster().nodes() > 1;
         if (shrinks) {
-            limits.add("The store forms no cluster, so it runs on one node and not on " + asked.cluster().nodes() + ".");
+            limits.add("The store forms no cluster, so it runs on one node and not on "
+                    + asked.cluster().nodes() + ".");
         }
         List<Integer> stated = ScenarioFile.nodeCountsOfTarget(asked.cluster().target());
         if (!stated.isEmpty() && !stated.contains(asked.cluster().nodes())) {
@@ -121,12 +139,21 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
                     + asked.cluster().nodes() + ".");
         }
         Plan plan = forProgram(shrinks ? asked.onFirstNode() : asked, program, askHosts);
-        asked.shapes().map(Shapes::of).map(RunShapes.acceptedBy(program)::missingOf).filter(names -> !names.isEmpty())
+        asked.shapes()
+                .map(Shapes::of)
+                .map(RunShapes.acceptedBy(program)::missingOf)
+                .filter(names -> !names.isEmpty())
                 .ifPresent(names -> limits.add("Skipped shapes, which the store does not declare under accepts: "
                         + String.join(", ", names) + "."));
         limits.addAll(undocumentedLevel(plan.scenario, program));
-        return new Plan(asked, DetectedDamage.promisedOnly(plan.scenario, program, limits), plan.skippedWorkloads, plan.skippedFaults, plan.skippedChecks,
-                plan.retargeted, limits);
+        return new Plan(
+                asked,
+                DetectedDamage.promisedOnly(plan.scenario, program, limits),
+                plan.skippedWorkloads,
+                plan.skippedFaults,
+                plan.skippedChecks,
+                plan.retargeted,
+                limits);
     }
 
     private static Plan forProgram(Scenario asked, StoreProgram program, boolean askHosts) {
@@ -140,34 +167,45 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
         }
         Offer offer = offer(asked.name(), asked.cluster(), program, askHosts);
         int backends = program.backends(asked.cluster().nodes());
-        Scenario judged = withDocumentedPromises(asked, program).withMajorityFirst(asked.majorityFirst()
-                && asked.cluster().nodes() >= 3 && backends == 0 && !ClusterShape.of(program).clientRouting()
-                && !ProgramProfile.of(program.profile()).needsAllNodes());
+        Scenario judged = withDocumentedPromises(asked, program)
+                .withMajorityFirst(asked.majorityFirst()
+                        && asked.cluster().nodes() >= 3
+                        && backends == 0
+                        && !ClusterShape.of(program).clientRouting()
+                        && !ProgramProfile.of(program.profile()).needsAllNodes());
         Duration election = program.electionTimeout(asked.cluster().flags()).orElse(StormTable.USUAL_ELECTION);
-        judged = judged.withFaults(judged.faults().stream().map(fault -> StormTable.fitted(fault, election)).toList());
+        judged = judged.withFaults(judged.faults().stream()
+                .map(fault -> StormTable.fitted(fault, election))
+                .toList());
         boolean stateless = ClusterShape.of(program).isStateless();
         Plan plan = asked.cluster().nodes() + backends > 1
-                ? of(BackendFaults.fitted(judged, backends, stateless), offer) : of(judged, SINGLE_NODE.and(offer));
+                ? of(BackendFaults.fitted(judged, backends, stateless), offer)
+                : of(judged, SINGLE_NODE.and(offer));
         new TargetNeeds(asked.cluster().nodes(), backends, stateless).require(plan.scenario);
         return plan;
     }
 
     private static Scenario withDocumentedPromises(Scenario asked, StoreProgram program) {
         if (asked.promises().stated() && program instanceof SimpleStore<?> store) {
-            return asked.withPromises(store.judgedBy(asked.promises(), asked.cluster().flags()));
+            return asked.withPromises(
+                    store.judgedBy(asked.promises(), asked.cluster().flags()));
         }
-        return asked.promises().stated() || !ProgramProfile.of(program.profile()).isDocumentedByDefault() ? asked
+        return asked.promises().stated()
+                        || !ProgramProfile.of(program.profile()).isDocumentedByDefault()
+                ? asked
                 : asked.withPromises(program.documentedPromises(asked.cluster().flags()));
     }
 
     /** Promises that omit the isolation level mean the strongest, which their author may not have intended. */
     private static List<String> undocumentedLevel(Scenario judged, StoreProgram program) {
         ConsistencyModel level = judged.promises().isolation();
-        return Stream.of(program).filter(store -> ProgramProfile.of(store.profile()).isDocumentedByDefault())
+        return Stream.of(program)
+                .filter(store -> ProgramProfile.of(store.profile()).isDocumentedByDefault())
                 .map(store -> store.documentedPromises(judged.cluster().flags()).isolation())
                 .filter(documented -> documented != level)
-                .map(documented -> "By the scenario's promises, transactions must be " + level + "; the store documents "
-                        + documented + " for these settings.").toList();
+                .map(documented -> "By the scenario's promises, transactions must be " + level
+                        + "; the store documents " + documented + " for these settings.")
+                .toList();
     }
 
     private static void requireConnections(Scenario asked, StoreProgram program) {
@@ -204,8 +242,10 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
                 throw new ScenarioException(name + ": hosts: namespaces " + missing);
             });
         }
-        return offerOfStoreAndPlace(cluster, program).and(new MachineOffer(cluster.hosts(), askHosts))
-                .and(new FullDiskOffer(program.hasQuota(), Canary.SMALL_DISKS::passes)).and(AsyncIoOffer.of(program));
+        return offerOfStoreAndPlace(cluster, program)
+                .and(new MachineOffer(cluster.hosts(), askHosts))
+                .and(new FullDiskOffer(program.hasQuota(), Canary.SMALL_DISKS::passes))
+                .and(AsyncIoOffer.of(program));
     }
 
     /** Returns what the store and the place would offer on a machine that lacks nothing. */
@@ -236,15 +276,22 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
         if (asked.workloads(WatchWorkload.class).anyMatch(WatchWorkload::negative)) {
             withheld.add("Skipped: watches from negative revisions, which " + SkippedParts.WITHHELD + ".");
         }
-        return new Plan(plan.asked, plan.scenario, plan.skippedWorkloads, plan.skippedFaults, plan.skippedChecks,
-                plan.retargeted, withheld);
+        return new Plan(
+                plan.asked,
+                plan.scenario,
+                plan.skippedWorkloads,
+                plan.skippedFaults,
+                plan.skippedChecks,
+                plan.retargeted,
+                withheld);
     }
 
     /** Plans a run on an existing cluster of an {@link io.minos.scenarios.store.AttachableStore}. */
     public static Plan of(Scenario asked, Endpoints existing, StoreProgram store, boolean askHosts) {
         requireConnections(asked, store);
         boolean isConfined = !existing.client().isEmpty();
-        Optional<String> missing = store instanceof RunKeys.Confinable own ? own.missingForTearDown()
+        Optional<String> missing = store instanceof RunKeys.Confinable own
+                ? own.missingForTearDown()
                 : Optional.of("a file with an adapter and without Compose, or a class that extends SimpleStore");
         if (isConfined && missing.isPresent()) {
             throw new ScenarioException(asked.name() + ": a run must remove its data from an existing cluster, so "
@@ -261,14 +308,22 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
 
             @Override
             public Optional<Lack> lacks(Capability capability) {
-                return Set.of(Capability.LINKS, Capability.PACKETS, Capability.NAMES).contains(capability)
+                return Set.of(Capability.LINKS, Capability.PACKETS, Capability.NAMES)
+                                .contains(capability)
                         ? Lack.byNature("needs the members' peer addresses, which the store does not report")
                         : Optional.empty();
             }
         };
-        Plan plan = ofExisting(withDocumentedPromises(asked, store), existing, withoutPeers.and(StoreOffer.of(store)), askHosts);
-        return new Plan(plan.asked, plan.scenario, plan.skippedWorkloads, plan.skippedFaults, plan.skippedChecks,
-                plan.retargeted, undocumentedLevel(plan.scenario, store));
+        Plan plan = ofExisting(
+                withDocumentedPromises(asked, store), existing, withoutPeers.and(StoreOffer.of(store)), askHosts);
+        return new Plan(
+                plan.asked,
+                plan.scenario,
+                plan.skippedWorkloads,
+                plan.skippedFaults,
+                plan.skippedChecks,
+                plan.retargeted,
+                undocumentedLevel(plan.scenario, store));
     }
 
     private static Plan ofExisting(Scenario asked, Endpoints existing, Offer store, boolean askHosts) {
@@ -276,7 +331,8 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
             throw new ScenarioException(asked.name() + ": known bugs can be avoided only on nodes that Minos starts,"
                     + " whose version it knows beforehand; turn their triggers off in the scenario");
         }
-        if (TestCommandsWorkload.in(asked.workloads()).stream().flatMap(own -> own.environment().values().stream())
+        if (TestCommandsWorkload.in(asked.workloads()).stream()
+                .flatMap(own -> own.environment().values().stream())
                 .anyMatch(value -> Placeholders.has(value, "data"))) {
             throw new ScenarioException(asked.name() + ": test commands cannot have {data} on an existing cluster");
         }
@@ -285,8 +341,11 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
                     + " give an existing one https:// URLs and --cacert");
         }
         Scenario adapted = existing.adapt(asked);
-        return of(adapted, store.and(Place.of(adapted.cluster())).and(offerOfUrls(existing))
-                .and(new MachineOffer(adapted.cluster().hosts(), askHosts)));
+        return of(
+                adapted,
+                store.and(Place.of(adapted.cluster()))
+                        .and(offerOfUrls(existing))
+                        .and(new MachineOffer(adapted.cluster().hosts(), askHosts)));
     }
 
     /** A proxy has another address than the node, which neither a certificate nor a store's own URL allows. */
@@ -295,7 +354,8 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
             @Override
             public Optional<Lack> lacks(Capability capability) {
                 return capability != Capability.CLIENT_LINKS
-                        || existing.urls().stream().allMatch(url -> "http".equals(url.getScheme())) ? Optional.empty()
+                                || existing.urls().stream().allMatch(url -> "http".equals(url.getScheme()))
+                        ? Optional.empty()
                         : Lack.byNature("needs a proxy in front of each node, which an existing cluster can have only"
                                 + " at an http:// URL or at HOST:PORT");
             }
@@ -311,26 +371,34 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
         Map<String, String> workloads = SkippedParts.unsupportedWorkloads(asked, offer);
         Map<String, String> faults = SkippedParts.impossibleFaults(asked, offer);
         Scenario possible = EpisodeNeeds.without(faults.keySet(), asked)
-                .withFaults(asked.faults().stream().filter(fault -> !faults.containsKey(fault.kind().text())).toList());
-        var conditions = new WorkloadDefinition.Conditions(offer::supports, Place.of(asked.cluster()).isAttached(),
-                changesMembers(possible));
+                .withFaults(asked.faults().stream()
+                        .filter(fault -> !faults.containsKey(fault.kind().text()))
+                        .toList());
+        var conditions = new WorkloadDefinition.Conditions(
+                offer::supports, Place.of(asked.cluster()).isAttached(), changesMembers(possible));
         Scenario supported = possible.with(asked.workloads().stream()
                 .filter(workload -> !workloads.containsKey(workload.kind()))
-                .map(workload -> workload.fittedTo(conditions)).toList());
+                .map(workload -> workload.fittedTo(conditions))
+                .toList());
         Scenario left = supported;
         left.allFaults().forEach(fault -> FaultNeeds.requireInputs(asked.name(), fault, offer));
         left.allFaults().forEach(fault -> FaultNeeds.requireContainers(asked, fault));
-        left.allFaults().forEach(fault -> FaultNeeds.requireGroup(asked, fault, asked.cluster().nodes()));
-        if (Place.of(asked.cluster()) == Place.ATTACHED && left.faults().stream().anyMatch(FaultSpec::runsOnHost)) {
-            throw new ScenarioException(asked.name() + ": a command with where: host needs the members' hosts:"
-                    + " add --hosts");
+        left.allFaults()
+                .forEach(fault ->
+                        FaultNeeds.requireGroup(asked, fault, asked.cluster().nodes()));
+        if (Place.of(asked.cluster()) == Place.ATTACHED
+                && left.faults().stream().anyMatch(FaultSpec::runsOnHost)) {
+            throw new ScenarioException(
+                    asked.name() + ": a command with where: host needs the members' hosts:" + " add --hosts");
         }
         if (asked.avoidKnownBugs()) {
-            Map<String, String> triggers = offer.knownBugs().map(bugs -> bugs.in(supported)).orElse(Map.of());
+            Map<String, String> triggers =
+                    offer.knownBugs().map(bugs -> bugs.in(supported)).orElse(Map.of());
             workloads.putAll(triggers);
             left = KnownBugTriggers.without(left, triggers.keySet());
         }
-        if (offer.lacks(Capability.PROCESSES).isPresent() || asked.cluster().isMaelstrom()
+        if (offer.lacks(Capability.PROCESSES).isPresent()
+                || asked.cluster().isMaelstrom()
                 || TestCommandsWorkload.in(left.workloads()).isPresent()) {
             left = left.withLeaks(false).withMajorityFirst(false);
         }
@@ -352,25 +420,30 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
 
     /** Returns why this scenario can only start from an empty store. */
     public static Optional<String> whyNotAged(Scenario scenario, Offer offer) {
-        if (scenario.cluster().isMaelstrom() || !offer.hasRealClients() || Place.of(scenario.cluster()).isAttached()) {
+        if (scenario.cluster().isMaelstrom()
+                || !offer.hasRealClients()
+                || Place.of(scenario.cluster()).isAttached()) {
             return Optional.of("needs servers that Minos starts");
         } else if (TestCommandsWorkload.in(scenario.workloads()).isPresent()) {
             return Optional.of("would write keys that test commands do not expect");
         }
-        return Stream.of(F.READ, F.WRITE, F.FINAL_READ).allMatch(offer::supports) ? Optional.empty()
+        return Stream.of(F.READ, F.WRITE, F.FINAL_READ).allMatch(offer::supports)
+                ? Optional.empty()
                 : Optional.of("needs reads and writes of plain keys");
     }
 
     /** Returns whether the fault writes or compacts keys, which test commands that model the store cannot explain. */
     public static boolean changesKeys(FaultKind kind) {
-        return List.of(FaultKind.DISK_FULL, FaultKind.READ_ONLY_DISK, FaultKind.COMPACT).contains(kind)
+        return List.of(FaultKind.DISK_FULL, FaultKind.READ_ONLY_DISK, FaultKind.COMPACT)
+                        .contains(kind)
                 || kind.definition().has(FaultTrait.DAMAGES_FILES);
     }
 
     /** Returns whether a fault changes or counts the members, which a workload's learner would disturb. */
     private static boolean changesMembers(Scenario scenario) {
-        return scenario.faultKinds().stream().anyMatch(kind -> kind.definition()
-                .has(FaultTrait.CHANGES_MEMBERS, FaultTrait.DAMAGES_FILES, FaultTrait.CHANGES_VERSION));
+        return scenario.faultKinds().stream()
+                .anyMatch(kind -> kind.definition()
+                        .has(FaultTrait.CHANGES_MEMBERS, FaultTrait.DAMAGES_FILES, FaultTrait.CHANGES_VERSION));
     }
 
     /** Returns a sentence for each thing that the verdict will leave open: skipped checks, and uncovered faults. */
@@ -384,9 +457,13 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
         if (!skippedChecks.isEmpty()) {
             sentences.add("Skipped checks: " + SkippedParts.grouped(skippedChecks) + ".");
         }
-        List<String> uncovered = scenario.allFaults().stream().sorted(Comparator.comparing(FaultSpec::kind))
-                .flatMap(fault -> fault.kindsToCover().stream()).map(FaultKind::text).distinct()
-                .filter(kind -> !scenario.promises().covers(kind)).toList();
+        List<String> uncovered = scenario.allFaults().stream()
+                .sorted(Comparator.comparing(FaultSpec::kind))
+                .flatMap(fault -> fault.kindsToCover().stream())
+                .map(FaultKind::text)
+                .distinct()
+                .filter(kind -> !scenario.promises().covers(kind))
+                .toList();
         if (!uncovered.isEmpty()) {
             sentences.add("The store's guarantees do not cover " + String.join(", ", uncovered) + ".");
         }
@@ -403,21 +480,28 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
             sentences.add("Skipped faults: " + SkippedParts.grouped(skippedFaults) + "."
                     + (scenario.allFaults().isEmpty() ? " No fault is left, so the run cannot be VALID." : ""));
         }
-        asked.episodes().stream().filter(one -> one.faults().anyMatch(fault -> skippedFaults.containsKey(fault.kind().text())))
+        asked.episodes().stream()
+                .filter(one -> one.faults()
+                        .anyMatch(
+                                fault -> skippedFaults.containsKey(fault.kind().text())))
                 .forEach(episode -> sentences.add("Skipped episode: " + episode.name() + "."));
         for (WorkloadDefinition fitted : scenario.workloads()) {
-            asked.workloads().stream().filter(fitted.getClass()::isInstance)
+            asked.workloads().stream()
+                    .filter(fitted.getClass()::isInstance)
                     .forEach(workload -> workload.differenceTo(fitted).ifPresent(sentences::add));
         }
         if (TestCommandsWorkload.in(scenario.workloads()).isPresent()) {
-            scenario.faultKinds().stream().filter(Plan::changesKeys).forEach(kind -> sentences.add("The fault "
-                    + kind.text() + " may change keys, so test commands that model the whole store may fail wrongly."));
+            scenario.faultKinds().stream()
+                    .filter(Plan::changesKeys)
+                    .forEach(kind -> sentences.add("The fault " + kind.text()
+                            + " may change keys, so test commands that model the whole store may fail wrongly."));
         }
         if (asked.majorityFirst() && !scenario.majorityFirst()) {
             sentences.add("All faults are healed together: majority-first needs Minos's own clients, and three or more"
                     + " servers that Minos starts and of which any majority serves.");
         }
-        SweepNeeds.unmetBy(scenario).filter(any -> !asked.sweep().isZero())
+        SweepNeeds.unmetBy(scenario)
+                .filter(any -> !asked.sweep().isZero())
                 .ifPresent(reason -> sentences.add("No crash state is tried: a sweep " + reason + "."));
         if (asked.aged() && !scenario.aged()) {
             sentences.add("The store is not aged: that needs plain keys, servers that Minos starts, and no test"
@@ -434,7 +518,9 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
 
     /** Adds the differences to the facts of a run, from which every report takes them. */
     public void describeIn(ObjectNode facts) {
-        skippedWorkloads.keySet().forEach(kind -> facts.withArray("workloadsLeftOut").add(kind));
+        skippedWorkloads
+                .keySet()
+                .forEach(kind -> facts.withArray("workloadsLeftOut").add(kind));
         if (!skippedFaults.isEmpty()) {
             facts.put(Provenance.SKIPPED_FAULTS, String.join(", ", skippedFaults.keySet()));
             skippedFaults.forEach(facts.putObject(Provenance.SKIP_REASONS)::put);
@@ -450,14 +536,28 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
 
     /** Returns the same for a scenario that failed so often before a fix. */
     public Plan withRepeatRate(int failed, int runs) {
-        return new Plan(asked, scenario, skippedWorkloads, skippedFaults, skippedChecks, retargeted, storeLimits,
+        return new Plan(
+                asked,
+                scenario,
+                skippedWorkloads,
+                skippedFaults,
+                skippedChecks,
+                retargeted,
+                storeLimits,
                 Map.of("failed", failed, "runs", runs));
     }
 
     /** Returns the same without an aged store. */
     public Plan onEmptyStore() {
-        return new Plan(asked.withAged(false), scenario.withAged(false), skippedWorkloads, skippedFaults, skippedChecks,
-                retargeted, storeLimits, repeatRate);
+        return new Plan(
+                asked.withAged(false),
+                scenario.withAged(false),
+                skippedWorkloads,
+                skippedFaults,
+                skippedChecks,
+                retargeted,
+                storeLimits,
+                repeatRate);
     }
 
     /** Returns whether a recovery sweep can continue a run with this workload. */

@@ -22,7 +22,10 @@ public final class StoreOffer implements Offer {
     /** If the store declares any, they alone decide what operators can do. */
     private final Set<OperatorAction> actions;
 
-    private StoreOffer(Set<Capability> capabilities, Predicate<String> operations, Optional<StoreProgram> installed,
+    private StoreOffer(
+            Set<Capability> capabilities,
+            Predicate<String> operations,
+            Optional<StoreProgram> installed,
             Set<OperatorAction> actions) {
         this.capabilities = capabilities;
         this.operations = operations;
@@ -31,13 +34,16 @@ public final class StoreOffer implements Offer {
     }
 
     public static StoreOffer of(StoreProgram program) {
-        return new StoreOffer(program.capabilities(), program::answers, Optional.of(program),
-                ReplicatedProgram.actionsOf(program));
+        return new StoreOffer(
+                program.capabilities(), program::answers, Optional.of(program), ReplicatedProgram.actionsOf(program));
     }
 
     /** Returns what the store allows once it is installed with all its tools. */
     public static Offer declaredBy(StoreKind kind) {
-        Offer offer = new StoreOffer(kind.capabilitiesOnceInstalled(), kind::wouldAnswer, Optional.empty(),
+        Offer offer = new StoreOffer(
+                kind.capabilitiesOnceInstalled(),
+                kind::wouldAnswer,
+                Optional.empty(),
                 kind.operatorActionsOnceInstalled());
         return kind.wouldBeSingleNode() ? Plan.SINGLE_NODE.and(offer) : offer;
     }
@@ -66,20 +72,25 @@ public final class StoreOffer implements Offer {
         if (capability == Capability.CLOCKS) {
             return Optional.empty(); // A clock fault also has evidence if the store reports no clock.
         } else if (capability == Capability.DECLARED_ACTIONS) {
-            return !actions.isEmpty() || (installed.isEmpty() && capabilities.contains(capability)) ? Optional.empty()
+            return !actions.isEmpty() || (installed.isEmpty() && capabilities.contains(capability))
+                    ? Optional.empty()
                     : Lack.byNature("needs an operator action that the store does not declare");
         } else if (capability == Capability.DOWNGRADES && !capabilities.contains(capability)) {
             return Lack.byNature("needs a request that prepares a downgrade, which the store does not have");
         } else if (capability == Capability.STANDBYS) {
-            boolean promotes = installed.isEmpty() && actions.isEmpty() ? capabilities.contains(capability)
+            boolean promotes = installed.isEmpty() && actions.isEmpty()
+                    ? capabilities.contains(capability)
                     : actions.contains(OperatorAction.PROMOTE) && !actions.contains(OperatorAction.ADD_LEARNER);
-            return promotes ? Optional.empty()
+            return promotes
+                    ? Optional.empty()
                     : Lack.byNature("needs an operator action that promotes a standby, which the store does not have");
         } else if (!actions.isEmpty() && (capability == Capability.MEMBERS || capability == Capability.OPERATORS)) {
             return capability == Capability.OPERATORS || actions.contains(OperatorAction.REMOVE_MEMBER)
-                    ? Optional.empty() : undeclared(OperatorAction.REMOVE_MEMBER);
+                    ? Optional.empty()
+                    : undeclared(OperatorAction.REMOVE_MEMBER);
         }
-        boolean hidesLeader = capability == Capability.LEADER && !installed.map(StoreProgram::tellsLeader).orElse(true);
+        boolean hidesLeader = capability == Capability.LEADER
+                && !installed.map(StoreProgram::tellsLeader).orElse(true);
         if (hidesLeader || (Capability.ofStores().contains(capability) && !capabilities.contains(capability))) {
             return Lack.byNature("needs " + StoreRequirements.of(capability) + ", which the store does not have");
         }
@@ -93,12 +104,14 @@ public final class StoreOffer implements Offer {
 
     @Override
     public boolean reveals(Moment trigger) {
-        Optional<Moment.Work> work = trigger instanceof Moment.During during ? Optional.of(during.work())
+        Optional<Moment.Work> work = trigger instanceof Moment.During during
+                ? Optional.of(during.work())
                 : trigger instanceof Moment.After after ? Optional.of(after.work()) : Optional.empty();
         if (work.isPresent() && !actions.isEmpty()) {
             return actions.stream().anyMatch(action -> action.work() == work.get());
         }
-        return trigger instanceof Moment.Recovered || installed.map(program -> program.tells(trigger)).orElse(true);
+        return trigger instanceof Moment.Recovered
+                || installed.map(program -> program.tells(trigger)).orElse(true);
     }
 
     @Override

@@ -24,15 +24,18 @@ final class SweepNeeds {
         if (workload instanceof BallastWorkload || workload instanceof VanishingWorkload) {
             return true;
         }
-        return workload.share() > 0 && workload.leases().isZero()
+        return workload.share() > 0
+                && workload.leases().isZero()
                 && !(workload instanceof EtcdWorkload)
                 && !(workload instanceof TestCommandsWorkload);
     }
 
     /** Every state is started with the same members and programs, on files that only the nodes have changed. */
     private static boolean allow(FaultKind kind) {
-        return !kind.needsData() && !kind.definition().has(FaultTrait.CHANGES_VERSION)
-                && Collections.disjoint(kind.needs(), List.of(Capability.MEMBERS, Capability.STANDBYS, Capability.COMMANDS));
+        return !kind.needsData()
+                && !kind.definition().has(FaultTrait.CHANGES_VERSION)
+                && Collections.disjoint(
+                        kind.needs(), List.of(Capability.MEMBERS, Capability.STANDBYS, Capability.COMMANDS));
     }
 
     /** Returns why the scenario cannot be swept even on a machine that has all it takes. */
@@ -42,13 +45,18 @@ final class SweepNeeds {
         }
         return Stream.concat(
                         scenario.workloads().stream().filter(one -> !allow(one)).map(one -> "workload " + one.kind()),
-                        scenario.faultKinds().stream().filter(one -> !allow(one)).map(one -> "fault " + one.text()))
-                .findFirst().map(part -> "cannot continue a run with the " + part);
+                        scenario.faultKinds().stream()
+                                .filter(one -> !allow(one))
+                                .map(one -> "fault " + one.text()))
+                .findFirst()
+                .map(part -> "cannot continue a run with the " + part);
     }
 
     /** Returns what the place or the machine lacks. */
     static Optional<String> missing(Offer offer) {
-        return offer.lacks(Capability.DISKS).or(offer::lacksSweeps).map(Lack::reason)
+        return offer.lacks(Capability.DISKS)
+                .or(offer::lacksSweeps)
+                .map(Lack::reason)
                 .or(() -> Canary.RECORDER.failure().map(Canary.Failure::reason));
     }
 }

@@ -44,8 +44,10 @@ final class TargetNeeds {
             return fault;
         }
         Target node = episode.node();
-        return fault.withTarget(node.named().findAny().isPresent() ? node
-                : node.needsLeader() ? new Target.Leader() : new Target.Any());
+        return fault.withTarget(
+                node.named().findAny().isPresent()
+                        ? node
+                        : node.needsLeader() ? new Target.Leader() : new Target.Any());
     }
 
     /** @param mayMiss whether only a wrong name is a mistake, because the fault is written for clusters of any shape */
@@ -70,7 +72,8 @@ final class TargetNeeds {
     private void requireNode(String name, String node) {
         if (Backends.includes(node) && !backends.contains(node)) {
             throw new ScenarioException(name + ": a fault names " + node + ", and the cluster has "
-                    + (backends.isEmpty() ? "no backends; its nodes are n1, n2 and so on"
+                    + (backends.isEmpty()
+                            ? "no backends; its nodes are n1, n2 and so on"
                             : "the backends " + String.join(", ", backends)));
         } else if (!names.contains(node) && names.size() == 1) { // The plan has shrunk a store that forms no cluster.
             throw new ScenarioException(name + ": a fault names " + node + ", and this store runs only on n1");
@@ -84,23 +87,29 @@ final class TargetNeeds {
     private Optional<String> whyUnreachable(FaultSpec fault, Target target) {
         if (fault.kind().needsClients()) {
             Optional<String> backend = onlyBackendsKeepData && target instanceof Target.Leader
-                    ? Optional.of("the leader") : target.named().filter(backends::contains).findFirst();
+                    ? Optional.of("the leader")
+                    : target.named().filter(backends::contains).findFirst();
             return backend.map(node -> node + ", which is a backend and has no clients; aim it at a node such as n1,"
                     + " or hit the backend's links with partition-one-way or latency");
         } else if (fault.kind().needsData() && onlyBackendsKeepData) {
             if (target instanceof Target.Follower && backends.size() == 1) {
                 return Optional.of("a follower, because only b1 keeps data; aim it at b1");
             }
-            return target.named().filter(node -> !backends.contains(node)).findFirst()
+            return target.named()
+                    .filter(node -> !backends.contains(node))
+                    .findFirst()
                     .map(node -> node + ", which keeps no data; aim it at a backend such as b1");
-        } else if (fault.kind().isBetweenNodes() && meansAll(target) && fault.ways(names, names).isEmpty()) {
+        } else if (fault.kind().isBetweenNodes()
+                && meansAll(target)
+                && fault.ways(names, names).isEmpty()) {
             return Optional.of("all nodes at once, because no other side is left; aim it at fewer nodes");
         }
         return Optional.empty();
     }
 
     private boolean meansAll(Target target) {
-        return target.group().isPresent() ? backends.isEmpty() && target.nodesMax(names.size()) == names.size()
+        return target.group().isPresent()
+                ? backends.isEmpty() && target.nodesMax(names.size()) == names.size()
                 : target instanceof Target.All || target.named().toList().containsAll(names);
     }
 }

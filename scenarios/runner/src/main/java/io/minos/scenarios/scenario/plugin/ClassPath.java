@@ -51,14 +51,18 @@ public final class ClassPath implements AutoCloseable {
         if (context instanceof ContextLoader loader) {
             return loader.places.isEmpty() ? null : loader.places;
         }
-        return !hasUsersClasses(scenario.get()) ? null
+        return !hasUsersClasses(scenario.get())
+                ? null
                 : ClassPaths.of(context).stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
     }
 
     /** Returns the places of {@link #option} as absolute paths, which mean the same in any working directory. */
     public static List<String> absolute(Scenario scenario) {
-        return Stream.ofNullable(option(() -> scenario)).flatMap(places -> Stream.of(places.split(File.pathSeparator)))
-                .filter(place -> !place.isEmpty()).map(place -> Path.of(place).toAbsolutePath().toString()).toList();
+        return Stream.ofNullable(option(() -> scenario))
+                .flatMap(places -> Stream.of(places.split(File.pathSeparator)))
+                .filter(place -> !place.isEmpty())
+                .map(place -> Path.of(place).toAbsolutePath().toString())
+                .toList();
     }
 
     /**
@@ -67,14 +71,17 @@ public final class ClassPath implements AutoCloseable {
      */
     public static String storedIn(Map<String, Object> run) {
         List<?> places = run.get(Provenance.CLASS_PATH) instanceof List<?> stored ? stored : List.of();
-        return places.stream().map(String::valueOf).filter(place -> new File(place.replaceFirst("/\\*$", "")).canRead())
+        return places.stream()
+                .map(String::valueOf)
+                .filter(place -> new File(place.replaceFirst("/\\*$", "")).canRead())
                 .collect(Collectors.joining(File.pathSeparator));
     }
 
     private static boolean hasUsersClasses(Scenario scenario) {
         boolean namesClass = scenario.cluster().target().isClass();
-        return namesClass || Stream.concat(Stores.all().stream(), scenario.workloads().stream())
-                .anyMatch(part -> !part.getClass().getName().startsWith("io.minos."));
+        return namesClass
+                || Stream.concat(Stores.all().stream(), scenario.workloads().stream())
+                        .anyMatch(part -> !part.getClass().getName().startsWith("io.minos."));
     }
 
     private static Stream<URL> urls(String place) {
@@ -83,10 +90,11 @@ public final class ClassPath implements AutoCloseable {
         if (isWildcard && Files.notExists(path)) {
             return Stream.empty(); // Maven makes no directory for a project without libraries.
         } else if (!Files.isReadable(path) || (isWildcard && !Files.isDirectory(path))) {
-            throw new ScenarioException("--classpath " + place + ": there is no such jar or directory, or it cannot be read");
+            throw new ScenarioException(
+                    "--classpath " + place + ": there is no such jar or directory, or it cannot be read");
         }
-        try (Stream<Path> files = isWildcard ? Files.list(path).filter(file -> file.toString().endsWith(".jar"))
-                : Stream.of(path)) {
+        try (Stream<Path> files =
+                isWildcard ? Files.list(path).filter(file -> file.toString().endsWith(".jar")) : Stream.of(path)) {
             List<URL> urls = new ArrayList<>();
             for (Path file : files.sorted().toList()) {
                 urls.add(file.toUri().toURL());
@@ -113,8 +121,12 @@ public final class ClassPath implements AutoCloseable {
         ContextLoader(String places, ClassLoader minos) {
             super(minos);
             this.places = places;
-            users = new UserClassLoader(Stream.of(places.split(File.pathSeparator)).filter(place -> !place.isEmpty())
-                    .flatMap(ClassPath::urls).toArray(URL[]::new), minos);
+            users = new UserClassLoader(
+                    Stream.of(places.split(File.pathSeparator))
+                            .filter(place -> !place.isEmpty())
+                            .flatMap(ClassPath::urls)
+                            .toArray(URL[]::new),
+                    minos);
         }
 
         @Override
@@ -130,9 +142,13 @@ public final class ClassPath implements AutoCloseable {
         /** The user's providers for a library that Minos has too would implement another copy of its interface. */
         @Override
         protected Enumeration<URL> findResources(String name) throws IOException {
-            String type = name.startsWith(SERVICES) ? name.substring(SERVICES.length()).replace('.', '/') + ".class" : "";
-            boolean isDuplicate = !type.isEmpty() && !type.startsWith("io/minos/")
-                    && getParent().getResource(type) != null && users.findResource(type) != null;
+            String type = name.startsWith(SERVICES)
+                    ? name.substring(SERVICES.length()).replace('.', '/') + ".class"
+                    : "";
+            boolean isDuplicate = !type.isEmpty()
+                    && !type.startsWith("io/minos/")
+                    && getParent().getResource(type) != null
+                    && users.findResource(type) != null;
             return isDuplicate ? Collections.emptyEnumeration() : users.findResources(name);
         }
     }

@@ -36,7 +36,8 @@ final class UserClassLoader extends URLClassLoader {
         if (findResource(resource) == null) {
             return false; // Looking further would open most of Minos's jars.
         }
-        try (InputStream own = getResourceAsStream(resource); InputStream other = minos.getResourceAsStream(resource)) {
+        try (InputStream own = getResourceAsStream(resource);
+                InputStream other = minos.getResourceAsStream(resource)) {
             return own != null && other != null && Arrays.equals(own.readAllBytes(), other.readAllBytes());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -44,7 +45,8 @@ final class UserClassLoader extends URLClassLoader {
     }
 
     private boolean isShared(String type) {
-        return type.startsWith("io.minos.") || type.startsWith("com.fasterxml.jackson.")
+        return type.startsWith("io.minos.")
+                || type.startsWith("com.fasterxml.jackson.")
                 || (sharesProtobuf && type.startsWith("com.google.protobuf."));
     }
 

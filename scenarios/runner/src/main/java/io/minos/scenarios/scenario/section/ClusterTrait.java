@@ -4,7 +4,9 @@ import io.minos.format.Key;
 
 /** How a cluster differs from one of equal servers. Each is a key of {@code cluster} that is false by default. */
 public enum ClusterTrait {
-    STATELESS, CLIENT_ROUTING, EMBEDDED;
+    STATELESS,
+    CLIENT_ROUTING,
+    EMBEDDED;
 
     public Key<Boolean> key() {
         return switch (this) {

@@ -17,8 +17,7 @@ import java.util.stream.Collectors;
  * Whatever keeps a run's target therefore also keeps the configuration of its store.
  */
 public record ConfiguredFile(String file, Map<String, String> values) {
-    private static final Pattern ASSIGNMENT =
-            Pattern.compile(ScenarioParameters.NAME + "=([^%]++|%\\p{XDigit}{2})*+");
+    private static final Pattern ASSIGNMENT = Pattern.compile(ScenarioParameters.NAME + "=([^%]++|%\\p{XDigit}{2})*+");
 
     public ConfiguredFile {
         values = Collections.unmodifiableMap(new TreeMap<>(values));
@@ -31,9 +30,14 @@ public record ConfiguredFile(String file, Map<String, String> values) {
         if (mark < 0 || !assignments.stream().allMatch(ASSIGNMENT.asMatchPredicate()) || new File(text).exists()) {
             return new ConfiguredFile(text, Map.of());
         }
-        return new ConfiguredFile(text.substring(0, mark), assignments.stream().map(each -> each.split("=", 2))
-                .collect(Collectors.toMap(each -> each[0], each -> URLDecoder.decode(each[1], StandardCharsets.UTF_8),
-                        (earlier, later) -> later)));
+        return new ConfiguredFile(
+                text.substring(0, mark),
+                assignments.stream()
+                        .map(each -> each.split("=", 2))
+                        .collect(Collectors.toMap(
+                                each -> each[0],
+                                each -> URLDecoder.decode(each[1], StandardCharsets.UTF_8),
+                                (earlier, later) -> later)));
     }
 
     public Path path() {
@@ -42,8 +46,11 @@ public record ConfiguredFile(String file, Map<String, String> values) {
 
     /** Returns what follows the file in a target; the empty string if there are no values. */
     public String query() {
-        return values.isEmpty() ? "" : values.entrySet().stream()
-                .map(value -> value.getKey() + "=" + URLEncoder.encode(value.getValue(), StandardCharsets.UTF_8))
-                .collect(Collectors.joining("&", "?", ""));
+        return values.isEmpty()
+                ? ""
+                : values.entrySet().stream()
+                        .map(value ->
+                                value.getKey() + "=" + URLEncoder.encode(value.getValue(), StandardCharsets.UTF_8))
+                        .collect(Collectors.joining("&", "?", ""));
     }
 }

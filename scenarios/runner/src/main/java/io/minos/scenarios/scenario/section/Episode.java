@@ -20,6 +20,7 @@ public record Episode(String name, Target node, List<EpisodeStep> steps, boolean
     public static final Target NODE = Target.parse("node");
     /** One other node: the leader of the episode's beginning, unless that is the episode's node. */
     public static final Target PEER = Target.parse("peer");
+
     public static final Target PEERS = Target.parse("peers");
     public static final List<Target> ROLES = List.of(NODE, PEER, PEERS);
     /** About what a step takes beyond its stated times. */
@@ -47,8 +48,11 @@ public record Episode(String name, Target node, List<EpisodeStep> steps, boolean
 
     /** Returns about how long all its repetitions take. */
     public Duration expectedTime() {
-        return Stream.concat(faults().map(FaultSpec::duration), steps(EpisodeStep.Wait.class).map(EpisodeStep.Wait::time))
-                .reduce(STEP.multipliedBy(steps.size() + 1L), Duration::plus).multipliedBy(repeat);
+        return Stream.concat(
+                        faults().map(FaultSpec::duration),
+                        steps(EpisodeStep.Wait.class).map(EpisodeStep.Wait::time))
+                .reduce(STEP.multipliedBy(steps.size() + 1L), Duration::plus)
+                .multipliedBy(repeat);
     }
 
     public Episode with(List<EpisodeStep> others) {
@@ -61,8 +65,16 @@ public record Episode(String name, Target node, List<EpisodeStep> steps, boolean
 
     /** Returns the same episode with each of its targets changed. */
     public Episode retargeted(UnaryOperator<Target> change) {
-        return new Episode(name, change.apply(node), steps.stream().map(step -> step instanceof EpisodeStep.Inject one
-                ? new EpisodeStep.Inject(one.fault().withTarget(change.apply(one.fault().target()))) : step).toList(),
-                optional, repeat);
+        return new Episode(
+                name,
+                change.apply(node),
+                steps.stream()
+                        .map(step -> step instanceof EpisodeStep.Inject one
+                                ? new EpisodeStep.Inject(one.fault()
+                                        .withTarget(change.apply(one.fault().target())))
+                                : step)
+                        .toList(),
+                optional,
+                repeat);
     }
 }

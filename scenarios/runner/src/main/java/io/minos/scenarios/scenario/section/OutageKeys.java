@@ -16,8 +16,10 @@ import java.util.stream.Stream;
 public final class OutageKeys {
     public static final Section<Map<Measure, Duration>> SECTION = new Section<>("limits", OutageKeys::read);
     private static final List<Key<Duration>> LIMITS = Stream.of(Measure.values())
-            .<Key<Duration>>map(measure -> SECTION.key(measure.text(), Types.DURATION, meaning(measure)).needsValue()
-                    .fromOptional(limits -> Optional.ofNullable(limits.get(measure)))).toList();
+            .<Key<Duration>>map(measure -> SECTION.key(measure.text(), Types.DURATION, meaning(measure))
+                    .needsValue()
+                    .fromOptional(limits -> Optional.ofNullable(limits.get(measure))))
+            .toList();
 
     private OutageKeys() {}
 
@@ -34,7 +36,8 @@ public final class OutageKeys {
     public static Map<Measure, Duration> read(Mapping limits) {
         Map<Measure, Duration> outages = new EnumMap<>(Measure.class);
         for (Key<Duration> key : LIMITS) {
-            limits.find(key).ifPresent(limit -> outages.put(Measure.of(key.name()).orElseThrow(), limit));
+            limits.find(key)
+                    .ifPresent(limit -> outages.put(Measure.of(key.name()).orElseThrow(), limit));
         }
         return outages;
     }

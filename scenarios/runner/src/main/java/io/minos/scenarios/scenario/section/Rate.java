@@ -15,10 +15,12 @@ public final class Rate {
     public static final double MAX = Double.POSITIVE_INFINITY;
     /** What a rate must be, for messages. */
     public static final String FORM = "a number such as 200, or max";
+
     private static final String MAX_TEXT = "max";
     /** The type of a rate in a scenario or a suite. */
     public static final ScalarType<Double> TYPE = Types.parsed("number or `max`", FORM, Rate::parse, Rate::text)
-            .keywords(Map.of("type", List.of("number", "string"), "minimum", 0)).pattern("max|" + Quantities.NUMBER);
+            .keywords(Map.of("type", List.of("number", "string"), "minimum", 0))
+            .pattern("max|" + Quantities.NUMBER);
 
     private Rate() {}
 

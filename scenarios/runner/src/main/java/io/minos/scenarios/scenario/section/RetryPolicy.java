@@ -23,8 +23,8 @@ public record RetryPolicy(int attempts, Duration backoff, Duration maxBackoff, O
             throw new IllegalArgumentException("attempts must be 1 to " + ATTEMPTS_MAX + ", not " + attempts);
         }
         if (backoff.isNegative() || maxBackoff.compareTo(backoff) < 0) {
-            throw new IllegalArgumentException("backoff must lie between 0s and maxBackoff, which is "
-                    + maxBackoff.toMillis() + "ms");
+            throw new IllegalArgumentException(
+                    "backoff must lie between 0s and maxBackoff, which is " + maxBackoff.toMillis() + "ms");
         }
     }
 

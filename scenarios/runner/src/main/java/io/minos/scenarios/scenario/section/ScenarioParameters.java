@@ -27,12 +27,13 @@ public final class ScenarioParameters {
     /** Minos fills these into commands itself. */
     private static final Pattern RESERVED =
             Pattern.compile("name|id|host|port|data|nodes?|pid|peers|cluster|flags|keep|via-.*|.*-port");
+
     private static final Pattern PLACEHOLDER = Pattern.compile("(?<!\\$)\\{(" + NAME + ")}");
     private static final Pattern CONTROL = Pattern.compile("\\p{Cntrl}");
     private static final Pattern PLAIN = Pattern.compile("[\\w./:,=@%+-]*");
     private static final Pattern SCRIPTS = Pattern.compile("(?i)faults.*\\.(inject|heal|evidence)");
-    private static final Pattern COMMANDS = Pattern.compile(
-            "(?i)cluster\\.(start|join|adapter|ready|leaders?|setup|teardown|version|"
+    private static final Pattern COMMANDS =
+            Pattern.compile("(?i)cluster\\.(start|join|adapter|ready|leaders?|setup|teardown|version|"
                     + "maelstrom\\.command|operators\\.[\\w-]++\\.?"
                     + "\\w*+(?<!startsBeforeAdding)|roles\\..*\\.(start|adapter|ready))"
                     + "|workloads.*\\.(model|checker)");
@@ -49,7 +50,9 @@ public final class ScenarioParameters {
      * @param commands fills values into a command that no shell reads
      * @param complaint creates the exception for the path of a field and what is wrong with it
      */
-    public ScenarioParameters(Map<String, String> values, BiFunction<String, Map<String, String>, String> commands,
+    public ScenarioParameters(
+            Map<String, String> values,
+            BiFunction<String, Map<String, String>, String> commands,
             BiFunction<String, String, RuntimeException> complaint) {
         this.values = values;
         this.commands = commands;
@@ -58,8 +61,9 @@ public final class ScenarioParameters {
 
     /** Returns why this cannot be the value of a parameter or a setting. */
     public static Optional<String> flaw(String value) {
-        return value.length() > VALUE_CHARACTERS_MAX || CONTROL.matcher(value).find()
-                || PLACEHOLDER.matcher(value).find()
+        return value.length() > VALUE_CHARACTERS_MAX
+                        || CONTROL.matcher(value).find()
+                        || PLACEHOLDER.matcher(value).find()
                 ? Optional.of("must be one line of at most " + VALUE_CHARACTERS_MAX + " characters, without a {name}")
                 : Optional.empty();
     }
@@ -68,13 +72,17 @@ public final class ScenarioParameters {
     public JsonNode fill(JsonNode top) {
         values.forEach((name, value) -> {
             require(name.matches(NAME), name, "must be a name of letters, digits and hyphens");
-            require(!RESERVED.matcher(name).matches() && !top.at("/cluster/lists").has(name), name,
+            require(
+                    !RESERVED.matcher(name).matches()
+                            && !top.at("/cluster/lists").has(name),
+                    name,
                     "needs another name, since {" + name + "} has a meaning already");
             flaw(value).ifPresent(flaw -> require(false, name, flaw));
         });
         JsonNode filled = filled(top, "");
-        values.keySet().forEach(name -> require(used.contains(name), name,
-                "is not used; write {" + name + "} where its value belongs"));
+        values.keySet()
+                .forEach(name -> require(
+                        used.contains(name), name, "is not used; write {" + name + "} where its value belongs"));
         return filled;
     }
 
@@ -98,23 +106,33 @@ public final class ScenarioParameters {
             return TextNode.valueOf(filledText("{" + only + "}", path));
         }
         ObjectNode mapping = JsonNodeFactory.instance.objectNode();
-        node.properties().forEach(field -> mapping.set(field.getKey(),
-                filled(field.getValue(), (path.isEmpty() ? "" : path + ".") + field.getKey())));
+        node.properties()
+                .forEach(field -> mapping.set(
+                        field.getKey(), filled(field.getValue(), (path.isEmpty() ? "" : path + ".") + field.getKey())));
         return mapping;
     }
 
     private String filledText(String text, String path) {
-        List<String> names = PLACEHOLDER.matcher(text).results().map(found -> found.group(1))
-                .filter(values::containsKey).toList();
+        List<String> names = PLACEHOLDER
+                .matcher(text)
+                .results()
+                .map(found -> found.group(1))
+                .filter(values::containsKey)
+                .toList();
         used.addAll(names);
-        addedCharacters += names.stream().map(values::get).mapToLong(String::length).sum();
+        addedCharacters +=
+                names.stream().map(values::get).mapToLong(String::length).sum();
         if (addedCharacters > ADDED_CHARACTERS_MAX) {
             throw complaint.apply(FIELD, "expand to more than " + (ADDED_CHARACTERS_MAX >> 20) + " MiB of text");
-        } else if (names.stream().map(values::get).allMatch(each -> !each.isEmpty() && PLAIN.matcher(each).matches())) {
+        } else if (names.stream()
+                .map(values::get)
+                .allMatch(each -> !each.isEmpty() && PLAIN.matcher(each).matches())) {
             return Placeholders.filled(text, values);
         } else if (SCRIPTS.matcher(path).matches()) {
-            return Placeholders.filledScript(text,
-                    names.stream().distinct()
+            return Placeholders.filledScript(
+                    text,
+                    names.stream()
+                            .distinct()
                             .collect(Collectors.toMap(name -> name, name -> List.of(values.get(name)))));
         } else if (COMMANDS.matcher(path).matches()) {
             try {
@@ -124,7 +142,9 @@ public final class ScenarioParameters {
             }
         } else if (!TEXTS.matcher(path).matches() && !PLACEHOLDER.matcher(text).matches()) {
             // Any other field may have a syntax of its own, which a value must not change.
-            names.forEach(name -> require(PLAIN.matcher(values.get(name)).matches(), name,
+            names.forEach(name -> require(
+                    PLAIN.matcher(values.get(name)).matches(),
+                    name,
                     "is a part of " + path + ", so its value may have only letters, digits and _./:,=@%+-"));
         }
         return Placeholders.filled(text, values);

@@ -12,6 +12,7 @@ import java.util.Optional;
 public record StoreAge(boolean aged, Optional<Path> state) {
     /** The key of scenario files, whose value is true, false or the file of a kept state. */
     public static final String FIELD = "aged";
+
     public static final StoreAge EMPTY = new StoreAge(false, Optional.empty());
     public static final StoreAge AGED_IN_RUN = new StoreAge(true, Optional.empty());
 
@@ -27,7 +28,8 @@ public record StoreAge(boolean aged, Optional<Path> state) {
     /** Reads the key's value. A path is relative to the directory of the scenario's file. */
     public static StoreAge parse(String text, Path file) {
         if (text.isBlank()) throw new IllegalArgumentException(text);
-        return Types.truth(text).map(aged -> aged ? AGED_IN_RUN : EMPTY)
+        return Types.truth(text)
+                .map(aged -> aged ? AGED_IN_RUN : EMPTY)
                 .orElseGet(() -> from(file.toAbsolutePath().resolveSibling(text).normalize()));
     }
 

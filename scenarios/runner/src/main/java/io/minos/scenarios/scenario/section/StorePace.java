@@ -19,6 +19,7 @@ public record StorePace(long throughput, long electionMillis, long restartMillis
     /** Returns whether a run can have measured this. */
     public boolean plausible() {
         return throughput >= 0
-                && LongStream.of(electionMillis, restartMillis, connectMillis).allMatch(time -> time >= 0 && time <= MILLIS_MAX);
+                && LongStream.of(electionMillis, restartMillis, connectMillis)
+                        .allMatch(time -> time >= 0 && time <= MILLIS_MAX);
     }
 }

@@ -20,10 +20,11 @@ public final class StoreUrls {
     private static final String SECRET = "[\\w.-]{0,40}(?:password|passwd|passphrase|pwd|secret|token)\\d?\\s*=";
     /** A value ends only where another property begins, since people do not escape the separators in a password. */
     private static final Pattern IN_QUERY = Pattern.compile("(?is)(?<=[?&])" + SECRET + ".*?(?:&(?=[\\w.-]+=)|$)");
-    private static final Pattern IN_LIST =
-            Pattern.compile("(?is);\\s*" + SECRET + "(?:\\{[^}]*})?.*?(?=;[\\w.-]+=|$)");
+
+    private static final Pattern IN_LIST = Pattern.compile("(?is);\\s*" + SECRET + "(?:\\{[^}]*})?.*?(?=;[\\w.-]+=|$)");
     /** Oracle's URLs have an at sign after the driver's type, also without credentials. */
     private static final Pattern CREDENTIALS = Pattern.compile("(?i)" + SECRET + "|(?<!:thin:|:oci:)@");
+
     private static final Pattern ADDRESS = Pattern.compile("//(?:\\[([\\w:.%]+)]|([\\w.-]+))(?::(\\d{1,5}))?");
 
     private StoreUrls() {}
@@ -33,20 +34,25 @@ public final class StoreUrls {
         AttachableStore.all().filter(store -> store.lacksOnlyScheme(text)).forEach(store -> {
             throw new IllegalArgumentException("must begin with " + store.scheme() + ": for this store");
         });
-        return AttachableStore.of(text.strip()).map(store -> {
-            if (text.length() > CHARACTERS_MAX) {
-                throw new IllegalArgumentException("must have at most " + CHARACTERS_MAX + " characters");
-            }
-            return List.of(text.strip().split(",\\s*(?=" + Pattern.quote(store.scheme()) + ":)", -1));
-        }).orElse(List.of());
+        return AttachableStore.of(text.strip())
+                .map(store -> {
+                    if (text.length() > CHARACTERS_MAX) {
+                        throw new IllegalArgumentException("must have at most " + CHARACTERS_MAX + " characters");
+                    }
+                    return List.of(text.strip().split(",\\s*(?=" + Pattern.quote(store.scheme()) + ":)", -1));
+                })
+                .orElse(List.of());
     }
 
     /** Returns the URLs as Minos may print and store them. Those of no plug-in stay as they are. */
     public static String withoutSecrets(String text) {
         List<String> urls = split(text);
-        return urls.isEmpty() ? text : urls.stream().map(url -> IN_QUERY.matcher(url).replaceAll(""))
-                .map(url -> IN_LIST.matcher(url).replaceAll("").replaceFirst("[?&]$", ""))
-                .collect(Collectors.joining(","));
+        return urls.isEmpty()
+                ? text
+                : urls.stream()
+                        .map(url -> IN_QUERY.matcher(url).replaceAll(""))
+                        .map(url -> IN_LIST.matcher(url).replaceAll("").replaceFirst("[?&]$", ""))
+                        .collect(Collectors.joining(","));
     }
 
     /** @throws IllegalArgumentException if the URL has credentials, which must not get into a scenario */
@@ -68,8 +74,10 @@ public final class StoreUrls {
     /** Returns the unresolved host and the port, for the commands of faults. The port is 0 if the URL has none. */
     public static InetSocketAddress address(URI url) {
         Matcher found = ADDRESS.matcher(decoded(url));
-        return !found.find() ? InetSocketAddress.createUnresolved("localhost", 0)
-                : InetSocketAddress.createUnresolved(Objects.requireNonNullElse(found.group(1), found.group(2)),
+        return !found.find()
+                ? InetSocketAddress.createUnresolved("localhost", 0)
+                : InetSocketAddress.createUnresolved(
+                        Objects.requireNonNullElse(found.group(1), found.group(2)),
                         Math.min(0xFFFF, Integer.parseInt(Objects.requireNonNullElse(found.group(3), "0"))));
     }
 }

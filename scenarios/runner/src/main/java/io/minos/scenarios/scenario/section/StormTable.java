@@ -15,6 +15,7 @@ public record StormTable(List<FaultSpec> entries) {
             new Trigger.Storm(1, Duration.ofMillis(1), 5, Duration.ofSeconds(5), Duration.ofSeconds(7));
     /** The election timeout of a store that states none. */
     public static final Duration USUAL_ELECTION = Duration.ofSeconds(1);
+
     public static final int ELECTIONS_MAX = 4;
 
     /** @param entries may include other faults, which are left out */
@@ -24,13 +25,16 @@ public record StormTable(List<FaultSpec> entries) {
 
     /** Returns whether a store's guarantees hold if faults of this kind overlap with others, as far as Minos knows. */
     public static boolean allows(FaultKind kind) {
-        return kind.definition().drawRule().map(rule -> rule.role() != DrawRule.Role.EXCLUSIVE)
+        return kind.definition()
+                .drawRule()
+                .map(rule -> rule.role() != DrawRule.Role.EXCLUSIVE)
                 .orElse(!kind.definition().has(FaultTrait.CHANGES_VERSION));
     }
 
     /** Lets a storm's fault that states no length last for up to a few election timeouts. */
     public static FaultSpec fitted(FaultSpec fault, Duration election) {
-        return fault.isOfStorm() && fault.duration().isZero() ? fault.lasting(election.multipliedBy(ELECTIONS_MAX))
+        return fault.isOfStorm() && fault.duration().isZero()
+                ? fault.lasting(election.multipliedBy(ELECTIONS_MAX))
                 : fault;
     }
 
@@ -45,7 +49,8 @@ public record StormTable(List<FaultSpec> entries) {
     /** Draws an entry by the weights, with its greatest length. */
     public FaultSpec pick(RandomGenerator random) {
         int index = 0;
-        long ticket = random.nextLong(entries.stream().mapToLong(entry -> trigger(entry).weight()).sum());
+        long ticket = random.nextLong(
+                entries.stream().mapToLong(entry -> trigger(entry).weight()).sum());
         for (; ticket >= trigger(entries.get(index)).weight(); index++) {
             ticket -= trigger(entries.get(index)).weight();
         }
@@ -59,24 +64,34 @@ public record StormTable(List<FaultSpec> entries) {
         double longest = entry.duration().toNanos();
         // Lengths of every magnitude meet the races, and those that are spread evenly mostly outlast an election.
         double share = random.nextDouble();
-        return entry.lasting(Duration.ofNanos(Math.round(number >= entries.size() && random.nextInt(3) == 0
-                ? shortest * Math.pow(longest / shortest, share) : shortest + share * (longest - shortest))));
+        return entry.lasting(Duration.ofNanos(Math.round(
+                number >= entries.size() && random.nextInt(3) == 0
+                        ? shortest * Math.pow(longest / shortest, share)
+                        : shortest + share * (longest - shortest))));
     }
 
     /** Returns a drawn fault with the greatest length of its entry. */
     public FaultSpec longest(FaultSpec drawn) {
-        return entries.stream().filter(entry -> entry.lasting(drawn.duration()).equals(drawn)).findFirst()
-                .map(entry -> fitted(entry, USUAL_ELECTION)).orElse(drawn);
+        return entries.stream()
+                .filter(entry -> entry.lasting(drawn.duration()).equals(drawn))
+                .findFirst()
+                .map(entry -> fitted(entry, USUAL_ELECTION))
+                .orElse(drawn);
     }
 
     /** Returns whether a drawn fault is among the shortest of its kind, which by default end before an election. */
     public boolean isBrief(FaultSpec drawn) {
-        return entries.stream().filter(entry -> entry.kind() == drawn.kind()).allMatch(entry ->
-                drawn.duration().multipliedBy(ELECTIONS_MAX).compareTo(fitted(entry, USUAL_ELECTION).duration()) < 0);
+        return entries.stream()
+                .filter(entry -> entry.kind() == drawn.kind())
+                .allMatch(entry -> drawn.duration()
+                                .multipliedBy(ELECTIONS_MAX)
+                                .compareTo(fitted(entry, USUAL_ELECTION).duration())
+                        < 0);
     }
 
     /** Draws the time between two faults. */
     public Duration gap(RandomGenerator random) {
-        return Duration.ofNanos(Math.round(random.nextExponential() * 1e9 / settings().rate()));
+        return Duration.ofNanos(
+                Math.round(random.nextExponential() * 1e9 / settings().rate()));
     }
 }

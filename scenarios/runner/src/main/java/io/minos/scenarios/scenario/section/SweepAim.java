@@ -19,10 +19,16 @@ import org.jspecify.annotations.Nullable;
  *     the sweep also tries the last call before each such change is durable.
  * @param inRecovery a second crash, whose point is in the recovery from this one
  */
-public record SweepAim(String point, CrashState state, boolean allNodes, boolean setUpSynced,
-        List<String> unsynced, Optional<SweepAim> inRecovery) {
+public record SweepAim(
+        String point,
+        CrashState state,
+        boolean allNodes,
+        boolean setUpSynced,
+        List<String> unsynced,
+        Optional<SweepAim> inRecovery) {
     /** The field of a scenario. */
     public static final String FIELD = "sweepAt";
+
     public static final String IN_RECOVERY = "inRecovery";
 
     /** Describes a single crash. */
@@ -41,14 +47,21 @@ public record SweepAim(String point, CrashState state, boolean allNodes, boolean
     }
 
     private static Optional<SweepAim> read(@Nullable Object written) {
-        return !(written instanceof Map<?, ?> fields) ? Optional.empty()
-                : Stream.of(CrashState.values()).filter(state -> state.text().equals(fields.get("state"))).findFirst()
-                        .map(state -> new SweepAim(String.valueOf(fields.get("point")), state,
+        return !(written instanceof Map<?, ?> fields)
+                ? Optional.empty()
+                : Stream.of(CrashState.values())
+                        .filter(state -> state.text().equals(fields.get("state")))
+                        .findFirst()
+                        .map(state -> new SweepAim(
+                                String.valueOf(fields.get("point")),
+                                state,
                                 Boolean.TRUE.equals(fields.get("allNodes")),
                                 Boolean.TRUE.equals(fields.get("setUpSynced")),
                                 Stream.ofNullable(fields.get("unsynced"))
                                         .flatMap(one -> one instanceof List<?> many ? many.stream() : Stream.of(one))
-                                        .map(String::valueOf).toList(), read(fields.get(IN_RECOVERY))));
+                                        .map(String::valueOf)
+                                        .toList(),
+                                read(fields.get(IN_RECOVERY))));
     }
 
     public Map<String, Object> written() {

@@ -29,15 +29,20 @@ public final class RunShapes {
     private RunShapes() {}
 
     public static Shapes acceptedBy(StoreProgram program) {
-        return ProgramProfile.of(program.profile()).whole().accepts(program.name())
+        return ProgramProfile.of(program.profile())
+                .whole()
+                .accepts(program.name())
                 .or(program instanceof Shapes.Declaring own ? own.accepts() : Shapes.NONE);
     }
 
     public static Shapes of(Scenario scenario, Shapes accepted) {
         // A flag may lower the store's limits.
-        boolean mayBeLarge = hasRoomForLargeValues(scenario) && scenario.cluster().flags().isEmpty();
-        Shapes sent = accepted.and(scenario.shapes().map(Shapes::of).orElseGet(() ->
-                new Shapes(Shapes.ALL.kinds(), mayBeLarge ? USUAL_VALUE_BYTES : MODEST_VALUE_BYTES, USUAL_KEY_BYTES)));
+        boolean mayBeLarge =
+                hasRoomForLargeValues(scenario) && scenario.cluster().flags().isEmpty();
+        Shapes sent = accepted.and(scenario.shapes()
+                .map(Shapes::of)
+                .orElseGet(() -> new Shapes(
+                        Shapes.ALL.kinds(), mayBeLarge ? USUAL_VALUE_BYTES : MODEST_VALUE_BYTES, USUAL_KEY_BYTES)));
         // Stores differ in whether a watch shows a value that its own transaction overwrote.
         return scenario.workloads(WatchWorkload.class).findAny().isPresent() ? sent.without(Shape.REPEATED_KEYS) : sent;
     }
@@ -47,12 +52,15 @@ public final class RunShapes {
         return scenario.cluster().connections().gatewayPercent().orElse(0) == 0
                 && scenario.cluster().diskBytes() >= 512 << 20
                 && !scenario.faultKinds().contains(FaultKind.DATA_LIMIT)
-                && scenario.faultKinds().stream().flatMap(kind -> kind.definition().drawRule().stream())
+                && scenario.faultKinds().stream()
+                        .flatMap(kind -> kind.definition().drawRule().stream())
                         .allMatch(DrawRule::withLargeValues);
     }
 
     static List<ShapedWorkload> workloads(Scenario scenario) {
-        return scenario.workloads().stream().filter(ShapedWorkload.class::isInstance).map(ShapedWorkload.class::cast)
+        return scenario.workloads().stream()
+                .filter(ShapedWorkload.class::isInstance)
+                .map(ShapedWorkload.class::cast)
                 .toList();
     }
 
@@ -60,10 +68,21 @@ public final class RunShapes {
     static Shapes withScripts(Shapes shapes, Scenario scenario) {
         boolean leases = scenario.workloads(LeaseWorkload.class).findAny().isPresent();
         boolean locks = scenario.workloads(LockWorkload.class).findAny().isPresent();
-        Map<Shape, Boolean> scripted = Map.of(Shape.LOCK_MOVES, locks, Shape.ENDED_LEASES, leases || locks,
-                Shape.LONG_LEASES, leases || locks, Shape.PREFIXES, leases || watchesRegisters(scenario));
-        return new Shapes(Shapes.ALL.kinds().stream().filter(kind -> scripted.getOrDefault(kind, shapes.has(kind)))
-                .collect(Collectors.toSet()), shapes.valueBytes(), shapes.keyBytes());
+        Map<Shape, Boolean> scripted = Map.of(
+                Shape.LOCK_MOVES,
+                locks,
+                Shape.ENDED_LEASES,
+                leases || locks,
+                Shape.LONG_LEASES,
+                leases || locks,
+                Shape.PREFIXES,
+                leases || watchesRegisters(scenario));
+        return new Shapes(
+                Shapes.ALL.kinds().stream()
+                        .filter(kind -> scripted.getOrDefault(kind, shapes.has(kind)))
+                        .collect(Collectors.toSet()),
+                shapes.valueBytes(),
+                shapes.keyBytes());
     }
 
     static boolean watchesRegisters(Scenario scenario) {
@@ -75,16 +94,29 @@ public final class RunShapes {
     public static void describe(Scenario scenario, Shapes accepted, ObjectNode facts) {
         List<ShapedWorkload> workloads = workloads(scenario);
         Shapes possible = workloads.isEmpty() ? Shapes.NONE : Shapes.ALL;
-        if (workloads.stream().noneMatch(ShapedWorkload::mayRepeatKeys)) possible = possible.without(Shape.REPEATED_KEYS);
-        if (scenario.workloads(CounterWorkload.class).findAny().isEmpty()) possible = possible.without(Shape.DECREMENTS);
+        if (workloads.stream().noneMatch(ShapedWorkload::mayRepeatKeys)) {
+            possible = possible.without(Shape.REPEATED_KEYS);
+        }
+        if (scenario.workloads(CounterWorkload.class).findAny().isEmpty()) {
+            possible = possible.without(Shape.DECREMENTS);
+        }
         if (scenario.workloads(LeaseWorkload.class).findAny().isEmpty()) possible = possible.without(Shape.LEASE_MOVES);
         possible = withScripts(possible, scenario);
-        if (workloads.stream().noneMatch(BallastWorkload.class::isInstance)) possible = possible.without(Shape.REPEATED_VALUES);
-        of(scenario, accepted).and(possible).words().forEach(word -> facts.withArray(Shapes.DRAWN).add(word));
+        if (workloads.stream().noneMatch(BallastWorkload.class::isInstance)) {
+            possible = possible.without(Shape.REPEATED_VALUES);
+        }
+        of(scenario, accepted)
+                .and(possible)
+                .words()
+                .forEach(word -> facts.withArray(Shapes.DRAWN).add(word));
         List<String> missing = of(scenario, accepted).missingOf(possible);
         if (!missing.isEmpty()) {
-            facts.put(Caveats.SKIPPED_SHAPES, String.join(", ", missing)
-                    + (accepted.equals(Shapes.NONE) ? "; 'minos doctor' finds those that the store accepts" : ""));
+            facts.put(
+                    Caveats.SKIPPED_SHAPES,
+                    String.join(", ", missing)
+                            + (accepted.equals(Shapes.NONE)
+                                    ? "; 'minos doctor' finds those that the store accepts"
+                                    : ""));
         }
     }
 }

@@ -39,6 +39,7 @@ public record ScriptedGenerator(Generator inner, List<Source> sources, List<Play
     private static final int RUNNING_MAX = 64;
     /** So many of a workload's requests on keys earn one request of a script. */
     private static final int PRICE = 2;
+
     private static final int PRICE_OF_WATCHED_WRITES = 15;
 
     /** The scripts of one workload. */
@@ -88,7 +89,9 @@ public record ScriptedGenerator(Generator inner, List<Source> sources, List<Play
         /** The rest of a script presumes that its leases were granted, and that it knows who holds its locks. */
         boolean endsWith(Outcome<Answer> outcome) {
             boolean lost = (pending instanceof LeaseAction.Grant || pending instanceof LockAction)
-                    && outcome.problem().filter(error -> !error.name().equals(Leases.NO_LEASE)).isPresent();
+                    && outcome.problem()
+                            .filter(error -> !error.name().equals(Leases.NO_LEASE))
+                            .isPresent();
             pending = null;
             return lost || sent == script.requests().size();
         }
@@ -99,12 +102,15 @@ public record ScriptedGenerator(Generator inner, List<Source> sources, List<Play
         if (RunShapes.withScripts(Shapes.NONE, scenario).and(shapes).equals(Shapes.NONE)) return inner;
         var draw = new ScriptDraw(shapes, random);
         List<Source> sources = new ArrayList<>();
-        scenario.workloads(LeaseWorkload.class).forEach(leases -> sources.add(
-                new Source(leases.prefix(), PRICE, () -> draw.ofLeases(leases.prefix(), leases.ttlSeconds()))));
-        scenario.workloads(LockWorkload.class).forEach(locks -> sources.add(
-                new Source(locks.prefix(), PRICE, () -> draw.ofLocks(locks.prefix(), locks.ttlSeconds()))));
-        watched(scenario, accepted).ifPresent(prefix -> sources.add(
-                new Source(new RegisterWorkload().prefix(), PRICE_OF_WATCHED_WRITES, () -> draw.ofWatches(prefix))));
+        scenario.workloads(LeaseWorkload.class)
+                .forEach(leases -> sources.add(
+                        new Source(leases.prefix(), PRICE, () -> draw.ofLeases(leases.prefix(), leases.ttlSeconds()))));
+        scenario.workloads(LockWorkload.class)
+                .forEach(locks -> sources.add(
+                        new Source(locks.prefix(), PRICE, () -> draw.ofLocks(locks.prefix(), locks.ttlSeconds()))));
+        watched(scenario, accepted)
+                .ifPresent(prefix -> sources.add(new Source(
+                        new RegisterWorkload().prefix(), PRICE_OF_WATCHED_WRITES, () -> draw.ofWatches(prefix))));
         return new ScriptedGenerator(inner, sources, new ArrayList<>());
     }
 
@@ -112,7 +118,8 @@ public record ScriptedGenerator(Generator inner, List<Source> sources, List<Play
     public static Optional<ShapedPrefix> watched(Scenario scenario, Shapes accepted) {
         Shapes shapes = RunShapes.of(scenario, accepted);
         return shapes.has(Shape.PREFIXES) && RunShapes.watchesRegisters(scenario)
-                ? Optional.of(ShapedPrefix.below(new RegisterWorkload().prefix(), shapes)) : Optional.empty();
+                ? Optional.of(ShapedPrefix.below(new RegisterWorkload().prefix(), shapes))
+                : Optional.empty();
     }
 
     @Override

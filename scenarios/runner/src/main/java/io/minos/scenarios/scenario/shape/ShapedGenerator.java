@@ -24,11 +24,13 @@ import java.util.random.RandomGenerator;
  * @param draw is shared by all states of this generator
  * @param pending the shaped requests that are under way, each with its plain form
  */
-public record ShapedGenerator(Generator plain, List<ShapedWorkload> workloads, ShapeDraw draw,
-        List<Map.Entry<Operation, Operation>> pending) implements Generator {
+public record ShapedGenerator(
+        Generator plain, List<ShapedWorkload> workloads, ShapeDraw draw, List<Map.Entry<Operation, Operation>> pending)
+        implements Generator {
     public static Generator around(Generator plain, Scenario scenario, Shapes accepted, RandomGenerator random) {
         Shapes shapes = RunShapes.of(scenario, accepted);
-        return shapes.equals(Shapes.NONE) ? plain
+        return shapes.equals(Shapes.NONE)
+                ? plain
                 : new ShapedGenerator(plain, RunShapes.workloads(scenario), new ShapeDraw(shapes, random), List.of());
     }
 
@@ -47,7 +49,9 @@ public record ShapedGenerator(Generator plain, List<ShapedWorkload> workloads, S
         List<Map.Entry<Operation, Operation>> more = new ArrayList<>(pending);
         for (ShapedWorkload workload : workloads) {
             if (request.asked().firstKey().startsWith(workload.prefix())) {
-                request = EncodedStore.with(request, draw.shaped(request.asked(), workload, request.f().equals(F.ADD)));
+                request = EncodedStore.with(
+                        request,
+                        draw.shaped(request.asked(), workload, request.f().equals(F.ADD)));
                 more.add(Map.entry(request, step.operation()));
             }
         }
@@ -58,8 +62,13 @@ public record ShapedGenerator(Generator plain, List<ShapedWorkload> workloads, S
     public Generator observe(Operation operation, Outcome<Answer> outcome) {
         List<Map.Entry<Operation, Operation>> rest = new ArrayList<>(pending);
         int index = pending.stream().map(Map.Entry::getKey).toList().indexOf(operation);
-        return new ShapedGenerator(plain.observe(index < 0 ? operation : rest.remove(index).getValue(),
-                EncodedStore.with(outcome, draw::withPlainKeys)), workloads, draw, rest);
+        return new ShapedGenerator(
+                plain.observe(
+                        index < 0 ? operation : rest.remove(index).getValue(),
+                        EncodedStore.with(outcome, draw::withPlainKeys)),
+                workloads,
+                draw,
+                rest);
     }
 
     @Override

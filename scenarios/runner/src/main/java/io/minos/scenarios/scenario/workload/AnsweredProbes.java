@@ -14,7 +14,8 @@ public final class AnsweredProbes {
 
     /** Takes the next event of the history. */
     public void observe(Event event) {
-        if (event.type() == Event.Type.OK && event.said() instanceof CustomAction response
+        if (event.type() == Event.Type.OK
+                && event.said() instanceof CustomAction response
                 && response.key().startsWith(Anomaly.PROBE_PREFIX)) {
             responses.add(response);
         }

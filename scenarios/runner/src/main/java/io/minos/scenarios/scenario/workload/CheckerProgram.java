@@ -38,11 +38,16 @@ final class CheckerProgram implements HistoryChecker<CustomAction>, Closeable {
     @Override
     public List<Violation> check(List<Entry<CustomAction>> history) {
         try {
-            Path input = Files.write(files.named("history"), history.stream().map(CheckerProgram::line).toList());
+            Path input = Files.write(
+                    files.named("history"),
+                    history.stream().map(CheckerProgram::line).toList());
             Path output = files.named("violations");
             int status = run(input, output);
-            List<Violation> violations = new String(Files.readAllBytes(output), StandardCharsets.UTF_8).lines()
-                    .filter(line -> !line.isBlank()).map(this::violation).toList();
+            List<Violation> violations = new String(Files.readAllBytes(output), StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(line -> !line.isBlank())
+                    .map(this::violation)
+                    .toList();
             if (status != 0 && violations.isEmpty()) throw files.failure(command, "ended with exit status " + status);
             return violations;
         } catch (IOException e) {
@@ -56,7 +61,9 @@ final class CheckerProgram implements HistoryChecker<CustomAction>, Closeable {
     /** The check interrupts this wait at its time limit. */
     private int run(Path input, Path output) throws IOException, InterruptedException {
         TiedProcess started = TiedProcess.start(new ProcessBuilder(command)
-                .directory(directory.toFile()).redirectInput(input.toFile()).redirectOutput(output.toFile())
+                .directory(directory.toFile())
+                .redirectInput(input.toFile())
+                .redirectOutput(output.toFile())
                 .redirectError(Artifacts.outputTo(files.errors())));
         process = started;
         try {
@@ -72,26 +79,35 @@ final class CheckerProgram implements HistoryChecker<CustomAction>, Closeable {
     }
 
     private static String line(Entry<CustomAction> entry) {
-        ObjectNode json = JsonNodeFactory.instance.objectNode().put("index", entry.index())
+        ObjectNode json = JsonNodeFactory.instance
+                .objectNode()
+                .put("index", entry.index())
                 .put("completed", entry.type() == Event.Type.INFO ? null : (Long) entry.completed())
-                .put("process", entry.process()).put("node", entry.node())
-                .put("type", entry.type().name().toLowerCase(Locale.ROOT)).put("final", entry.isFinal())
-                .put("f", entry.request().name()).put("key", entry.key());
+                .put("process", entry.process())
+                .put("node", entry.node())
+                .put("type", entry.type().name().toLowerCase(Locale.ROOT))
+                .put("final", entry.isFinal())
+                .put("f", entry.request().name())
+                .put("key", entry.key());
         json.set("value", entry.request().value());
         return json.set("result", entry.result()).toString();
     }
 
     private Violation violation(String line) {
         try {
-            JsonNode json =
-                    ProgramFiles.parse(line, one -> one.path("kind").isTextual() && one.path("message").isTextual()
-                    && one.path("operations").valueStream().allMatch(JsonNode::isIntegralNumber),
+            JsonNode json = ProgramFiles.parse(
+                    line,
+                    one -> one.path("kind").isTextual()
+                            && one.path("message").isTextual()
+                            && one.path("operations").valueStream().allMatch(JsonNode::isIntegralNumber),
                     "kind, message and the indices of operations");
-            return new Violation(json.get("kind").asText(), json.get("message").asText(),
+            return new Violation(
+                    json.get("kind").asText(),
+                    json.get("message").asText(),
                     json.path("operations").valueStream().map(JsonNode::asLong).toList());
         } catch (IllegalArgumentException e) {
-            throw files.failure(command,
-                    "printed \"" + CustomJson.brief(line, LINE_SHOWN_MAX) + "\", which " + e.getMessage());
+            throw files.failure(
+                    command, "printed \"" + CustomJson.brief(line, LINE_SHOWN_MAX) + "\", which " + e.getMessage());
         }
     }
 

@@ -39,11 +39,13 @@ public final class FinalOperations {
     private final CustomWorkload workload;
     /** The latest distinct reads of each key. */
     private final Map<String, Set<CustomAction>> reads = new LinkedHashMap<>();
+
     private final Map<String, CustomAction> lastReadByName = new TreeMap<>();
     private final SplittableRandom random = new SplittableRandom(0);
     private final Map<String, Integer> operations = new HashMap<>();
     /** A request that empties the queues of a built-in model, which has no reads. */
     private @Nullable CustomAction dequeue;
+
     private long number = FIRST_NUMBER;
 
     public FinalOperations(CustomWorkload workload) {
@@ -79,19 +81,22 @@ public final class FinalOperations {
             }
         }
         for (String key : reads.keySet()) {
-            OperationGenerator generator = workload.finalGenerator().orElseGet(() -> dequeue == null
-                    ? repeatedReads(key, node, nodes)
-                    : drain(Generators.of(context -> onKey(dequeue, key)), operations.get(key)));
+            OperationGenerator generator = workload.finalGenerator()
+                    .orElseGet(() -> dequeue == null
+                            ? repeatedReads(key, node, nodes)
+                            : drain(Generators.of(context -> onKey(dequeue, key)), operations.get(key)));
             if (!exhaust(generator, key, client)) return;
         }
     }
 
     /** Repeats a request until it finds nothing. The limit ends the drain of a queue that keeps delivering a value. */
     static OperationGenerator drain(OperationGenerator requests, int operationsOnKey) {
-        return Generators.until(completion -> {
-            JsonNode result = completion.result();
-            return result.isNull() || result.has(JepsenTerms.REFUSAL) || (result.isArray() && result.isEmpty());
-        }, Generators.limit((int) Math.min(REQUESTS_PER_KEY_MAX / 2, 2L * operationsOnKey), requests));
+        return Generators.until(
+                completion -> {
+                    JsonNode result = completion.result();
+                    return result.isNull() || result.has(JepsenTerms.REFUSAL) || (result.isArray() && result.isEmpty());
+                },
+                Generators.limit((int) Math.min(REQUESTS_PER_KEY_MAX / 2, 2L * operationsOnKey), requests));
     }
 
     static CustomAction onKey(CustomAction request, String key) {
@@ -107,8 +112,10 @@ public final class FinalOperations {
             }
         });
         return Generators.phases(IntStream.range(0, all.isEmpty() ? 0 : Math.max(nodes, all.size()))
-                .filter(i -> i % nodes == node).mapToObj(i -> all.get(i % all.size()))
-                .map(read -> Generators.limit(1, Generators.of(context -> read))).toArray(OperationGenerator[]::new));
+                .filter(i -> i % nodes == node)
+                .mapToObj(i -> all.get(i % all.size()))
+                .map(read -> Generators.limit(1, Generators.of(context -> read)))
+                .toArray(OperationGenerator[]::new));
     }
 
     /** Returns whether the node has answered every request. */
@@ -117,11 +124,13 @@ public final class FinalOperations {
         for (int sent = 0; sent < REQUESTS_PER_KEY_MAX; sent++) {
             OperationGenerator current = generator;
             var context = new Context(random, System.nanoTime(), 0, key, ++number);
-            Step step = UserFailure.inGenerator(workload.prefix(), () -> current.next(context)).orElse(null);
+            Step step = UserFailure.inGenerator(workload.prefix(), () -> current.next(context))
+                    .orElse(null);
             if (step == null) return true;
             Optional<Action> response = client.send(step.request());
             if (response.isEmpty()) return false;
-            generator = UserFailure.inGenerator(workload.prefix(),
+            generator = UserFailure.inGenerator(
+                    workload.prefix(),
                     () -> step.next().observe(new Completion(step.request(), response.get(), false)));
         }
         throw new HarnessFailure("the final generator of the workload " + workload.kind() + " has not ended after "

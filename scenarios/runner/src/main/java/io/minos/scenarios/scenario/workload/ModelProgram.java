@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class ModelProgram implements NondeterministicModel<JsonNode, CustomAction>, Closeable {
     /** The check gives up on a step much sooner. */
     private static final Duration WAIT_MAX = Duration.ofMinutes(5);
+
     private static final Duration SURPLUS_WAIT = Duration.ofMillis(50);
     private static final String STATE = "state";
     private static final String RESULT = "result";
@@ -60,7 +61,8 @@ final class ModelProgram implements NondeterministicModel<JsonNode, CustomAction
 
     @Override
     public Optional<JsonNode> expected(JsonNode state, CustomAction operation) {
-        return Optional.of(step(state, operation, null)).filter(step -> step.has(STATE))
+        return Optional.of(step(state, operation, null))
+                .filter(step -> step.has(STATE))
                 .map(step -> CustomJson.of(step.get(RESULT)));
     }
 
@@ -71,8 +73,11 @@ final class ModelProgram implements NondeterministicModel<JsonNode, CustomAction
         if (result != null) request.set(RESULT, result);
         try {
             TalkingProgram running = running();
-            JsonNode step = required(running.exchange(request.toString(), WAIT_MAX, line ->
-                    ProgramFiles.parse(line, ModelProgram::isStep, "just state and result, or just a list of states")));
+            JsonNode step = required(running.exchange(
+                    request.toString(),
+                    WAIT_MAX,
+                    line -> ProgramFiles.parse(
+                            line, ModelProgram::isStep, "just state and result, or just a list of states")));
             // One line too many would shift all later answers to the wrong steps.
             if (running.next(operationsSeen.add(operation.name()) ? SURPLUS_WAIT : Duration.ZERO, line -> line)
                     .isPresent()) {
@@ -85,8 +90,9 @@ final class ModelProgram implements NondeterministicModel<JsonNode, CustomAction
     }
 
     private static boolean isStep(JsonNode json) {
-        return json.path("states").isArray() ? json.size() == 1 : json.size() == 2 && json.has(STATE)
-                && json.has(RESULT);
+        return json.path("states").isArray()
+                ? json.size() == 1
+                : json.size() == 2 && json.has(STATE) && json.has(RESULT);
     }
 
     /** A program that has crashed on a corrupted result is started again. */
@@ -94,11 +100,13 @@ final class ModelProgram implements NondeterministicModel<JsonNode, CustomAction
         TalkingProgram running = program;
         if (running == null || !running.isAlive()) {
             if (running != null) running.close();
-            running = TalkingProgram.start(command, files.errors(), directory, Map.of("PYTHONUNBUFFERED", "1"),
-                    Optional.empty());
+            running = TalkingProgram.start(
+                    command, files.errors(), directory, Map.of("PYTHONUNBUFFERED", "1"), Optional.empty());
             program = running;
-            initial = required(running.next(WAIT_MAX, line ->
-                    ProgramFiles.parse(line, first -> first.has(STATE), "the initial state as state"))).get(STATE);
+            initial = required(running.next(
+                            WAIT_MAX,
+                            line -> ProgramFiles.parse(line, first -> first.has(STATE), "the initial state as state")))
+                    .get(STATE);
         }
         return running;
     }

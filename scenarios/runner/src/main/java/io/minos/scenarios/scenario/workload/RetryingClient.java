@@ -35,7 +35,8 @@ public final class RetryingClient implements AutoCloseable {
                 store = connect.get();
                 process = processes.get();
             }
-            Optional<Answer> answer = store.perform(process, Operation.request(request)).join().success();
+            Optional<Answer> answer =
+                    store.perform(process, Operation.request(request)).join().success();
             if (answer.isPresent()) return answer.map(Answer::told);
             close();
             Thread.sleep(REST_MILLIS);

@@ -33,7 +33,9 @@ public final class WorkloadProbes implements Supplier<List<Operation>> {
     private final AtomicLong pairs = new AtomicLong();
 
     public WorkloadProbes(List<WorkloadDefinition> definitions) {
-        workloads = definitions.stream().filter(CustomWorkload.class::isInstance).map(CustomWorkload.class::cast)
+        workloads = definitions.stream()
+                .filter(CustomWorkload.class::isInstance)
+                .map(CustomWorkload.class::cast)
                 .toList();
     }
 
@@ -41,10 +43,14 @@ public final class WorkloadProbes implements Supplier<List<Operation>> {
     @Override
     public List<Operation> get() {
         long pair = pairs.incrementAndGet();
-        return Stream.of(false, true).flatMap(read -> workloads.stream().flatMap(workload -> samples(workload).stream()
-                        .filter(request -> request.readOnly() == read && (read || isHarmless(request, workload))))
+        return Stream.of(false, true)
+                .flatMap(read -> workloads.stream()
+                        .flatMap(workload -> samples(workload).stream()
+                                .filter(request ->
+                                        request.readOnly() == read && (read || isHarmless(request, workload))))
                         .limit(1))
-                .map(request -> isOfSingleObject(request) ? request
+                .map(request -> isOfSingleObject(request)
+                        ? request
                         : FinalOperations.onKey(request, Anomaly.PROBE_PREFIX + request.workload() + "/" + pair))
                 .map(Operation::request)
                 .toList();
@@ -66,8 +72,8 @@ public final class WorkloadProbes implements Supplier<List<Operation>> {
             OperationGenerator generator = workload.generator();
             var random = new SplittableRandom(0);
             for (int client = 0; client < SAMPLES; client++) {
-                Step step = generator.next(
-                        new Context(random, 0, client, workload.prefix() + 0, number.incrementAndGet()))
+                Step step = generator
+                        .next(new Context(random, 0, client, workload.prefix() + 0, number.incrementAndGet()))
                         .orElse(null);
                 if (step != null && step.request() instanceof CustomAction request) {
                     byName.putIfAbsent(request.name(), request);

@@ -39,15 +39,20 @@ public final class EpisodeEdits {
 
     /** Returns one episode with the steps of both. The second one's steps take the first one's node for theirs. */
     public static Episode joined(Episode first, Episode second) {
-        return Steps.episode(first.node(), Stream.of(first.steps(), List.of(new Heal(Optional.empty())), second.steps())
-                .<EpisodeStep>flatMap(List::stream).toList());
+        return Steps.episode(
+                first.node(),
+                Stream.of(first.steps(), List.of(new Heal(Optional.empty())), second.steps())
+                        .<EpisodeStep>flatMap(List::stream)
+                        .toList());
     }
 
     /** Returns the episode without each half of its faults, without each fault, and without each other step. */
     public static List<Suggestion> cuts(Episode episode) {
         List<EpisodeStep> steps = episode.steps();
-        List<Integer> faults = IntStream.range(0, steps.size()).filter(index -> steps.get(index) instanceof Inject)
-                .boxed().toList();
+        List<Integer> faults = IntStream.range(0, steps.size())
+                .filter(index -> steps.get(index) instanceof Inject)
+                .boxed()
+                .toList();
         List<Suggestion> cuts = new ArrayList<>();
         for (int size = faults.size() / 2; size > 0; size /= 2) {
             for (int from = 0; from < faults.size(); from += size) {
@@ -66,7 +71,8 @@ public final class EpisodeEdits {
     }
 
     public static Episode without(FaultKind kind, Episode episode) {
-        return without(episode, index -> ((Inject) episode.steps().get(index)).fault().kind() == kind);
+        return without(
+                episode, index -> ((Inject) episode.steps().get(index)).fault().kind() == kind);
     }
 
     /** A fault goes with its heal, and with the signs that the two have caused. */
@@ -82,7 +88,9 @@ public final class EpisodeEdits {
                 goes = isDropped.test(index);
             } else if (step instanceof Heal heal && heal.kind().isPresent()) {
                 Optional<Integer> healed = open.stream()
-                        .filter(at -> ((Inject) steps.get(at)).fault().kind() == heal.kind().get()).findFirst();
+                        .filter(at -> ((Inject) steps.get(at)).fault().kind()
+                                == heal.kind().get())
+                        .findFirst();
                 healed.ifPresent(open::remove);
                 goes = healed.filter(gone::contains).isPresent();
             } else if (step instanceof Heal) {
@@ -90,8 +98,12 @@ public final class EpisodeEdits {
             }
             if (goes) gone.add(index);
         }
-        return Steps.episode(episode.node(), IntStream.range(0, steps.size()).filter(index -> !gone.contains(index))
-                .mapToObj(steps::get).toList());
+        return Steps.episode(
+                episode.node(),
+                IntStream.range(0, steps.size())
+                        .filter(index -> !gone.contains(index))
+                        .mapToObj(steps::get)
+                        .toList());
     }
 
     /**
@@ -102,23 +114,42 @@ public final class EpisodeEdits {
      */
     public static List<Suggestion> variations(Episode episode, FaultTimeline original, FaultTimeline failed) {
         List<Suggestion> all = new ArrayList<>();
-        original.faults().stream().filter(FaultTimeline.Fault::isCondition).max(FaultTimeline.Fault.BY_LENGTH)
+        original.faults().stream()
+                .filter(FaultTimeline.Fault::isCondition)
+                .max(FaultTimeline.Fault.BY_LENGTH)
                 .filter(condition -> episode.faults().noneMatch(fault -> fault.kind() == condition.kind()))
                 .ifPresent(condition ->
                         all.add(new Suggestion("with " + condition.kind().text(), under(condition, episode), 0.9)));
         for (double factor : List.of(FACTOR, 1 / FACTOR)) {
             all.add(edited(factor > 1 ? "longer waits" : "shorter waits", episode, step -> timed(step, factor)));
-            all.add(edited(factor > 1 ? "more writes" : "fewer writes", episode, step -> step instanceof Writes writes
-                    ? Steps.writes((int) Math.min(WRITES_MAX, Math.ceil(writes.count() * factor)), original) : step));
+            all.add(edited(
+                    factor > 1 ? "more writes" : "fewer writes",
+                    episode,
+                    step -> step instanceof Writes writes
+                            ? Steps.writes((int) Math.min(WRITES_MAX, Math.ceil(writes.count() * factor)), original)
+                            : step));
         }
-        failed.faults().stream().map(fault -> fault.parameters().get(CrashParameters.STATE.name()))
-                .flatMap(Stream::ofNullable).reduce((earlier, later) -> later)
-                .ifPresent(state -> all.add(edited("the same loss of data", episode, step -> ofFault(step, fault ->
-                        fault.kind().definition().has(FaultTrait.LOSES_UNSYNCED_DATA)
-                        ? fault.with(CrashParameters.STATE.name(), state) : fault))));
-        all.add(edited("all nodes", episode, step -> ofFault(step, fault ->
-                fault.facts().has(FaultTrait.CRASHES) && episode.faults().count() == 1
-                        ? fault.withTarget(new Target.All()) : fault)));
+        failed.faults().stream()
+                .map(fault -> fault.parameters().get(CrashParameters.STATE.name()))
+                .flatMap(Stream::ofNullable)
+                .reduce((earlier, later) -> later)
+                .ifPresent(state -> all.add(edited(
+                        "the same loss of data",
+                        episode,
+                        step -> ofFault(
+                                step,
+                                fault -> fault.kind().definition().has(FaultTrait.LOSES_UNSYNCED_DATA)
+                                        ? fault.with(CrashParameters.STATE.name(), state)
+                                        : fault))));
+        all.add(edited(
+                "all nodes",
+                episode,
+                step -> ofFault(
+                        step,
+                        fault -> fault.facts().has(FaultTrait.CRASHES)
+                                        && episode.faults().count() == 1
+                                ? fault.withTarget(new Target.All())
+                                : fault)));
         if (original.hasRoles() && !(episode.node() instanceof Target.Leader)) {
             all.add(new Suggestion("the leader", Steps.episode(new Target.Leader(), episode.steps()), 0.5));
         }
@@ -129,20 +160,30 @@ public final class EpisodeEdits {
     }
 
     static Episode under(FaultTimeline.Fault condition, Episode episode) {
-        return before(Steps.inject(condition, condition.targets().size() > 1 ? new Target.All() : Episode.NODE), episode);
+        return before(
+                Steps.inject(condition, condition.targets().size() > 1 ? new Target.All() : Episode.NODE), episode);
     }
 
     private static Episode before(EpisodeStep first, Episode episode) {
-        return Steps.episode(episode.node(), Stream.concat(Stream.of(first), episode.steps().stream()).toList());
+        return Steps.episode(
+                episode.node(),
+                Stream.concat(Stream.of(first), episode.steps().stream()).toList());
     }
 
     private static Suggestion edited(String origin, Episode episode, UnaryOperator<EpisodeStep> change) {
-        return new Suggestion(origin, Steps.episode(episode.node(), episode.steps().stream().map(change).toList()), 0.7);
+        return new Suggestion(
+                origin,
+                Steps.episode(
+                        episode.node(), episode.steps().stream().map(change).toList()),
+                0.7);
     }
 
     private static EpisodeStep timed(EpisodeStep step, double factor) {
-        return step instanceof Wait wait ? new Wait(scaled(wait.time(), factor)) : ofFault(step,
-                fault -> fault.duration().isZero() ? fault : fault.lasting(scaled(fault.duration(), factor)));
+        return step instanceof Wait wait
+                ? new Wait(scaled(wait.time(), factor))
+                : ofFault(
+                        step,
+                        fault -> fault.duration().isZero() ? fault : fault.lasting(scaled(fault.duration(), factor)));
     }
 
     private static Duration scaled(Duration time, double factor) {

@@ -20,13 +20,21 @@ import java.util.Optional;
  * @param election the store's election timeout
  * @param lagWrites how many writes a node must miss to reach every situation that a lag brings about
  */
-public record FaultTimeline(List<String> nodes, List<Fault> faults, List<Visit> visits, NavigableMap<Long, String> leaders,
-        List<Long> writes, long rightNanos, Duration election, int lagWrites) {
+public record FaultTimeline(
+        List<String> nodes,
+        List<Fault> faults,
+        List<Visit> visits,
+        NavigableMap<Long, String> leaders,
+        List<Long> writes,
+        long rightNanos,
+        Duration election,
+        int lagWrites) {
 
     /** @param parameters include what the fault has drawn, such as the state that a power cut left */
-    public record Fault(FaultKind kind, Map<String, String> parameters, List<String> targets, long beganNanos,
-            long endedNanos) {
-        static final Comparator<Fault> BY_LENGTH = Comparator.comparingLong(fault -> fault.endedNanos - fault.beganNanos);
+    public record Fault(
+            FaultKind kind, Map<String, String> parameters, List<String> targets, long beganNanos, long endedNanos) {
+        static final Comparator<Fault> BY_LENGTH =
+                Comparator.comparingLong(fault -> fault.endedNanos - fault.beganNanos);
 
         /** Returns whether it slows the cluster while other faults come and go. */
         boolean isCondition() {
@@ -58,12 +66,15 @@ public record FaultTimeline(List<String> nodes, List<Fault> faults, List<Visit> 
     }
 
     int writesBetween(long fromNanos, long toNanos) {
-        return (int) writes.stream().filter(nanos -> fromNanos < nanos && nanos <= toNanos).count();
+        return (int) writes.stream()
+                .filter(nanos -> fromNanos < nanos && nanos <= toNanos)
+                .count();
     }
 
     /** Returns the longest condition, such as latency, that was in force while the violation can have arisen. */
     Optional<Fault> condition() {
-        return faults.stream().filter(fault -> fault.isCondition() && fault.endedNanos() >= rightNanos)
+        return faults.stream()
+                .filter(fault -> fault.isCondition() && fault.endedNanos() >= rightNanos)
                 .max(Fault.BY_LENGTH);
     }
 

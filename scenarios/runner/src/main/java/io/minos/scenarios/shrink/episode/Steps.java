@@ -28,9 +28,12 @@ final class Steps {
     /** The episode is optional, because some of its many repetitions may miss a sign. */
     static Episode episode(Target node, List<EpisodeStep> steps) {
         List<EpisodeStep> tidy = tidy(steps);
-        List<String> kinds = tidy.stream().filter(Inject.class::isInstance)
-                .map(step -> ((Inject) step).fault().kind().text()).toList();
-        String name = kinds.isEmpty() ? "no fault"
+        List<String> kinds = tidy.stream()
+                .filter(Inject.class::isInstance)
+                .map(step -> ((Inject) step).fault().kind().text())
+                .toList();
+        String name = kinds.isEmpty()
+                ? "no fault"
                 : kinds.size() > NAMED_KINDS_MAX ? kinds.size() + " faults" : String.join(", then ", kinds);
         return new Episode(name, node, tidy, true);
     }
@@ -48,7 +51,9 @@ final class Steps {
         }
         while (!tidy.isEmpty() && tidy.get(tidy.size() - 1) instanceof Heal) tidy.remove(tidy.size() - 1);
         int last = tidy.size() - 1;
-        if (last > 0 && tidy.get(last) instanceof Wait wait && tidy.get(last - 1) instanceof Inject inject
+        if (last > 0
+                && tidy.get(last) instanceof Wait wait
+                && tidy.get(last - 1) instanceof Inject inject
                 && inject.fault().duration().isZero()) {
             tidy.set(last - 1, new Inject(inject.fault().lasting(wait.time())));
             tidy.remove(last);

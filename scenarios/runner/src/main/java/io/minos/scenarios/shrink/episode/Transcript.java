@@ -22,6 +22,7 @@ public final class Transcript {
     private static final List<Integer> LENGTHS = List.of(1, 2, 3, 5, 9, 16);
     /** The cause may lie before the last observation that was right, as with a damaged file that is read later. */
     private static final int EARLIER_ENDS = 3;
+
     private static final int ENDS_MAX = 10;
     private static final double CHANCE = 0.3;
     private static final long WAIT_MIN_NANOS = Duration.ofMillis(3).toNanos();
@@ -35,6 +36,7 @@ public final class Transcript {
     private final List<EpisodeStep> steps = new ArrayList<>();
     /** The node that the steps call {@code node} at this point. */
     private String node;
+
     private long nanos;
 
     private Transcript(FaultTimeline run, List<Fault> window) {
@@ -42,25 +44,34 @@ public final class Transcript {
         this.window = window;
         Fault first = window.get(0);
         nanos = first.beganNanos();
-        node = run.leaderAt(nanos).filter(first.targets()::contains).orElse(first.targets().get(0));
+        node = run.leaderAt(nanos)
+                .filter(first.targets()::contains)
+                .orElse(first.targets().get(0));
     }
 
     /** Returns short sequences of the faults before the violation. Those that end near its onset are the likeliest. */
     public static List<Suggestion> of(FaultTimeline run) {
-        List<Fault> all = run.faults().stream().filter(fault -> !fault.targets().isEmpty()).toList();
+        List<Fault> all = run.faults().stream()
+                .filter(fault -> !fault.targets().isEmpty())
+                .toList();
         List<Fault> acting = all.stream().filter(fault -> !fault.isCondition()).toList();
         List<Fault> faults = acting.isEmpty() ? all : acting;
-        int onset = (int) faults.stream().takeWhile(fault -> fault.endedNanos() < run.rightNanos()).count();
+        int onset = (int) faults.stream()
+                .takeWhile(fault -> fault.endedNanos() < run.rightNanos())
+                .count();
         // A lost write has its cause right after the last good observation, and a stale read right before the bad one.
-        List<Integer> ends = IntStream.range(Math.max(0, onset - EARLIER_ENDS), faults.size()).boxed()
+        List<Integer> ends = IntStream.range(Math.max(0, onset - EARLIER_ENDS), faults.size())
+                .boxed()
                 .sorted(Comparator.comparingInt(end -> Math.min(Math.abs(end - onset), faults.size() - 1 - end)))
-                .limit(ENDS_MAX).toList();
+                .limit(ENDS_MAX)
+                .toList();
         List<Suggestion> suggestions = new ArrayList<>();
         for (int rank = 0; rank < ends.size(); rank++) {
             int end = ends.get(rank) + 1;
             for (int length : LENGTHS) {
                 if (length > 5 && rank > 1) break;
-                suggestions.add(new Suggestion("as it happened",
+                suggestions.add(new Suggestion(
+                        "as it happened",
                         new Transcript(run, faults.subList(Math.max(0, end - length), end)).episode(),
                         CHANCE * Math.pow(0.85, rank)));
             }
@@ -69,18 +80,24 @@ public final class Transcript {
     }
 
     private Episode episode() {
-        Target first = !run.hasRoles() || !run.nodes().contains(node) ? new Target.Named(List.of(node))
+        Target first = !run.hasRoles() || !run.nodes().contains(node)
+                ? new Target.Named(List.of(node))
                 : leads(node) ? new Target.Leader() : new Target.Follower();
         long endNanos = window.stream().mapToLong(Fault::endedNanos).max().orElseThrow();
-        run.faults().stream().filter(fault -> fault.isCondition() && !window.contains(fault)
-                        && fault.beganNanos() < endNanos && fault.endedNanos() > nanos)
-                .max(Fault.BY_LENGTH).ifPresent(condition -> steps.add(Steps.inject(condition, role(condition.targets()))));
+        run.faults().stream()
+                .filter(fault -> fault.isCondition()
+                        && !window.contains(fault)
+                        && fault.beganNanos() < endNanos
+                        && fault.endedNanos() > nanos)
+                .max(Fault.BY_LENGTH)
+                .ifPresent(condition -> steps.add(Steps.inject(condition, role(condition.targets()))));
         List<Event> events = new ArrayList<>();
         for (Fault fault : window) {
             events.add(new Event(fault.beganNanos(), () -> inject(fault)));
             events.add(new Event(fault.endedNanos(), () -> heal(fault)));
         }
-        run.leaders().subMap(nanos, false, endNanos, false)
+        run.leaders()
+                .subMap(nanos, false, endNanos, false)
                 .forEach((at, leader) -> events.add(new Event(at, () -> elect(leader, at))));
         events.sort(Comparator.comparingLong(Event::nanos));
         events.forEach(event -> event.transcription().run());
@@ -88,10 +105,13 @@ public final class Transcript {
     }
 
     private void inject(Fault fault) {
-        run.visits().stream().filter(visit -> fault.targets().equals(List.of(visit.node()))
-                        && visit.beganNanos() <= fault.beganNanos() && fault.beganNanos() <= visit.endedNanos())
+        run.visits().stream()
+                .filter(visit -> fault.targets().equals(List.of(visit.node()))
+                        && visit.beganNanos() <= fault.beganNanos()
+                        && fault.beganNanos() <= visit.endedNanos())
                 .filter(visit -> visit.beganNanos() >= nanos || fault.equals(window.get(0)))
-                .max(Comparator.comparingLong(Visit::beganNanos)).ifPresent(visit -> {
+                .max(Comparator.comparingLong(Visit::beganNanos))
+                .ifPresent(visit -> {
                     steps.add(Steps.situation(visit.situation(), run));
                     node = visit.node();
                     // A situation that the fault has cut short may be much briefer in another run.
@@ -110,8 +130,11 @@ public final class Transcript {
 
     /** An election is awaited only if one of these faults has taken the last leader away. */
     private void elect(String leader, long at) {
-        Optional<String> deposed = run.leaderAt(at - 1).filter(old -> window.stream().anyMatch(fault ->
-                fault.targets().contains(old) && fault.beganNanos() < at && fault.beganNanos() >= lastElection(at)));
+        Optional<String> deposed = run.leaderAt(at - 1)
+                .filter(old -> window.stream()
+                        .anyMatch(fault -> fault.targets().contains(old)
+                                && fault.beganNanos() < at
+                                && fault.beganNanos() >= lastElection(at)));
         if (deposed.isEmpty()) return;
         boolean isOfPeer = deposed.get().equals(node) && !leader.equals(node);
         steps.add(Steps.election(isOfPeer ? Episode.PEERS : new Target.All(), run));
@@ -127,8 +150,8 @@ public final class Transcript {
     private void passUntil(long endNanos) {
         int writes = run.writesBetween(nanos, endNanos);
         boolean isAway = window.stream().anyMatch(fault -> fault.isOutage() && fault.isInForceAt(endNanos - 1));
-        Duration longest = run.elections(window.stream().anyMatch(fault -> fault.isInForceAt(endNanos - 1))
-                ? WAIT_ELECTIONS_MAX : 1);
+        Duration longest = run.elections(
+                window.stream().anyMatch(fault -> fault.isInForceAt(endNanos - 1)) ? WAIT_ELECTIONS_MAX : 1);
         if (isAway && writes > 1) {
             steps.add(Steps.writes(Math.min(writes, 2 * run.lagWrites()), run));
         } else if (endNanos - nanos >= WAIT_MIN_NANOS) {
@@ -155,7 +178,9 @@ public final class Transcript {
         } else if (targets.size() == size - 1 && !targets.contains(node)) {
             return Episode.PEERS;
         }
-        return Target.parse(targets.size() == 2 && targets.stream().anyMatch(this::leads) ? "leader-and-follower"
-                : 2 * targets.size() > size ? "majority" : "minority");
+        return Target.parse(
+                targets.size() == 2 && targets.stream().anyMatch(this::leads)
+                        ? "leader-and-follower"
+                        : 2 * targets.size() > size ? "majority" : "minority");
     }
 }

@@ -26,22 +26,31 @@ record Checkout(Path root) {
         if (path.startsWith(root)) {
             return Optional.of(root.relativize(path));
         }
-        return IntStream.range(0, path.getNameCount()).mapToObj(first -> path.subpath(first, path.getNameCount()))
+        return IntStream.range(0, path.getNameCount())
+                .mapToObj(first -> path.subpath(first, path.getNameCount()))
                 .filter(ending -> Files.exists(root.resolve(ending)))
-                .filter(ending -> !Files.isRegularFile(path) || Files.isRegularFile(root.resolve(ending))).findFirst();
+                .filter(ending -> !Files.isRegularFile(path) || Files.isRegularFile(root.resolve(ending)))
+                .findFirst();
     }
 
     /** Returns the target with relative paths. Parameters that name something outside the checkout stay as they are. */
     StoreTarget target(StoreTarget target) {
-        return target.file().map(store -> {
-            Map<String, String> values = new TreeMap<>(store.values());
-            Path file = root.resolve(require(store.file())).normalize();
-            // A store's commands run in the directory of its file.
-            values.replaceAll((name, value) -> !value.startsWith("/") ? value : find(Path.of(value))
-                    .map(found -> "./" + file.resolveSibling("").relativize(root.resolve(found))).orElse(value));
-            return target.describedBy(new ConfiguredFile(root.relativize(file).toString(), values));
-        }).orElseGet(() -> StoreTarget.parse(PATH_IN_TARGET.matcher(target.toString())
-                .replaceAll(path -> Matcher.quoteReplacement("./" + require(path.group())))));
+        return target.file()
+                .map(store -> {
+                    Map<String, String> values = new TreeMap<>(store.values());
+                    Path file = root.resolve(require(store.file())).normalize();
+                    // A store's commands run in the directory of its file.
+                    values.replaceAll((name, value) -> !value.startsWith("/")
+                            ? value
+                            : find(Path.of(value))
+                                    .map(found -> "./" + file.resolveSibling("").relativize(root.resolve(found)))
+                                    .orElse(value));
+                    return target.describedBy(
+                            new ConfiguredFile(root.relativize(file).toString(), values));
+                })
+                .orElseGet(() -> StoreTarget.parse(PATH_IN_TARGET
+                        .matcher(target.toString())
+                        .replaceAll(path -> Matcher.quoteReplacement("./" + require(path.group())))));
     }
 
     /** A file among a run's results does not count, because results are not committed. */

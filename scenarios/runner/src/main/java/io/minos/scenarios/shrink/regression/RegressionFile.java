@@ -80,18 +80,22 @@ public final class RegressionFile {
             throw new ScenarioException("the finding in " + shrunk + " never recurred, so its scenario may test"
                     + " nothing; shrink it for longer, or give --repeat");
         }
-        String finding = PlainText.line(result.path("finding").asText(result.path("fingerprint").asText()));
+        String finding = PlainText.line(
+                result.path("finding").asText(result.path("fingerprint").asText()));
         String name = choices.name().orElseGet(() -> nameOf(finding));
         if (!name.matches("[A-Za-z0-9-]{1,200}")) {
             throw new ScenarioException("--name must consist of 1 to 200 letters, digits and dashes");
         }
-        var rate = new RepeatRate(result.at("/repeatRate/failed").asInt(), result.at("/repeatRate/runs").asInt());
+        var rate = new RepeatRate(
+                result.at("/repeatRate/failed").asInt(),
+                result.at("/repeatRate/runs").asInt());
         if (rate.failed() < 0 || rate.failed() > rate.runs() || rate.runs() > ScenarioFile.REPEAT_MAX) {
             throw new ScenarioException(shrunk.resolve(ShrinkResult.FILE) + " is damaged; shrink the run again");
         }
         int repeat = choices.repeat().orElseGet(() -> Repeats.needed(rate));
-        List<String> odds = Stream.concat(Stream.of(Repeats.assurance(rate, repeat)),
-                Repeats.shortfall(rate, repeat).stream()).toList();
+        List<String> odds = Stream.concat(
+                        Stream.of(Repeats.assurance(rate, repeat)), Repeats.shortfall(rate, repeat).stream())
+                .toList();
         String head = "name: " + YamlOutput.quoted(name) + "\ndescription: "
                 + YamlOutput.quoted("regression test for " + finding) + "\n# " + String.join("\n# ", odds)
                 + "\nrepeat: " + repeat + "\n" + ScenarioFile.REPEAT_RATE + ": {failed: " + rate.failed() + ", runs: "
@@ -107,10 +111,17 @@ public final class RegressionFile {
                 + scenario.cluster().target() + "."));
         lines.addAll(odds);
         if (hasState) lines.add(copyState(directory.resolve(name + ".zip")));
-        scenario.cluster().target().file().filter(target -> !target.values().isEmpty())
+        scenario.cluster()
+                .target()
+                .file()
+                .filter(target -> !target.values().isEmpty())
                 .ifPresent(target -> lines.add("It keeps the parameters of the failing run. If your fix is one of "
                         + "them, change it in the file's target."));
-        ABSOLUTE_PATH.matcher(body).results().map(path -> path.group().replace("%2F", "/")).distinct()
+        ABSOLUTE_PATH
+                .matcher(body)
+                .results()
+                .map(path -> path.group().replace("%2F", "/"))
+                .distinct()
                 .forEach(path -> lines.add("It names " + path + ", which another machine may not have."));
         return lines;
     }
@@ -120,7 +131,8 @@ public final class RegressionFile {
             Files.copy(shrunk.resolve(ScenarioCopy.STATE), to, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException e) {
             throw new ScenarioException("the kept state cannot be copied: "
-                    + FileProblem.in(e).orElse(shrunk.resolve(ScenarioCopy.STATE).toString()));
+                    + FileProblem.in(e)
+                            .orElse(shrunk.resolve(ScenarioCopy.STATE).toString()));
         }
         return "Its nodes start on the files in " + to + ", which belongs into the repository too.";
     }
@@ -138,10 +150,14 @@ public final class RegressionFile {
         StoreTarget target = chosenTarget.map(StoreTarget::parse).orElseGet(() -> checkout.target(before));
         text = replaced(text, "{target: ", before.toString(), target.toString());
         for (String place : Set.copyOf(scenario.path("workloads").findValuesAsText("directory"))) {
-            Path here = besideStore(Path.of(place), before, target).or(() -> checkout.find(Path.of(place)))
+            Path here = besideStore(Path.of(place), before, target)
+                    .or(() -> checkout.find(Path.of(place)))
                     .orElseThrow(() -> new ScenarioException("a workload of the finding needs " + place
                             + ", which is no part of this checkout; run this at the top of your repository"));
-            text = replaced(text, "directory: ", place,
+            text = replaced(
+                    text,
+                    "directory: ",
+                    place,
                     "./" + directory.relativize(checkout.root().resolve(here).normalize()));
         }
         return text;
@@ -149,9 +165,11 @@ public final class RegressionFile {
 
     /** A directory at or below that of the store's file has moved with that file. */
     private static Optional<Path> besideStore(Path place, StoreTarget targetBefore, StoreTarget target) {
-        return targetBefore.file().map(store -> store.path().getParent()).filter(place::startsWith)
-                .flatMap(home -> target.file()
-                        .map(store -> store.path().resolveSibling(home.relativize(place))));
+        return targetBefore
+                .file()
+                .map(store -> store.path().getParent())
+                .filter(place::startsWith)
+                .flatMap(home -> target.file().map(store -> store.path().resolveSibling(home.relativize(place))));
     }
 
     private String replaced(String text, String field, String before, String after) {
@@ -172,7 +190,8 @@ public final class RegressionFile {
             }
             Artifacts.create(file, text);
         } catch (IOException e) {
-            throw new ScenarioException("nothing can be written to " + FileProblem.in(e).orElse(file.toString()));
+            throw new ScenarioException(
+                    "nothing can be written to " + FileProblem.in(e).orElse(file.toString()));
         }
     }
 }

@@ -19,7 +19,10 @@ public final class Repeats {
 
     /** Returns the fewest runs that catch the bug in 95% of the cases, up to a limit. */
     static int needed(RepeatRate rate) {
-        return IntStream.range(1, RUNS_MAX).filter(runs -> rate.chanceToMiss(runs) <= MISS_MAX).findFirst().orElse(RUNS_MAX);
+        return IntStream.range(1, RUNS_MAX)
+                .filter(runs -> rate.chanceToMiss(runs) <= MISS_MAX)
+                .findFirst()
+                .orElse(RUNS_MAX);
     }
 
     /** Says how sure it is that the bug is gone if so many runs pass. */
@@ -46,10 +49,14 @@ public final class Repeats {
 
     /** Says how many runs 95% would take, if that is more than {@link #needed} asks for. */
     static Optional<String> shortfall(RepeatRate rate, int runs) {
-        return Optional.of(rate).filter(any -> rate.failed() > 0 && runs >= RUNS_MAX && rate.chanceToMiss(runs) > MISS_MAX)
+        return Optional.of(rate)
+                .filter(any -> rate.failed() > 0 && runs >= RUNS_MAX && rate.chanceToMiss(runs) > MISS_MAX)
                 .map(any -> "Minos asks for at most " + RUNS_MAX + " runs by itself. To catch the bug in 95% of jobs, "
-                        + IntStream.rangeClosed(runs, ScenarioFile.REPEAT_MAX).filter(more -> rate.chanceToMiss(more) <= MISS_MAX)
-                                .mapToObj(more -> "set repeat to " + more + ", or ").findFirst().orElse("")
+                        + IntStream.rangeClosed(runs, ScenarioFile.REPEAT_MAX)
+                                .filter(more -> rate.chanceToMiss(more) <= MISS_MAX)
+                                .mapToObj(more -> "set repeat to " + more + ", or ")
+                                .findFirst()
+                                .orElse("")
                         + "shrink it for longer.");
     }
 
@@ -59,8 +66,11 @@ public final class Repeats {
 
     /** Returns the rate below which so many failures come in less than 5% of samples (Clopper and Pearson). */
     static double lowestRate(RepeatRate rate) {
-        return IntStream.range(1, 1_000).mapToDouble(thousandths -> thousandths / 1e3)
-                .takeWhile(lower -> 1 - chanceOfFewer(rate, lower) < MISS_MAX).max().orElse(0);
+        return IntStream.range(1, 1_000)
+                .mapToDouble(thousandths -> thousandths / 1e3)
+                .takeWhile(lower -> 1 - chanceOfFewer(rate, lower) < MISS_MAX)
+                .max()
+                .orElse(0);
     }
 
     private static double chanceOfFewer(RepeatRate seen, double rate) {

@@ -15,9 +15,18 @@ public final class ScriptedJournal {
             String[] words = call.replace(" .", " ").split(" ", -1);
             var kind = DiskEvent.Kind.valueOf(words[0].toUpperCase(Locale.ROOT));
             nanos++;
-            var event = new DiskEvent(kind, nanos, nanos, kind == DiskEvent.Kind.CREATE ? nanos : 0, 0, 12, words[1],
+            var event = new DiskEvent(
+                    kind,
+                    nanos,
+                    nanos,
+                    kind == DiskEvent.Kind.CREATE ? nanos : 0,
+                    0,
+                    12,
+                    words[1],
                     words.length > 2 ? words[2] : "",
-                    ByteBuffer.wrap(ByteBuffer.allocate(12).putInt(FileAttributes.REGULAR).array()));
+                    ByteBuffer.wrap(ByteBuffer.allocate(12)
+                            .putInt(FileAttributes.REGULAR)
+                            .array()));
             journal.add(event, cache);
             cache.apply(event);
         }

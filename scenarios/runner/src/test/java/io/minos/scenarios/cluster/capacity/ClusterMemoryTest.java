@@ -21,7 +21,8 @@ class ClusterMemoryTest {
     private long heapMib;
     private long availableMib = 3_000;
     private final ClusterMemory memory = new ClusterMemory(
-            () -> new ClusterMemory.Sample(processMib * MIB, heapMib * MIB, availableMib * MIB), 1_024 * MIB,
+            () -> new ClusterMemory.Sample(processMib * MIB, heapMib * MIB, availableMib * MIB),
+            1_024 * MIB,
             notices::add);
 
     @Test
@@ -43,8 +44,9 @@ class ClusterMemoryTest {
         availableMib = 2_500;
         assertThat(memory.hasRoom(2)).isFalse();
         assertThat(memory.hasRoom(2)).isFalse();
-        assertThat(notices).containsExactly(
-                "Memory limits the clusters at once to 2: each takes up to 964 MiB, and 2500 MiB are left.");
+        assertThat(notices)
+                .containsExactly(
+                        "Memory limits the clusters at once to 2: each takes up to 964 MiB, and 2500 MiB are left.");
     }
 
     @Test

@@ -7,7 +7,8 @@ import org.junit.jupiter.api.Test;
 class FreeProcessorsTest {
     private long seconds;
     private double idle = 2;
-    private final FreeProcessors jobs = new FreeProcessors(8, 3, any -> true, () -> idle, () -> seconds * 1_000_000_000);
+    private final FreeProcessors jobs =
+            new FreeProcessors(8, 3, any -> true, () -> idle, () -> seconds * 1_000_000_000);
 
     @Test
     void on_busy_processors_only_a_few_stuck_clusters_are_replaced() {

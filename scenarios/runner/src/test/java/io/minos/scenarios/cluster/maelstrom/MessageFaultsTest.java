@@ -28,17 +28,19 @@ class MessageFaultsTest {
 
     private final Network network = new Network(NODES, Weather.FAIR, 1, new Traffic(System::nanoTime));
     private final List<String> arrived = new CopyOnWriteArrayList<>();
-    private final Nemesis nemesis = new Nemesis(Capabilities.of(new Nodes() {
-        @Override
-        public List<String> nodes() {
-            return NODES;
-        }
+    private final Nemesis nemesis = new Nemesis(
+            Capabilities.of(new Nodes() {
+                        @Override
+                        public List<String> nodes() {
+                            return NODES;
+                        }
 
-        @Override
-        public boolean answers(String node, Duration deadline) {
-            return true;
-        }
-    }).with(Messages.class, network.faults()),
+                        @Override
+                        public boolean answers(String node, Duration deadline) {
+                            return true;
+                        }
+                    })
+                    .with(Messages.class, network.faults()),
             (process, node, type, f, value, error, facts) ->
                     new Event(0, 0, process, node, type, f, value, error, facts),
             new Random(1));
@@ -74,10 +76,11 @@ class MessageFaultsTest {
         "duplicate,         rate,    1,  n1>n2 n1>n2 n2>n1 n2>n1 n2>n3 c0>n1 n1>lin-kv",
         "latency,           latency, 600s, n2>n3 c0>n1 n1>lin-kv",
     })
-    void a_fault_hits_its_links_alone_and_only_until_it_is_healed(String kind, String parameter, String value,
-            String expected) {
+    void a_fault_hits_its_links_alone_and_only_until_it_is_healed(
+            String kind, String parameter, String value, String expected) {
         String[] links = {"n1>n2", "n2>n1", "n2>n3", "c0>n1", "n1>lin-kv"};
-        ActiveFault fault = nemesis.inject(parameter == null ? ofN1(kind) : ofN1(kind).with(parameter, value));
+        ActiveFault fault =
+                nemesis.inject(parameter == null ? ofN1(kind) : ofN1(kind).with(parameter, value));
         send(links);
         nemesis.heal(fault);
 
@@ -93,7 +96,8 @@ class MessageFaultsTest {
     @CsvSource({"response-loss, , ", "client-latency, latency, 600s"})
     void a_fault_of_responses_lets_the_requests_pass(String kind, String parameter, String value) {
         network.join("c0", message -> arrived.add(message.src() + ">c0"));
-        ActiveFault fault = nemesis.inject(parameter == null ? ofN1(kind) : ofN1(kind).with(parameter, value));
+        ActiveFault fault =
+                nemesis.inject(parameter == null ? ofN1(kind) : ofN1(kind).with(parameter, value));
         send("c0>n1", "n1>c0", "n2>c0", "n1>n2");
         nemesis.heal(fault);
 

@@ -22,7 +22,8 @@ class NetworkTest {
             network.send("n0", new Message("n0", "n1", Message.body("b")));
         }
 
-        assertThat(lines).extracting(line -> line.substring(0, line.indexOf(',')))
+        assertThat(lines)
+                .extracting(line -> line.substring(0, line.indexOf(',')))
                 .containsExactly("{\"id\":0", "{\"id\":1");
     }
 
@@ -43,7 +44,9 @@ class NetworkTest {
     @ParameterizedTest
     @CsvSource({"CONSTANT, 1", "UNIFORM, 2", "EXPONENTIAL, 7.6"})
     void latencies_have_the_mean_that_was_asked_for(LatencyDistribution distribution, double highest) {
-        var drawn = IntStream.range(0, 1000).mapToDouble(i -> distribution.draw((i + 0.5) / 1000)).summaryStatistics();
+        var drawn = IntStream.range(0, 1000)
+                .mapToDouble(i -> distribution.draw((i + 0.5) / 1000))
+                .summaryStatistics();
 
         assertThat(drawn.getAverage()).isBetween(0.99, 1.01);
         assertThat(drawn.getMax()).isBetween(highest - 0.01, highest + 0.01);

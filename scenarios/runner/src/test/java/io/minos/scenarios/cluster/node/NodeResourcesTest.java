@@ -21,8 +21,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 class NodeResourcesTest {
 
     @ParameterizedTest
-    @ValueSource(strings = {"# HELP open 7\nopen_max 9\nopen{to=\"a}\"} 1e+01\nopen{to=\"b\"} 2.0 17\n",
-        "reopen:3\r\nopen:12\r\n", "open\t12\n", "{\"was_open\": 1, \"open\": 12}"})
+    @ValueSource(
+            strings = {
+                "# HELP open 7\nopen_max 9\nopen{to=\"a}\"} 1e+01\nopen{to=\"b\"} 2.0 17\n",
+                "reopen:3\r\nopen:12\r\n",
+                "open\t12\n",
+                "{\"was_open\": 1, \"open\": 12}"
+            })
     void a_gauge_is_found_by_its_whole_name(String metrics) {
         assertThat(NodeResources.gauge(metrics, "open")).hasValue(12);
         assertThat(NodeResources.gauge(metrics, "ope")).isEmpty();
@@ -30,9 +35,15 @@ class NodeResourcesTest {
 
     @Test
     void data_files_count_only_if_they_are_deleted_or_opened_again_and_again() {
-        assertThat(NodeResources.descriptors(List.of("data /d", "descriptor 1 /d/1.sst", "descriptor 1 socket:[7]",
-                "descriptor 1 /d/0.sst (deleted)", "descriptor 1 /d/log", "descriptor 1 /d/log",
-                "descriptor 1 /d/log"))).hasValue(3);
+        assertThat(NodeResources.descriptors(List.of(
+                        "data /d",
+                        "descriptor 1 /d/1.sst",
+                        "descriptor 1 socket:[7]",
+                        "descriptor 1 /d/0.sst (deleted)",
+                        "descriptor 1 /d/log",
+                        "descriptor 1 /d/log",
+                        "descriptor 1 /d/log")))
+                .hasValue(3);
     }
 
     @Test
@@ -41,7 +52,8 @@ class NodeResourcesTest {
                 created by net/http.(*Server).Serve in goroutine 7
                 created by net/http.(*Server).Serve in goroutine 8
                 created by main.main
-                """)).isEqualTo(Map.of("goroutines-of-http.Server.Serve", 2L, "goroutines-of-main.main", 1L));
+                """))
+                .isEqualTo(Map.of("goroutines-of-http.Server.Serve", 2L, "goroutines-of-main.main", 1L));
     }
 
     @ParameterizedTest
@@ -55,7 +67,9 @@ class NodeResourcesTest {
             """)
     void a_wrong_profile_is_refused_with_its_line(String text, String complaint, @TempDir Path directory)
             throws IOException {
-        URL file = Files.writeString(directory.resolve("profile.yaml"), text).toUri().toURL();
+        URL file = Files.writeString(directory.resolve("profile.yaml"), text)
+                .toUri()
+                .toURL();
         assertThatThrownBy(() -> ProgramProfile.of(Optional.of(file))).hasMessageContaining("line 1: " + complaint);
     }
 }

@@ -34,16 +34,17 @@ class PolicyRestartsTest {
         }
     };
     private final NodeHolds holds = new NodeHolds(Capabilities.of(new Nodes() {
-        @Override
-        public List<String> nodes() {
-            return List.of("n1");
-        }
+                @Override
+                public List<String> nodes() {
+                    return List.of("n1");
+                }
 
-        @Override
-        public boolean answers(String node, Duration deadline) {
-            return true;
-        }
-    }).with(Processes.class, worker));
+                @Override
+                public boolean answers(String node, Duration deadline) {
+                    return true;
+                }
+            })
+            .with(Processes.class, worker));
     private final PolicyRestarts restarts = new PolicyRestarts(worker, node -> {
         attempts.incrementAndGet();
         return holds.launchUnlessHeld(node, starts::incrementAndGet);

@@ -38,17 +38,33 @@ class StackDumpTest {
     Path directory;
 
     private String dump(long pid, boolean mayDisturb) {
-        var place = new NodePlace("n1", directory, List.of(), InetSocketAddress.createUnresolved("unused", 1), Map.of(),
+        var place = new NodePlace(
+                "n1",
+                directory,
+                List.of(),
+                InetSocketAddress.createUnresolved("unused", 1),
+                Map.of(),
                 OptionalLong.empty());
-        return StackDump.of(new RunningNode(place, Host.HERE, pid, directory, directory.resolve("log"),
-                DirectAccess.UNWATCHED, () -> exitExpected.set(true)), Optional.empty(), mayDisturb);
+        return StackDump.of(
+                new RunningNode(
+                        place,
+                        Host.HERE,
+                        pid,
+                        directory,
+                        directory.resolve("log"),
+                        DirectAccess.UNWATCHED,
+                        () -> exitExpected.set(true)),
+                Optional.empty(),
+                mayDisturb);
     }
 
     /** Starts a program that logs a line, and then waits for its input. */
     private Process start(String... command) throws IOException {
         Path log = directory.resolve("log");
-        Process process = new ProcessBuilder(DefaultSignals.around(command)).redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile())).start();
+        Process process = new ProcessBuilder(DefaultSignals.around(command))
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
+                .start();
         Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> Files.size(log) > 0);
         return process;
     }
@@ -63,7 +79,10 @@ class StackDumpTest {
 
             assertThat(dump(go.pid(), true)).contains("goroutine 1 ", "main.main");
             assertThat(exitExpected).isTrue();
-            assertThat(directory.resolve("log")).content().contains("missing.go").doesNotContain("goroutine");
+            assertThat(directory.resolve("log"))
+                    .content()
+                    .contains("missing.go")
+                    .doesNotContain("goroutine");
         } finally {
             go.destroyForcibly();
         }
@@ -71,8 +90,11 @@ class StackDumpTest {
 
     @Test
     void a_jvm_shows_its_threads_and_lives_on() throws IOException {
-        Process jvm = start(JavaCommand.PROGRAM, "-XX:-UsePerfData",
-                "-cp", Waiter.class.getProtectionDomain().getCodeSource().getLocation().getPath(),
+        Process jvm = start(
+                JavaCommand.PROGRAM,
+                "-XX:-UsePerfData",
+                "-cp",
+                Waiter.class.getProtectionDomain().getCodeSource().getLocation().getPath(),
                 Waiter.class.getName());
         try {
             assertThat(dump(jvm.pid(), true)).contains("Waiter.main");
@@ -84,15 +106,22 @@ class StackDumpTest {
 
     @Test
     void the_summary_of_a_jvm_names_the_thread_that_waits_for_a_lock_and_the_one_that_holds_it() throws IOException {
-        Process jvm = start(JavaCommand.PROGRAM, "-XX:-UsePerfData",
-                "-cp", Waiter.class.getProtectionDomain().getCodeSource().getLocation().getPath(),
+        Process jvm = start(
+                JavaCommand.PROGRAM,
+                "-XX:-UsePerfData",
+                "-cp",
+                Waiter.class.getProtectionDomain().getCodeSource().getLocation().getPath(),
                 LockHolder.class.getName());
         try {
             ObjectNode note = JsonNodeFactory.instance.objectNode();
             new ThreadDump(dump(jvm.pid(), false), StoreProfile.EMPTY.logs()).summarizeIn(note, List.of());
 
-            assertThat(note.path("threads").toString()).containsSubsequence("holding a lock that others wait for",
-                    "LockHolder.main (StackDumpTest.java:", "1 thread, waiting for a lock", "LockHolder.serve");
+            assertThat(note.path("threads").toString())
+                    .containsSubsequence(
+                            "holding a lock that others wait for",
+                            "LockHolder.main (StackDumpTest.java:",
+                            "1 thread, waiting for a lock",
+                            "LockHolder.serve");
         } finally {
             jvm.destroyForcibly();
         }

@@ -35,17 +35,17 @@ class AdapterSessionTest {
     @Test
     void a_client_keeps_its_adapter_and_says_when_it_has_lost_it(@TempDir Path directory) throws IOException {
         Path script = Files.writeString(directory.resolve("adapter.sh"), ADAPTER);
-        Path file = Files.writeString(directory.resolve("kv.yaml"),
-                "name: kv\ncluster: {start: kv, adapter: sh " + script + "}\n");
+        Path file = Files.writeString(
+                directory.resolve("kv.yaml"), "name: kv\ncluster: {start: kv, adapter: sh " + script + "}\n");
         var programs = ScenarioFile.programs(ConfiguredFile.parse(file.toString()));
         var address = new InetSocketAddress("127.0.0.1", 1);
-        var node = new NodePlace("n1", directory, List.of(address), address, Map.of("n1", List.of(address)),
-                OptionalLong.empty());
+        var node = new NodePlace(
+                "n1", directory, List.of(address), address, Map.of("n1", List.of(address)), OptionalLong.empty());
         try (var adapters = new Adapters(programs, directory)) {
-            var one = new AdapterStore(programs, adapters, new Written(), node, address, DirectAccess.UNWATCHED,
-                    Duration.ofSeconds(20));
-            var other = new AdapterStore(programs, adapters, new Written(), node, address, DirectAccess.UNWATCHED,
-                    Duration.ofSeconds(20));
+            var one = new AdapterStore(
+                    programs, adapters, new Written(), node, address, DirectAccess.UNWATCHED, Duration.ofSeconds(20));
+            var other = new AdapterStore(
+                    programs, adapters, new Written(), node, address, DirectAccess.UNWATCHED, Duration.ofSeconds(20));
             one.keepSession();
 
             Object own = pid(one);

@@ -47,13 +47,15 @@ class AdapterTest {
 
     @TempDir
     Path directory;
+
     private final Written written = new Written();
     private Adapter adapter;
 
     /** @param cases what is done for each type of message: {@code read) body='…' ;;} */
     private void start(String... cases) throws IOException {
         String lines = String.join("\n", cases).replaceAll("(?m)^([a-z]+)\\)", "*'\"type\":\"$1\"'*)");
-        adapter = Adapter.start(List.of("sh", "-c", SCRIPT.replace("CASES", lines)), log(), "n1", "c1", List.of("n1", "n2"));
+        adapter = Adapter.start(
+                List.of("sh", "-c", SCRIPT.replace("CASES", lines)), log(), "n1", "c1", List.of("n1", "n2"));
     }
 
     private Path log() {
@@ -68,7 +70,11 @@ class AdapterTest {
     }
 
     private Action told(Operation operation, String... speaks) throws Unanswered {
-        return new Requests(Conversation.with(adapter, System.nanoTime() + TimeUnit.SECONDS.toNanos(10)), Set.of(speaks), written).told(operation);
+        return new Requests(
+                        Conversation.with(adapter, System.nanoTime() + TimeUnit.SECONDS.toNanos(10)),
+                        Set.of(speaks),
+                        written)
+                .told(operation);
     }
 
     private static Kv kv(String key, String value) {
@@ -80,41 +86,61 @@ class AdapterTest {
         start();
 
         assertThatThrownBy(() -> told(Operation.request(new Action.Cas("r/1", null, "v1")), "lin-kv"))
-                .isInstanceOfSatisfying(Unanswered.class, refused -> assertThat(refused.error().definite()).isTrue());
+                .isInstanceOfSatisfying(
+                        Unanswered.class,
+                        refused -> assertThat(refused.error().definite()).isTrue());
     }
 
     @Test
     void a_register_is_asked_in_the_messages_of_lin_kv() throws Exception {
-        start("write) body='\"type\":\"write_ok\"' ;;", "read) body='\"type\":\"read_ok\",\"value\":\"7\"' ;;", "cas) body='\"type\":\"error\",\"code\":22' ;;");
+        start(
+                "write) body='\"type\":\"write_ok\"' ;;",
+                "read) body='\"type\":\"read_ok\",\"value\":\"7\"' ;;",
+                "cas) body='\"type\":\"error\",\"code\":22' ;;");
 
-        assertThat(told(request(new Action.Write("r/1", "v7", null)), "lin-kv")).isEqualTo(new Action.Write("r/1", "v7", null));
-        assertThat(told(request(new Action.Read("r/1")), "lin-kv")).isEqualTo(new Action.Read("r/1", false, new Seen(kv("r/1", "v7"))));
-        assertThat(told(request(new Action.Cas("r/1", "v8", "v9", null, null)), "lin-kv")).isEqualTo(new Action.Cas("r/1", "v8", "v9", false, null));
-        assertThat(told(new Operation.FinalRead("r/", false), "lin-kv")).isEqualTo(new Action.Range("r/", false, List.of(kv("r/1", "v7")), 1));
-        assertThat(Files.readAllLines(log())).startsWith(
-                "{\"src\":\"c1\",\"dest\":\"n1\",\"body\":{\"type\":\"init\",\"node_id\":\"n1\",\"node_ids\":[\"n1\",\"n2\"],\"msg_id\":1}}",
-                "{\"src\":\"c1\",\"dest\":\"n1\",\"body\":{\"type\":\"write\",\"key\":\"r/1\",\"value\":7,\"msg_id\":2}}",
-                "{\"src\":\"c1\",\"dest\":\"n1\",\"body\":{\"type\":\"read\",\"key\":\"r/1\",\"msg_id\":3}}",
-                "{\"src\":\"c1\",\"dest\":\"n1\",\"body\":{\"type\":\"cas\",\"key\":\"r/1\",\"from\":8,\"to\":9,\"msg_id\":4}}");
+        assertThat(told(request(new Action.Write("r/1", "v7", null)), "lin-kv"))
+                .isEqualTo(new Action.Write("r/1", "v7", null));
+        assertThat(told(request(new Action.Read("r/1")), "lin-kv"))
+                .isEqualTo(new Action.Read("r/1", false, new Seen(kv("r/1", "v7"))));
+        assertThat(told(request(new Action.Cas("r/1", "v8", "v9", null, null)), "lin-kv"))
+                .isEqualTo(new Action.Cas("r/1", "v8", "v9", false, null));
+        assertThat(told(new Operation.FinalRead("r/", false), "lin-kv"))
+                .isEqualTo(new Action.Range("r/", false, List.of(kv("r/1", "v7")), 1));
+        assertThat(Files.readAllLines(log()))
+                .startsWith(
+                        "{\"src\":\"c1\",\"dest\":\"n1\",\"body\":{\"type\":\"init\",\"node_id\":\"n1\",\"node_ids\":[\"n1\",\"n2\"],\"msg_id\":1}}",
+                        "{\"src\":\"c1\",\"dest\":\"n1\",\"body\":{\"type\":\"write\",\"key\":\"r/1\",\"value\":7,\"msg_id\":2}}",
+                        "{\"src\":\"c1\",\"dest\":\"n1\",\"body\":{\"type\":\"read\",\"key\":\"r/1\",\"msg_id\":3}}",
+                        "{\"src\":\"c1\",\"dest\":\"n1\",\"body\":{\"type\":\"cas\",\"key\":\"r/1\",\"from\":8,\"to\":9,\"msg_id\":4}}");
     }
 
     @Test
     void a_missing_key_is_an_answer() throws Exception {
         start("read) body='\"type\":\"error\",\"code\":20' ;;", "cas) body='\"type\":\"error\",\"code\":20' ;;");
 
-        assertThat(told(request(new Action.Read("r/1")), "lin-kv")).isEqualTo(new Action.Read("r/1", false, Seen.MISSING));
-        assertThat(told(request(new Action.Cas("r/1", "v8", "v9", null, null)), "lin-kv")).isEqualTo(new Action.Cas("r/1", "v8", "v9", false, Seen.MISSING));
+        assertThat(told(request(new Action.Read("r/1")), "lin-kv"))
+                .isEqualTo(new Action.Read("r/1", false, Seen.MISSING));
+        assertThat(told(request(new Action.Cas("r/1", "v8", "v9", null, null)), "lin-kv"))
+                .isEqualTo(new Action.Cas("r/1", "v8", "v9", false, Seen.MISSING));
     }
 
     @Test
     void an_adapter_that_knows_only_transactions_is_asked_for_everything_with_them() throws Exception {
-        start("txn) case $line in", "  *'[\"w\"'*) body='\"type\":\"txn_ok\",\"txn\":[[\"r\",\"t/1\",null],[\"w\",\"t/2\",3]]' ;;",
+        start(
+                "txn) case $line in",
+                "  *'[\"w\"'*) body='\"type\":\"txn_ok\",\"txn\":[[\"r\",\"t/1\",null],[\"w\",\"t/2\",3]]' ;;",
                 "  *) body='\"type\":\"txn_ok\",\"txn\":[[\"r\",\"t/2\",3.0]]' ;; esac ;;");
 
-        assertThat(told(request(new Action.Txn(List.of(new Action.Micro.Read("t/1", null), new Action.Micro.Write("t/2", "v3")))), "txn-rw-register"))
-                .isEqualTo(new Action.Txn(List.of(new Action.Micro.Read("t/1", Seen.MISSING), new Action.Micro.Write("t/2", "v3"))));
-        assertThat(told(request(new Action.Read("t/2")), "txn-rw-register")).isEqualTo(new Action.Read("t/2", false, new Seen(kv("t/2", "v3"))));
-        assertThat(told(new Operation.FinalRead("t/", true), "txn-rw-register")).isEqualTo(new Action.Range("t/", true, List.of(kv("t/2", "v3")), 1));
+        assertThat(told(
+                        request(new Action.Txn(
+                                List.of(new Action.Micro.Read("t/1", null), new Action.Micro.Write("t/2", "v3")))),
+                        "txn-rw-register"))
+                .isEqualTo(new Action.Txn(
+                        List.of(new Action.Micro.Read("t/1", Seen.MISSING), new Action.Micro.Write("t/2", "v3"))));
+        assertThat(told(request(new Action.Read("t/2")), "txn-rw-register"))
+                .isEqualTo(new Action.Read("t/2", false, new Seen(kv("t/2", "v3"))));
+        assertThat(told(new Operation.FinalRead("t/", true), "txn-rw-register"))
+                .isEqualTo(new Action.Range("t/", true, List.of(kv("t/2", "v3")), 1));
     }
 
     @Test
@@ -124,14 +150,16 @@ class AdapterTest {
         told(new Operation.Add("s/0/4", "e4"), "lin-kv", "g-set");
         told(new Operation.Add("s/1/5", "e5"), "lin-kv", "g-set");
 
-        assertThat(told(new Operation.Members("s/0/"), "lin-kv", "g-set")).isEqualTo(new Action.Range("s/0/", false, List.of(kv("s/0/4", "e4"), kv("s/0/?", "6")), 2));
+        assertThat(told(new Operation.Members("s/0/"), "lin-kv", "g-set"))
+                .isEqualTo(new Action.Range("s/0/", false, List.of(kv("s/0/4", "e4"), kv("s/0/?", "6")), 2));
     }
 
     @Test
     void a_line_that_is_no_message_ends_the_run_with_the_last_words() throws Exception {
         start("read) echo 'could not do it' >&2; echo listening ;;");
 
-        assertThatThrownBy(() -> told(request(new Action.Read("r/1")), "lin-kv")).isInstanceOf(HarnessFailure.class)
+        assertThatThrownBy(() -> told(request(new Action.Read("r/1")), "lin-kv"))
+                .isInstanceOf(HarnessFailure.class)
                 .hasMessageStartingWith("the adapter of n1 printed \"listening\", which is not a message")
                 .hasMessageEndingWith("its log " + log() + " says last: could not do it");
     }
@@ -147,8 +175,11 @@ class AdapterTest {
         start("txn) " + response + " ;;");
 
         assertThatThrownBy(() -> told(request(new Action.Write("t/1", "v3", null)), "txn-rw-register"))
-                .hasMessageStartingWith("malformed-response").hasMessageContaining(says)
-                .isInstanceOfSatisfying(Unanswered.class, wrong -> assertThat(wrong.error().definite()).isFalse());
+                .hasMessageStartingWith("malformed-response")
+                .hasMessageContaining(says)
+                .isInstanceOfSatisfying(
+                        Unanswered.class,
+                        wrong -> assertThat(wrong.error().definite()).isFalse());
     }
 
     @Test
@@ -156,19 +187,26 @@ class AdapterTest {
         start("txn) body='\"type\":\"txn_ok\",\"txn\":[[\"r\",\"e/0/1\",[7]],[\"r\",\"e/0/2\",null]]' ;;");
         List.of("e/0/1", "e/0/2").forEach(key -> written.by("txn-list-append", key));
 
-        assertThat(told(new Operation.FinalRead("e/", false), "txn-list-append").effects().shown())
+        assertThat(told(new Operation.FinalRead("e/", false), "txn-list-append")
+                        .effects()
+                        .shown())
                 .containsExactly(kv("e/0/1", "7"));
     }
 
     @ParameterizedTest
-    @CsvSource({"exit 3, 10000, adapter-ended (ended with exit status 3 when it was asked to write)", "sleep 9, 100, timeout (does not answer write within 100 ms)"})
-    void what_has_no_answer_may_have_happened_and_the_adapter_is_of_no_more_use(String instead, long millis, String error) throws Exception {
+    @CsvSource({
+        "exit 3, 10000, adapter-ended (ended with exit status 3 when it was asked to write)",
+        "sleep 9, 100, timeout (does not answer write within 100 ms)"
+    })
+    void what_has_no_answer_may_have_happened_and_the_adapter_is_of_no_more_use(
+            String instead, long millis, String error) throws Exception {
         start("write) " + instead + " ;;");
 
-        assertThatThrownBy(() -> adapter.ask(Message.body("write"), Duration.ofMillis(millis))).isInstanceOfSatisfying(Unanswered.class, unanswered -> {
-            assertThat(unanswered.error()).hasToString(error);
-            assertThat(unanswered.error().definite()).isFalse();
-        });
+        assertThatThrownBy(() -> adapter.ask(Message.body("write"), Duration.ofMillis(millis)))
+                .isInstanceOfSatisfying(Unanswered.class, unanswered -> {
+                    assertThat(unanswered.error()).hasToString(error);
+                    assertThat(unanswered.error().definite()).isFalse();
+                });
         assertThat(adapter.isUsable()).isFalse();
     }
 
@@ -177,7 +215,8 @@ class AdapterTest {
         start("write) printf '{\"src\":\"n1\",\"de'; exit 3 ;;");
 
         assertThatThrownBy(() -> adapter.ask(Message.body("write"), Duration.ofSeconds(10)))
-                .isInstanceOfSatisfying(Unanswered.class, e -> assertThat(e.error().definite()).isFalse())
+                .isInstanceOfSatisfying(
+                        Unanswered.class, e -> assertThat(e.error().definite()).isFalse())
                 .hasMessageStartingWith("adapter-ended (ended with exit status 3 in the middle of the line");
         assertThat(adapter.isUsable()).isFalse();
     }
@@ -187,7 +226,9 @@ class AdapterTest {
         start("write) printf '{\"src\":\"n1\",\"dest\":\"c1\",\"body\":{\"type\":\"write_ok\",\"in_reply_to\":2}}';"
                 + " exit ;;");
 
-        assertThat(adapter.ask(Message.body("write"), Duration.ofSeconds(10)).get("type").asText())
+        assertThat(adapter.ask(Message.body("write"), Duration.ofSeconds(10))
+                        .get("type")
+                        .asText())
                 .isEqualTo("write_ok");
     }
 
@@ -198,14 +239,16 @@ class AdapterTest {
         var large = Message.body("write").put("value", "x".repeat(2 << 20));
 
         assertThatThrownBy(() -> adapter.ask(large, Duration.ofMillis(200)))
-                .isInstanceOfSatisfying(Unanswered.class, e -> assertThat(e.error().definite()).isFalse())
+                .isInstanceOfSatisfying(
+                        Unanswered.class, e -> assertThat(e.error().definite()).isFalse())
                 .hasMessageStartingWith("timeout");
         assertThat(adapter.isUsable()).isFalse();
     }
 
     @Test
     void one_that_does_not_begin_says_why() {
-        assertThatThrownBy(() -> Adapter.start(List.of("sh", "-c", "exit 2"), log(), "n1", "c1", List.of("n1"))).isInstanceOf(IOException.class)
+        assertThatThrownBy(() -> Adapter.start(List.of("sh", "-c", "exit 2"), log(), "n1", "c1", List.of("n1")))
+                .isInstanceOf(IOException.class)
                 .hasMessage("ended with exit status 2 when it was asked to init");
     }
 
@@ -218,14 +261,19 @@ class AdapterTest {
         start("watch) " + unasked("{\"type\":\"watch_ok\",\"in_reply_to\":2}") + printed + "exit ;;");
         List<String> seen = new ArrayList<>();
         WatchEnd end = new AdapterWatch("w0", written, new WatchSink() {
-            @Override
-            public void response(WatchStream.Message response, Event.Facts facts) {
-                response.events().forEach(event -> seen.add(event.delete() ? "no " + event.kv().key() : event.kv().toString()));
-            }
+                    @Override
+                    public void response(WatchStream.Message response, Event.Facts facts) {
+                        response.events()
+                                .forEach(event -> seen.add(
+                                        event.delete()
+                                                ? "no " + event.kv().key()
+                                                : event.kv().toString()));
+                    }
 
-            @Override
-            public void end(WatchEnd ignored) {}
-        }).follow(adapter, "r/", Duration.ofSeconds(20));
+                    @Override
+                    public void end(WatchEnd ignored) {}
+                })
+                .follow(adapter, "r/", Duration.ofSeconds(20));
         seen.add(((WatchEnd.Broken) end).error().name());
         return seen;
     }
@@ -235,7 +283,8 @@ class AdapterTest {
         written.sent("r/1", "v7");
 
         assertThat(watched(unasked("{\"type\":\"event\",\"key\":\"r/1\",\"value\":7}")
-                + unasked("{\"type\":\"event\",\"key\":\"r/1\",\"value\":null}") + unasked("{\"type\":\"error\",\"code\":13}")))
+                        + unasked("{\"type\":\"event\",\"key\":\"r/1\",\"value\":null}")
+                        + unasked("{\"type\":\"error\",\"code\":13}")))
                 .containsExactly("r/1=v7", "no r/1", "crash");
     }
 

@@ -40,12 +40,27 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every workload that adapters can speak, against a correct store and against one with a bug in each operation. */
 class AdapterWorkloadsTest {
-    private static final List<String> CHECKS = List.of("linearizable-register", "linearizable-txn", "bank",
-            "list-append", "counter", "long-fork", "watch", "lease", "lock", "convergence", "responses", "evidence");
+    private static final List<String> CHECKS = List.of(
+            "linearizable-register",
+            "linearizable-txn",
+            "bank",
+            "list-append",
+            "counter",
+            "long-fork",
+            "watch",
+            "lease",
+            "lock",
+            "convergence",
+            "responses",
+            "evidence");
 
     private static InMemoryRun run(String kinds, String duration, Bug bug, long seed) {
-        return new InMemoryRun(Stream.of(kinds.split(" ")).map(kind -> "{kind: " + kind + "}")
-                .collect(Collectors.joining(", ", "duration: " + duration + "\nworkloads: [", "]")), bug, seed);
+        return new InMemoryRun(
+                Stream.of(kinds.split(" "))
+                        .map(kind -> "{kind: " + kind + "}")
+                        .collect(Collectors.joining(", ", "duration: " + duration + "\nworkloads: [", "]")),
+                bug,
+                seed);
     }
 
     private static CheckResult result(String check, History history) {
@@ -61,17 +76,30 @@ class AdapterWorkloadsTest {
     @CsvSource({"1, false", "2, false", "3, true"})
     void a_correct_store_is_valid_although_requests_time_out(long seed, boolean guards) {
         History played = run("register bank list-append counter long-fork lease lock watch", "15s", Bug.NONE, seed)
-                .withGuards(guards).withTimeouts().play(Guarantees.UNSTATED);
-        History history = History.of(played.events().stream().map(event -> new Event(event.index(), event.timeNanos(),
-                event.process(), event.node(), event.type(), event.f(), event.value(), event.error(), event.facts()))
-                        .toList());
+                .withGuards(guards)
+                .withTimeouts()
+                .play(Guarantees.UNSTATED);
+        History history = History.of(played.events().stream()
+                .map(event -> new Event(
+                        event.index(),
+                        event.timeNanos(),
+                        event.process(),
+                        event.node(),
+                        event.type(),
+                        event.f(),
+                        event.value(),
+                        event.error(),
+                        event.facts()))
+                .toList());
 
         assertThat(history.operations()).isEqualTo(played.operations()).anyMatch(Operation::indefinite);
         assertThat(CheckSelection.forRun(history, CheckContext.NONE).checks().stream()
-                .filter(check -> !check.name().equals("recovery"))
-                .map(check -> check.check(history, Budget.unlimited())))
-                .satisfies(results -> assertThat(results.stream().map(CheckResult::check)).containsAll(CHECKS))
-                .allSatisfy(result -> assertThat(result.verdict()).as(result.reason()).isEqualTo(Verdict.VALID));
+                        .filter(check -> !check.name().equals("recovery"))
+                        .map(check -> check.check(history, Budget.unlimited())))
+                .satisfies(results ->
+                        assertThat(results.stream().map(CheckResult::check)).containsAll(CHECKS))
+                .allSatisfy(result ->
+                        assertThat(result.verdict()).as(result.reason()).isEqualTo(Verdict.VALID));
     }
 
     @ParameterizedTest
@@ -110,16 +138,20 @@ class AdapterWorkloadsTest {
         CheckResult result = result(check, run(kinds, "4s", bug, 1).play(Guarantees.UNSTATED));
 
         assertThat(result.verdict()).as(result.reason()).isEqualTo(Verdict.INVALID);
-        assertThat(result.anomalies()).anyMatch(found -> anomaly == null || found.kind().equals(anomaly));
+        assertThat(result.anomalies())
+                .anyMatch(found -> anomaly == null || found.kind().equals(anomaly));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"bank", "list-append", "counter"})
     void a_store_that_ignores_guards_fails_the_workload_and_the_check_of_responses(String kind) {
-        History history = run(kind, "4s", Bug.IGNORES_GUARDS, 1).withGuards(true).play(Guarantees.UNSTATED);
+        History history =
+                run(kind, "4s", Bug.IGNORES_GUARDS, 1).withGuards(true).play(Guarantees.UNSTATED);
 
         assertThat(result(kind, history).verdict()).isEqualTo(Verdict.INVALID);
-        assertThat(result("responses", history).anomalies()).extracting(Anomaly::kind).contains("wrong-comparison");
+        assertThat(result("responses", history).anomalies())
+                .extracting(Anomaly::kind)
+                .contains("wrong-comparison");
     }
 
     @ParameterizedTest
@@ -137,40 +169,72 @@ class AdapterWorkloadsTest {
         Guarantees weakest = promising(Guarantees.Reads.EVENTUAL, ConsistencyModel.READ_UNCOMMITTED);
         String shortTxns = "list-append, maxTxnLength: 1";
 
-        assertThat(result("list-append", run("list-append", "4s", Bug.READS_OLD_LISTS, 1).play(serializable)).verdict())
+        assertThat(result(
+                                "list-append",
+                                run("list-append", "4s", Bug.READS_OLD_LISTS, 1).play(serializable))
+                        .verdict())
                 .isEqualTo(Verdict.VALID);
-        assertThat(result("list-append", new InMemoryRun("duration: 4s\nworkloads: [{kind: " + shortTxns + "}]",
-                Bug.LOSES_APPENDS, 1).play(weakest)).anomalies()).extracting(Anomaly::kind).containsOnly("lost");
+        assertThat(result(
+                                "list-append",
+                                new InMemoryRun(
+                                                "duration: 4s\nworkloads: [{kind: " + shortTxns + "}]",
+                                                Bug.LOSES_APPENDS,
+                                                1)
+                                        .play(weakest))
+                        .anomalies())
+                .extracting(Anomaly::kind)
+                .containsOnly("lost");
     }
 
     @Test
     void an_eventual_counter_must_reach_its_sum() {
         Guarantees eventual = promising(Guarantees.Reads.EVENTUAL, ConsistencyModel.READ_UNCOMMITTED);
 
-        assertThat(result("counter", run("counter", "4s", Bug.NONE, 1).play(eventual)).verdict())
+        assertThat(result("counter", run("counter", "4s", Bug.NONE, 1).play(eventual))
+                        .verdict())
                 .isEqualTo(Verdict.VALID);
-        assertThat(result("counter", run("counter", "4s", Bug.LOSES_ADDITIONS, 1).play(eventual)).anomalies())
-                .extracting(Anomaly::kind).containsOnly("wrong-sum");
+        assertThat(result(
+                                "counter",
+                                run("counter", "4s", Bug.LOSES_ADDITIONS, 1).play(eventual))
+                        .anomalies())
+                .extracting(Anomaly::kind)
+                .containsOnly("wrong-sum");
     }
 
     @ParameterizedTest
-    @CsvSource({"ADDS_TWICE, LINEARIZABLE, INVALID", "ADDS_TWICE, EVENTUAL, INVALID",
-        "LOSES_ADDITIONS, LINEARIZABLE, VALID", "LOSES_ADDITIONS, EVENTUAL, VALID"})
+    @CsvSource({
+        "ADDS_TWICE, LINEARIZABLE, INVALID",
+        "ADDS_TWICE, EVENTUAL, INVALID",
+        "LOSES_ADDITIONS, LINEARIZABLE, VALID",
+        "LOSES_ADDITIONS, EVENTUAL, VALID"
+    })
     void a_fault_excuses_lost_additions_and_not_repeated_ones(Bug bug, Guarantees.Reads reads, Verdict verdict) {
-        var lossy = new Guarantees(reads, reads.defaultIsolation(), false, Guarantees.Coverage.ALL, Duration.ofSeconds(1), true);
+        var lossy = new Guarantees(
+                reads, reads.defaultIsolation(), false, Guarantees.Coverage.ALL, Duration.ofSeconds(1), true);
 
-        assertThat(selected("counter", run("counter", "4s", bug, 1).withFault("kill", 0).play(lossy))).containsExactly(verdict);
+        assertThat(selected(
+                        "counter",
+                        run("counter", "4s", bug, 1).withFault("kill", 0).play(lossy)))
+                .containsExactly(verdict);
     }
 
     @ParameterizedTest
     @CsvSource({"STOPS_WATCHING, 7000, n1", "STOPS_WATCHING, 5000, n2", "NONE, 7000, ''"})
-    void a_fault_hides_a_silent_watch_only_on_its_own_node_and_from_then_on(Bug bug, long faultMillis, String firstNode) {
-        History history = run("register watch", "8s", bug, 1).withFault("kill", faultMillis).play(Guarantees.UNSTATED);
+    void a_fault_hides_a_silent_watch_only_on_its_own_node_and_from_then_on(
+            Bug bug, long faultMillis, String firstNode) {
+        History history = run("register watch", "8s", bug, 1)
+                .withFault("kill", faultMillis)
+                .play(Guarantees.UNSTATED);
         CheckResult result = result("watch", history);
 
         assertThat(result.verdict()).isEqualTo(firstNode.isEmpty() ? Verdict.VALID : Verdict.INVALID);
-        assertThat(result.anomalies().stream().map(late -> history.operation(late.impossible().operation()).orElseThrow().node())
-                .findFirst().orElse("")).isEqualTo(firstNode);
+        assertThat(result.anomalies().stream()
+                        .map(late -> history.operation(late.impossible().operation())
+                                .orElseThrow()
+                                .node())
+                        .findFirst()
+                        .orElse(""))
+                .isEqualTo(firstNode);
     }
 
     @ParameterizedTest
@@ -184,7 +248,8 @@ class AdapterWorkloadsTest {
 
     @Test
     void leases_that_outlast_the_run_leave_expiry_open() {
-        CheckResult result = result("lease", run("lease", "4s", Bug.GRANTS_LONG_LEASES, 1).play(Guarantees.UNSTATED));
+        CheckResult result =
+                result("lease", run("lease", "4s", Bug.GRANTS_LONG_LEASES, 1).play(Guarantees.UNSTATED));
 
         assertThat(result.verdict()).isEqualTo(Verdict.UNKNOWN);
         assertThat(result.reason()).contains("no lease was seen to expire", "keys remained");
@@ -213,14 +278,19 @@ class AdapterWorkloadsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"READS_OLD_LEASES, lease, lease", "REFUSES_TRANSFERS, bank, bank", "REFUSES_LOCKS, lock, lock",
-        "SWAPS_EVENTS, register watch, watch"})
+    @CsvSource({
+        "READS_OLD_LEASES, lease, lease",
+        "REFUSES_TRANSFERS, bank, bank",
+        "REFUSES_LOCKS, lock, lock",
+        "SWAPS_EVENTS, register watch, watch"
+    })
     void what_staleness_explains_violates_linearizable_reads_only(Bug bug, String kinds, String check) {
         Guarantees sequential = promising(Guarantees.Reads.SEQUENTIAL, ConsistencyModel.SERIALIZABLE);
 
         assertThat(selected(check, run(kinds, "4s", bug, 1).play(Guarantees.UNSTATED)))
                 .containsExactly(Verdict.INVALID);
-        assertThat(selected(check, run(kinds, "4s", bug, 1).play(sequential))).hasSize(1)
+        assertThat(selected(check, run(kinds, "4s", bug, 1).play(sequential)))
+                .hasSize(1)
                 .doesNotContain(Verdict.INVALID);
     }
 

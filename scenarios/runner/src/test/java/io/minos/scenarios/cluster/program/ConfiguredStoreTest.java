@@ -64,9 +64,10 @@ class ConfiguredStoreTest {
     Path directory;
 
     private String file(String more) throws IOException {
-        Files.writeString(directory.resolve("profile.yaml"),
-                "settings: {draw: [sync: [always, never], cache: ['', 1]]}");
-        return Files.writeString(directory.resolve("kv.yaml"), STORE.replace("#more", more)).toString();
+        Files.writeString(
+                directory.resolve("profile.yaml"), "settings: {draw: [sync: [always, never], cache: ['', 1]]}");
+        return Files.writeString(directory.resolve("kv.yaml"), STORE.replace("#more", more))
+                .toString();
     }
 
     private static RunPlanner with(String... set) {
@@ -74,7 +75,10 @@ class ConfiguredStoreTest {
     }
 
     private DrawnRuns hunt(String more, String... set) throws IOException {
-        return DrawnRuns.of(ENVIRONMENT, Optional.of(file(more)), List.of(),
+        return DrawnRuns.of(
+                ENVIRONMENT,
+                Optional.of(file(more)),
+                List.of(),
                 RunOptions.NONE.setting(RunOptions.assignments(List.of(set))));
     }
 
@@ -84,14 +88,23 @@ class ConfiguredStoreTest {
 
     private static List<Scenario> drawn(DrawnRuns hunt, int seeds) {
         return LongStream.rangeClosed(1, seeds)
-                .mapToObj(seed -> ScenarioFile.parse("drawn", hunt.drawForIdleMachine(seed).text())).toList();
+                .mapToObj(seed -> ScenarioFile.parse(
+                        "drawn", hunt.drawForIdleMachine(seed).text()))
+                .toList();
     }
 
     private List<String> start(Scenario scenario, String node) throws IOException {
         var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 1);
         return Stores.program(scenario.cluster().target().toString())
-                .command(new NodePlace(node, directory, List.of(address), address,
-                Map.of(node, List.of(address)), OptionalLong.empty()), scenario.cluster().flags());
+                .command(
+                        new NodePlace(
+                                node,
+                                directory,
+                                List.of(address),
+                                address,
+                                Map.of(node, List.of(address)),
+                                OptionalLong.empty()),
+                        scenario.cluster().flags());
     }
 
     @Test
@@ -99,12 +112,17 @@ class ConfiguredStoreTest {
         String value = "a 'b\" $(echo c); d: [e] #&f=%?";
         ScenarioCopy.write(directory, with("tag=" + value, "cache=9").scenario(file("")), 1);
         Scenario saved = ScenarioFile.read(directory.resolve(ScenarioCopy.FILE));
-        Programs programs = ScenarioFile.programs(saved.cluster().target().file().orElseThrow());
+        Programs programs =
+                ScenarioFile.programs(saved.cluster().target().file().orElseThrow());
 
         assertThat(programs.name()).isEqualTo("kv");
         assertThat(start(saved, "n1")).endsWith("echo", value, "always", "--cache=9");
-        assertThat(Exec.ask(programs.adapter().words(), Duration.ofSeconds(30)).text()).isEqualTo(value);
-        assertThat(Exec.ask(List.of("sh", "-c", saved.faults().get(0).value("inject", String.class)), Duration.ofSeconds(30)).text())
+        assertThat(Exec.ask(programs.adapter().words(), Duration.ofSeconds(30)).text())
+                .isEqualTo(value);
+        assertThat(Exec.ask(
+                                List.of("sh", "-c", saved.faults().get(0).value("inject", String.class)),
+                                Duration.ofSeconds(30))
+                        .text())
                 .isEqualTo(value);
     }
 
@@ -113,16 +131,22 @@ class ConfiguredStoreTest {
         String file = file("");
         Function<RunPlanner, String> content = run -> ScenarioContent.of(run.written(file), run.scenario(file));
 
-        assertThat(Stream.of(with(), with("tag=x"), with("keys=2"), with("sync=never")).map(content))
+        assertThat(Stream.of(with(), with("tag=x"), with("keys=2"), with("sync=never"))
+                        .map(content))
                 .doesNotHaveDuplicates();
         assertThat(content.apply(with("tag=plain"))).isEqualTo(content.apply(with()));
         assertThat(with("tag=a b").command(file, 1)).contains("--set 'tag=a b'");
-        assertThat(hunt("", "tag=x").described().sha256()).isNotEqualTo(hunt("").described().sha256());
+        assertThat(hunt("", "tag=x").described().sha256())
+                .isNotEqualTo(hunt("").described().sha256());
     }
 
     @Test
     void another_scenario_sets_the_parameters_of_its_target() throws IOException {
-        RunPlanner run = new RunPlanner(ENVIRONMENT, RunOptions.NONE.setting(Map.of("level", "read-committed", "tag", "x")).with(RunOption.TARGET, "program:" + file("")));
+        RunPlanner run = new RunPlanner(
+                ENVIRONMENT,
+                RunOptions.NONE
+                        .setting(Map.of("level", "read-committed", "tag", "x"))
+                        .with(RunOption.TARGET, "program:" + file("")));
         Scenario smoke = run.scenario("smoke");
 
         assertThat(smoke.promises().isolation()).hasToString("read-committed");
@@ -133,11 +157,16 @@ class ConfiguredStoreTest {
     @Test
     void a_suite_runs_every_combination() throws IOException {
         file("");
-        Path suite = Files.writeString(directory.resolve("suite.yaml"),
+        Path suite = Files.writeString(
+                directory.resolve("suite.yaml"),
                 "{scenarios: [kv.yaml], seeds: 1, set: {keys: [2, 3], sync: [always, never]}}");
 
-        assertThat(SuiteFile.read(suite).runs().stream().map(run -> run.scenario()).distinct()).hasSize(4);
-        assertThat(SuiteFile.read(suite, Map.of("keys", "9")).runs()).hasSize(2)
+        assertThat(SuiteFile.read(suite).runs().stream()
+                        .map(run -> run.scenario())
+                        .distinct())
+                .hasSize(4);
+        assertThat(SuiteFile.read(suite, Map.of("keys", "9")).runs())
+                .hasSize(2)
                 .allSatisfy(run -> assertThat(run.set()).containsEntry("keys", "9"));
     }
 
@@ -163,7 +192,8 @@ class ConfiguredStoreTest {
             roles: {a: {nodes: [one], start: x}} | tag=x      | such as [n1, n2]
             """)
     void a_mistake_is_refused(String more, String set, String message) {
-        assertThatThrownBy(() -> with(set).scenario(file(more))).isInstanceOf(ScenarioException.class)
+        assertThatThrownBy(() -> with(set).scenario(file(more)))
+                .isInstanceOf(ScenarioException.class)
                 .hasMessageContaining(message);
     }
 
@@ -174,17 +204,25 @@ class ConfiguredStoreTest {
 
         // A storm also draws the size of values and the contention, which change a register workload.
         List<Scenario> others = drawn.stream().filter(run -> !run.hasStorm()).toList();
-        assertThat(others).filteredOn(run -> run.workloads().containsAll(written.workloads()))
+        assertThat(others)
+                .filteredOn(run -> run.workloads().containsAll(written.workloads()))
                 .hasSizeBetween(others.size() * 5 / 8, others.size() * 15 / 16);
-        assertThat(drawn).filteredOn(run -> run.hasStorm() && run.workloads().containsAll(written.workloads()))
+        assertThat(drawn)
+                .filteredOn(run -> run.hasStorm() && run.workloads().containsAll(written.workloads()))
                 .hasSizeGreaterThan(20);
-        assertThat(drawn.stream().flatMap(run -> run.faults().stream())
-                .filter(fault -> fault.kind() == FaultKind.COMMAND))
-                .hasSizeGreaterThan(20).extracting(FaultSpec::target).containsOnly(Target.parse("n2"));
-        assertThat(drawn).extracting(run -> run.cluster().flags().toString())
+        assertThat(drawn.stream()
+                        .flatMap(run -> run.faults().stream())
+                        .filter(fault -> fault.kind() == FaultKind.COMMAND))
+                .hasSizeGreaterThan(20)
+                .extracting(FaultSpec::target)
+                .containsOnly(Target.parse("n2"));
+        assertThat(drawn)
+                .extracting(run -> run.cluster().flags().toString())
                 .containsOnly("{cache=5, sync=always}", "{cache=5, sync=never}");
         assertThat(drawn).extracting(run -> run.cluster().nodes()).containsOnly(2);
-        assertThat(drawn(hunt("nodes: 3..5"))).extracting(run -> run.cluster().nodes()).containsOnly(3, 4, 5);
+        assertThat(drawn(hunt("nodes: 3..5")))
+                .extracting(run -> run.cluster().nodes())
+                .containsOnly(3, 4, 5);
     }
 
     @ParameterizedTest
@@ -202,10 +240,13 @@ class ConfiguredStoreTest {
         List<Scenario> drawn = drawn(hunt("operators: {" + actions + "}"), 64 * kinds.split(" ", -1).length);
         StoreProgram program = Stores.program(drawn.get(0).cluster().target().toString());
 
-        assertThat(drawn.stream().flatMap(run -> run.faultKinds().stream())
-                .filter(kind -> kind.definition().action().isPresent() || kind == FaultKind.FAILOVER)
-                .map(FaultKind::text))
+        assertThat(drawn.stream()
+                        .flatMap(run -> run.faultKinds().stream())
+                        .filter(kind -> kind.definition().action().isPresent() || kind == FaultKind.FAILOVER)
+                        .map(FaultKind::text))
                 .containsOnly(kinds.split(" ", -1));
-        assertThat(drawn).allSatisfy(run -> assertThat(Plan.of(run, program, false).skippedFaults()).isEmpty());
+        assertThat(drawn)
+                .allSatisfy(run ->
+                        assertThat(Plan.of(run, program, false).skippedFaults()).isEmpty());
     }
 }

@@ -33,8 +33,8 @@ final class EmbeddedRelayTest {
         var anyPort = new InetSocketAddress(InetAddress.getByAddress(new byte[] {127, 0, 0, 1}), 0);
         Path log = directory.resolve("log");
         List<String> command = EmbeddedRelay.node(anyPort, List.of("perl", "-e", ADAPTER));
-        TiedProcess node = TiedProcess.start(new ProcessBuilder(command)
-                .directory(directory.toFile()).redirectError(log.toFile()));
+        TiedProcess node = TiedProcess.start(
+                new ProcessBuilder(command).directory(directory.toFile()).redirectError(log.toFile()));
         try {
             await().atMost(Duration.ofSeconds(60)).until(() -> Files.exists(directory.resolve("started")));
             ProcessHandle relay = node.root().toHandle().children().findFirst().orElseThrow();

@@ -22,13 +22,50 @@ import java.util.stream.Stream;
 /** An adapter with its store in memory, which speaks all of docs/reference/protocol.md, and has at most one bug. */
 final class InMemoryAdapter {
     enum Bug {
-        NONE, DELETES_NOTHING, LOSES_APPENDS, READS_OLD_LISTS, CREATES_MONEY, LOSES_TRANSFERS, OVERDRAWS, ADDS_TWICE,
-        LOSES_ADDITIONS, FORKS, IGNORES_GUARDS, DROPS_EVENTS, DROPS_DELETIONS, REPEATS_EVENTS, SWAPS_EVENTS,
-        INVENTS_EVENTS, STOPS_WATCHING, IGNORES_RENEWALS, NEVER_EXPIRES, REVOKES_NO_KEYS, SHARES_LOCKS, REUSES_TOKENS,
-        REFUSES_TRANSFERS, REFUSES_LOCKS, REFUSES_UNLOCKS, KEEPS_EXPIRED_LOCKS, DENIES_LEASES_OF_LOCKS,
-        DENIES_RENEWALS, DENIES_REVOCATIONS, GIVES_TOKEN_ZERO, GRANTS_LONG_LEASES, INVENTS_DELETIONS, LOSES_WRITES,
-        READS_OLD_LEASES, ANYONE_UNLOCKS, CONFIRMS_ANY_UNLOCK, FREES_ONE_LOCK, CASELESS_LOCKS,
-        REVOKES_TWICE, LOCKS_AFTER_END, INT_SECONDS, INT_MILLIS, ASCII_PREFIXES, CUTS_PREFIXES
+        NONE,
+        DELETES_NOTHING,
+        LOSES_APPENDS,
+        READS_OLD_LISTS,
+        CREATES_MONEY,
+        LOSES_TRANSFERS,
+        OVERDRAWS,
+        ADDS_TWICE,
+        LOSES_ADDITIONS,
+        FORKS,
+        IGNORES_GUARDS,
+        DROPS_EVENTS,
+        DROPS_DELETIONS,
+        REPEATS_EVENTS,
+        SWAPS_EVENTS,
+        INVENTS_EVENTS,
+        STOPS_WATCHING,
+        IGNORES_RENEWALS,
+        NEVER_EXPIRES,
+        REVOKES_NO_KEYS,
+        SHARES_LOCKS,
+        REUSES_TOKENS,
+        REFUSES_TRANSFERS,
+        REFUSES_LOCKS,
+        REFUSES_UNLOCKS,
+        KEEPS_EXPIRED_LOCKS,
+        DENIES_LEASES_OF_LOCKS,
+        DENIES_RENEWALS,
+        DENIES_REVOCATIONS,
+        GIVES_TOKEN_ZERO,
+        GRANTS_LONG_LEASES,
+        INVENTS_DELETIONS,
+        LOSES_WRITES,
+        READS_OLD_LEASES,
+        ANYONE_UNLOCKS,
+        CONFIRMS_ANY_UNLOCK,
+        FREES_ONE_LOCK,
+        CASELESS_LOCKS,
+        REVOKES_TWICE,
+        LOCKS_AFTER_END,
+        INT_SECONDS,
+        INT_MILLIS,
+        ASCII_PREFIXES,
+        CUTS_PREFIXES
     }
 
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
@@ -46,6 +83,7 @@ final class InMemoryAdapter {
     private final Map<String, ObjectNode> heldBack = new HashMap<>();
     /** The keys for which a deletion found nothing. */
     private final Set<String> idlyDeleted = new HashSet<>();
+
     private long chances;
     private long tokens;
 
@@ -91,22 +129,32 @@ final class InMemoryAdapter {
                 if (bug != Bug.DELETES_NOTHING) put(key, JSON.nullNode());
             }
             case "txn" -> answer.set("txn", txn(node, request.get("txn").deepCopy()));
-            case "add" -> add(key, request.get("delta").asLong()
-                    * (sometimes(Bug.ADDS_TWICE) ? 2 : sometimes(Bug.LOSES_ADDITIONS) ? 0 : 1));
+            case "add" ->
+                add(
+                        key,
+                        request.get("delta").asLong()
+                                * (sometimes(Bug.ADDS_TWICE) ? 2 : sometimes(Bug.LOSES_ADDITIONS) ? 0 : 1));
             case "transfer" ->
-                    transfer(request.get("from").asText(), request.get("to").asText(), request.get("amount").asLong());
-            case "balances" -> request.get("accounts").forEach(account ->
-                    answer.withObjectProperty("value").set(account.asText(), data.get(account.asText())));
+                transfer(
+                        request.get("from").asText(),
+                        request.get("to").asText(),
+                        request.get("amount").asLong());
+            case "balances" ->
+                request.get("accounts")
+                        .forEach(account ->
+                                answer.withObjectProperty("value").set(account.asText(), data.get(account.asText())));
             case "list" -> {
                 // During the load, the lists show the store as it was at first.
                 boolean old = bug == Bug.READS_OLD_LEASES && clock.getAsLong() < 3 * SECOND;
                 ObjectNode found = answer.putObject("value").setAll(old ? Map.of() : data);
-                found.retain(data.keySet().stream().filter(one -> one.startsWith(prefix(request)))
+                found.retain(data.keySet().stream()
+                        .filter(one -> one.startsWith(prefix(request)))
                         .toList());
             }
-            case "watch" -> watchers.add(event -> {
-                if (event.get("key").asText().startsWith(prefix(request))) events.accept(event);
-            });
+            case "watch" ->
+                watchers.add(event -> {
+                    if (event.get("key").asText().startsWith(prefix(request))) events.accept(event);
+                });
             default -> leases(request, answer);
         }
         return answer;
@@ -114,7 +162,8 @@ final class InMemoryAdapter {
 
     private String prefix(ObjectNode request) {
         String prefix = request.get("prefix").asText();
-        return bug == Bug.ASCII_PREFIXES ? prefix.replaceAll("[^ -~]", "?")
+        return bug == Bug.ASCII_PREFIXES
+                ? prefix.replaceAll("[^ -~]", "?")
                 : bug == Bug.CUTS_PREFIXES ? prefix.substring(0, Math.min(32, prefix.length())) : prefix;
     }
 
@@ -159,23 +208,33 @@ final class InMemoryAdapter {
 
     private void leases(ObjectNode request, ObjectNode answer) throws Unanswered {
         String type = request.get("type").asText();
-        String lease = (type.equals("lease_grant") ? "session-" : "") + request.get("lease").asText();
+        String lease = (type.equals("lease_grant") ? "session-" : "")
+                + request.get("lease").asText();
         String lock = request.path("lock").asText();
         if (bug == Bug.CASELESS_LOCKS) lock = lock.toLowerCase(Locale.ROOT);
         if (bug == Bug.REVOKES_TWICE && type.equals("lease_revoke") && !expiries.containsKey(lease)) return;
-        require(type.equals("lease_grant") || expiries.containsKey(lease)
-                || (bug == Bug.LOCKS_AFTER_END && type.equals("lock")), ErrorCode.KEY_DOES_NOT_EXIST);
-        require(!(type.equals("lock") && sometimes(Bug.DENIES_LEASES_OF_LOCKS)
-                || type.equals("lease_renew") && sometimes(Bug.DENIES_RENEWALS)
-                || type.equals("lease_revoke") && bug == Bug.DENIES_REVOCATIONS), ErrorCode.KEY_DOES_NOT_EXIST);
-        require(!(type.equals("lock") && bug == Bug.REFUSES_LOCKS && clock.getAsLong() > SECOND
-                || type.equals("unlock") && bug == Bug.REFUSES_UNLOCKS), ErrorCode.PRECONDITION_FAILED);
+        require(
+                type.equals("lease_grant")
+                        || expiries.containsKey(lease)
+                        || (bug == Bug.LOCKS_AFTER_END && type.equals("lock")),
+                ErrorCode.KEY_DOES_NOT_EXIST);
+        require(
+                !(type.equals("lock") && sometimes(Bug.DENIES_LEASES_OF_LOCKS)
+                        || type.equals("lease_renew") && sometimes(Bug.DENIES_RENEWALS)
+                        || type.equals("lease_revoke") && bug == Bug.DENIES_REVOCATIONS),
+                ErrorCode.KEY_DOES_NOT_EXIST);
+        require(
+                !(type.equals("lock") && bug == Bug.REFUSES_LOCKS && clock.getAsLong() > SECOND
+                        || type.equals("unlock") && bug == Bug.REFUSES_UNLOCKS),
+                ErrorCode.PRECONDITION_FAILED);
         switch (type) {
             case "lease_grant", "lease_renew" -> {
-                long ttl = bug == Bug.GRANTS_LONG_LEASES ? 600 : request.get("ttl").asLong();
+                long ttl =
+                        bug == Bug.GRANTS_LONG_LEASES ? 600 : request.get("ttl").asLong();
                 if (bug != Bug.IGNORES_RENEWALS || !expiries.containsKey(lease)) {
-                    long kept = bug == Bug.INT_SECONDS ? (int) ttl : bug == Bug.INT_MILLIS ? (int) (ttl * 1_000) / 1_000
-                            : ttl;
+                    long kept = bug == Bug.INT_SECONDS
+                            ? (int) ttl
+                            : bug == Bug.INT_MILLIS ? (int) (ttl * 1_000) / 1_000 : ttl;
                     expiries.put(lease, clock.getAsLong() + kept * SECOND);
                 }
                 answer.put("lease", lease).put("ttl", ttl);
@@ -186,14 +245,20 @@ final class InMemoryAdapter {
                 put(request.get("key").asText(), request.get("value"));
             }
             case "lock" -> {
-                require(sometimes(Bug.SHARES_LOCKS)
-                        || holders.getOrDefault(lock, lease).equals(lease), ErrorCode.PRECONDITION_FAILED);
+                require(
+                        sometimes(Bug.SHARES_LOCKS)
+                                || holders.getOrDefault(lock, lease).equals(lease),
+                        ErrorCode.PRECONDITION_FAILED);
                 holders.put(lock, lease);
                 lastLocks.put(lease, lock);
                 answer.put("token", bug == Bug.GIVES_TOKEN_ZERO ? 0 : sometimes(Bug.REUSES_TOKENS) ? 1 : tokens++);
             }
-            case "unlock" -> require(bug == Bug.ANYONE_UNLOCKS ? holders.remove(lock) != null
-                    : holders.remove(lock, lease) || bug == Bug.CONFIRMS_ANY_UNLOCK, ErrorCode.PRECONDITION_FAILED);
+            case "unlock" ->
+                require(
+                        bug == Bug.ANYONE_UNLOCKS
+                                ? holders.remove(lock) != null
+                                : holders.remove(lock, lease) || bug == Bug.CONFIRMS_ANY_UNLOCK,
+                        ErrorCode.PRECONDITION_FAILED);
             default -> require(false, ErrorCode.NOT_SUPPORTED);
         }
     }
@@ -221,7 +286,8 @@ final class InMemoryAdapter {
         data.compute(key, (same, old) -> value.isNull() ? null : value);
         writtenAt.put(key, clock.getAsLong());
         ObjectNode event = Message.body("event").put("key", key).set("value", value);
-        if (sometimes(Bug.DROPS_EVENTS) || bug == Bug.DROPS_DELETIONS && value.isNull()
+        if (sometimes(Bug.DROPS_EVENTS)
+                || bug == Bug.DROPS_DELETIONS && value.isNull()
                 || bug == Bug.STOPS_WATCHING && clock.getAsLong() > SECOND
                 || sometimes(Bug.SWAPS_EVENTS) && heldBack.putIfAbsent(key, event) == null) {
             return;
@@ -231,8 +297,12 @@ final class InMemoryAdapter {
             watchers.forEach(watcher -> watcher.accept(event.deepCopy().putNull("value")));
             return;
         }
-        Stream.of(event, heldBack.remove(key), sometimes(Bug.REPEATS_EVENTS) ? event : null,
-                sometimes(Bug.INVENTS_EVENTS) ? event.deepCopy().put("value", 987_654) : null)
-                .filter(Objects::nonNull).forEach(one -> watchers.forEach(watcher -> watcher.accept(one)));
+        Stream.of(
+                        event,
+                        heldBack.remove(key),
+                        sometimes(Bug.REPEATS_EVENTS) ? event : null,
+                        sometimes(Bug.INVENTS_EVENTS) ? event.deepCopy().put("value", 987_654) : null)
+                .filter(Objects::nonNull)
+                .forEach(one -> watchers.forEach(watcher -> watcher.accept(one)));
     }
 }

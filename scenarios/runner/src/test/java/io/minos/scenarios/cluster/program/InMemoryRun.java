@@ -45,8 +45,8 @@ import org.jspecify.annotations.Nullable;
 public final class InMemoryRun implements Recorder {
     private static final long MILLI = 1_000_000;
     private static final List<String> NODES = List.of("n1", "n2");
-    private static final Set<String> SPEAKS = Set.of("lin-kv", "txn-rw-register", "txn-list-append", "delete", "bank",
-            "counter", "watch", "lease", "lock");
+    private static final Set<String> SPEAKS = Set.of(
+            "lin-kv", "txn-rw-register", "txn-list-append", "delete", "bank", "counter", "watch", "lease", "lock");
 
     private record Due(long nanos, long number, Runnable what) {}
 
@@ -104,7 +104,8 @@ public final class InMemoryRun implements Recorder {
     }
 
     History play(Guarantees guarantees) {
-        ObjectNode run = JsonNodeFactory.instance.objectNode().put("target", "test").put("concurrency", 4);
+        ObjectNode run =
+                JsonNodeFactory.instance.objectNode().put("target", "test").put("concurrency", 4);
         NODES.forEach(run.putArray("nodes")::add);
         List.of("revision", "serializable-reads", "durability").forEach(run.putArray("notJudged")::add);
         scenario.tellJudge(run);
@@ -112,24 +113,36 @@ public final class InMemoryRun implements Recorder {
         guarantees.writeTo(run);
         record(Event.RUNNER, null, Event.Type.INFO, F.RUN, run, null, null);
         phase("load");
-        List<WatchedStream> watches = scenario.workloads(WatchWorkload.class).flatMap(any -> NODES.stream())
-                .flatMap(node -> Stream.concat(scenario.writtenPrefixes().stream(),
-                        ScriptedGenerator.watched(scenario, accepted).map(ShapedPrefix::text).stream())
-                        .map(prefix -> watch(node, prefix))).toList();
+        List<WatchedStream> watches = scenario.workloads(WatchWorkload.class)
+                .flatMap(any -> NODES.stream())
+                .flatMap(node -> Stream.concat(
+                                scenario.writtenPrefixes().stream(),
+                                ScriptedGenerator.watched(scenario, accepted).map(ShapedPrefix::text).stream())
+                        .map(prefix -> watch(node, prefix)))
+                .toList();
         load();
         phase("final");
         now += 12_000 * MILLI;
         for (FinalReads.FinalRead read : FinalReads.of(NODES, scenario.writtenPrefixes())) {
-            new RecordedStore(this, operation -> CompletableFuture.completedFuture(perform(read.node(), operation)),
-                    read.node()).perform("p" + numbers++, read.operation());
+            new RecordedStore(
+                            this,
+                            operation -> CompletableFuture.completedFuture(perform(read.node(), operation)),
+                            read.node())
+                    .perform("p" + numbers++, read.operation());
         }
         watches.forEach(WatchedStream::close);
         return History.of(events);
     }
 
     private void phase(String name) {
-        record(Event.RUNNER, null, Event.Type.INFO, F.PHASE, JsonNodeFactory.instance.objectNode().put("name", name),
-                null, null);
+        record(
+                Event.RUNNER,
+                null,
+                Event.Type.INFO,
+                F.PHASE,
+                JsonNodeFactory.instance.objectNode().put("name", name),
+                null,
+                null);
     }
 
     private boolean supports(String f) {
@@ -137,10 +150,13 @@ public final class InMemoryRun implements Recorder {
     }
 
     private void load() {
-        var plan = new LoadPlan<>(scenario, new LoadPlan.Clients<>(List.of(0, 1, 2, 3), List.of(), List.of()),
+        var plan = new LoadPlan<>(
+                scenario,
+                new LoadPlan.Clients<>(List.of(0, 1, 2, 3), List.of(), List.of()),
                 this::supports,
-                operation -> supports(operation.f())
-                        && Requests.hasMessage(operation.asked(), written), random.split(), 0);
+                operation -> supports(operation.f()) && Requests.hasMessage(operation.asked(), written),
+                random.split(),
+                0);
         plan.decorate(plain -> ScriptedGenerator.around(plain, scenario, accepted, random));
         for (; now < scenario.duration().toNanos() || !agenda.isEmpty(); now += MILLI) {
             while (!agenda.isEmpty() && agenda.peek().nanos() <= now) {
@@ -148,11 +164,11 @@ public final class InMemoryRun implements Recorder {
             }
             (now < scenario.duration().toNanos() ? plan.next(now) : Optional.<LoadPlan.Order<Integer>>empty())
                     .ifPresent(order -> {
-                String node = NODES.get(order.client() % NODES.size());
-                new RecordedStore(this, operation -> send(node, operation), node)
-                        .perform("p" + numbers++, order.operation())
-                        .thenAccept(outcome -> plan.ended(order.client(), order.operation(), outcome, now));
-            });
+                        String node = NODES.get(order.client() % NODES.size());
+                        new RecordedStore(this, operation -> send(node, operation), node)
+                                .perform("p" + numbers++, order.operation())
+                                .thenAccept(outcome -> plan.ended(order.client(), order.operation(), outcome, now));
+                    });
         }
     }
 
@@ -184,8 +200,10 @@ public final class InMemoryRun implements Recorder {
             List<Action.Micro> reads =
                     ((Action.Txn) requests.told(Operation.request(new Action.Txn(txn.branch(false))))).micros();
             boolean hold = bug == Bug.IGNORES_GUARDS
-                    || txn.guards().stream().allMatch(guard -> reads.stream().anyMatch(read ->
-                    read.key().equals(guard.key()) && guard.holds(((Action.Micro.Read) read).seen())));
+                    || txn.guards().stream()
+                            .allMatch(guard -> reads.stream()
+                                    .anyMatch(read -> read.key().equals(guard.key())
+                                            && guard.holds(((Action.Micro.Read) read).seen())));
             Action performed = requests.told(Operation.request(new Action.Txn(txn.branch(hold))));
             return Outcome.ok(new Answer(txn.response(hold, ((Action.Txn) performed).micros())));
         } catch (Unanswered e) {
@@ -213,17 +231,23 @@ public final class InMemoryRun implements Recorder {
         };
         return new RecordedStore(this, watching, node)
                 .watch("p" + numbers++, "w" + numbers, new WatchSpec(prefix, 0, true), new WatchSink() {
-            @Override
-            public void response(WatchStream.Message response, Event.Facts facts) {}
+                    @Override
+                    public void response(WatchStream.Message response, Event.Facts facts) {}
 
-            @Override
-            public void end(WatchEnd end) {}
-        });
+                    @Override
+                    public void end(WatchEnd end) {}
+                });
     }
 
     @Override
-    public Event record(String process, @Nullable String node, Event.Type type, String f, @Nullable Value value,
-            @Nullable String error, Event.@Nullable Facts facts) {
+    public Event record(
+            String process,
+            @Nullable String node,
+            Event.Type type,
+            String f,
+            @Nullable Value value,
+            @Nullable String error,
+            Event.@Nullable Facts facts) {
         events.add(new Event(events.size(), now, process, node, type, f, value, error, facts));
         return events.get(events.size() - 1);
     }

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 class BaselineFileTest {
 
-    private static final Baseline.Accepted CRASH = new Baseline.Accepted("crash: page #: \"x\"", "toy",
-            List.of("dead-node"), "bug 12:\nsee 'there'", "2030-01-01");
+    private static final Baseline.Accepted CRASH = new Baseline.Accepted(
+            "crash: page #: \"x\"", "toy", List.of("dead-node"), "bug 12:\nsee 'there'", "2030-01-01");
 
     @TempDir
     Path directory;
@@ -27,7 +27,11 @@ class BaselineFileTest {
 
     @Test
     void entries_are_appended_to_a_file_as_people_save_it() throws IOException {
-        for (String text : List.of("", "# ours", "accepted:\n", "accepted:\r\n- {finding: a, reason: b} # ours",
+        for (String text : List.of(
+                "",
+                "# ours",
+                "accepted:\n",
+                "accepted:\r\n- {finding: a, reason: b} # ours",
                 "---\naccepted:\n    - finding: a\n      reason: b\n# ours\n")) {
             Path file = file(text);
             BaselineFile.append(file, "", List.of(CRASH));
@@ -47,20 +51,33 @@ class BaselineFileTest {
 
     @Test
     void a_wrong_entry_is_refused_with_its_field() {
-        Map.of("finding: a", "reason", "finding: a, reason: b, until: ", "until",
-                "finding: a, reason: b, until: 2030-02-30", "until", "finding: a, reason: b, untl: x", "untl")
-                .forEach((entry, field) -> assertThatThrownBy(() -> BaselineFile.read(file("accepted:\n- {" + entry
-                        + "}"))).isInstanceOf(ScenarioException.class).hasMessageContaining(field));
+        Map.of(
+                        "finding: a",
+                        "reason",
+                        "finding: a, reason: b, until: ",
+                        "until",
+                        "finding: a, reason: b, until: 2030-02-30",
+                        "until",
+                        "finding: a, reason: b, untl: x",
+                        "untl")
+                .forEach((entry, field) -> assertThatThrownBy(
+                                () -> BaselineFile.read(file("accepted:\n- {" + entry + "}")))
+                        .isInstanceOf(ScenarioException.class)
+                        .hasMessageContaining(field));
     }
 
     @Test
     void accepting_more_of_a_finding_extends_its_entry_in_any_layout() throws IOException {
-        for (String entry : List.of("finding: a\n    reason: r", "{finding: a, reason: r}",
-                "finding: a\n    with:\n    - x # old\n    reason: r", "finding: a\n    reason: r\n    with: [x]",
-                "finding: a\n    reason: r\n    with: []", "finding: a\n    reason: r\n    with:\n      - x")) {
+        for (String entry : List.of(
+                "finding: a\n    reason: r",
+                "{finding: a, reason: r}",
+                "finding: a\n    with:\n    - x # old\n    reason: r",
+                "finding: a\n    reason: r\n    with: [x]",
+                "finding: a\n    reason: r\n    with: []",
+                "finding: a\n    reason: r\n    with:\n      - x")) {
             for (String newline : List.of("\n", "\r\n")) {
-                Path file = Files.writeString(directory.resolve("extended.yaml"),
-                        ("# 🐞\naccepted:\n  - " + entry).replace("\n", newline));
+                Path file = Files.writeString(
+                        directory.resolve("extended.yaml"), ("# 🐞\naccepted:\n  - " + entry).replace("\n", newline));
 
                 BaselineFile.append(file, "", List.of(new Baseline.Accepted("a", "", List.of("x", "y: z"), "new", "")));
 

@@ -25,13 +25,20 @@ class DeclaredFaultsTest {
             etcd:/bin/true | , hosts: namespaces | ''                                  |
             etcd:/bin/true | ''                  | ''                                  | add --hosts namespaces
             """)
-    void a_new_address_is_drawn_only_where_the_profile_or_the_scenario_declares_it(String target, String hosts,
-            String promises, String whyNot) throws IOException {
-        Scenario scenario = ScenarioFile.parse("subject.yaml", "name: subject\nworkloads: [{kind: register}]\n"
-                + "cluster: {target: '" + target + "'" + hosts + "}\n" + promises);
+    void a_new_address_is_drawn_only_where_the_profile_or_the_scenario_declares_it(
+            String target, String hosts, String promises, String whyNot) throws IOException {
+        Scenario scenario = ScenarioFile.parse(
+                "subject.yaml",
+                "name: subject\nworkloads: [{kind: register}]\n" + "cluster: {target: '" + target + "'" + hosts + "}\n"
+                        + promises);
         StoreProgram program = Stores.program(target);
-        var subject = new Subject(scenario, List.of(), Optional.of(program), "",
-                Plan.offerOfStoreAndPlace(scenario.cluster(), program), StorePace.UNKNOWN);
+        var subject = new Subject(
+                scenario,
+                List.of(),
+                Optional.of(program),
+                "",
+                Plan.offerOfStoreAndPlace(scenario.cluster(), program),
+                StorePace.UNKNOWN);
 
         Optional<String> reason = subject.whyNot(FaultKind.NEW_ADDRESS, 3);
 
@@ -46,11 +53,18 @@ class DeclaredFaultsTest {
     @CsvSource({"reference, '', false", "etcd:/bin/true, '', false", "reference, memory-limit, true"})
     void short_memory_is_drawn_only_where_it_is_declared(String target, String survives, boolean isDrawn)
             throws IOException {
-        Scenario scenario = ScenarioFile.parse("subject.yaml", "name: subject\nworkloads: [{kind: register}]\n"
-                + "cluster: {target: '" + target + "'}\npromises: {survives: [" + survives + "]}");
+        Scenario scenario = ScenarioFile.parse(
+                "subject.yaml",
+                "name: subject\nworkloads: [{kind: register}]\n" + "cluster: {target: '" + target
+                        + "'}\npromises: {survives: [" + survives + "]}");
         StoreProgram program = Stores.program(target);
-        var subject = new Subject(scenario, List.of(), Optional.of(program), "",
-                Plan.offerOfStoreAndPlace(scenario.cluster(), program), StorePace.UNKNOWN);
+        var subject = new Subject(
+                scenario,
+                List.of(),
+                Optional.of(program),
+                "",
+                Plan.offerOfStoreAndPlace(scenario.cluster(), program),
+                StorePace.UNKNOWN);
 
         assertThat(subject.whyNot(FaultKind.MEMORY_LIMIT, 3).isEmpty()).isEqualTo(isDrawn);
     }

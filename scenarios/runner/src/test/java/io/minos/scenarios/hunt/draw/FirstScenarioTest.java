@@ -20,8 +20,8 @@ class FirstScenarioTest {
     @ParameterizedTest
     @ValueSource(strings = {"reference", "etcd", "redis", "zookeeper"})
     void the_first_run_has_real_faults_and_a_storm_and_is_an_ordinary_file(String target) throws Exception {
-        Scenario subject = ScenarioFile.parse("subject.yaml",
-                "name: subject\nworkloads: [{kind: register}]\ncluster: {target: " + target + "}");
+        Scenario subject = ScenarioFile.parse(
+                "subject.yaml", "name: subject\nworkloads: [{kind: register}]\ncluster: {target: " + target + "}");
         ScenarioDraw draw = ScenarioDraw.of(subject, List.of(), List.of());
 
         Scenario first = draw.first(List.of(), true);
@@ -31,7 +31,10 @@ class FirstScenarioTest {
         assertThat(first.hasStorm()).isTrue();
         assertThat(draw.first(List.of(), false).hasStorm()).isFalse();
         assertThat(ScenarioFile.parse("first.yaml", ScenarioText.full(first))).isEqualTo(first);
-        assertThat(Plan.of(ScenarioValidator.checked(first, "first.yaml"), Subject.of(subject, List.of()).offer())
-                .skippedFaults()).isEmpty();
+        assertThat(Plan.of(
+                                ScenarioValidator.checked(first, "first.yaml"),
+                                Subject.of(subject, List.of()).offer())
+                        .skippedFaults())
+                .isEmpty();
     }
 }

@@ -40,8 +40,11 @@ class MetPairsTest {
         note("runner", "run", "{\"historyVersion\": 1, \"nodes\": [\"n1\", \"n2\", \"n3\"]}");
         Stream.of(("write, " + words + ", write").split(", ", -1)).forEach(this::add);
         var text = new ByteArrayInputStream((String.join("\n", lines) + "\n").getBytes(StandardCharsets.UTF_8));
-        List<Condition> possible = Stream.concat(Stream.of(FaultFamily.values()).map(FaultFamily::condition),
-                Stream.of(Condition.AGED, Condition.CATCHING_UP, Condition.LARGE_VALUES, Condition.BARE_MAJORITY)).toList();
+        List<Condition> possible = Stream.concat(
+                        Stream.of(FaultFamily.values()).map(FaultFamily::condition),
+                        Stream.of(
+                                Condition.AGED, Condition.CATCHING_UP, Condition.LARGE_VALUES, Condition.BARE_MAJORITY))
+                .toList();
 
         assertThat(MetPairs.of(HistoryReader.read(Path.of("history.jsonl"), text), Map.of(), possible))
                 .isEqualTo(pair == null ? Set.of() : Set.of(pair));
@@ -50,14 +53,24 @@ class MetPairsTest {
     private void add(String word) {
         String id = "{\"id\": \"" + word.substring(1) + "\"";
         switch (word.charAt(0)) {
-            case '+' -> note("nemesis", "fault-inject", id + ", \"kind\": \"" + word.substring(1) + "\", \"target\": [\"n1\"]}");
+            case '+' ->
+                note(
+                        "nemesis",
+                        "fault-inject",
+                        id + ", \"kind\": \"" + word.substring(1) + "\", \"target\": [\"n1\"]}");
             case '=' -> note("nemesis", "fault-active", id + "}");
             case '~' -> note("nemesis", "fault-heal", id + "}");
             case '-', '!' -> note("nemesis", "fault-healed", id + ", \"effective\": " + word.startsWith("-") + "}");
             case 'a' -> note("runner", "aged", "{}");
             case 'm' -> note("runner", "majority", "{\"nodes\": [\"n1\", \"n2\"]}");
-            default -> Stream.of("invoke", "ok").forEach(type -> event("\"0\", \"node\": \"n2\"", type, "write",
-                    "{\"key\": \"x\", \"value\": \"" + "v".repeat(word.equals("large") ? 1_025 : 1_024) + "\"}"));
+            default ->
+                Stream.of("invoke", "ok")
+                        .forEach(type -> event(
+                                "\"0\", \"node\": \"n2\"",
+                                type,
+                                "write",
+                                "{\"key\": \"x\", \"value\": \"" + "v".repeat(word.equals("large") ? 1_025 : 1_024)
+                                        + "\"}"));
         }
     }
 

@@ -11,10 +11,14 @@ class StratifiedRandomTest {
     @Test
     void the_seeds_of_a_block_share_out_the_choices_of_every_draw() {
         for (long first : List.of(0L, 4L, 800L, -8L)) {
-            List<Dice> block = LongStream.range(first, first + 4).mapToObj(seed -> Dice.of(seed, "any")).toList();
+            List<Dice> block = LongStream.range(first, first + 4)
+                    .mapToObj(seed -> Dice.of(seed, "any"))
+                    .toList();
             for (int draw = 0; draw < 20; draw++) {
-                assertThat(block.stream().map(dice -> dice.between(1, 4)).toList()).doesNotHaveDuplicates();
-                assertThat(block.stream().filter(dice -> dice.chance(0.25)).toList()).hasSize(1);
+                assertThat(block.stream().map(dice -> dice.between(1, 4)).toList())
+                        .doesNotHaveDuplicates();
+                assertThat(block.stream().filter(dice -> dice.chance(0.25)).toList())
+                        .hasSize(1);
             }
         }
     }

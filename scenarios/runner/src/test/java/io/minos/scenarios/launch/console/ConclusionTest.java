@@ -18,7 +18,17 @@ class ConclusionTest {
         var out = new StringWriter();
         var availability = new Availability(List.of(), List.of(), List.of());
         Map<String, Object> run = Map.of("rate", 200, Judge.RATE_REACHED, reached);
-        Conclusion.print(new PrintWriter(out, true), new Judgement(1, Verdict.VALID, "", run, List.of(), List.of(), availability, new Counts(0, 0, 0, 0, Map.of())));
+        Conclusion.print(
+                new PrintWriter(out, true),
+                new Judgement(
+                        1,
+                        Verdict.VALID,
+                        "",
+                        run,
+                        List.of(),
+                        List.of(),
+                        availability,
+                        new Counts(0, 0, 0, 0, Map.of())));
         return out.toString();
     }
 

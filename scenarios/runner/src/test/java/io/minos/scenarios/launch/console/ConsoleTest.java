@@ -24,14 +24,17 @@ class ConsoleTest {
 
     @Test
     void what_a_charset_has_not_is_spelled_in_ascii() {
-        assertThat(printed("read → 2 … 35 µs, x ≠ 3", StandardCharsets.US_ASCII)).isEqualTo("read -> 2 ... 35 us, x != 3");
+        assertThat(printed("read → 2 … 35 µs, x ≠ 3", StandardCharsets.US_ASCII))
+                .isEqualTo("read -> 2 ... 35 us, x != 3");
         assertThat(printed("für → 35 µs", StandardCharsets.ISO_8859_1)).isEqualTo("für -> 35 µs");
     }
 
     @Test
     void a_drawing_stays_in_line() {
         String drawn = "├─ #3 read x → missing ─┤ ├┄ #4 a long one… ┄▶ ├─ x ≠ 3 ─✗";
-        assertThat(printed(drawn, StandardCharsets.US_ASCII)).isEqualTo("|- #3 read x > missing -| |. #4 a long one~ .> |- x # 3 -x").hasSameSizeAs(drawn);
+        assertThat(printed(drawn, StandardCharsets.US_ASCII))
+                .isEqualTo("|- #3 read x > missing -| |. #4 a long one~ .> |- x # 3 -x")
+                .hasSameSizeAs(drawn);
     }
 
     @Test

@@ -55,8 +55,10 @@ final class ScreenTest {
 
     /** Returns what a terminal would show now. */
     private List<String> shown() {
-        return List.of(written.toString().replaceAll("\u001b\\[(K|\\?7[lh])", "")
-                .replaceAll("[^\n]*\r", "").split("\n"));
+        return List.of(written.toString()
+                .replaceAll("\u001b\\[(K|\\?7[lh])", "")
+                .replaceAll("[^\n]*\r", "")
+                .split("\n"));
     }
 
     private String words() {
@@ -67,29 +69,49 @@ final class ScreenTest {
         return new FaultRecord("f1", kind, List.of("n1"), Map.of(), 1, healedNanos, effective, List.of());
     }
 
-    private static Judgement judgement(CheckResult check, Map<String, Object> run, List<SkippedCheck> skipped,
-            FaultRecord... faults) {
-        return new Judgement(1, check.verdict(), check.reason(), run, List.of(check), List.of(faults),
+    private static Judgement judgement(
+            CheckResult check, Map<String, Object> run, List<SkippedCheck> skipped, FaultRecord... faults) {
+        return new Judgement(
+                1,
+                check.verdict(),
+                check.reason(),
+                run,
+                List.of(check),
+                List.of(faults),
                 new Judgement.Availability(List.of(), List.of(), List.of()),
                 new Judgement.Counts(1200, 1200, 0, 0, Map.of()),
-                List.of(), Experiment.NONE, skipped, ApiCoverage.NONE);
+                List.of(),
+                Experiment.NONE,
+                skipped,
+                ApiCoverage.NONE);
     }
 
     @Test
     void a_pass_says_once_what_knossos_judged() {
-        var registers = new CheckResult("linearizable-register", "", Verdict.VALID, "", List.of(), 0,
-                new CrossCheck("Knossos", 5, 3, 0, 1, "").facts(), 0);
+        var registers = new CheckResult(
+                "linearizable-register",
+                "",
+                Verdict.VALID,
+                "",
+                List.of(),
+                0,
+                new CrossCheck("Knossos", 5, 3, 0, 1, "").facts(),
+                0);
 
         Conclusion.print(out, judgement(registers, Map.of(), List.of(), KILL), RUN);
 
-        assertThat(words()).containsOnlyOnce("Knossos judged 3 of 5 histories and agreed with Minos on each; "
-                + "1 was too large; 1 was not decided in time.");
+        assertThat(words())
+                .containsOnlyOnce("Knossos judged 3 of 5 histories and agreed with Minos on each; "
+                        + "1 was too large; 1 was not decided in time.");
     }
 
     private static Judgement failure(String summary) {
         var lost = new Anomaly("lost", summary, "s/0", List.of(), List.of());
-        return judgement(new CheckResult("set", "", Verdict.INVALID, summary, List.of(lost), 1, Map.of(), 0),
-                Map.of("command", "./minos run mine --seed 7"), List.of(), KILL);
+        return judgement(
+                new CheckResult("set", "", Verdict.INVALID, summary, List.of(lost), 1, Map.of(), 0),
+                Map.of("command", "./minos run mine --seed 7"),
+                List.of(),
+                KILL);
     }
 
     @Test
@@ -124,7 +146,11 @@ final class ScreenTest {
         try (var series = ProgressLine.of("run 1 of 2: a scenario with a long name", out);
                 var run = ProgressLine.of("under\u001b[2J\nkill of n1 and much more", out)) {
             screen.paint();
-            assertThat(shown()).singleElement().asString().hasSize(37).contains("run 1 of 2", "under")
+            assertThat(shown())
+                    .singleElement()
+                    .asString()
+                    .hasSize(37)
+                    .contains("run 1 of 2", "under")
                     .doesNotContain("\u001b");
         }
     }
@@ -132,7 +158,8 @@ final class ScreenTest {
     @Test
     void a_step_is_a_line_of_its_own_only_in_full_output() {
         var piped = new StringWriter();
-        try (var brief = ProgressLine.of("", out); var full = ProgressLine.of("", new PrintWriter(piped))) {
+        try (var brief = ProgressLine.of("", out);
+                var full = ProgressLine.of("", new PrintWriter(piped))) {
             brief.step("state 2", "1 VALID");
             full.step("", "1 VALID");
             screen.paint();
@@ -154,43 +181,86 @@ final class ScreenTest {
     @Test
     void a_pass_says_what_it_rests_on() {
         Conclusion.print(out, judgement(PASSED, Map.of(), List.of(), KILL, KILL), RUN);
-        assertThat(shown()).containsExactly("",
-                "VALID: Every checked guarantee held under 2 faults, each with evidence that it",
-                "took effect.",
-                "checked  1,200 operations; 1 check passed, 0 by proof",
-                "faults   kill (2)",
-                "report   runs/one/report.html");
+        assertThat(shown())
+                .containsExactly(
+                        "",
+                        "VALID: Every checked guarantee held under 2 faults, each with evidence that it",
+                        "took effect.",
+                        "checked  1,200 operations; 1 check passed, 0 by proof",
+                        "faults   kill (2)",
+                        "report   runs/one/report.html");
     }
 
     @Test
     void a_pass_names_all_that_it_leaves_out_within_eight_lines() {
         Conclusion.print(out, limited(), RUN);
-        assertThat(shown().subList(1, shown().size())).hasSizeLessThanOrEqualTo(8)
+        assertThat(shown().subList(1, shown().size()))
+                .hasSizeLessThanOrEqualTo(8)
                 .allMatch(line -> line.length() <= 80);
-        assertThat(words()).contains("only 1 of 2 faults took effect", "Without effect: pause.", "Skipped: watch.",
-                "1 check found violations that these guarantees allow", "changes of plan",
-                "the store's default settings");
+        assertThat(words())
+                .contains(
+                        "only 1 of 2 faults took effect",
+                        "Without effect: pause.",
+                        "Skipped: watch.",
+                        "1 check found violations that these guarantees allow",
+                        "changes of plan",
+                        "the store's default settings");
     }
 
     @Test
     void a_pass_with_many_kinds_of_faults_and_long_limits_still_has_eight_lines() {
-        FaultRecord[] faults = Stream.of("partition", "partition-one-way", "latency", "pause", "disk-full", "kill",
-                "power-cut", "rolling-restart").map(kind -> fault(kind, 2L, true)).toArray(FaultRecord[]::new);
+        FaultRecord[] faults = Stream.of(
+                        "partition",
+                        "partition-one-way",
+                        "latency",
+                        "pause",
+                        "disk-full",
+                        "kill",
+                        "power-cut",
+                        "rolling-restart")
+                .map(kind -> fault(kind, 2L, true))
+                .toArray(FaultRecord[]::new);
         String words = "many words ".repeat(20);
-        Conclusion.print(out, judgement(PASSED, Map.of(Judge.WEAKER_PROMISES, words, "faultsLeftOut", List.of(words),
-                        Judge.EXCUSED_VIOLATIONS, List.of("lost " + words), Caveats.PLAN, "skipped " + words),
-                List.of(new SkippedCheck("watch", "", List.of())), faults), RUN);
+        Conclusion.print(
+                out,
+                judgement(
+                        PASSED,
+                        Map.of(
+                                Judge.WEAKER_PROMISES,
+                                words,
+                                "faultsLeftOut",
+                                List.of(words),
+                                Judge.EXCUSED_VIOLATIONS,
+                                List.of("lost " + words),
+                                Caveats.PLAN,
+                                "skipped " + words),
+                        List.of(new SkippedCheck("watch", "", List.of())),
+                        faults),
+                RUN);
 
-        assertThat(shown().subList(1, shown().size())).hasSizeLessThanOrEqualTo(8)
+        assertThat(shown().subList(1, shown().size()))
+                .hasSizeLessThanOrEqualTo(8)
                 .allMatch(line -> line.length() <= 80);
-        assertThat(words()).contains("disk-full and 3 more", "Skipped: watch.",
-                "See the report for skipped faults, weaker guarantees, changes of plan, excused violations.");
+        assertThat(words())
+                .contains(
+                        "disk-full and 3 more",
+                        "Skipped: watch.",
+                        "See the report for skipped faults, weaker guarantees, changes of plan, excused violations.");
     }
 
     private static Judgement limited() {
-        return judgement(PASSED, Map.of(Judge.EXCUSED_VIOLATIONS, List.of("A write was lost. ".repeat(9)),
-                        Caveats.PLAN, "A workload was skipped. ".repeat(9), Caveats.IMPOSED_SETTINGS, "quota=1"),
-                List.of(new SkippedCheck("watch", "no watches", List.of())), KILL, fault("pause", 2L, false));
+        return judgement(
+                PASSED,
+                Map.of(
+                        Judge.EXCUSED_VIOLATIONS,
+                        List.of("A write was lost. ".repeat(9)),
+                        Caveats.PLAN,
+                        "A workload was skipped. ".repeat(9),
+                        Caveats.IMPOSED_SETTINGS,
+                        "quota=1"),
+                List.of(new SkippedCheck("watch", "no watches", List.of())),
+                KILL,
+                fault("pause", 2L, false));
     }
 
     @Test
@@ -204,11 +274,20 @@ final class ScreenTest {
     @Test
     void a_run_of_a_series_has_one_row_and_still_its_limits_and_unhealed_faults() {
         try (var series = ProgressLine.of("run 1 of 2", out)) {
-            Conclusion.print(out, judgement(PASSED, Map.of(), List.of(new SkippedCheck("watch", "", List.of())),
-                    fault("command", null, true)), RUN);
+            Conclusion.print(
+                    out,
+                    judgement(
+                            PASSED,
+                            Map.of(),
+                            List.of(new SkippedCheck("watch", "", List.of())),
+                            fault("command", null, true)),
+                    RUN);
         }
-        assertThat(shown()).containsExactly("VALID    one: 1,200 operations, 1 check, 1 fault", "UNHEALED command n1",
-                "limits   Skipped: watch.");
+        assertThat(shown())
+                .containsExactly(
+                        "VALID    one: 1,200 operations, 1 check, 1 fault",
+                        "UNHEALED command n1",
+                        "limits   Skipped: watch.");
     }
 
     @Test
@@ -219,7 +298,9 @@ final class ScreenTest {
             Screen.remark(out, "Skipped workloads: txn.");
             Conclusion.print(out, failure("s/0 is lost"), RUN.resolveSibling("two"));
         }
-        assertThat(words()).containsOnlyOnce("s/0 is lost").containsOnlyOnce("Skipped workloads")
+        assertThat(words())
+                .containsOnlyOnce("s/0 is lost")
+                .containsOnlyOnce("Skipped workloads")
                 .contains("INVALID two: again ");
     }
 

@@ -61,7 +61,9 @@ class ExperimentJobTest {
     }
 
     private JsonNode manifest(String scenario, String kind) throws IOException {
-        return manifests(scenario).stream().filter(one -> one.path("kind").asText().equals(kind)).findFirst()
+        return manifests(scenario).stream()
+                .filter(one -> one.path("kind").asText().equals(kind))
+                .findFirst()
                 .orElseThrow();
     }
 
@@ -73,7 +75,9 @@ class ExperimentJobTest {
     void the_role_may_evict_only_the_pods_that_a_fault_may_hit() throws IOException {
         assertRules(SCENARIO, POD_RULES.formatted("", "db-1"));
         assertRules(SCENARIO.replace("n2", "leader"), POD_RULES.formatted("", "db-0, db-1, db-2"));
-        assertRules(SCENARIO.replaceFirst("(?s)faults:.*", ""), POD_RULES.formatted("", "").split("\n")[0]);
+        assertRules(
+                SCENARIO.replaceFirst("(?s)faults:.*", ""),
+                POD_RULES.formatted("", "").split("\n")[0]);
     }
 
     @Test
@@ -93,7 +97,8 @@ class ExperimentJobTest {
         Files.writeString(directory.resolve("cut.yaml"), """
                 {apiVersion: chaos-mesh.org/v2, kind: PodChaos, spec: {selector: {labelSelectors: {app: db}}}}""");
 
-        assertThatThrownBy(() -> manifests(WITH_CHAOS)).hasMessageContaining("{pod}")
+        assertThatThrownBy(() -> manifests(WITH_CHAOS))
+                .hasMessageContaining("{pod}")
                 .hasMessageNotContaining("kubectl must ask");
     }
 
@@ -104,11 +109,19 @@ class ExperimentJobTest {
         List<JsonNode> all = manifests(WITH_CHAOS);
 
         assertThat(all).noneMatch(one -> one.path("kind").asText().equals("Pod") || one.findValue("emptyDir") != null);
-        assertThat(all).flatMap(one -> one.findValues("containers")).hasSize(3).allSatisfy(containers ->
-                assertThat(containers.at("/0/resources/limits").fieldNames()).toIterable().contains("cpu", "memory"));
-        assertThat(all).flatMap(one -> one.findValues("imagePullSecrets")).hasSize(2)
+        assertThat(all)
+                .flatMap(one -> one.findValues("containers"))
+                .hasSize(3)
+                .allSatisfy(containers -> assertThat(
+                                containers.at("/0/resources/limits").fieldNames())
+                        .toIterable()
+                        .contains("cpu", "memory"));
+        assertThat(all)
+                .flatMap(one -> one.findValues("imagePullSecrets"))
+                .hasSize(2)
                 .containsOnly(YAML.readTree("[{name: registry}]"));
-        assertThat(all.get(all.size() - 1).at("/spec/activeDeadlineSeconds").asInt()).isEqualTo(600);
+        assertThat(all.get(all.size() - 1).at("/spec/activeDeadlineSeconds").asInt())
+                .isEqualTo(600);
     }
 
     private static String decoded(JsonNode data) {
@@ -117,8 +130,12 @@ class ExperimentJobTest {
 
     @Test
     void the_longest_name_leaves_the_report_a_name_that_a_stateful_set_may_have() throws IOException {
-        assertThat(manifest(SCENARIO.replace("My-test", "x".repeat(50)), "StatefulSet").at("/metadata/name").asText())
-                .hasSize(52).startsWith("minos-xxx").endsWith("-report");
+        assertThat(manifest(SCENARIO.replace("My-test", "x".repeat(50)), "StatefulSet")
+                        .at("/metadata/name")
+                        .asText())
+                .hasSize(52)
+                .startsWith("minos-xxx")
+                .endsWith("-report");
     }
 
     @Test
@@ -134,23 +151,31 @@ class ExperimentJobTest {
 
         for (JsonNode one : all) {
             assertThat(one.toString().replaceAll("[<>&]", "escape")).hasSizeLessThan(256 << 10);
-            one.path("data").properties().forEach(part -> joined
-                    .computeIfAbsent(part.getKey().replaceFirst("-\\d{3}-", ""), name -> new ByteArrayOutputStream())
-                    .writeBytes(Base64.getDecoder().decode(part.getValue().asText())));
+            one.path("data")
+                    .properties()
+                    .forEach(part -> joined.computeIfAbsent(
+                                    part.getKey().replaceFirst("-\\d{3}-", ""), name -> new ByteArrayOutputStream())
+                            .writeBytes(
+                                    Base64.getDecoder().decode(part.getValue().asText())));
         }
         assertThat(joined.get("adapter.jar").toByteArray()).isEqualTo(jar);
-        assertThat(directory.resolve("data.xml")).hasBinaryContent(joined.get("data.xml").toByteArray());
-        assertThat(all.get(all.size() - 1).findValue("sources").findValuesAsText("name")).isEqualTo(all.stream()
-                .filter(one -> one.path("kind").asText().equals("Secret"))
-                .map(one -> one.at("/metadata/name").asText()).toList());
+        assertThat(directory.resolve("data.xml"))
+                .hasBinaryContent(joined.get("data.xml").toByteArray());
+        assertThat(all.get(all.size() - 1).findValue("sources").findValuesAsText("name"))
+                .isEqualTo(all.stream()
+                        .filter(one -> one.path("kind").asText().equals("Secret"))
+                        .map(one -> one.at("/metadata/name").asText())
+                        .toList());
     }
 
     @Test
     void files_beyond_the_limit_are_refused() throws IOException {
         Files.write(directory.resolve("adapter.jar"), new byte[8 << 20]);
 
-        assertThatThrownBy(() -> manifests(withAdapter("java -jar adapter.jar"))).isInstanceOf(ScenarioException.class)
-                .hasMessage("with adapter.jar, the Job's files exceed the limit of 8 MiB; put the large ones into the image");
+        assertThatThrownBy(() -> manifests(withAdapter("java -jar adapter.jar")))
+                .isInstanceOf(ScenarioException.class)
+                .hasMessage(
+                        "with adapter.jar, the Job's files exceed the limit of 8 MiB; put the large ones into the image");
     }
 
     @Test
@@ -158,12 +183,13 @@ class ExperimentJobTest {
         Path scenario = Files.writeString(directory.resolve("s.yaml"), SCENARIO);
 
         assertThatThrownBy(() -> ExperimentJob.manifests(scenario, "m:1", List.of("~/.docker/config.json")))
-                .isInstanceOf(ScenarioException.class).hasMessageContaining("is not the name of a Secret");
+                .isInstanceOf(ScenarioException.class)
+                .hasMessageContaining("is not the name of a Secret");
     }
 
     private static String withAdapter(String command) {
-        return SCENARIO.replace("cluster:",
-                "cluster:\n  adapter: " + command + " {host} {port}\n  teardown: clean {prefix}");
+        return SCENARIO.replace(
+                "cluster:", "cluster:\n  adapter: " + command + " {host} {port}\n  teardown: clean {prefix}");
     }
 
     @Test
@@ -176,7 +202,8 @@ class ExperimentJobTest {
                 """);
         JsonNode resource = YAML.readTree(decoded(manifest(WITH_CHAOS, "Secret").at("/data/db-1.cut.yaml.json")));
         assertThat(resource.at("/spec/pods/0").asText()).isEqualTo("db-1");
-        assertThat(resource.at("/metadata/ownerReferences/0/name").asText()).isEqualTo("minos-my-test-timer")
+        assertThat(resource.at("/metadata/ownerReferences/0/name").asText())
+                .isEqualTo("minos-my-test-timer")
                 .isEqualTo(manifest(WITH_CHAOS, "Job").at("/metadata/name").asText());
     }
 
@@ -184,9 +211,12 @@ class ExperimentJobTest {
     void every_manifest_goes_to_the_namespace_that_the_hosts_name() throws IOException {
         Files.writeString(directory.resolve("cut.yaml"), CHAOS);
 
-        assertThat(manifests(WITH_CHAOS.replace(".db:", ".db.007.svc.cluster.local:"))).hasSize(8)
-                .allSatisfy(one -> assertThat(one.at("/metadata/namespace").textValue()).isEqualTo("007"));
-        assertThat(manifests(WITH_CHAOS)).allMatch(one -> one.at("/metadata/namespace").isMissingNode());
+        assertThat(manifests(WITH_CHAOS.replace(".db:", ".db.007.svc.cluster.local:")))
+                .hasSize(8)
+                .allSatisfy(one ->
+                        assertThat(one.at("/metadata/namespace").textValue()).isEqualTo("007"));
+        assertThat(manifests(WITH_CHAOS))
+                .allMatch(one -> one.at("/metadata/namespace").isMissingNode());
     }
 
     @Test
@@ -201,7 +231,8 @@ class ExperimentJobTest {
 
         JsonNode data = manifest(scenario, "Secret").path("data");
 
-        assertThat(data.fieldNames()).toIterable()
+        assertThat(data.fieldNames())
+                .toIterable()
                 .containsExactly("job.sh", "kube-fault", "my-test.scenario.yaml", "adapter.py");
         assertThat(decoded(data.path("my-test.scenario.yaml"))).isEqualTo(scenario);
         assertThat(decoded(data.path("adapter.py"))).isEqualTo(adapter);
@@ -214,7 +245,8 @@ class ExperimentJobTest {
         for (String name : List.of("wire.py", "other.py", "json")) Files.writeString(directory.resolve(name), "");
         String scenario = withAdapter("python3 adapter.py");
 
-        assertThat(manifest(scenario, "Secret").path("data").fieldNames()).toIterable()
+        assertThat(manifest(scenario, "Secret").path("data").fieldNames())
+                .toIterable()
                 .endsWith("my-test.scenario.yaml", "adapter.py", "carts.py", "wire.py");
         assertThat(ExperimentJob.manifests(directory.resolve("s.yaml"), "m:1", List.of()))
                 .contains("# It has copies of adapter.py, carts.py, wire.py.\n", "kubectl's current namespace");
@@ -233,7 +265,8 @@ class ExperimentJobTest {
             """)
     void a_scenario_that_cannot_run_as_a_job_is_refused(String part, String replacement, String complaint) {
         assertThatThrownBy(() -> manifests(SCENARIO.replaceFirst(part, replacement)))
-                .isInstanceOf(ScenarioException.class).hasMessageContaining(complaint);
+                .isInstanceOf(ScenarioException.class)
+                .hasMessageContaining(complaint);
     }
 
     @ParameterizedTest
@@ -250,7 +283,8 @@ class ExperimentJobTest {
             throws IOException {
         Files.writeString(directory.resolve("cut.yaml"), CHAOS.replace(part, replacement.translateEscapes()));
 
-        assertThatThrownBy(() -> manifests(WITH_CHAOS)).isInstanceOf(ScenarioException.class)
+        assertThatThrownBy(() -> manifests(WITH_CHAOS))
+                .isInstanceOf(ScenarioException.class)
                 .hasMessageContaining(complaint);
     }
 }

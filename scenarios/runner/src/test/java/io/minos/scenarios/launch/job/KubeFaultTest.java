@@ -35,6 +35,7 @@ class KubeFaultTest {
               *) echo "$*" >>changes ;;
             esac
             """;
+
     private static final String BUDGET_RESPONSE = """
             I0104 08:00:00.000000 7 helper.go:113] "Response Body" body=<
             \t{"kind":"Status","message":"Cannot evict pod as it would violate the pod's disruption budget.",\
@@ -58,7 +59,8 @@ class KubeFaultTest {
     }
 
     private void program(String name, String script) throws IOException {
-        assertThat(write(name, "#!/bin/sh\n" + script).toFile().setExecutable(true)).isTrue();
+        assertThat(write(name, "#!/bin/sh\n" + script).toFile().setExecutable(true))
+                .isTrue();
     }
 
     private Path write(String name, String text) throws IOException {
@@ -66,14 +68,18 @@ class KubeFaultTest {
     }
 
     private Shell.Ended run(String line) throws IOException {
-        return Shell.run("cd '" + directory + "'; export PATH=$PWD:$PATH TMPDIR=$PWD MEMBER_PODS='kv-0 kv-1 kv-2'; "
-                + line, directory.resolve("output"), Duration.ofSeconds(60));
+        return Shell.run(
+                "cd '" + directory + "'; export PATH=$PWD:$PATH TMPDIR=$PWD MEMBER_PODS='kv-0 kv-1 kv-2'; " + line,
+                directory.resolve("output"),
+                Duration.ofSeconds(60));
     }
 
     private void assertRefused(String verb, String reason) throws IOException {
         assertThat(run("kube-fault " + verb + " kv-0.kv"))
                 .isEqualTo(new Shell.Ended(false, "exit status 1: kv-0 was not hit, because " + reason));
-        assertThat(run("kube-fault ready kv-0.kv && kube-fault remove cut.yaml kv-0.kv").succeeded()).isTrue();
+        assertThat(run("kube-fault ready kv-0.kv && kube-fault remove cut.yaml kv-0.kv")
+                        .succeeded())
+                .isTrue();
         assertThat(run("kube-fault gone kv-0.kv").succeeded()).isFalse();
         assertThat(directory.resolve("changes")).isEmptyFile();
     }
@@ -115,7 +121,10 @@ class KubeFaultTest {
 
         assertThat(run("kube-fault kill kv-0.kv && kube-fault gone kv-0.kv"))
                 .isEqualTo(new Shell.Ended(true, "the pod kv-0 with the UID uid-kv-0 is gone"));
-        assertThat(directory.resolve("changes")).content().containsOnlyOnce("Eviction").containsOnlyOnce("webhook")
+        assertThat(directory.resolve("changes"))
+                .content()
+                .containsOnlyOnce("Eviction")
+                .containsOnlyOnce("webhook")
                 .contains("\"uid\": \"uid-kv-0\"", "\"gracePeriodSeconds\": 1");
     }
 
@@ -123,13 +132,17 @@ class KubeFaultTest {
     void the_trial_eviction_is_a_dry_run_for_admission_webhooks_too() throws IOException {
         run("kube-fault apply cut.yaml kv-0.kv");
 
-        assertThat(directory.resolve("changes")).content().contains("apply --server-side").doesNotContain("webhook");
+        assertThat(directory.resolve("changes"))
+                .content()
+                .contains("apply --server-side")
+                .doesNotContain("webhook");
         assertThat(directory.resolve("kv-0.evicted")).doesNotExist();
     }
 
     @Test
     void a_peer_under_a_fault_of_this_experiment_does_not_prevent_another() throws IOException {
-        assertThat(run("kube-fault delete kv-0.kv && echo 2 >available && kube-fault delete kv-1.kv").succeeded())
+        assertThat(run("kube-fault delete kv-0.kv && echo 2 >available && kube-fault delete kv-1.kv")
+                        .succeeded())
                 .isTrue();
 
         assertThat(directory.resolve("changes")).content().contains("uid-kv-0", "uid-kv-1");

@@ -16,8 +16,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class PodSelectionTest {
-    private static final Map<String, String> API_VERSIONS = Map.of("ChaosEngine", "litmuschaos.io/v1alpha1",
-            "NetworkPolicy", "networking.k8s.io/v1", "Cut", "chaos.test/v1");
+    private static final Map<String, String> API_VERSIONS = Map.of(
+            "ChaosEngine", "litmuschaos.io/v1alpha1", "NetworkPolicy", "networking.k8s.io/v1", "Cut", "chaos.test/v1");
 
     @TempDir
     Path directory;
@@ -30,9 +30,13 @@ class PodSelectionTest {
                 kind: %s
                 metadata: {name: hit-{pod}, labels: {pod: {pod}}}
                 spec: {%s}
-                """.formatted(API_VERSIONS.getOrDefault(kind, "chaos-mesh.org/v1alpha1"), kind,
-                spec.replace("BY_NAME", "statefulset.kubernetes.io/pod-name: {pod}")
-                        .replaceAll("TARGETS\\((.*?)\\)", "spec: {components: {env: [{name: TARGET_PODS, value: '$1'}]}}")));
+                """.formatted(
+                        API_VERSIONS.getOrDefault(kind, "chaos-mesh.org/v1alpha1"),
+                        kind,
+                        spec.replace("BY_NAME", "statefulset.kubernetes.io/pod-name: {pod}")
+                                .replaceAll(
+                                        "TARGETS\\((.*?)\\)",
+                                        "spec: {components: {env: [{name: TARGET_PODS, value: '$1'}]}}")));
         return new ObjectMapper().readTree(new ChaosResource(file, namespace).forPod("kv-1", "own", "timer"));
     }
 
@@ -85,13 +89,17 @@ class PodSelectionTest {
             Cut           | pod: {pod}, namespace: prod                                 | in the namespace prod
             """)
     void a_resource_that_may_hit_another_pod_is_refused(String kind, String spec, String complaint) {
-        assertThatThrownBy(() -> resource("db", kind, spec)).isInstanceOf(ScenarioException.class)
-                .hasMessageContainingAll("chaos.yaml", complaint).hasMessageNotContaining("\n");
+        assertThatThrownBy(() -> resource("db", kind, spec))
+                .isInstanceOf(ScenarioException.class)
+                .hasMessageContainingAll("chaos.yaml", complaint)
+                .hasMessageNotContaining("\n");
     }
 
     @Test
     void a_resource_goes_to_the_namespace_that_it_selects_if_the_hosts_name_none() throws IOException {
-        assertThat(resource("", "PodChaos", "selector: {pods: {db: [{pod}]}}").at("/metadata/namespace").asText())
+        assertThat(resource("", "PodChaos", "selector: {pods: {db: [{pod}]}}")
+                        .at("/metadata/namespace")
+                        .asText())
                 .isEqualTo("db");
     }
 }

@@ -50,8 +50,8 @@ class AssertionCollectorTest {
             Phase.SETUP.record(writer);
             collector.recordIn(writer);
             for (String script : scripts) {
-                TiedProcess process = AssertionCollector.start(new ProcessBuilder("sh", "-c", SDK + script),
-                        run.resolve("nodes/n1.log"), TiedProcess::start);
+                TiedProcess process = AssertionCollector.start(
+                        new ProcessBuilder("sh", "-c", SDK + script), run.resolve("nodes/n1.log"), TiedProcess::start);
                 boolean ended = process.root().waitFor(1, TimeUnit.MINUTES);
                 process.end();
                 assertThat(ended).isTrue();
@@ -62,8 +62,10 @@ class AssertionCollectorTest {
     }
 
     private CheckResult check(String... scripts) throws Exception {
-        return new Judge(Runnable::run, Duration.ofMinutes(1)).judge(history(scripts), List.of(new AssertionCheck()))
-                .checks().get(0);
+        return new Judge(Runnable::run, Duration.ofMinutes(1))
+                .judge(history(scripts), List.of(new AssertionCheck()))
+                .checks()
+                .get(0);
     }
 
     @Test
@@ -75,8 +77,12 @@ class AssertionCollectorTest {
                 line reachability false true false 'lost'
                 """);
 
-        assertThat(result.violations()).map(each -> each.fingerprint() + " " + each.count()).containsExactly(
-                "assertions/none/a-b-566593f 5", "assertions/none/a-b-56660c1 1", "assertions/none/lost-32c724 1");
+        assertThat(result.violations())
+                .map(each -> each.fingerprint() + " " + each.count())
+                .containsExactly(
+                        "assertions/none/a-b-566593f 5",
+                        "assertions/none/a-b-56660c1 1",
+                        "assertions/none/lost-32c724 1");
         assertThat(result.reason())
                 .startsWith("The always assertion \"a < b\" failed at log.go:7 (append), with {\"lag\":\"NaN\"}.");
         assertThat(result.anomalies().get(0).steps()).containsExactly("The program's output is in nodes/n1.log.");
@@ -98,7 +104,8 @@ class AssertionCollectorTest {
                 """);
 
         assertThat(result.verdict()).isEqualTo(Verdict.VALID);
-        assertThat(result.facts()).containsEntry(AssertionCoverage.MET, List.of("once true", "reached"))
+        assertThat(result.facts())
+                .containsEntry(AssertionCoverage.MET, List.of("once true", "reached"))
                 .containsEntry(AssertionCoverage.UNMET, List.of("never reached", "never true"));
     }
 
@@ -127,7 +134,9 @@ class AssertionCollectorTest {
     void a_failure_counts_even_if_the_cluster_never_starts() throws Exception {
         History history = history("line reachability false true false corrupt > \"$out\"");
 
-        assertThat(new Judge(Runnable::run, Duration.ofMinutes(1)).judgeRun(history, CheckContext.NONE).verdict())
+        assertThat(new Judge(Runnable::run, Duration.ofMinutes(1))
+                        .judgeRun(history, CheckContext.NONE)
+                        .verdict())
                 .isEqualTo(Verdict.INVALID);
     }
 
@@ -160,7 +169,8 @@ class AssertionCollectorTest {
             VALID   # sdk Go 0.4.5; fine; kill -9 $$
             """)
     void a_buffer_that_may_not_have_been_flushed_is_a_doubt(Verdict verdict, String script) throws Exception {
-        assertThat(check("exec > \"$out\"; sdk Go 0.5.0; fine", "exec > \"$out\"; " + script).verdict())
+        assertThat(check("exec > \"$out\"; sdk Go 0.5.0; fine", "exec > \"$out\"; " + script)
+                        .verdict())
                 .isEqualTo(verdict);
     }
 
@@ -170,6 +180,7 @@ class AssertionCollectorTest {
             throws Exception {
         String node = "exec > \"$out\"; if [ ID = 2 ]; then sdk " + language + " 0.4.5; fine; fi";
 
-        assertThat(check(node.replace("ID", "1"), node.replace("ID", "2")).verdict()).isEqualTo(verdict);
+        assertThat(check(node.replace("ID", "1"), node.replace("ID", "2")).verdict())
+                .isEqualTo(verdict);
     }
 }

@@ -51,16 +51,20 @@ class BuildObserverTest {
 
     @TempDir
     private static Path compiled;
+
     @TempDir
     private Path temporary;
+
     private Path home;
     private boolean servesClients;
     private final ObjectNode header = JSON.createObjectNode();
 
     @BeforeAll
     static void compile() throws IOException {
-        Path source = Files.writeString(compiled.resolve("Kv.java"), "class Kv { public static void main"
-                + "(String[] words) throws Exception { System.out.println(); System.in.read(); } }");
+        Path source = Files.writeString(
+                compiled.resolve("Kv.java"),
+                "class Kv { public static void main"
+                        + "(String[] words) throws Exception { System.out.println(); System.in.read(); } }");
         Path manifest = Files.writeString(compiled.resolve("manifest"), "Class-Path: ../classes/\n");
         tool("javac", "-proc:none", "-d", compiled + "/classes", source.toString());
         Files.createDirectory(compiled.resolve("lib"));
@@ -68,7 +72,8 @@ class BuildObserverTest {
     }
 
     private static void tool(String name, String... words) {
-        assertThat(ToolProvider.findFirst(name).orElseThrow().run(System.out, System.err, words)).isZero();
+        assertThat(ToolProvider.findFirst(name).orElseThrow().run(System.out, System.err, words))
+                .isZero();
     }
 
     /** A copy of the shell stands for a native store, and {@code $WAIT} is its program. */
@@ -77,7 +82,9 @@ class BuildObserverTest {
         home = temporary.toRealPath().resolve("home");
         FileTrees.copy(compiled, home);
         for (String version : List.of("v1", "v2")) {
-            Files.copy(Path.of("/bin/sh"), Files.createDirectory(home.resolve(version)).resolve("kv"));
+            Files.copy(
+                    Path.of("/bin/sh"),
+                    Files.createDirectory(home.resolve(version)).resolve("kv"));
         }
         append("v2/kv");
         Files.createSymbolicLink(home.resolve("current"), Path.of("v1"));
@@ -114,7 +121,8 @@ class BuildObserverTest {
     private void write(String name, String text) throws IOException {
         Path file = home.resolve(name);
         Files.createDirectories(file.resolveSibling("."));
-        assertThat(Files.writeString(file, text).toFile().setExecutable(text.startsWith("#!"))).isTrue();
+        assertThat(Files.writeString(file, text).toFile().setExecutable(text.startsWith("#!")))
+                .isTrue();
     }
 
     /** Replaces the file, since one that is being executed cannot be written. */
@@ -129,18 +137,24 @@ class BuildObserverTest {
     }
 
     private BuildSource source(String script, String... listed) {
-        List<String> command = List.of("sh", "-c", script.replace("java ", JAVA + " -XX:-UsePerfData -XX:TieredStopAtLevel=1 "));
+        List<String> command =
+                List.of("sh", "-c", script.replace("java ", JAVA + " -XX:-UsePerfData -XX:TieredStopAtLevel=1 "));
         return source(command, listed);
     }
 
     private BuildSource source(List<String> command, String... listed) {
-        return BuildSource.of("kv", home, List.of(command), Stream.of(listed).map(home::resolve).toList(),
-                Map.of("command", String.join("\0", command)), Map.of());
+        return BuildSource.of(
+                "kv",
+                home,
+                List.of(command),
+                Stream.of(listed).map(home::resolve).toList(),
+                Map.of("command", String.join("\0", command)),
+                Map.of());
     }
 
     private BuildObserver start(BuildSource source) throws IOException {
-        var observer = new BuildObserver(source, List.of(Files.createDirectories(temporary.resolve("run/nodes"))),
-                servesClients);
+        var observer = new BuildObserver(
+                source, List.of(Files.createDirectories(temporary.resolve("run/nodes"))), servesClients);
         live(observer, source);
         observer.seal();
         return observer;
@@ -153,7 +167,9 @@ class BuildObserverTest {
         builder.environment().remove("PYTHONDONTWRITEBYTECODE");
         TiedProcess node = TiedProcess.startWithInput(builder, Optional.of(observer.watch(source)));
         try {
-            assertThat(node.root().getInputStream().read()).as("the node's line").isEqualTo('\n');
+            assertThat(node.root().getInputStream().read())
+                    .as("the node's line")
+                    .isEqualTo('\n');
         } finally {
             node.end();
         }
@@ -280,7 +296,9 @@ class BuildObserverTest {
     @Tag("programs")
     void the_packages_of_a_virtual_environment_are_of_the_build() throws IOException, InterruptedException {
         assumeTrue(!Executables.isUnknownName("python3"), "there is no python3 here");
-        assertThat(new ProcessBuilder("python3", "-m", "venv", "--without-pip", temporary + "/venv").start().waitFor())
+        assertThat(new ProcessBuilder("python3", "-m", "venv", "--without-pip", temporary + "/venv")
+                        .start()
+                        .waitFor())
                 .isZero();
         String site = DirectoryListing.entries(temporary.resolve("venv/lib")).get(0) + "/site-packages/";
         write(site + "disk/__init__.py", "");
@@ -311,8 +329,11 @@ class BuildObserverTest {
     void what_the_nodes_write_is_no_part_of_the_build() throws IOException {
         write("state", "old");
         write("out.txt", "");
-        List<String> command = List.of("sh", "-c", "cat state *.json >&2; echo $$ >state; echo $$ >new; mv new $$.json;"
-                + " mkdir made; echo >made/a; mv made moved; cat moved/a $$.json >&2; echo >>$0; exec perl kv.pl",
+        List<String> command = List.of(
+                "sh",
+                "-c",
+                "cat state *.json >&2; echo $$ >state; echo $$ >new; mv new $$.json;"
+                        + " mkdir made; echo >made/a; mv made moved; cat moved/a $$.json >&2; echo >>$0; exec perl kv.pl",
                 "out.txt");
         Provenance run = run(source(command));
 
@@ -339,8 +360,11 @@ class BuildObserverTest {
 
     @Test
     void a_library_outside_the_system_is_of_the_build() throws IOException {
-        String libm = Files.readAllLines(Path.of("/proc/self/maps")).stream().filter(map -> map.contains("/libm.so"))
-                .map(map -> map.substring(map.indexOf('/'))).findFirst().orElseThrow();
+        String libm = Files.readAllLines(Path.of("/proc/self/maps")).stream()
+                .filter(map -> map.contains("/libm.so"))
+                .map(map -> map.substring(map.indexOf('/')))
+                .findFirst()
+                .orElseThrow();
         Files.copy(Path.of(libm), home.resolve("lib/libm.so.6"));
 
         assertCovers("LD_LIBRARY_PATH=lib exec perl kv.pl", "lib/libm.so.6");
@@ -348,7 +372,8 @@ class BuildObserverTest {
 
     /** Returns the run as if its record had other texts. */
     private static Provenance edited(Provenance run, String pattern, String replacement) throws IOException {
-        return new Provenance(JSON.readValue(JSON.writeValueAsString(run.facts()).replaceAll(pattern, replacement),
+        return new Provenance(JSON.readValue(
+                JSON.writeValueAsString(run.facts()).replaceAll(pattern, replacement),
                 new TypeReference<Map<String, Object>>() {}));
     }
 
@@ -389,7 +414,8 @@ class BuildObserverTest {
         wrapped.learnFrom(new TestedBuild(run(source(List.of("bin/wrapper"))), false));
 
         assertThat(compare(source(List.of("v2/kv")), run).relation()).isEqualTo(OTHER);
-        assertThat(compare(source(List.of("v1/kv", "settings.sh")), run).reason()).contains("did not name");
+        assertThat(compare(source(List.of("v1/kv", "settings.sh")), run).reason())
+                .contains("did not name");
         assertThat(wrapped.compare(new TestedBuild(run, false)).relation()).isEqualTo(UNKNOWN);
     }
 
@@ -402,12 +428,16 @@ class BuildObserverTest {
         home = temporary.resolve("far/copy");
 
         assertThat(compare(source(script), run.run())).isEqualTo(Match.SAME);
-        assertThat(CandidateBuild.ofFile(home.resolve("kv.pl"), List.of(run)).compare(run)).isEqualTo(Match.SAME);
+        assertThat(CandidateBuild.ofFile(home.resolve("kv.pl"), List.of(run)).compare(run))
+                .isEqualTo(Match.SAME);
         Files.delete(home.resolve("../shared/kv.conf"));
         assertThat(compare(source(script), run.run()).relation()).isEqualTo(UNKNOWN);
         append("perl/Kv/Log.pm");
         assertThat(compare(source(script), run.run()).relation()).isEqualTo(OTHER);
-        assertThat(CandidateBuild.ofFile(home.resolve("kv.pl"), List.of(run)).compare(run).relation()).isEqualTo(OTHER);
+        assertThat(CandidateBuild.ofFile(home.resolve("kv.pl"), List.of(run))
+                        .compare(run)
+                        .relation())
+                .isEqualTo(OTHER);
         assertThat(CandidateBuild.inPlace(run).orElseThrow().compare(run)).isEqualTo(Match.SAME);
     }
 
@@ -431,7 +461,8 @@ class BuildObserverTest {
         Files.delete(home.resolve("perl/Kv/Log.pm"));
 
         assertThat(compare(source("exec perl kv.pl"), run.run()).relation()).isEqualTo(UNKNOWN);
-        assertThat(CandidateBuild.inPlace(run).orElseThrow().compare(run).relation()).isEqualTo(Relation.UNCHECKED);
+        assertThat(CandidateBuild.inPlace(run).orElseThrow().compare(run).relation())
+                .isEqualTo(Relation.UNCHECKED);
     }
 
     @Test
@@ -476,10 +507,18 @@ class BuildObserverTest {
     /** The outer filter stands for that of WSL2, which leaves no listener for Minos. */
     @Test
     void a_node_starts_although_its_machine_refuses_the_filter() throws IOException {
-        TiedProcess outer = TiedProcess.start(new ProcessBuilder("perl", "-e", FileWatch.FILTER + FileWatch.SCRIPT
-                + TiedProcess.REAPER, "1", "&", "", "echo", "started")
-                .redirectError(temporary.resolve("records").toFile()),
-                Optional.of(new FileWatch(List.of(), (use, text) -> { })));
+        TiedProcess outer = TiedProcess.start(
+                new ProcessBuilder(
+                                "perl",
+                                "-e",
+                                FileWatch.FILTER + FileWatch.SCRIPT + TiedProcess.REAPER,
+                                "1",
+                                "&",
+                                "",
+                                "echo",
+                                "started")
+                        .redirectError(temporary.resolve("records").toFile()),
+                Optional.of(new FileWatch(List.of(), (use, text) -> {})));
 
         assertThat(outer.root().inputReader().lines()).containsExactly("started");
         outer.root().onExit().join();
@@ -497,7 +536,8 @@ class BuildObserverTest {
         assertThat(run.run().buildDoubt()).isEmpty();
         assertThat(CandidateBuild.of(source(next, "v2")).compare(run)).isEqualTo(Match.SAME);
         assertThat(CandidateBuild.of(source(old, "v1")).compare(run).isSame()).isFalse();
-        assertThat(upgrade(source(old), source(next)).buildDoubt().orElseThrow()).contains("on which it ended");
+        assertThat(upgrade(source(old), source(next)).buildDoubt().orElseThrow())
+                .contains("on which it ended");
     }
 
     private Provenance upgrade(BuildSource old, BuildSource next) throws IOException {
@@ -524,7 +564,8 @@ class BuildObserverTest {
         BuildSource declared = source("exec perl kv.pl", "perl");
         BuildSource java = source(List.of("java", "-jar", "lib/kv.jar"));
 
-        assertThat(runOn(host, source("exec perl kv.pl")).buildDoubt().orElseThrow()).contains("other hosts");
+        assertThat(runOn(host, source("exec perl kv.pl")).buildDoubt().orElseThrow())
+                .contains("other hosts");
         assertThat(runOn(other, declared).buildDoubt().orElseThrow()).contains("n1 has another");
         for (BuildSource source : List.of(declared, java)) {
             Provenance run = runOn(host, source);
@@ -550,7 +591,8 @@ class BuildObserverTest {
         append("test-classes/NewTest.class");
         assertThat(compare(underJunit("./classes/ test-classes/"), run)).isEqualTo(Match.SAME);
         assertThat(compare(source(List.of(JAVA, "-cp", "classes", "Kv")), run)).isEqualTo(Match.SAME);
-        assertThat(compare(underJunit("lib/kv.jar test-classes/"), run).relation()).isEqualTo(UNKNOWN);
+        assertThat(compare(underJunit("lib/kv.jar test-classes/"), run).relation())
+                .isEqualTo(UNKNOWN);
         append("classes/Kv.class");
         assertThat(compare(underJunit("classes/"), run).relation()).isEqualTo(OTHER);
     }
@@ -569,7 +611,8 @@ class BuildObserverTest {
 
         @Override
         public List<String> command(NodePlace node, Map<String, String> flags) {
-            return List.of(JAVA, "-Xmx" + heap, "-cp", classPath, "Kv", node.data().toString(), "" + UUID.randomUUID());
+            return List.of(
+                    JAVA, "-Xmx" + heap, "-cp", classPath, "Kv", node.data().toString(), "" + UUID.randomUUID());
         }
 
         @Override
@@ -595,7 +638,8 @@ class BuildObserverTest {
     @Test
     void the_record_of_version_0_4_dismisses_a_violation_only_for_a_file_that_the_nodes_ran() throws IOException {
         BuildSource source = source(List.of("perl", "kv.pl"));
-        var run = new Provenance(JSON.readValue("""
+        var run = new Provenance(JSON.readValue(
+                """
                 {"targetSha256": "aa", "targetBuild": {"home": "%s", "declaredSha256": "%s", "vouchedFor": false,
                  "files": [{"path": "%1$s/kv.pl", "sha256": "%s"}], "places": {}, "unhashed": [], "directories":
                  [{"path": "%1$s", "scope": "whole", "files": {"adapter.py": "%.32s", "kv.log": "written"}}]}}
@@ -603,7 +647,8 @@ class BuildObserverTest {
                 new TypeReference<Map<String, Object>>() {}));
 
         assertThat(compare(source, run)).isEqualTo(Match.SAME);
-        assertThat(Files.writeString(home.resolve("python"), "").toFile().setExecutable(true)).isTrue();
+        assertThat(Files.writeString(home.resolve("python"), "").toFile().setExecutable(true))
+                .isTrue();
         assertThat(compare(source(List.of("./python", "kv.pl")), run)).isEqualTo(Match.SAME);
         append("adapter.py");
         assertThat(compare(source, run).relation()).isEqualTo(UNKNOWN);

@@ -29,6 +29,7 @@ class StateCollectionTest {
 
     @TempDir
     Path directory;
+
     private Path data;
     private Path copy;
     private StateCollection states;
@@ -42,8 +43,18 @@ class StateCollectionTest {
     }
 
     private KeptState write(String addresses) throws IOException {
-        return KeptState.write(states.unfinishedFile(), new KeptState.Description(1, LAYOUT, List.of(), addresses, "",
-                SETTINGS, new KeptState.Life(1, 0, 2, List.of(), false, false)), Map.of("n1", data), List.of());
+        return KeptState.write(
+                states.unfinishedFile(),
+                new KeptState.Description(
+                        1,
+                        LAYOUT,
+                        List.of(),
+                        addresses,
+                        "",
+                        SETTINGS,
+                        new KeptState.Life(1, 0, 2, List.of(), false, false)),
+                Map.of("n1", data),
+                List.of());
     }
 
     private Optional<KeptState> take(Map<String, String> settings) throws InterruptedException {
@@ -63,16 +74,20 @@ class StateCollectionTest {
         state.restore(Map.of("n1", copy), false);
 
         assertThat(Files.size(state.file())).isLessThan(100_000);
-        assertThat(Files.mismatch(copy.resolve("current"), data.resolve("wal/1"))).isEqualTo(-1);
-        assertThat(Files.isSameFile(copy.resolve("checkpoint"), copy.resolve("wal/1"))).isTrue();
+        assertThat(Files.mismatch(copy.resolve("current"), data.resolve("wal/1")))
+                .isEqualTo(-1);
+        assertThat(Files.isSameFile(copy.resolve("checkpoint"), copy.resolve("wal/1")))
+                .isTrue();
         assertThat(Files.getPosixFilePermissions(copy.resolve("wal"))).hasSize(3);
     }
 
     @Test
     void a_changed_byte_is_found_before_a_node_sees_it() throws IOException {
         KeptState state = write("a");
-        Files.writeString(state.file(), Files.readString(state.file(), StandardCharsets.ISO_8859_1)
-                .replace("a record", "a rec0rd"), StandardCharsets.ISO_8859_1);
+        Files.writeString(
+                state.file(),
+                Files.readString(state.file(), StandardCharsets.ISO_8859_1).replace("a record", "a rec0rd"),
+                StandardCharsets.ISO_8859_1);
 
         assertThatThrownBy(() -> state.restore(Map.of("n1", copy), false))
                 .hasMessage("n1/wal/1 does not match its checksum");
@@ -121,8 +136,8 @@ class StateCollectionTest {
 
     @Test
     void a_run_whose_state_is_deleted_ages_its_own_store() throws IOException {
-        Path file = Files.writeString(directory.resolve(ScenarioCopy.FILE),
-                "name: a\naged: true\nworkloads: [{kind: register}]\n");
+        Path file = Files.writeString(
+                directory.resolve(ScenarioCopy.FILE), "name: a\naged: true\nworkloads: [{kind: register}]\n");
 
         ScenarioCopy.startFrom(directory, write("a").file());
         assertThat(ScenarioFile.read(file).age().state()).get().matches(Files::exists);
@@ -139,7 +154,9 @@ class StateCollectionTest {
 
         states.add(write("new"));
 
-        assertThat(FileTrees.entries(directory.resolve("aged"))).hasSize(StateCollection.STATES_MAX)
-                .contains(directory.resolve("aged/1.zip")).doesNotContain(directory.resolve("aged/2.zip"));
+        assertThat(FileTrees.entries(directory.resolve("aged")))
+                .hasSize(StateCollection.STATES_MAX)
+                .contains(directory.resolve("aged/1.zip"))
+                .doesNotContain(directory.resolve("aged/2.zip"));
     }
 }

@@ -32,8 +32,12 @@ class CommandScheduleTest {
     void parallel_drivers_overlap_and_a_serial_driver_has_only_anytime_commands_beside_it() {
         var states = play(1, "first_a", "parallel_driver_a", "serial_driver_a", "anytime_a", "finally_a");
 
-        assertThat(states.stream().map(running -> running.stream().map(name -> name.substring(0, 1)).sorted()
-                .collect(Collectors.joining()))).contains("appp", "as")
+        assertThat(states.stream()
+                        .map(running -> running.stream()
+                                .map(name -> name.substring(0, 1))
+                                .sorted()
+                                .collect(Collectors.joining())))
+                .contains("appp", "as")
                 .allMatch(state -> state.matches("a?(p{0,3}|s)"));
     }
 
@@ -42,10 +46,12 @@ class CommandScheduleTest {
         Set<String> chosen = new HashSet<>();
         for (long seed = 0; seed < 20; seed++) {
             List<String> seen = play(seed, "parallel_driver_a", "singleton_driver_a", "singleton_driver_b").stream()
-                    .flatMap(List::stream).toList();
+                    .flatMap(List::stream)
+                    .toList();
             chosen.addAll(seen);
 
-            assertThat(seen.size() == 1 || seen.stream().allMatch("parallel_driver_a"::equals)).isTrue();
+            assertThat(seen.size() == 1 || seen.stream().allMatch("parallel_driver_a"::equals))
+                    .isTrue();
         }
         assertThat(chosen).hasSize(3);
     }

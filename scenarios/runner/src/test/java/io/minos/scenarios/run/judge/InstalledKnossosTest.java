@@ -15,6 +15,7 @@ class InstalledKnossosTest {
                 .contains(new InstalledKnossos(Path.of("/data/minos-knossos"), false));
         assertThat(InstalledKnossos.of(Map.of("XDG_DATA_HOME", "/data", "MINOS_KNOSSOS", "/mine")))
                 .contains(new InstalledKnossos(Path.of("/mine"), true));
-        assertThat(InstalledKnossos.of(Map.of("HOME", "/h", "MINOS_KNOSSOS", "off"))).isEmpty();
+        assertThat(InstalledKnossos.of(Map.of("HOME", "/h", "MINOS_KNOSSOS", "off")))
+                .isEmpty();
     }
 }

@@ -25,8 +25,10 @@ class HangMonitorTest {
     private final AtomicInteger dumps = new AtomicInteger();
 
     private NodeInspection cluster() {
-        return (NodeInspection) Proxy.newProxyInstance(getClass().getClassLoader(),
-                new Class<?>[] {NodeInspection.class, Nodes.class}, (proxy, method, none) -> switch (method.getName()) {
+        return (NodeInspection) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {NodeInspection.class, Nodes.class},
+                (proxy, method, none) -> switch (method.getName()) {
                     case "capabilities" -> Capabilities.of((Nodes) proxy).with(StuckMembers.class, new StuckMembers());
                     case "runningNodes" -> {
                         if (!Thread.currentThread().getName().startsWith("stack-dumps")) dumps.incrementAndGet();
@@ -57,11 +59,28 @@ class HangMonitorTest {
                 String[] words = event.split(" ", -1);
                 nanos += 3_000_000_000L;
                 boolean succeeds = words[1].equals("ok");
-                monitor.observe(words[1].equals("started")
-                        ? new Event(0, nanos, Event.RUNNER, null, Event.Type.INFO, F.NODE_STATE,
-                                empty.deepCopy().put("node", words[0]).put("state", "started"), null, null)
-                        : new Event(0, nanos, "0", words[0], succeeds ? Event.Type.OK : Event.Type.INFO, F.WRITE, empty,
-                                succeeds ? null : words[1], null));
+                monitor.observe(
+                        words[1].equals("started")
+                                ? new Event(
+                                        0,
+                                        nanos,
+                                        Event.RUNNER,
+                                        null,
+                                        Event.Type.INFO,
+                                        F.NODE_STATE,
+                                        empty.deepCopy().put("node", words[0]).put("state", "started"),
+                                        null,
+                                        null)
+                                : new Event(
+                                        0,
+                                        nanos,
+                                        "0",
+                                        words[0],
+                                        succeeds ? Event.Type.OK : Event.Type.INFO,
+                                        F.WRITE,
+                                        empty,
+                                        succeeds ? null : words[1],
+                                        null));
             }
             monitor.beforeStop();
         }

@@ -27,53 +27,64 @@ class MemberTrialsTest {
     }
 
     /** The nodes with lower numbers had the later faults. */
-    private static List<Trial> trials(int size, String leader, boolean isGuaranteed,
-            Predicate<List<String>> commitsWithout) throws InterruptedException {
+    private static List<Trial> trials(
+            int size, String leader, boolean isGuaranteed, Predicate<List<String>> commitsWithout)
+            throws InterruptedException {
         return trials(size, leader, isGuaranteed, commitsWithout, size);
     }
 
-    private static List<Trial> trials(int size, String leader, boolean isGuaranteed,
-            Predicate<List<String>> commitsWithout, int pausedMax) throws InterruptedException {
+    private static List<Trial> trials(
+            int size, String leader, boolean isGuaranteed, Predicate<List<String>> commitsWithout, int pausedMax)
+            throws InterruptedException {
         List<Trial> trials = new ArrayList<>();
-        new MemberTrials(new MemberTrials.Cluster() {
-            @Override
-            public Optional<String> leader() {
-                return Optional.of(leader).filter(name -> !name.isEmpty());
-            }
+        new MemberTrials(
+                        new MemberTrials.Cluster() {
+                            @Override
+                            public Optional<String> leader() {
+                                return Optional.of(leader).filter(name -> !name.isEmpty());
+                            }
 
-            @Override
-            public void rest(Duration time) {
-                trials.add(new Trial(List.of(), time.toSeconds(), true));
-            }
+                            @Override
+                            public void rest(Duration time) {
+                                trials.add(new Trial(List.of(), time.toSeconds(), true));
+                            }
 
-            @Override
-            public MemberTrials.Outcome writeWithout(List<String> paused, Duration within) {
-                boolean commits = commitsWithout.test(paused);
-                trials.add(new Trial(paused, within.toSeconds(), commits));
-                return commits ? MemberTrials.Outcome.COMMITTED : MemberTrials.Outcome.FAILED;
-            }
-        }, nodes(size), isGuaranteed).perform(pausedMax);
+                            @Override
+                            public MemberTrials.Outcome writeWithout(List<String> paused, Duration within) {
+                                boolean commits = commitsWithout.test(paused);
+                                trials.add(new Trial(paused, within.toSeconds(), commits));
+                                return commits ? MemberTrials.Outcome.COMMITTED : MemberTrials.Outcome.FAILED;
+                            }
+                        },
+                        nodes(size),
+                        isGuaranteed)
+                .perform(pausedMax);
         return trials;
     }
 
     @Test
     void a_blast_radius_of_one_node_takes_only_the_control_away() throws InterruptedException {
-        assertThat(trials(3, "n1", true, paused -> true, 1)).extracting(Trial::paused)
+        assertThat(trials(3, "n1", true, paused -> true, 1))
+                .extracting(Trial::paused)
                 .containsExactlyInAnyOrder(List.of("n2"), List.of("n3"));
-        assertThat(trials(3, "n1", true, paused -> paused.contains("n2"), 1)).last()
+        assertThat(trials(3, "n1", true, paused -> paused.contains("n2"), 1))
+                .last()
                 .isEqualTo(new Trial(List.of("n3"), 60, false));
     }
 
     @ParameterizedTest
     @ValueSource(ints = {3, 4, 5, 6, 7, 9})
-    void two_bare_majorities_cover_a_sound_cluster_and_a_control_follows_and_all_spare_the_leader(int size) throws InterruptedException {
+    void two_bare_majorities_cover_a_sound_cluster_and_a_control_follows_and_all_spare_the_leader(int size)
+            throws InterruptedException {
         for (String leader : nodes(size)) {
             List<Trial> trials = trials(size, leader, false, paused -> true);
 
-            assertThat(trials).allSatisfy(trial -> assertThat(trial.paused()).doesNotContain(leader))
+            assertThat(trials)
+                    .allSatisfy(trial -> assertThat(trial.paused()).doesNotContain(leader))
                     .extracting(trial -> size - trial.paused().size())
                     .containsExactly(size / 2 + 1, size / 2 + 1, size / 2);
-            assertThat(trials.get(0).paused()).doesNotContainAnyElementsOf(trials.get(1).paused());
+            assertThat(trials.get(0).paused())
+                    .doesNotContainAnyElementsOf(trials.get(1).paused());
         }
     }
 
@@ -86,7 +97,9 @@ class MemberTrialsTest {
                 for (boolean isGuaranteed : List.of(false, true)) {
                     List<Trial> trials = trials(size, leader, isGuaranteed, paused -> paused.contains(broken));
 
-                    assertThat(trials).as("%s is broken, and %s leads", broken, leader).last()
+                    assertThat(trials)
+                            .as("%s is broken, and %s leads", broken, leader)
+                            .last()
                             .matches(trial -> !trial.hasCommitted() && trial.seconds() == 60);
                 }
             }
@@ -100,8 +113,10 @@ class MemberTrialsTest {
             List<Trial> trials = trials(size, "", false, paused -> !paused.contains(primary));
 
             assertThat(trials).allMatch(trial -> trial.seconds() <= 2);
-            assertThat(nodes(size)).allMatch(node -> trials.stream()
-                    .anyMatch(trial -> trial.hasCommitted() && !trial.paused().contains(node)));
+            assertThat(nodes(size))
+                    .allMatch(node -> trials.stream()
+                            .anyMatch(trial ->
+                                    trial.hasCommitted() && !trial.paused().contains(node)));
             assertThat(trials).as("the control").last().matches(Trial::hasCommitted);
         }
     }

@@ -18,23 +18,31 @@ class ProcessorPressureTest {
     private void write(long busyTicks, long idleTicks, Long stalledMicros) throws IOException {
         Files.writeString(proc.resolve("stat"), "cpu  " + busyTicks + " 0 0 " + idleTicks + " 0 0 0 0 999 0\ncpu0 1\n");
         if (stalledMicros == null) return;
-        Files.writeString(Files.createDirectories(proc.resolve("pressure")).resolve("cpu"),
+        Files.writeString(
+                Files.createDirectories(proc.resolve("pressure")).resolve("cpu"),
                 "some avg10=0.00 avg60=0.00 avg300=0.00 total=" + stalledMicros + "\nfull total=0\n");
     }
 
     @ParameterizedTest(name = "{0}")
-    @CsvSource({"idle, 100, 900, 0, 0.1", "busy, 950, 50, 0, 0.95", "under a quota, 100, 900, 9000000, 0.9",
-            "an older kernel, 500, 500, , 0.5"})
-    void a_sample_has_the_share_of_the_time_without_a_free_processor(String name, long busy, long idle, Long stalled,
-            double starved) throws IOException {
+    @CsvSource({
+        "idle, 100, 900, 0, 0.1",
+        "busy, 950, 50, 0, 0.95",
+        "under a quota, 100, 900, 9000000, 0.9",
+        "an older kernel, 500, 500, , 0.5"
+    })
+    void a_sample_has_the_share_of_the_time_without_a_free_processor(
+            String name, long busy, long idle, Long stalled, double starved) throws IOException {
         var pressure = new ProcessorPressure(proc);
         write(0, 0, stalled == null ? null : 0L);
         assertThat(pressure.atFailure(0)).isEmpty();
         write(busy, idle, stalled);
 
         assertThat(pressure.atFailure(SECOND)).isEmpty();
-        assertThat(pressure.atFailure(10 * SECOND).orElseThrow().path("starved").asDouble()).isEqualTo(starved);
+        assertThat(pressure.atFailure(10 * SECOND).orElseThrow().path("starved").asDouble())
+                .isEqualTo(starved);
         write(busy + 1, idle, stalled);
-        assertThat(pressure.atFailure(100 * SECOND)).as("another outage has begun").isEmpty();
+        assertThat(pressure.atFailure(100 * SECOND))
+                .as("another outage has begun")
+                .isEmpty();
     }
 }

@@ -44,7 +44,8 @@ class AbortWatchTest {
         millis = 5_000;
         AbortWatch watch = watch(condition);
         assertThat(within(50, watch, 99)).as("one success a second").isEmpty();
-        assertThat(within(60, watch, 100)).hasValueSatisfying(said -> assertThat(said).startsWith("69 s: "));
+        assertThat(within(60, watch, 100))
+                .hasValueSatisfying(said -> assertThat(said).startsWith("69 s: "));
     }
 
     @Test
@@ -52,11 +53,15 @@ class AbortWatchTest {
         AbortWatch watch = watch(new Abort(Duration.ZERO, 50, Duration.ofSeconds(10)));
 
         assertThat(within(9, watch, 100)).as("no whole window yet").isEmpty();
-        assertThat(within(40, watch, 0)).hasValueSatisfying(said -> assertThat(said).startsWith("10 s: ").endsWith("% of the operations within 10s were errors"));
+        assertThat(within(40, watch, 0))
+                .hasValueSatisfying(said ->
+                        assertThat(said).startsWith("10 s: ").endsWith("% of the operations within 10s were errors"));
         watch = watch(new Abort(Duration.ZERO, 50, Duration.ofSeconds(10)));
         assertThat(within(100, watch, 49)).isEmpty();
         assertThat(within(4, watch, 0)).isEmpty();
-        assertThat(within(7, watch, 100)).as("what was good before it is forgotten").isPresent();
+        assertThat(within(7, watch, 100))
+                .as("what was good before it is forgotten")
+                .isPresent();
     }
 
     @Test

@@ -13,7 +13,9 @@ class CompactionScheduleTest {
         for (int seed = 0; seed < 200; seed++) {
             var schedule = new CompactionSchedule(Duration.ofMillis(400), 0);
 
-            assertThat(schedule.next(500_000_000, 100, new SplittableRandom(seed)).orElseThrow().revision())
+            assertThat(schedule.next(500_000_000, 100, new SplittableRandom(seed))
+                            .orElseThrow()
+                            .revision())
                     .isBetween(1L, 100L);
         }
     }

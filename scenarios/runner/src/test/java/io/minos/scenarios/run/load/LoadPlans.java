@@ -15,8 +15,8 @@ public final class LoadPlans {
     }
 
     /** @param answers whether the store supports a particular request */
-    static <C> LoadPlan<C> of(Scenario scenario, LoadPlan.Clients<C> clients, Predicate<Operation> answers,
-            RandomGenerator random) {
+    static <C> LoadPlan<C> of(
+            Scenario scenario, LoadPlan.Clients<C> clients, Predicate<Operation> answers, RandomGenerator random) {
         return new LoadPlan<>(scenario, clients, f -> !F.ONLY_ETCD.contains(f), answers, random, 0);
     }
 }

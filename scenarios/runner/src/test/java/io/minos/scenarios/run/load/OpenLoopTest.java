@@ -44,6 +44,7 @@ class OpenLoopTest {
         long nowNanos;
         /** The time that Minos needs to send a request. */
         long sendNanos;
+
         private final Scenario scenario;
         private final LoadPlan<Integer> plan;
         private final PriorityQueue<Sent> open = new PriorityQueue<>(Comparator.comparingLong(Sent::endNanos));
@@ -58,18 +59,24 @@ class OpenLoopTest {
                     timeout: 500ms
                     """ + fields.replace("; ", "\n"));
             var random = new SplittableRandom(1);
-            plan = LoadPlans.of(scenario, new LoadPlan.Clients<>(
-                    IntStream.range(0, scenario.concurrency()).boxed().toList(), List.of(), List.of()), random);
+            plan = LoadPlans.of(
+                    scenario,
+                    new LoadPlan.Clients<>(
+                            IntStream.range(0, scenario.concurrency()).boxed().toList(), List.of(), List.of()),
+                    random);
             loop = new OpenLoop<>(scenario, NODES, plan, client -> NODES.get(client % 2), this, random);
         }
 
         World run(int seconds) {
             for (long endNanos = nowNanos + seconds * SECOND; nowNanos < endNanos; ) {
                 while (!open.isEmpty() && open.element().endNanos() <= nowNanos) end(open.remove());
-                assertThat(plan.next(nowNanos)).as("the plan sends nothing of its own accord").isEmpty();
+                assertThat(plan.next(nowNanos))
+                        .as("the plan sends nothing of its own accord")
+                        .isEmpty();
                 loop.follow(scenario.rate(), surges.inForce(), nowNanos);
                 if (!loop.step(nowNanos)) {
-                    nowNanos = Math.min(Math.min(endNanos, loop.nextDueNanos()),
+                    nowNanos = Math.min(
+                            Math.min(endNanos, loop.nextDueNanos()),
                             open.isEmpty() ? endNanos : open.element().endNanos());
                 }
             }
@@ -78,7 +85,8 @@ class OpenLoopTest {
 
         private void end(Sent one) {
             Operation operation = one.order().operation();
-            Outcome<Answer> outcome = one.ok() ? Outcome.ok(new Answer(operation.asked()))
+            Outcome<Answer> outcome = one.ok()
+                    ? Outcome.ok(new Answer(operation.asked()))
                     : Outcome.of(new CallError("timeout", false, ""));
             plan.ended(one.order().client(), operation, outcome, nowNanos);
             loop.ended(one.order().client(), operation, outcome, nowNanos);
@@ -103,8 +111,8 @@ class OpenLoopTest {
             nowNanos += sendNanos;
             serverFreeNanos = Math.max(serverFreeNanos, nowNanos) + serviceNanos;
             long timeoutNanos = nowNanos + scenario.timeout().toNanos();
-            var one = new Sent(order, attempt, nowNanos, Math.min(serverFreeNanos, timeoutNanos),
-                    serverFreeNanos <= timeoutNanos);
+            var one = new Sent(
+                    order, attempt, nowNanos, Math.min(serverFreeNanos, timeoutNanos), serverFreeNanos <= timeoutNanos);
             sent.add(one);
             open.add(one);
         }
@@ -131,8 +139,10 @@ class OpenLoopTest {
     void requests_arrive_on_time_although_the_store_answers_none() {
         World world = withDeadServer("rate: 100; concurrency: 80").run(10);
 
-        assertThat(world.sent).hasSizeBetween(970, 1_030)
-                .allMatch(one -> one.nanos() == one.attempt().arrivedNanos() && one.attempt().number() == 1);
+        assertThat(world.sent)
+                .hasSizeBetween(970, 1_030)
+                .allMatch(one -> one.nanos() == one.attempt().arrivedNanos()
+                        && one.attempt().number() == 1);
         assertThat(world.stalls).isEmpty();
         assertThat(world.loop.account().shortfalls()).isEmpty();
     }
@@ -141,12 +151,15 @@ class OpenLoopTest {
     void past_the_limit_requests_fail_unsent_and_that_is_no_stall() {
         World world = withDeadServer("rate: 100; concurrency: 10").run(10);
 
-        assertThat(world.sent).hasSizeBetween(195, 205).anyMatch(one -> one.nanos() > one.attempt().arrivedNanos());
+        assertThat(world.sent)
+                .hasSizeBetween(195, 205)
+                .anyMatch(one -> one.nanos() > one.attempt().arrivedNanos());
         assertThat(world.rejected).hasSizeBetween(750, 820);
         assertThat(world.stalls).isEmpty();
         assertThat(world.loop.account().openMax()).isEqualTo(10);
-        assertThat(world.loop.account().shortfalls()).containsExactly("The load reached its limit of 10 open requests"
-                + " (concurrency), so " + world.rejected.size() + " attempts failed without being sent.");
+        assertThat(world.loop.account().shortfalls())
+                .containsExactly("The load reached its limit of 10 open requests" + " (concurrency), so "
+                        + world.rejected.size() + " attempts failed without being sent.");
     }
 
     @Test
@@ -163,7 +176,9 @@ class OpenLoopTest {
         assertThat(world.count(one -> one.nanos() >= 4 * SECOND)).isBetween(570L, 630L);
         ArrivalAccount account = world.loop.account();
         assertThat(account.skipped()).isBetween(1_390L, 1_410L);
-        assertThat(account.shortfalls()).singleElement().asString()
+        assertThat(account.shortfalls())
+                .singleElement()
+                .asString()
                 .matches("Minos fell behind its schedule by up to [23],\\d+ ms, and skipped about 1,\\d+ arrivals.");
     }
 
@@ -185,12 +200,14 @@ class OpenLoopTest {
         world.loop.noteLateness(world.nowNanos - 140 * MILLI, world.nowNanos + MILLI);
 
         assertThat(world.stalls).containsExactly(new Stall(world.nowNanos, 150 * MILLI));
-        assertThat(world.loop.account().shortfalls()).containsExactly("Minos fell behind its schedule by up to 150 ms.");
+        assertThat(world.loop.account().shortfalls())
+                .containsExactly("Minos fell behind its schedule by up to 150 ms.");
     }
 
     @Test
     void a_load_that_was_paused_begins_anew_without_a_stall_or_old_retries() {
-        World world = withDeadServer("rate: 50; concurrency: 200; retry: {attempts: 2, backoff: 10s}").run(2);
+        World world = withDeadServer("rate: 50; concurrency: 200; retry: {attempts: 2, backoff: 10s}")
+                .run(2);
         world.loop.follow(0, List.of(), world.nowNanos);
         world.nowNanos += SECOND;
         List.copyOf(world.open).forEach(world::end);
@@ -204,36 +221,51 @@ class OpenLoopTest {
 
     @Test
     void a_retry_is_the_same_kind_of_operation_with_a_new_value_and_keeps_the_first_arrival() {
-        World world = withDeadServer("rate: 50; concurrency: 200; retry: {attempts: 3}").run(10);
+        World world = withDeadServer("rate: 50; concurrency: 200; retry: {attempts: 3}")
+                .run(10);
 
-        Map<Long, List<Sent>> requests = world.sent.stream().filter(one -> one.attempt().arrivedNanos() < 8 * SECOND)
+        Map<Long, List<Sent>> requests = world.sent.stream()
+                .filter(one -> one.attempt().arrivedNanos() < 8 * SECOND)
                 .collect(Collectors.groupingBy(one -> one.attempt().arrivedNanos()));
         assertThat(requests.values()).hasSizeGreaterThan(350).allSatisfy(attempts -> {
             assertThat(attempts).extracting(one -> one.attempt().number()).containsExactly(1, 2, 3);
-            assertThat(attempts).extracting(one -> one.order().operation().f())
+            assertThat(attempts)
+                    .extracting(one -> one.order().operation().f())
                     .containsOnly(attempts.get(0).order().operation().f());
             assertThat(attempts.get(1).nanos()).isEqualTo(attempts.get(0).endNanos());
         });
-        assertThat(world.sent.stream().map(one -> one.order().operation().asked())
-                .filter(Action.Write.class::isInstance).map(write -> ((Action.Write) write).value()))
-                .hasSizeGreaterThan(300).doesNotHaveDuplicates();
+        assertThat(world.sent.stream()
+                        .map(one -> one.order().operation().asked())
+                        .filter(Action.Write.class::isInstance)
+                        .map(write -> ((Action.Write) write).value()))
+                .hasSizeGreaterThan(300)
+                .doesNotHaveDuplicates();
     }
 
     @Test
     void a_success_is_not_retried() {
-        assertThat(new World("rate: 50; concurrency: 5; retry: {attempts: 3}").run(5).loop.account().retries()).isZero();
+        assertThat(new World("rate: 50; concurrency: 5; retry: {attempts: 3}")
+                        .run(5)
+                        .loop
+                        .account()
+                        .retries())
+                .isZero();
     }
 
     @Test
     void the_back_off_doubles_up_to_its_maximum_and_is_jittered() {
-        World world = withDeadServer("rate: 50; concurrency: 300; retry: {attempts: 5, backoff: 100ms, maxBackoff: 300ms}")
+        World world = withDeadServer(
+                        "rate: 50; concurrency: 300; retry: {attempts: 5, backoff: 100ms, maxBackoff: 300ms}")
                 .run(10);
 
-        Map<Long, List<Sent>> requests = world.sent.stream().filter(one -> one.attempt().arrivedNanos() < 5 * SECOND)
+        Map<Long, List<Sent>> requests = world.sent.stream()
+                .filter(one -> one.attempt().arrivedNanos() < 5 * SECOND)
                 .collect(Collectors.groupingBy(one -> one.attempt().arrivedNanos()));
         Map.of(1, 100L, 2, 200L, 3, 300L, 4, 300L).forEach((retry, ceiling) -> {
             var millis = requests.values().stream()
-                    .mapToLong(all -> (all.get(retry).nanos() - all.get(retry - 1).endNanos()) / MILLI).summaryStatistics();
+                    .mapToLong(
+                            all -> (all.get(retry).nanos() - all.get(retry - 1).endNanos()) / MILLI)
+                    .summaryStatistics();
             assertThat(millis.getMin()).isBetween(0L, ceiling / 10);
             assertThat(millis.getMax()).isBetween(ceiling * 9 / 10, ceiling);
         });
@@ -244,7 +276,9 @@ class OpenLoopTest {
         World world = new World("rate: 50; concurrency: 200; retry: {attempts: 5, budget: 10%}").run(60);
         world.serviceNanos = 1_000 * SECOND;
 
-        assertThat(world.run(10).loop.account().retries()).as("a full bucket, and a tenth of 500").isBetween(54L, 62L);
+        assertThat(world.run(10).loop.account().retries())
+                .as("a full bucket, and a tenth of 500")
+                .isBetween(54L, 62L);
     }
 
     private static long successesLongAfterSurge(String retry) {
@@ -258,7 +292,8 @@ class OpenLoopTest {
     @Test
     void retries_keep_a_store_down_after_a_surge_unless_they_have_a_budget() {
         assertThat(successesLongAfterSurge("{attempts: 4}")).isZero();
-        assertThat(successesLongAfterSurge("{attempts: 4, backoff: 200ms, budget: 10%}")).isBetween(870L, 930L);
+        assertThat(successesLongAfterSurge("{attempts: 4, backoff: 200ms, budget: 10%}"))
+                .isBetween(870L, 930L);
     }
 
     @Test
@@ -269,7 +304,8 @@ class OpenLoopTest {
         world.run(4);
 
         assertThat(evidence.weight()).isEqualTo(Evidence.Weight.FOR);
-        assertThat(world.sent.stream().filter(one -> one.attempt().surge() != null)).hasSizeBetween(770, 830)
+        assertThat(world.sent.stream().filter(one -> one.attempt().surge() != null))
+                .hasSizeBetween(770, 830)
                 .allMatch(one -> one.order().client() % 2 == 1 && one.nanos() < 4 * SECOND);
         assertThat(world.count(one -> one.attempt().surge() == null)).isBetween(770L, 830L);
     }
@@ -281,7 +317,8 @@ class OpenLoopTest {
 
         Evidence evidence = world.surge(NODES, 5, 4);
 
-        assertThat(world.count(one -> one.ok() && one.attempt().surge() != null)).isPositive();
+        assertThat(world.count(one -> one.ok() && one.attempt().surge() != null))
+                .isPositive();
         assertThat(evidence.weight()).isEqualTo(Evidence.Weight.AGAINST);
         assertThat(evidence.detail()).contains("raise concurrency");
     }

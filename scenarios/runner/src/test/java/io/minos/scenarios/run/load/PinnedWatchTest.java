@@ -14,8 +14,12 @@ class PinnedWatchTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void a_pinned_watch_records_whether_its_stream_asks_for_progress(boolean asks) {
-        var groups = new WatchGroups(new WatchWorkload(2, 0, Duration.ofSeconds(4), false, asks, 1, 0, false), List.of("r/"),
-                List.of(), () -> "0", new SplittableRandom(1));
+        var groups = new WatchGroups(
+                new WatchWorkload(2, 0, Duration.ofSeconds(4), false, asks, 1, 0, false),
+                List.of("r/"),
+                List.of(),
+                () -> "0",
+                new SplittableRandom(1));
 
         assertThat(groups.pinnedCourse(0).next().asksProgress()).isEqualTo(asks);
     }

@@ -23,14 +23,19 @@ import org.junit.jupiter.api.Test;
 class StormLoadTest {
     private static final long MILLI = 1_000_000;
 
-    private final LoadPlan<Integer> plan = new LoadPlan<>(ScenarioFile.parse("s", """
+    private final LoadPlan<Integer> plan = new LoadPlan<>(
+            ScenarioFile.parse("s", """
             name: s
             workloads: [{kind: register}, {kind: set}, {kind: counter}]
             storm: {kinds: [kill]}
             rate: 300
             timeout: 2s
-            """), new LoadPlan.Clients<>(IntStream.range(0, 24).boxed().toList(), List.of(), List.of()),
-            f -> !f.equals(F.GUARDED_TXN), request -> !request.f().equals(F.CAS), new SplittableRandom(1), 0);
+            """),
+            new LoadPlan.Clients<>(IntStream.range(0, 24).boxed().toList(), List.of(), List.of()),
+            f -> !f.equals(F.GUARDED_TXN),
+            request -> !request.f().equals(F.CAS),
+            new SplittableRandom(1),
+            0);
     private long now;
 
     private List<LoadPlan.Order<Integer>> play(long millis, Function<Operation, Optional<Outcome<Answer>>> store) {
@@ -38,7 +43,8 @@ class StormLoadTest {
         for (long end = now + millis * MILLI; now < end; now += MILLI) {
             plan.next(now).ifPresent(order -> {
                 orders.add(order);
-                store.apply(order.operation()).ifPresent(outcome -> plan.ended(order.client(), order.operation(), outcome, now));
+                store.apply(order.operation())
+                        .ifPresent(outcome -> plan.ended(order.client(), order.operation(), outcome, now));
             });
         }
         return orders;
@@ -57,16 +63,21 @@ class StormLoadTest {
 
     @Test
     void a_returning_node_is_asked_for_the_register_that_was_written_last_and_for_whole_objects() {
-        List<Action> writes = play(1_000, StormLoadTest::serving).stream().map(order -> order.operation().asked())
-                .filter(request -> !request.readOnly() && request.firstKey().startsWith("r/")).toList();
+        List<Action> writes = play(1_000, StormLoadTest::serving).stream()
+                .map(order -> order.operation().asked())
+                .filter(request -> !request.readOnly() && request.firstKey().startsWith("r/"))
+                .toList();
         plan.setRate(0, now);
 
         plan.readAt(1, now);
         List<LoadPlan.Order<Integer>> reads = play(100, StormLoadTest::serving);
 
-        assertThat(reads).allMatch(order -> order.client() % 3 == 1).extracting(order -> order.operation().f())
+        assertThat(reads)
+                .allMatch(order -> order.client() % 3 == 1)
+                .extracting(order -> order.operation().f())
                 .containsExactly(F.READ, F.MEMBERS, F.COUNTER_READ);
-        assertThat(reads.get(0).operation().asked().firstKey()).isEqualTo(writes.get(writes.size() - 1).firstKey());
+        assertThat(reads.get(0).operation().asked().firstKey())
+                .isEqualTo(writes.get(writes.size() - 1).firstKey());
     }
 
     @Test
@@ -76,14 +87,20 @@ class StormLoadTest {
 
         plan.readAt(0, now);
 
-        assertThat(play(5_000, request -> Optional.of(Outcome.of(new CallError("starting", true, ""))))).hasSize(5);
+        assertThat(play(5_000, request -> Optional.of(Outcome.of(new CallError("starting", true, "")))))
+                .hasSize(5);
     }
 
     @Test
     void a_counter_is_replaced_after_four_indeterminate_additions() {
-        Map<String, Long> additions = play(2_000, request -> request.f().equals(F.COUNTER_ADD)
-                ? Optional.of(Outcome.of(new CallError("timeout", false, ""))) : serving(request)).stream()
-                .map(LoadPlan.Order::operation).filter(request -> request.f().equals(F.COUNTER_ADD))
+        Map<String, Long> additions = play(
+                        2_000,
+                        request -> request.f().equals(F.COUNTER_ADD)
+                                ? Optional.of(Outcome.of(new CallError("timeout", false, "")))
+                                : serving(request))
+                .stream()
+                .map(LoadPlan.Order::operation)
+                .filter(request -> request.f().equals(F.COUNTER_ADD))
                 .collect(Collectors.groupingBy(request -> request.asked().firstKey(), Collectors.counting()));
 
         assertThat(additions.values()).hasSizeGreaterThan(5).allMatch(count -> count <= 4);

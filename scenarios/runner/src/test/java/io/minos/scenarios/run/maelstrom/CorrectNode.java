@@ -85,7 +85,8 @@ final class CorrectNode {
         for (Optional<Request> next = reader.next(); next.isPresent(); next = reader.next()) {
             ObjectNode response = respond(next.get().body());
             journal.told(journal.asks("final-" + node, node, next.get()), next.get(), response);
-            assertThat(reader.completed(next.get(), next.get().completion(response))).isTrue();
+            assertThat(reader.completed(next.get(), next.get().completion(response)))
+                    .isTrue();
         }
     }
 
@@ -142,7 +143,13 @@ final class CorrectNode {
 
     private void log(String type, ObjectNode request, ObjectNode ok) {
         switch (type) {
-            case "send" -> ok.put("offset", list(request.path("key").asText()).add(request.get("msg")).size() - 1);
+            case "send" ->
+                ok.put(
+                        "offset",
+                        list(request.path("key").asText())
+                                        .add(request.get("msg"))
+                                        .size()
+                                - 1);
             case "commit_offsets" -> committed.setAll((ObjectNode) request.get("offsets"));
             case "list_committed_offsets" -> ok.set("offsets", committed.deepCopy());
             default -> {
@@ -151,7 +158,10 @@ final class CorrectNode {
                     ArrayNode log = list(from.getKey());
                     int first = from.getValue().asInt();
                     for (int offset = first; offset < Math.min(log.size(), first + 4); offset++) {
-                        msgs.withArrayProperty(from.getKey()).addArray().add(offset).add(log.get(offset));
+                        msgs.withArrayProperty(from.getKey())
+                                .addArray()
+                                .add(offset)
+                                .add(log.get(offset));
                     }
                 }
             }

@@ -63,9 +63,12 @@ class MaelstromJudgeTest {
         List<Event> events = history(workload, timeouts);
         Judgement truth = MaelstromJudge.judge(events, JUDGE);
         assertThat(truth.verdict()).as(truth.reason()).isEqualTo(Verdict.VALID);
-        assertThat(ModelSpec.names()).as("the names that a policy may ask for").contains(truth.checks().get(0).check());
+        assertThat(ModelSpec.names())
+                .as("the names that a policy may ask for")
+                .contains(truth.checks().get(0).check());
 
-        List<Event> responses = events.stream().filter(event -> event.type() == Event.Type.OK).toList();
+        List<Event> responses =
+                events.stream().filter(event -> event.type() == Event.Type.OK).toList();
         int tried = 0;
         for (int i = 0; i < responses.size(); i += i < responses.size() - 12 ? 6 : 1) {
             Event event = responses.get(i);
@@ -109,7 +112,8 @@ class MaelstromJudgeTest {
         if (value.isNumber()) changes.add(new IntNode(value.asInt() + 1_000_000));
         for (Map.Entry<String, JsonNode> field : value.properties()) {
             changed(field.getValue(), exact)
-                    .forEach(inner -> changes.add(((ObjectNode) value).deepCopy().set(field.getKey(), inner)));
+                    .forEach(
+                            inner -> changes.add(((ObjectNode) value).deepCopy().set(field.getKey(), inner)));
         }
         for (int i = 0; value instanceof ArrayNode array && i < array.size(); i++) {
             for (JsonNode inner : changed(array.get(i), exact)) {
@@ -134,7 +138,8 @@ class MaelstromJudgeTest {
     private static List<Event> with(List<Event> events, Event old, Event.Type type, JsonNode response) {
         JsonNode value = JsonNodeFactory.instance.objectNode().set(MaelstromHistory.RESPONSE, response);
         List<Event> copy = new ArrayList<>(events);
-        copy.set((int) old.index(),
+        copy.set(
+                (int) old.index(),
                 new Event(old.index(), old.timeNanos(), old.process(), old.node(), type, old.f(), value, null, null));
         return copy;
     }
@@ -152,7 +157,9 @@ class MaelstromJudgeTest {
     @ParameterizedTest
     @ValueSource(strings = {"broadcast", "g-set", "g-counter", "pn-counter", "kafka"})
     void a_node_without_a_final_read_makes_the_run_unknown(String workload) {
-        List<Event> events = failing(history(workload, false), ErrorCode.TEMPORARILY_UNAVAILABLE,
+        List<Event> events = failing(
+                history(workload, false),
+                ErrorCode.TEMPORARILY_UNAVAILABLE,
                 event -> event.process().equals("final-n1"));
 
         Judgement judgement = MaelstromJudge.judge(events, JUDGE);
@@ -175,7 +182,9 @@ class MaelstromJudgeTest {
 
     @Test
     void a_type_of_request_that_never_succeeds_makes_the_run_unknown() {
-        List<Event> events = failing(history("kafka", false), ErrorCode.NOT_SUPPORTED,
+        List<Event> events = failing(
+                history("kafka", false),
+                ErrorCode.NOT_SUPPORTED,
                 event -> event.f().equals("assign"));
 
         assertThat(MaelstromJudge.judge(events, JUDGE).reason())
@@ -186,11 +195,20 @@ class MaelstromJudgeTest {
     @CsvSource({"1, VALID", "20, UNKNOWN"})
     void a_store_that_stops_serving_for_good_is_unknown(int unservedRequests, Verdict verdict) {
         List<Event> events = history("unique-ids", false);
-        List<Event> responses = events.stream().filter(event -> event.type() == Event.Type.OK).toList();
+        List<Event> responses =
+                events.stream().filter(event -> event.type() == Event.Type.OK).toList();
         long first = responses.get(responses.size() - unservedRequests).index();
         List<Event> late = failing(events, ErrorCode.TEMPORARILY_UNAVAILABLE, event -> event.index() >= first).stream()
-                .map(event -> new Event(event.index(), event.timeNanos() + (event.index() < first ? 0 : 5_000_000_000L),
-                        event.process(), event.node(), event.type(), event.f(), event.value(), null, null))
+                .map(event -> new Event(
+                        event.index(),
+                        event.timeNanos() + (event.index() < first ? 0 : 5_000_000_000L),
+                        event.process(),
+                        event.node(),
+                        event.type(),
+                        event.f(),
+                        event.value(),
+                        null,
+                        null))
                 .toList();
 
         Judgement judgement = MaelstromJudge.judge(late, JUDGE);
@@ -206,13 +224,17 @@ class MaelstromJudgeTest {
         "n1, TEMPORARILY_UNAVAILABLE, VALID, ''",
         "n1, TIMEOUT, UNKNOWN, n1 did not recover",
     })
-    void after_the_heal_a_request_must_succeed_and_each_node_must_respond(String failingNodes, ErrorCode error,
-            Verdict verdict, String reason) {
+    void after_the_heal_a_request_must_succeed_and_each_node_must_respond(
+            String failingNodes, ErrorCode error, Verdict verdict, String reason) {
         List<Event> events = underPartition(true);
         long heal = events.size() - REQUESTS_AFTER_HEAL * 2 - 2;
 
         Judgement judgement = MaelstromJudge.judge(
-                failing(events, error, event -> event.index() >= heal && event.node().startsWith(failingNodes)), JUDGE);
+                failing(
+                        events,
+                        error,
+                        event -> event.index() >= heal && event.node().startsWith(failingNodes)),
+                JUDGE);
 
         assertThat(judgement.verdict()).as(judgement.reason()).isEqualTo(verdict);
         assertThat(judgement.reason()).contains(reason);
@@ -223,8 +245,16 @@ class MaelstromJudgeTest {
         List<Event> events = underPartition(false);
         long first = events.size() - 40;
         List<Event> late = failing(events, ErrorCode.TEMPORARILY_UNAVAILABLE, event -> event.index() >= first).stream()
-                .map(event -> new Event(event.index(), event.timeNanos() + (event.index() < first ? 0 : 5_000_000_000L),
-                        event.process(), event.node(), event.type(), event.f(), event.value(), null, null))
+                .map(event -> new Event(
+                        event.index(),
+                        event.timeNanos() + (event.index() < first ? 0 : 5_000_000_000L),
+                        event.process(),
+                        event.node(),
+                        event.type(),
+                        event.f(),
+                        event.value(),
+                        null,
+                        null))
                 .toList();
 
         assertThat(MaelstromJudge.judge(late, JUDGE).reason()).contains("the store stopped serving");
@@ -278,7 +308,9 @@ class MaelstromJudgeTest {
     @Test
     void a_cas_cannot_miss_a_key_that_exists() {
         List<Event> events = history("lin-kv", false);
-        Event refused = events.stream().filter(event -> "precondition-failed".equals(event.error())).findFirst()
+        Event refused = events.stream()
+                .filter(event -> "precondition-failed".equals(event.error()))
+                .findFirst()
                 .orElseThrow();
 
         Judgement judgement = MaelstromJudge.judge(
@@ -292,18 +324,21 @@ class MaelstromJudgeTest {
     void the_required_availability_is_checked(double required, boolean timeouts, Verdict verdict) {
         ObjectNode facts = JsonNodeFactory.instance.objectNode().put(MaelstromJudge.AVAILABILITY, required);
 
-        assertThat(MaelstromJudge.judge(CorrectNode.history("echo", timeouts, facts), JUDGE).verdict())
+        assertThat(MaelstromJudge.judge(CorrectNode.history("echo", timeouts, facts), JUDGE)
+                        .verdict())
                 .isEqualTo(verdict);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"txn-list-append", "txn-rw-register"})
     void transactions_read_their_own_writes_and_write_a_key_twice(String workload) {
-        List<String> requests = MaelstromHistory.of("history", history(workload, false)).recording().operations()
-                .stream()
-                .map(operation -> operation.asked().toString()).toList();
+        List<String> requests =
+                MaelstromHistory.of("history", history(workload, false)).recording().operations().stream()
+                        .map(operation -> operation.asked().toString())
+                        .toList();
 
-        assertThat(requests).anyMatch(txn -> txn.matches(".*\\[(?:w|append) (\\d+) .*\\[r \\1 .*"))
+        assertThat(requests)
+                .anyMatch(txn -> txn.matches(".*\\[(?:w|append) (\\d+) .*\\[r \\1 .*"))
                 .anyMatch(txn -> txn.matches(".*\\[(?:w|append) (\\d+) .*\\[(?:w|append) \\1 .*"));
     }
 }

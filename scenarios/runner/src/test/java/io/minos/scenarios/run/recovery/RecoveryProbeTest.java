@@ -49,6 +49,8 @@ class RecoveryProbeTest {
 
     private CompletableFuture<Boolean> serves(String node) {
         probed.add(node);
-        return silent.contains(node) ? new CompletableFuture<>() : CompletableFuture.completedFuture(!refusing.contains(node));
+        return silent.contains(node)
+                ? new CompletableFuture<>()
+                : CompletableFuture.completedFuture(!refusing.contains(node));
     }
 }

@@ -51,6 +51,7 @@ class RoundSeriesTest implements Faults, ClusterState, EpisodeClients {
 
     @TempDir
     Path directory;
+
     private HistoryWriter history;
     private final FaultScheduler scheduler = new FaultScheduler(this, FaultGate.OPEN, RunClock.SYSTEM, shown -> {});
     private RoundSeries rounds;
@@ -72,16 +73,21 @@ class RoundSeriesTest implements Faults, ClusterState, EpisodeClients {
     }
 
     private BooleanSupplier start(String episodes) {
-        var cluster = (ClusterLifecycle) Proxy.newProxyInstance(getClass().getClassLoader(),
-                new Class<?>[] {ClusterLifecycle.class}, (proxy, method, arguments) -> switch (method.getName()) {
+        var cluster = (ClusterLifecycle) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {ClusterLifecycle.class},
+                (proxy, method, arguments) -> switch (method.getName()) {
                     case "nodes" -> List.of("n1", "n2", "n3");
                     case "isCrashed" -> crashed;
                     case "facts" -> Map.of();
                     case "leadingNodes" -> List.of(leader);
                     default -> Optional.empty();
                 });
-        rounds = new RoundSeries(new EpisodeStage(cluster, this, scheduler, new StateSensors(cluster, this, scheduler), this,
-                System::nanoTime), history, new SplittableRandom(1));
+        rounds = new RoundSeries(
+                new EpisodeStage(
+                        cluster, this, scheduler, new StateSensors(cluster, this, scheduler), this, System::nanoTime),
+                history,
+                new SplittableRandom(1));
         Scenario scenario = ScenarioFile.parse("s", "name: s\nworkloads: [{kind: register}]\nepisodes: " + episodes);
         return scheduler.lane("episodes", () -> rounds.playEpisodes(scenario.episodes()));
     }
@@ -103,9 +109,13 @@ class RoundSeriesTest implements Faults, ClusterState, EpisodeClients {
             await(() -> events.contains("kill n3"));
         };
         play("{kind: partition}, {await: just-elected, within: 5m}, {kind: kill}");
-        assertThat(events).startsWith("partition n1", "kill n3").contains("heal partition", "heal kill")
+        assertThat(events)
+                .startsWith("partition n1", "kill n3")
+                .contains("heal partition", "heal kill")
                 .endsWith("probe", "read n3");
-        assertThat(played().get(0).signs()).extracting(PlayedEpisode.Sighting::node).containsExactly("n3");
+        assertThat(played().get(0).signs())
+                .extracting(PlayedEpisode.Sighting::node)
+                .containsExactly("n3");
     }
 
     @Test
@@ -125,7 +135,8 @@ class RoundSeriesTest implements Faults, ClusterState, EpisodeClients {
     @Test
     void no_episode_follows_one_from_which_the_cluster_has_not_recovered() throws Exception {
         serves = false;
-        BooleanSupplier series = start("[{name: a, node: n2, steps: [{kind: kill}]}, {name: b, steps: [{kind: pause}]}]");
+        BooleanSupplier series =
+                start("[{name: a, node: n2, steps: [{kind: kill}]}, {name: b, steps: [{kind: pause}]}]");
         await(() -> Collections.frequency(events, "probe") > 2);
         scheduler.end();
         assertThat(series.getAsBoolean()).isTrue();
@@ -155,7 +166,8 @@ class RoundSeriesTest implements Faults, ClusterState, EpisodeClients {
 
     @Test
     void an_abort_heals_at_once() throws Exception {
-        BooleanSupplier series = start("[{name: a, node: n2, steps: [{kind: kill, for: 5m}, {wait: 5m}, {kind: pause}]}]");
+        BooleanSupplier series =
+                start("[{name: a, node: n2, steps: [{kind: kill, for: 5m}, {wait: 5m}, {kind: pause}]}]");
         await(() -> !events.isEmpty());
         scheduler.end();
         assertThat(series.getAsBoolean()).isTrue();

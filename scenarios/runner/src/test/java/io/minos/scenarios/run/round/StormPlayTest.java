@@ -56,6 +56,7 @@ class StormPlayTest implements Faults, EpisodeClients {
     private final List<FaultSpec> inForce = new CopyOnWriteArrayList<>();
     /** The kind of a fault in force and that of the next one, and those of the pairs that had a node in common. */
     private final List<String> together = new CopyOnWriteArrayList<>();
+
     private final List<String> sharedNodes = new CopyOnWriteArrayList<>();
     private final AtomicLong writes = new AtomicLong();
     private boolean serves = true;
@@ -69,6 +70,7 @@ class StormPlayTest implements Faults, EpisodeClients {
     private final List<String> readWhileAway = new CopyOnWriteArrayList<>();
     private Runnable everyTick = () -> {};
     private Optional<JsonNode> profile = Optional.empty();
+
     @TempDir
     Path logs;
 
@@ -81,7 +83,8 @@ class StormPlayTest implements Faults, EpisodeClients {
     }
 
     private void play(String storm, BiConsumer<StormTable, EpisodeStage> lane) throws InterruptedException {
-        var cluster = (ClusterLifecycle) java.lang.reflect.Proxy.newProxyInstance(getClass().getClassLoader(),
+        var cluster = (ClusterLifecycle) java.lang.reflect.Proxy.newProxyInstance(
+                getClass().getClassLoader(),
                 new Class<?>[] {ClusterLifecycle.class, NodeInspection.class, Nodes.class},
                 (proxy, method, arguments) -> switch (method.getName()) {
                     case "nodes" -> NODES;
@@ -90,19 +93,28 @@ class StormPlayTest implements Faults, EpisodeClients {
                     case "profile" -> profile;
                     case "backends" -> List.of();
                     case "capability" -> Optional.of(proxy);
-                    case "capabilities" -> Capabilities.of((Nodes) proxy)
-                            .with(LogFiles.class, node -> Optional.of(logs.resolve(node)));
+                    case "capabilities" ->
+                        Capabilities.of((Nodes) proxy).with(LogFiles.class, node -> Optional.of(logs.resolve(node)));
                     default -> Optional.empty();
                 });
         var scheduler = new FaultScheduler(this, FaultGate.OPEN, clock, text -> {});
         if (!restartTime.isZero()) restart = () -> scheduler.rest(restartTime);
-        var stage = new EpisodeStage(cluster, ClusterState.UNKNOWN, scheduler,
-                new StateSensors(cluster, ClusterState.UNKNOWN, scheduler), this, clock::nanos);
-        var table = new StormTable(ScenarioFile.parse("s", "name: s\nworkloads: [{kind: set}]\nstorm: " + storm).faults());
+        var stage = new EpisodeStage(
+                cluster,
+                ClusterState.UNKNOWN,
+                scheduler,
+                new StateSensors(cluster, ClusterState.UNKNOWN, scheduler),
+                this,
+                clock::nanos);
+        var table = new StormTable(ScenarioFile.parse("s", "name: s\nworkloads: [{kind: set}]\nstorm: " + storm)
+                .faults());
         BooleanSupplier over = scheduler.lane("storm", () -> lane.accept(table, stage));
         while (!over.getAsBoolean()) {
             clock.advance(Duration.ofMillis(10));
-            long away = inForce.stream().flatMap(fault -> fault.target().named()).distinct().count();
+            long away = inForce.stream()
+                    .flatMap(fault -> fault.target().named())
+                    .distinct()
+                    .count();
             mostAway = Math.max(mostAway, away);
             everyTick.run();
             if (serves && away < 3) writes.incrementAndGet();
@@ -117,9 +129,13 @@ class StormPlayTest implements Faults, EpisodeClients {
     void faults_overlap_by_their_weights_and_leave_a_majority_most_of_the_time() throws InterruptedException {
         play("{rate: 20, for: 1ms..400ms, kinds: [{kind: kill, weight: 3}, pause]}", true);
 
-        assertThat(injected).hasSizeBetween(200, 600).anyMatch(fault -> fault.target().named().count() > 1)
-                .anyMatch(fault -> fault.duration().toMillis() < 5).allMatch(fault -> fault.duration().toMillis() <= 400)
-                .filteredOn(fault -> fault.kind() == FaultKind.PAUSE).hasSizeBetween(injected.size() / 6, injected.size() / 3);
+        assertThat(injected)
+                .hasSizeBetween(200, 600)
+                .anyMatch(fault -> fault.target().named().count() > 1)
+                .anyMatch(fault -> fault.duration().toMillis() < 5)
+                .allMatch(fault -> fault.duration().toMillis() <= 400)
+                .filteredOn(fault -> fault.kind() == FaultKind.PAUSE)
+                .hasSizeBetween(injected.size() / 6, injected.size() / 3);
         assertThat(mostAway).isGreaterThan(2);
         assertThat(writes.get()).isGreaterThan(1_500);
     }
@@ -130,7 +146,9 @@ class StormPlayTest implements Faults, EpisodeClients {
         restartTime = Duration.ofMillis(restartMillis);
         play("{rate: 20, for: 100ms, kinds: [{kind: kill, weight: 1000}, pause]}", false);
 
-        assertThat(injected).filteredOn(fault -> fault.kind() == FaultKind.PAUSE).hasSizeBetween(least, most);
+        assertThat(injected)
+                .filteredOn(fault -> fault.kind() == FaultKind.PAUSE)
+                .hasSizeBetween(least, most);
     }
 
     @Test
@@ -147,15 +165,22 @@ class StormPlayTest implements Faults, EpisodeClients {
     }
 
     @Test
-    void an_action_is_aimed_at_a_node_that_is_cut_off_and_a_crash_at_the_node_of_an_action() throws InterruptedException {
+    void an_action_is_aimed_at_a_node_that_is_cut_off_and_a_crash_at_the_node_of_an_action()
+            throws InterruptedException {
         play("{rate: 10, for: 100ms..300ms, kinds: [partition, kill, {kind: defragment, for: 1ms}]}", true);
 
-        long actions = injected.stream().filter(fault -> fault.kind() == FaultKind.DEFRAGMENT).count();
+        long actions = injected.stream()
+                .filter(fault -> fault.kind() == FaultKind.DEFRAGMENT)
+                .count();
         assertThat(sharedNodes).filteredOn("partition defragment"::equals).hasSizeGreaterThan((int) actions / 10);
         assertThat(sharedNodes).doesNotContain("kill defragment");
-        assertThat(IntStream.range(1, injected.size()).filter(next -> injected.get(next).kind() == FaultKind.KILL
-                && injected.get(next - 1).kind() == FaultKind.DEFRAGMENT
-                && injected.get(next - 1).target().equals(injected.get(next).target()))).hasSizeGreaterThan((int) actions / 10);
+        assertThat(IntStream.range(1, injected.size())
+                        .filter(next -> injected.get(next).kind() == FaultKind.KILL
+                                && injected.get(next - 1).kind() == FaultKind.DEFRAGMENT
+                                && injected.get(next - 1)
+                                        .target()
+                                        .equals(injected.get(next).target())))
+                .hasSizeGreaterThan((int) actions / 10);
     }
 
     @Test
@@ -163,8 +188,11 @@ class StormPlayTest implements Faults, EpisodeClients {
         rounds = 6;
         play("{rate: 20, for: 200ms..900ms, kinds: [kill, partition, disk-full, member-remove, member-replace]}", true);
 
-        assertThat(injected).filteredOn(fault -> fault.kind() == FaultKind.DISK_FULL).hasSizeBetween(3, rounds);
-        assertThat(together).contains("disk-full kill", "member-remove partition")
+        assertThat(injected)
+                .filteredOn(fault -> fault.kind() == FaultKind.DISK_FULL)
+                .hasSizeBetween(3, rounds);
+        assertThat(together)
+                .contains("disk-full kill", "member-remove partition")
                 .doesNotContain("member-remove member-replace", "member-replace member-remove");
         assertThat(sharedNodes).doesNotContain("disk-full kill", "kill disk-full", "member-remove kill");
     }
@@ -173,8 +201,8 @@ class StormPlayTest implements Faults, EpisodeClients {
     void a_round_may_end_with_only_its_leader_away() throws InterruptedException {
         List<Target> away = new ArrayList<>();
         play("{rate: 2, for: 10ms, kinds: [pause]}", (table, stage) -> {
-            StormPlay.Ending ending = new StormPlay(table, stage, new SplittableRandom(1), true)
-                    .perform(Duration.ofSeconds(5), true);
+            StormPlay.Ending ending =
+                    new StormPlay(table, stage, new SplittableRandom(1), true).perform(Duration.ofSeconds(5), true);
             stage.scheduler().rest(Duration.ofSeconds(5));
             inForce.forEach(fault -> away.add(fault.target()));
             ending.kept().forEach(ScheduledFault::release);
@@ -204,7 +232,9 @@ class StormPlayTest implements Faults, EpisodeClients {
     void a_storm_keeps_to_its_rate_and_its_targets() throws InterruptedException {
         play("{rate: 2, for: 10ms, kinds: [{kind: kill, target: leader}]}", true);
 
-        assertThat(injected).hasSizeBetween(40, 80).allMatch(fault -> fault.target().equals(Target.parse("n2")));
+        assertThat(injected)
+                .hasSizeBetween(40, 80)
+                .allMatch(fault -> fault.target().equals(Target.parse("n2")));
     }
 
     @Test
@@ -223,14 +253,19 @@ class StormPlayTest implements Faults, EpisodeClients {
                 leader = NODES.get((NODES.indexOf(leader) + 1) % NODES.size());
             }
             writes.addAndGet(50); // This ends each burst at once.
-            overlaps.add((int) inForce.stream().filter(fault -> fault.duration().toMillis() == 400).count());
+            overlaps.add((int) inForce.stream()
+                    .filter(fault -> fault.duration().toMillis() == 400)
+                    .count());
         };
         play("{rate: 5, for: 1ms..400ms, kinds: [pause]}", true);
 
         // Only the faults of a series or a burst are planned with the greatest length.
-        long longest = injected.stream().filter(fault -> fault.duration().toMillis() == 400).count();
+        long longest = injected.stream()
+                .filter(fault -> fault.duration().toMillis() == 400)
+                .count();
         assertThat(longest - Collections.frequency(loads, 6.0)).isGreaterThan(20);
-        assertThat(10 * overlaps.stream().mapToLong(Integer::longValue).sum() / longest).isLessThan(100);
+        assertThat(10 * overlaps.stream().mapToLong(Integer::longValue).sum() / longest)
+                .isLessThan(100);
         assertThat(injected).as("the series keep to the rate").hasSizeLessThan(180);
         assertThat(loads).contains(0.0, 1.0, 4.0, 6.0);
     }
@@ -238,7 +273,9 @@ class StormPlayTest implements Faults, EpisodeClients {
     @Test
     void a_series_of_cuts_favours_earlier_leaders_and_holds_single_links() throws InterruptedException {
         everyTick = () -> {
-            if (inForce.stream().anyMatch(fault -> fault.kind() == FaultKind.CLOG && fault.target().equals(Target.parse(leader)))) {
+            if (inForce.stream()
+                    .anyMatch(fault ->
+                            fault.kind() == FaultKind.CLOG && fault.target().equals(Target.parse(leader)))) {
                 leader = NODES.get((NODES.indexOf(leader) + 1) % NODES.size());
             }
         };
@@ -246,8 +283,10 @@ class StormPlayTest implements Faults, EpisodeClients {
         play("{rate: 20, for: 1ms..100ms, kinds: [clog, {kind: clog, parameters: {direction: in}}]}", true);
 
         // Of the ten links, a star leaves three and a leader with one follower four.
-        assertThat(injected).filteredOn(FaultSpec::namesItsNodes)
-                .extracting(fault -> fault.parameters().get("links").split(",", -1).length).contains(7, 6, 1);
+        assertThat(injected)
+                .filteredOn(FaultSpec::namesItsNodes)
+                .extracting(fault -> fault.parameters().get("links").split(",", -1).length)
+                .contains(7, 6, 1);
     }
 
     @ParameterizedTest
@@ -267,8 +306,12 @@ class StormPlayTest implements Faults, EpisodeClients {
             play("{rate: 10, for: 5ms, kinds: [kill]}", own);
         }
 
-        long hits = injected.stream().filter(fault -> fault.target().equals(Target.parse("n5"))).count();
-        assertThat(hits > injected.size() / 5).as("%d of %d", hits, injected.size()).isEqualTo(own);
+        long hits = injected.stream()
+                .filter(fault -> fault.target().equals(Target.parse("n5")))
+                .count();
+        assertThat(hits > injected.size() / 5)
+                .as("%d of %d", hits, injected.size())
+                .isEqualTo(own);
     }
 
     @Override
@@ -288,7 +331,9 @@ class StormPlayTest implements Faults, EpisodeClients {
 
     @Override
     public boolean hasTarget(FaultSpec spec) {
-        return inForce.stream().filter(other -> other.kind() == spec.kind()).flatMap(other -> other.target().named())
+        return inForce.stream()
+                .filter(other -> other.kind() == spec.kind())
+                .flatMap(other -> other.target().named())
                 .noneMatch(spec.target().named().toList()::contains);
     }
 

@@ -20,8 +20,11 @@ class PlannedInjectionsTest {
             a recovery;   {kill=6};           {kind: kill, at: 0s, every: 10s, for: 1s, when: {recovered: true}}
             """)
     void the_plan_is_what_the_schedule_would_do_if_faults_took_no_time(String name, String expected, String faults) {
-        Scenario scenario = ScenarioFile.parse("test", "name: timed\nworkloads: [{kind: register}]\nduration: 60s\nfaults: ["
-                + faults.replace(", at", ", target: random, at").replace(", after", ", target: random, after") + "]");
+        Scenario scenario = ScenarioFile.parse(
+                "test",
+                "name: timed\nworkloads: [{kind: register}]\nduration: 60s\nfaults: ["
+                        + faults.replace(", at", ", target: random, at").replace(", after", ", target: random, after")
+                        + "]");
 
         assertThat(PlannedInjections.of(scenario.faults(), scenario.duration())).hasToString(expected);
     }

@@ -45,8 +45,12 @@ class TimedLanesTest implements Faults {
 
     @Test
     void a_brief_partition_waits_neither_for_the_next_poll_nor_for_an_observation() throws InterruptedException {
-        var cut = new FaultSpec(FaultKind.PARTITION, new Target.Any(), Map.of(),
-                new Trigger.After(Duration.ofMillis(990)), Duration.ofMillis(20));
+        var cut = new FaultSpec(
+                FaultKind.PARTITION,
+                new Target.Any(),
+                Map.of(),
+                new Trigger.After(Duration.ofMillis(990)),
+                Duration.ofMillis(20));
         new TimedLanes(List.of(cut), Duration.ofSeconds(2), schedule, ClusterState.UNKNOWN, () -> 0);
 
         for (int millis : List.of(990, 10, 10)) clock.advance(Duration.ofMillis(millis));
@@ -60,13 +64,13 @@ class TimedLanesTest implements Faults {
 
     @Test
     void a_hold_lets_no_lane_heal_or_inject() throws InterruptedException {
-        var kill = new FaultSpec(FaultKind.KILL, new Target.Any(), Map.of(), new Trigger.After(Duration.ZERO),
-                Duration.ofSeconds(5));
-        schedule.begin(kill, () -> 0, () -> { });
+        var kill = new FaultSpec(
+                FaultKind.KILL, new Target.Any(), Map.of(), new Trigger.After(Duration.ZERO), Duration.ofSeconds(5));
+        schedule.begin(kill, () -> 0, () -> {});
         clock.advance(Duration.ofSeconds(1));
 
         schedule.hold();
-        schedule.begin(kill, () -> 0, () -> { });
+        schedule.begin(kill, () -> 0, () -> {});
         clock.release();
 
         assertThat(schedule.freeze()).hasSize(1);
@@ -142,7 +146,8 @@ class TimedLanesTest implements Faults {
     @Override
     public void observe() {
         observed = true;
-        Waits.unlessInterrupted(() -> clock.sleepUntil(clock.nanos() + Duration.ofSeconds(1).toNanos()));
+        Waits.unlessInterrupted(
+                () -> clock.sleepUntil(clock.nanos() + Duration.ofSeconds(1).toNanos()));
     }
 
     @Override

@@ -44,8 +44,12 @@ public class VirtualClock implements RunClock {
     }
 
     private synchronized void awaitTurn() throws InterruptedException {
-        while (!released && sleepsUntil.keySet().stream().filter(thread -> sleepsUntil.get(thread) <= now).findFirst()
-                .filter(Thread.currentThread()::equals).isEmpty()) {
+        while (!released
+                && sleepsUntil.keySet().stream()
+                        .filter(thread -> sleepsUntil.get(thread) <= now)
+                        .findFirst()
+                        .filter(Thread.currentThread()::equals)
+                        .isEmpty()) {
             wait();
         }
     }

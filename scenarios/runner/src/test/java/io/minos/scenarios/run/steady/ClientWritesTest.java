@@ -38,10 +38,19 @@ class ClientWritesTest {
             if (words[2].equals("open")) continue;
             if (action instanceof Action.Cas) action = new Action.Cas("x", "1", "2", false, null);
             boolean isOk = words[2].equals("ok");
-            writes.observe(new Event(0, ++nanos, words[0], "n1", isOk ? Event.Type.OK : Event.Type.FAIL, action.f(),
-                    action, isOk ? null : words[2], null));
+            writes.observe(new Event(
+                    0,
+                    ++nanos,
+                    words[0],
+                    "n1",
+                    isOk ? Event.Type.OK : Event.Type.FAIL,
+                    action.f(),
+                    action,
+                    isOk ? null : words[2],
+                    null));
         }
 
-        assertThat(writes.areFailing(nanos + Duration.ofSeconds(seconds).toNanos())).isEqualTo(fail);
+        assertThat(writes.areFailing(nanos + Duration.ofSeconds(seconds).toNanos()))
+                .isEqualTo(fail);
     }
 }

@@ -34,7 +34,12 @@ class SteadyStateTest implements Faults {
 
     /** How long a status request and a read take, in milliseconds; a negative time is that of a failure. */
     enum Behaviour {
-        SERVES(0, 50), SLOW(700, 900), REFUSES(0, -50), BLOCKS(0, -1_000), FROZEN(-1_000, -1_000), DEAD(-50, -50),
+        SERVES(0, 50),
+        SLOW(700, 900),
+        REFUSES(0, -50),
+        BLOCKS(0, -1_000),
+        FROZEN(-1_000, -1_000),
+        DEAD(-50, -50),
         /** As a node behind an adapter, whose status request is a read. */
         WAITS_FOR_PEERS(-1_000, -1_000),
         /** As a frozen replica, whose clients send to the primary. */
@@ -85,8 +90,9 @@ class SteadyStateTest implements Faults {
 
         assertThat(log).hasSize(2).last().isEqualTo("18 abort");
         assertThat(log.get(0)).matches("[23] down n3 since [01]");
-        assertThat(abort).matches("a fault waited 15 s for the steady state and was not injected: "
-                + "n3 had not served for 17\\.\\d s");
+        assertThat(abort)
+                .matches("a fault waited 15 s for the steady state and was not injected: "
+                        + "n3 had not served for 17\\.\\d s");
     }
 
     @Test
@@ -95,8 +101,15 @@ class SteadyStateTest implements Faults {
 
         play("{kind: pause, target: n2, at: 3s, for: 3s}, {kind: pause, target: n1, at: 8s, for: 1s}", 20);
 
-        assertThat(log).containsExactlyInAnyOrder("2 down n3 since 1", "7 up n3", "7 waited 4", "7 inject n2",
-                "10 heal n2", "12 inject n1", "13 heal n1");
+        assertThat(log)
+                .containsExactlyInAnyOrder(
+                        "2 down n3 since 1",
+                        "7 up n3",
+                        "7 waited 4",
+                        "7 inject n2",
+                        "10 heal n2",
+                        "12 inject n1",
+                        "13 heal n1");
         assertThat(Duration.ofNanos(state.waitedNanos()).toSeconds()).isEqualTo(4);
     }
 
@@ -127,8 +140,9 @@ class SteadyStateTest implements Faults {
 
         play("{kind: pause, target: n2, when: {leaderElected: 500ms}, for: 1s}", 40);
 
-        assertThat(log).isEqualTo(isSteady ? List.of("20 inject n2", "21 heal n2")
-                : List.of("21 down n3 since 19", "35 abort"));
+        assertThat(log)
+                .isEqualTo(
+                        isSteady ? List.of("20 inject n2", "21 heal n2") : List.of("21 down n3 since 19", "35 abort"));
     }
 
     @Test
@@ -185,8 +199,8 @@ class SteadyStateTest implements Faults {
 
     @Test
     void of_two_members_without_a_quorum_only_the_silent_one_is_down() throws Exception {
-        behaviour = node -> millis() < 5_200 ? Behaviour.SERVES
-                : node.equals("n3") ? Behaviour.FROZEN : Behaviour.BLOCKS;
+        behaviour =
+                node -> millis() < 5_200 ? Behaviour.SERVES : node.equals("n3") ? Behaviour.FROZEN : Behaviour.BLOCKS;
 
         play(PAUSE_N2, 20);
 
@@ -205,8 +219,8 @@ class SteadyStateTest implements Faults {
 
     @Test
     void a_follower_may_rejoin_later_than_its_peer_after_an_election() throws Exception {
-        behaviour = node -> hit.isEmpty() || millis() > (node.equals("n1") ? 5_000 : 8_000) ? Behaviour.SERVES
-                : Behaviour.REFUSES;
+        behaviour = node ->
+                hit.isEmpty() || millis() > (node.equals("n1") ? 5_000 : 8_000) ? Behaviour.SERVES : Behaviour.REFUSES;
 
         play(PAUSE_N2, 20);
 
@@ -248,8 +262,8 @@ class SteadyStateTest implements Faults {
 
         play("{kind: kill, target: n2, at: 3s, for: 1s}, {kind: kill, target: n3, at: 5s, for: 1s}", 40);
 
-        assertThat(log).containsExactlyInAnyOrder("3 inject n2", "4 heal n2", "30 waited 25", "30 inject n3",
-                "31 heal n3");
+        assertThat(log)
+                .containsExactlyInAnyOrder("3 inject n2", "4 heal n2", "30 waited 25", "30 inject n3", "31 heal n3");
     }
 
     @Test
@@ -288,8 +302,8 @@ class SteadyStateTest implements Faults {
     }
 
     private void between(long fromMillis, long toMillis, String node, Behaviour meanwhile) {
-        behaviour = one -> one.equals(node) && millis() >= fromMillis && millis() < toMillis ? meanwhile
-                : Behaviour.SERVES;
+        behaviour =
+                one -> one.equals(node) && millis() >= fromMillis && millis() < toMillis ? meanwhile : Behaviour.SERVES;
     }
 
     private long millis() {
@@ -301,21 +315,27 @@ class SteadyStateTest implements Faults {
     }
 
     private static List<FaultSpec> parse(String faults) {
-        return ScenarioFile.parse("test", "name: t\nworkloads: [{kind: register}]\nduration: 60s\nfaults: [" + faults
-                + "]").faults();
+        return ScenarioFile.parse(
+                        "test", "name: t\nworkloads: [{kind: register}]\nduration: 60s\nfaults: [" + faults + "]")
+                .faults();
     }
 
     /** Does what the monitor and the abort of a run do. */
     private void play(String faults, int seconds) throws InterruptedException {
         state = new SteadyState(nodes, backends, isAttached, clock::nanos);
         var scheduler = new FaultScheduler(this, state, clock, text -> {});
-        new TimedLanes(parse(faults), Duration.ofSeconds(60), scheduler, new ClusterState() {
-            @Override
-            public Optional<Reign> reign() {
-                return Optional.of(new Reign("n1", 2, Duration.ofMillis(millis() - electionMillis)))
-                        .filter(reign -> !reign.age().isNegative());
-            }
-        }, () -> 0);
+        new TimedLanes(
+                parse(faults),
+                Duration.ofSeconds(60),
+                scheduler,
+                new ClusterState() {
+                    @Override
+                    public Optional<Reign> reign() {
+                        return Optional.of(new Reign("n1", 2, Duration.ofMillis(millis() - electionMillis)))
+                                .filter(reign -> !reign.age().isNegative());
+                    }
+                },
+                () -> 0);
         while (millis() < seconds * 1_000L && abort.isEmpty()) {
             clock.advance(Duration.ofMillis(STEP_MILLIS));
             nodes.stream().filter(node -> !state.isUnderFault(node)).forEach(this::probe);
@@ -355,7 +375,8 @@ class SteadyStateTest implements Faults {
 
     private void note(Finding finding) {
         if (finding instanceof Finding.Down down) {
-            note("down " + down.node() + " since " + Duration.ofNanos(down.seenNanos()).toSeconds());
+            note("down " + down.node() + " since "
+                    + Duration.ofNanos(down.seenNanos()).toSeconds());
         } else if (finding instanceof Finding.Up up) {
             note("up " + up.node());
         } else if (finding instanceof Finding.Waited waited && waited.isReached()) {

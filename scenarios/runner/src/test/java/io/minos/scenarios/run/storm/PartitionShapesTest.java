@@ -14,8 +14,11 @@ class PartitionShapesTest {
     private static Stream<String> shapes(String... nodes) {
         var dice = new SplittableRandom(1);
         FaultSpec partition = FaultSpec.of(FaultKind.PARTITION, Target.parse("n1"));
-        return Stream.generate(() -> PartitionShapes.shaped(partition, List.of(nodes), dice)).limit(50)
-                .map(fault -> fault.parameters().getOrDefault("links", String.join(" ", fault.target().named().toList())));
+        return Stream.generate(() -> PartitionShapes.shaped(partition, List.of(nodes), dice))
+                .limit(50)
+                .map(fault -> fault.parameters()
+                        .getOrDefault(
+                                "links", String.join(" ", fault.target().named().toList())));
     }
 
     @Test

@@ -57,15 +57,19 @@ final class VirtualStorm {
         }
 
         List<String> away() {
-            return FaultRoles.role(spec) == DrawRule.Role.OUTAGE ? spec.target().named().toList() : List.of();
+            return FaultRoles.role(spec) == DrawRule.Role.OUTAGE
+                    ? spec.target().named().toList()
+                    : List.of();
         }
     }
 
     /** The faults by their numbers. */
     final List<Life> lives = new ArrayList<>();
+
     final List<Call> calls = new ArrayList<>();
     /** At each calm, the numbers of the faults that were still in force. */
     final List<List<Integer>> inForceAtCalms = new ArrayList<>();
+
     long now;
     long stopNanos = Long.MAX_VALUE;
     long askNanos;
@@ -85,10 +89,10 @@ final class VirtualStorm {
     }
 
     static StormSetup setup(String storm, boolean mayLoseMajority, boolean seesElections) {
-        var table =
-                new StormTable(ScenarioFile.parse("s", "name: s\nworkloads: [{kind: set}]\nstorm: " + storm).faults());
-        return new StormSetup(table, NODES, List.of(), mayLoseMajority, seesElections, List.of("saving"),
-                List.of("saving"));
+        var table = new StormTable(ScenarioFile.parse("s", "name: s\nworkloads: [{kind: set}]\nstorm: " + storm)
+                .faults());
+        return new StormSetup(
+                table, NODES, List.of(), mayLoseMajority, seesElections, List.of("saving"), List.of("saving"));
     }
 
     <T extends StormStep> Stream<T> steps(Class<T> type) {
@@ -105,8 +109,10 @@ final class VirtualStorm {
             state = result.state();
             for (StormStep step : result.steps()) {
                 if (step instanceof StormStep.BeginCalm calm) {
-                    inForceAtCalms.add(IntStream.range(0, lives.size()).filter(one -> lives.get(one).isInForceAt(now))
-                            .boxed().toList());
+                    inForceAtCalms.add(IntStream.range(0, lives.size())
+                            .filter(one -> lives.get(one).isInForceAt(now))
+                            .boxed()
+                            .toList());
                     calm.kept().map(lives::get).ifPresent(kept -> kept.healNanos = now);
                     pass(300 * MILLI);
                     return this;
@@ -134,7 +140,9 @@ final class VirtualStorm {
             Life life = lives.get(heal.number());
             life.healNanos = Math.min(life.healNanos, Math.max(now, life.injectedNanos));
         } else if (step instanceof StormStep.AwaitHeals heals) {
-            pass(heals.numbers().stream().map(lives::get).mapToLong(life -> life.healNanos + life.restartNanos - now)
+            pass(heals.numbers().stream()
+                    .map(lives::get)
+                    .mapToLong(life -> life.healNanos + life.restartNanos - now)
                     .reduce(0, Math::max));
         } else if (step instanceof StormStep.ScaleWrites scale) {
             load = scale.factor();
@@ -146,13 +154,19 @@ final class VirtualStorm {
 
     /** Like the nemesis, the model refuses a second fault of a kind at a node, unless that fault names its links. */
     private boolean hasTarget(FaultSpec spec) {
-        return spec.namesItsNodes() || open.stream().noneMatch(other -> other.isInForceAt(now)
-                && other.spec.kind() == spec.kind() && spec.target().named().anyMatch(other.targets::contains));
+        return spec.namesItsNodes()
+                || open.stream()
+                        .noneMatch(other -> other.isInForceAt(now)
+                                && other.spec.kind() == spec.kind()
+                                && spec.target().named().anyMatch(other.targets::contains));
     }
 
     private List<String> away() {
-        return open.stream().filter(life -> life.injectedNanos <= now && life.isInForceAt(now))
-                .flatMap(life -> life.away().stream()).distinct().toList();
+        return open.stream()
+                .filter(life -> life.injectedNanos <= now && life.isInForceAt(now))
+                .flatMap(life -> life.away().stream())
+                .distinct()
+                .toList();
     }
 
     private void pass(long nanos) {
@@ -163,22 +177,29 @@ final class VirtualStorm {
     private StormSigns look(List<StormStep.Watch> watches) {
         Map<Integer, StormSigns.Progress> progress = new TreeMap<>();
         for (Life life : open) {
-            progress.put(lives.indexOf(life), new StormSigns.Progress(life.targets, life.away(),
-                    now >= life.injectedNanos, !life.isInForceAt(now), Duration.ofNanos(life.restartNanos)));
+            progress.put(
+                    lives.indexOf(life),
+                    new StormSigns.Progress(
+                            life.targets,
+                            life.away(),
+                            now >= life.injectedNanos,
+                            !life.isInForceAt(now),
+                            Duration.ofNanos(life.restartNanos)));
         }
         open.removeIf(life -> !life.isInForceAt(now));
         Map<StormStep.Watch, String> sightings = new HashMap<>();
         if (logsState && world.nextInt(20) == 0) watches.forEach(watch -> sightings.put(watch, "n5"));
         Optional<String> elected = elect().filter(node -> state.setup().seesElections());
-        return new StormSigns(now, (long) writes, now >= stopNanos, false, progress, elected, sightings,
-                StormSigns.Answers.NONE);
+        return new StormSigns(
+                now, (long) writes, now >= stopNanos, false, progress, elected, sightings, StormSigns.Answers.NONE);
     }
 
     private Optional<String> elect() {
         List<String> away = away();
         if (!away.contains(leader)) leaderSeenNanos = now;
         if (now - leaderSeenNanos < ELECTION_NANOS || away.size() > 2) return Optional.empty();
-        List<String> candidates = NODES.stream().filter(node -> !away.contains(node)).toList();
+        List<String> candidates =
+                NODES.stream().filter(node -> !away.contains(node)).toList();
         leader = candidates.get(world.nextInt(candidates.size()));
         leaderSeenNanos = now;
         return Optional.of(leader);

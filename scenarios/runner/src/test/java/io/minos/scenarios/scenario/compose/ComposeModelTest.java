@@ -28,10 +28,13 @@ class ComposeModelTest {
 
     private ComposeModel model(String section, String resolved) throws IOException {
         Files.writeString(directory.resolve("compose.yaml"), "");
-        Path scenario = Files.writeString(directory.resolve("minos.yaml"),
-                "cluster: {compose: {file: compose.yaml, " + section + "}}");
-        String json = new YAMLMapper().readTree(resolved.replace("DIR", directory.toString())).toString();
-        return ComposeModel.resolve(new ContainerEngine(List.of("false"), List.of("sh", "-c", "printf %s \"$0\"", json)),
+        Path scenario = Files.writeString(
+                directory.resolve("minos.yaml"), "cluster: {compose: {file: compose.yaml, " + section + "}}");
+        String json = new YAMLMapper()
+                .readTree(resolved.replace("DIR", directory.toString()))
+                .toString();
+        return ComposeModel.resolve(
+                new ContainerEngine(List.of("false"), List.of("sh", "-c", "printf %s \"$0\"", json)),
                 ComposeSection.in(ConfiguredFile.parse(scenario.toString())).orElseThrow());
     }
 
@@ -58,26 +61,35 @@ class ComposeModelTest {
     @ValueSource(strings = {"example.org", "10.0.0.256", "10.0.0.1:0", "host-gateway:65536", "10.0.0.1 accept"})
     void a_reachable_destination_is_an_address_or_a_name_of_the_machine(String entry) {
         assertThatThrownBy(() -> model("nodes: [a], reachable: ['" + entry + "']", "services: {a: {}}"))
-                .hasMessageContaining("reachable").hasMessageContaining("not " + entry);
+                .hasMessageContaining("reachable")
+                .hasMessageContaining("not " + entry);
     }
 
     @Test
     void the_engines_names_for_the_machine_are_closed_wherever_they_lead() throws IOException {
-        ComposeModel model = model("nodes: [a], outbound: true, reachable: ['host.docker.internal:3128']",
+        ComposeModel model = model(
+                "nodes: [a], outbound: true, reachable: ['host.docker.internal:3128']",
                 "services: {a: {extra_hosts: [mine=host-gateway, other=192.0.2.9]}}");
         String rules = new NetworkFence(model.section(), List.of("10.89.0.2"), List.of("198.51.100.4"))
-                .rules(model.services().get("a"), "10.89.0.1",
+                .rules(
+                        model.services().get("a"),
+                        "10.89.0.1",
                         "192.0.2.7\tmine\n2001:db8::7 host.docker.internal\n192.0.2.9 other\n");
 
-        assertThat(rules).containsSubsequence("192.0.2.7 meta l4proto { tcp, udp } th dport 3128 accept",
-                "ip daddr 10.89.0.1 goto closed", "ip daddr 192.0.2.7 goto closed", "ip6 daddr 2001:db8::7 goto closed",
-                "ip daddr 198.51.100.4 goto closed")
+        assertThat(rules)
+                .containsSubsequence(
+                        "192.0.2.7 meta l4proto { tcp, udp } th dport 3128 accept",
+                        "ip daddr 10.89.0.1 goto closed",
+                        "ip daddr 192.0.2.7 goto closed",
+                        "ip6 daddr 2001:db8::7 goto closed",
+                        "ip daddr 198.51.100.4 goto closed")
                 .doesNotContain("192.0.2.9");
     }
 
     @Test
     void a_replica_is_named_by_its_number_and_keeps_all_its_names() throws IOException {
-        String resolved = "{name: shop, services: {a: {scale: 2, networks: {x: {aliases: [api]}}}, b: {links: ['a:up']}}}";
+        String resolved =
+                "{name: shop, services: {a: {scale: 2, networks: {x: {aliases: [api]}}}, b: {links: ['a:up']}}}";
         ComposeModel model = model("nodes: [a-2]", resolved);
 
         assertThat(model.aliases(model.services().get("a-2"))).containsExactly("a", "a-2", "api", "shop-a-2", "up");
@@ -90,11 +102,15 @@ class ComposeModelTest {
             Files.writeString(Files.createDirectory(directory.resolve(name)).resolve("file"), "");
         }
         String mounts = Stream.of("missing", "named", "declared", "copied", "other/file", "other")
-                .map(name -> "{type: bind, source: DIR/" + name + ", target: /" + name + "}").toList().toString();
-        var isolated = new IsolatedMounts(model("nodes: [a], data: [/named], copied: [/copied]",
-                "services: {a: {volumes: " + mounts + "}}"), service -> List.of("/declared/"));
+                .map(name -> "{type: bind, source: DIR/" + name + ", target: /" + name + "}")
+                .toList()
+                .toString();
+        var isolated = new IsolatedMounts(
+                model("nodes: [a], data: [/named], copied: [/copied]", "services: {a: {volumes: " + mounts + "}}"),
+                service -> List.of("/declared/"));
 
-        assertThat(isolated.of("a")).extracting(mount -> mount.kind().name())
+        assertThat(isolated.of("a"))
+                .extracting(mount -> mount.kind().name())
                 .containsExactly("EMPTY_VOLUME", "EMPTY_VOLUME", "COPY", "COPY", "COPY", "READ_ONLY");
         assertThat(isolated.data("a")).map(IsolatedMounts.Mount::target).containsExactly("/named");
     }
@@ -108,12 +124,17 @@ class ComposeModelTest {
             /store              | /store               | data: [/store]             | EMPTY_VOLUME
             /data               | /data                | copied: [/data]            | COPY
             """)
-    void files_that_are_mounted_in_a_volume_of_the_image_are_copied_unless_they_are_data(String volume, String target,
-            String listed, IsolatedMounts.Kind kind) throws IOException {
-        var model = model("nodes: [a], " + (listed == null ? "" : listed),
+    void files_that_are_mounted_in_a_volume_of_the_image_are_copied_unless_they_are_data(
+            String volume, String target, String listed, IsolatedMounts.Kind kind) throws IOException {
+        var model = model(
+                "nodes: [a], " + (listed == null ? "" : listed),
                 "services: {a: {volumes: [{type: bind, source: DIR, target: " + target + "}]}}");
 
-        assertThat(new IsolatedMounts(model, any -> List.of(volume)).of("a").get(0).kind()).isEqualTo(kind);
+        assertThat(new IsolatedMounts(model, any -> List.of(volume))
+                        .of("a")
+                        .get(0)
+                        .kind())
+                .isEqualTo(kind);
     }
 
     @Test
@@ -122,7 +143,9 @@ class ComposeModelTest {
         List<String> volumes = List.of("/wal", "/data");
 
         var unlisted = new IsolatedMounts(model("nodes: [a]", resolved), any -> volumes);
-        assertThat(unlisted.remarks()).singleElement().asString()
+        assertThat(unlisted.remarks())
+                .singleElement()
+                .asString()
                 .startsWith("Private copies replace the bind mounts at /wal;");
         assertThat(unlisted.data("a")).isEmpty();
 
@@ -153,11 +176,14 @@ class ComposeModelTest {
 
     @Test
     void a_volume_in_memory_stays_in_memory() throws IOException {
-        var model = model("nodes: [a]", "{services: {a: {volumes: [{type: volume, source: v, target: /data}]}},"
-                + " volumes: {v: {driver_opts: {type: tmpfs}}}}");
+        var model = model(
+                "nodes: [a]",
+                "{services: {a: {volumes: [{type: volume, source: v, target: /data}]}},"
+                        + " volumes: {v: {driver_opts: {type: tmpfs}}}}");
 
         var mounts = new IsolatedMounts(model, any -> List.of("/data"));
-        assertThat(mounts.of("a")).extracting(IsolatedMounts.Mount::kind)
+        assertThat(mounts.of("a"))
+                .extracting(IsolatedMounts.Mount::kind)
                 .containsExactly(IsolatedMounts.Kind.VOLUME_IN_MEMORY);
         assertThat(mounts.missingForDisk("a", false)).isPresent();
     }
@@ -175,9 +201,13 @@ class ComposeModelTest {
         assertThatThrownBy(() -> new IsolatedMounts(model("nodes: [a]", resolved), any -> List.of()))
                 .hasMessageContaining("list /app under cluster.compose.copied");
         assertThat(new IsolatedMounts(model("nodes: [a], copied: [/app]", resolved), any -> List.of())
-                .missingForDisk("a", false)).isEmpty();
+                        .missingForDisk("a", false))
+                .isEmpty();
         assertThat(new IsolatedMounts(model("nodes: [a], data: [/app]", resolved), any -> List.of())
-                .missingForDisk("a", false)).get().asString().endsWith("has one at /app/modules");
+                        .missingForDisk("a", false))
+                .get()
+                .asString()
+                .endsWith("has one at /app/modules");
     }
 
     @ParameterizedTest
@@ -190,8 +220,9 @@ class ComposeModelTest {
             """)
     void the_recorder_starts_what_the_engine_would(String service, String words) throws IOException {
         var yaml = new YAMLMapper();
-        assertThat(RecordedEntrypoint.commandOf(yaml.readTree(service),
-                yaml.readTree("Config: {Entrypoint: [enter], Cmd: [$serve]}"))).containsExactly(words.split(" ", -1));
+        assertThat(RecordedEntrypoint.commandOf(
+                        yaml.readTree(service), yaml.readTree("Config: {Entrypoint: [enter], Cmd: [$serve]}")))
+                .containsExactly(words.split(" ", -1));
     }
 
     @Test
@@ -200,7 +231,8 @@ class ComposeModelTest {
         String resolved = "services: {a: {" + volume + ", depends_on: {b: {condition: WHEN}}}, b: {" + volume + "}}";
         for (String condition : List.of(ComposeService.HEALTHY, ComposeService.COMPLETED)) {
             var mounts = new IsolatedMounts(model("nodes: [a]", resolved.replace("WHEN", condition)), any -> List.of());
-            assertThat(mounts.missingForDisk("a", false).isEmpty()).isEqualTo(condition.equals(ComposeService.COMPLETED));
+            assertThat(mounts.missingForDisk("a", false).isEmpty())
+                    .isEqualTo(condition.equals(ComposeService.COMPLETED));
         }
     }
 
@@ -222,10 +254,14 @@ class ComposeModelTest {
 
     @Test
     void the_plan_says_that_a_volume_loses_its_options() throws IOException {
-        var model = model("nodes: [a]", "{services: {a: {volumes: [{type: volume, source: v, target: /data}]}},"
-                + " volumes: {v: {driver_opts: {type: nfs}}}}");
+        var model = model(
+                "nodes: [a]",
+                "{services: {a: {volumes: [{type: volume, source: v, target: /data}]}},"
+                        + " volumes: {v: {driver_opts: {type: nfs}}}}");
 
-        assertThat(new IsolatedMounts(model, any -> List.of()).remarks()).singleElement().asString()
+        assertThat(new IsolatedMounts(model, any -> List.of()).remarks())
+                .singleElement()
+                .asString()
                 .startsWith("Plain volumes on disk replace those at /data");
     }
 
@@ -241,10 +277,12 @@ class ComposeModelTest {
             """)
     void a_log_loses_its_passwords_and_keeps_what_checks_read(String field, String line, String masked)
             throws IOException {
-        new ComposeSecrets(new ContainerEngine(List.of("false"), List.of("false")),
+        new ComposeSecrets(
+                new ContainerEngine(List.of("false"), List.of("false")),
                 model("nodes: [a]", "services: {a: {" + field + "}}"));
 
-        assertThat(Secrets.maskedMessage(line).replaceAll("MINOS_SECRET_\\w+", "***")).isEqualTo(masked);
+        assertThat(Secrets.maskedMessage(line).replaceAll("MINOS_SECRET_\\w+", "***"))
+                .isEqualTo(masked);
     }
 
     @Test
@@ -267,7 +305,11 @@ class ComposeModelTest {
 
     @Test
     void the_settings_have_the_resolved_commands_and_variables_and_no_published_port() throws IOException {
-        assertThat(model("nodes: [a]", "services: {a: {command: [kv, --sync], environment: {STALE: '1'},"
-                + " ports: [{target: 80, published: '8080'}]}}").settings()).containsExactly("kv", "--sync", "STALE=1");
+        assertThat(model(
+                                "nodes: [a]",
+                                "services: {a: {command: [kv, --sync], environment: {STALE: '1'},"
+                                        + " ports: [{target: 80, published: '8080'}]}}")
+                        .settings())
+                .containsExactly("kv", "--sync", "STALE=1");
     }
 }

@@ -28,14 +28,21 @@ class ComposeStarterTest {
 
     /** Returns the lines without the comments that only explain a field. */
     private List<String> linesFor(String services, String otherSections) throws IOException {
-        JsonNode root = new YAMLMapper().readTree(("name: p\nservices:\n" + services.indent(2) + otherSections)
-                .replace("DIR", directory.toString()));
+        JsonNode root = new YAMLMapper()
+                .readTree(("name: p\nservices:\n" + services.indent(2) + otherSections)
+                        .replace("DIR", directory.toString()));
         root.path("services").forEach(service -> resolve((ObjectNode) service));
         var compose = new ContainerEngine(List.of("false"), List.of("sh", "-c", "printf %s \"$0\"", root.toString()));
-        return ComposeStarter.of(compose, directory.resolve("compose.yaml"),
-                (store, variables) -> store.equals("postgres") ? List.of("client: jdbc") : List.of(), Optional.empty())
-                .lines().stream().filter(line -> !line.contains("has not seen"))
-                .map(line -> line.replaceFirst(" # (?!GUESS).*", "")).toList();
+        return ComposeStarter.of(
+                        compose,
+                        directory.resolve("compose.yaml"),
+                        (store, variables) -> store.equals("postgres") ? List.of("client: jdbc") : List.of(),
+                        Optional.empty())
+                .lines()
+                .stream()
+                .filter(line -> !line.contains("has not seen"))
+                .map(line -> line.replaceFirst(" # (?!GUESS).*", ""))
+                .toList();
     }
 
     /** Turns the short forms into those that Compose prints. */
@@ -51,8 +58,11 @@ class ComposeStarterTest {
 
     private ComposeSection parsed(String lines) throws IOException {
         Files.writeString(directory.resolve("compose.yaml"), "");
-        return ComposeSection.in(ConfiguredFile.parse(Files.writeString(directory.resolve("minos.yaml"),
-                "cluster:\n  compose:\n" + ("file: compose.yaml\n" + lines).indent(4)).toString())).orElseThrow();
+        return ComposeSection.in(ConfiguredFile.parse(Files.writeString(
+                                directory.resolve("minos.yaml"),
+                                "cluster:\n  compose:\n" + ("file: compose.yaml\n" + lines).indent(4))
+                        .toString()))
+                .orElseThrow();
     }
 
     @Test
@@ -62,8 +72,11 @@ class ComposeStarterTest {
                 setup-1: {image: cassandra, after: [cassandra-seed]}
                 admin-ui: {image: cassandra, after: [cassandra-seed]}
                 node3: {image: cassandra, command: cqlsh admin-ui -f /schema, after: [admin-ui]}
-                """)).containsExactly("nodes: [cassandra-seed, setup-1, admin-ui]", "# These run without faults: node3",
-                "port: 9042");
+                """))
+                .containsExactly(
+                        "nodes: [cassandra-seed, setup-1, admin-ui]",
+                        "# These run without faults: node3",
+                        "port: 9042");
     }
 
     @Test
@@ -87,16 +100,30 @@ class ComposeStarterTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"DB_HOST: orders, DB_PORT: 5432", "DB_PORT: 5432", "CACHE_ADDR: 'cache.example:6379'",
-        "REDIS_SERVER: 192.0.2.7, REDIS_PORT: 6379", "PG_HOST: host.docker.internal, PG_PORT: 5432"})
+    @ValueSource(
+            strings = {
+                "DB_HOST: orders, DB_PORT: 5432",
+                "DB_PORT: 5432",
+                "CACHE_ADDR: 'cache.example:6379'",
+                "REDIS_SERVER: 192.0.2.7, REDIS_PORT: 6379",
+                "PG_HOST: host.docker.internal, PG_PORT: 5432"
+            })
     void the_port_of_a_server_outside_the_file_is_not_that_of_the_nodes(String variables) throws IOException {
         assertThat(linesFor("a: {image: shop, scale: 3, expose: [8080], environment: {" + variables + "}}"))
                 .containsExactly("nodes: [a-1, a-2, a-3]", "port: 8080");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"KV_HOST: 0.0.0.0, KV_PORT: 7000", "KV_HOST: a-1, KV_PORT: 7000", "HTTP_ADDR: 'a:7000'",
-        "DB_PORT: 7000", "HOST: kv.example, PORT: 7000", "LISTEN: 'eth0:7000'", "HTTP_ADDR: '$$HOSTNAME:7000'"})
+    @ValueSource(
+            strings = {
+                "KV_HOST: 0.0.0.0, KV_PORT: 7000",
+                "KV_HOST: a-1, KV_PORT: 7000",
+                "HTTP_ADDR: 'a:7000'",
+                "DB_PORT: 7000",
+                "HOST: kv.example, PORT: 7000",
+                "LISTEN: 'eth0:7000'",
+                "HTTP_ADDR: '$$HOSTNAME:7000'"
+            })
     void a_port_at_a_node_s_own_address_is_that_of_the_nodes(String variables) throws IOException {
         assertThat(linesFor("a: {image: kv, scale: 3, environment: {" + variables + "}}"))
                 .contains("port: 7000 # GUESS: a-1 does not declare it");
@@ -106,20 +133,25 @@ class ComposeStarterTest {
     void static_addresses_that_a_run_refuses_get_a_warning_unless_their_service_does_not_run() throws IOException {
         String node = "a: {image: etcd, networks: {lab: {ipv4_address: 192.0.2.11}}}";
 
-        assertThat(linesFor(node, "networks: {lab: {external: true}}")).last().asString()
+        assertThat(linesFor(node, "networks: {lab: {external: true}}"))
+                .last()
+                .asString()
                 .startsWith("# WARNING: A run will refuse compose.yaml: there are static addresses in lab");
         assertThat(linesFor(node, "networks: {lab: {ipam: {config: [{subnet: 192.0.2.0/24}]}}}"))
                 .noneMatch(line -> line.contains("WARNING"));
         String tool = node.replace("etcd", "adminer");
         assertThat(linesFor("b: {image: etcd}\n" + tool, "networks: {lab: {external: true}}"))
-                .contains("without: [a]").noneMatch(line -> line.contains("WARNING"));
+                .contains("without: [a]")
+                .noneMatch(line -> line.contains("WARNING"));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"external: true", "file: DIR/missing"})
     void a_secret_that_a_run_refuses_gets_a_warning(String secret) throws IOException {
-        assertThat(linesFor("a: {image: etcd, secrets: [{source: key}]}", "secrets: {key: {" + secret + "}}")).last()
-                .asString().startsWith("# WARNING: A run will refuse compose.yaml: secrets.key has no file");
+        assertThat(linesFor("a: {image: etcd, secrets: [{source: key}]}", "secrets: {key: {" + secret + "}}"))
+                .last()
+                .asString()
+                .startsWith("# WARNING: A run will refuse compose.yaml: secrets.key has no file");
     }
 
     @Test
@@ -138,8 +170,11 @@ class ComposeStarterTest {
                 a: {image: mine, expose: [7100, 7200, 7300], command: serve --join b:7200}
                 b: {image: mine, expose: [7100, 7200, 7300], command: serve --join a:7200}
                 front: {image: haproxy, expose: [80], volumes: [{type: bind, source: DIR/lb.cfg, target: /lb.cfg}]}
-                """)).containsExactly("nodes: [a, b]", "# These run without faults: front",
-                "port: 7300 # GUESS: a also has the ports [7100, 7200]");
+                """))
+                .containsExactly(
+                        "nodes: [a, b]",
+                        "# These run without faults: front",
+                        "port: 7300 # GUESS: a also has the ports [7100, 7200]");
     }
 
     @Test
@@ -150,23 +185,30 @@ class ComposeStarterTest {
                 x3: {image: all-in-one, command: etcd, expose: [2379]}
                 y1: {image: all-in-one, environment: {DCS: "x1:2379", PG_LISTEN: "0.0.0.0:5432"}}
                 y2: {image: all-in-one, environment: {DCS: "x1:2379", PG_LISTEN: "0.0.0.0:5432"}}
-                """)).startsWith("nodes: [y1, y2]", "backends: [x1, x2, x3]")
-                .endsWith("port: 5432 # GUESS: y1 does not declare it",
+                """))
+                .startsWith("nodes: [y1, y2]", "backends: [x1, x2, x3]")
+                .endsWith(
+                        "port: 5432 # GUESS: y1 does not declare it",
                         "client: jdbc # GUESS: only the port suggests it");
     }
 
     @Test
     void an_application_is_the_node_though_its_database_has_its_name() throws IOException {
-        Files.writeString(directory.resolve("Dockerfile"),
-                "FROM golang AS build\nEXPOSE 1\nFROM scratch\nEXPOSE 3000\n");
+        Files.writeString(
+                directory.resolve("Dockerfile"), "FROM golang AS build\nEXPOSE 1\nFROM scratch\nEXPOSE 3000\n");
 
         assertThat(linesFor("""
                 db: {image: "postgres:16", expose: [5432], environment: {POSTGRES_DB: shop}}
                 shop: {build: {context: DIR}, environment: {DB_HOST: db, DB_PORT: "5432"},
                        volumes: [{type: bind, source: DIR, target: /app, read_only: true}]}
                 console: {image: adminer, expose: [8080], after: [db]}
-                """)).containsExactly("nodes: [shop]", "backends: [db]", "without: [console]", "port: 3000",
-                "# If only the backends keep data, add stateless: true to cluster, so that disk faults hit them.");
+                """))
+                .containsExactly(
+                        "nodes: [shop]",
+                        "backends: [db]",
+                        "without: [console]",
+                        "port: 3000",
+                        "# If only the backends keep data, add stateless: true to cluster, so that disk faults hit them.");
     }
 
     @Test
@@ -174,7 +216,8 @@ class ComposeStarterTest {
         assertThat(linesFor("""
                 kv: {image: valkey/valkey, expose: [6379], deploy: {replicas: 3}}
                 web: {image: something, expose: [80], after: [kv]}
-                """)).startsWith("nodes: [kv-1, kv-2, kv-3] # GUESS: clients might reach web instead, or too");
+                """))
+                .startsWith("nodes: [kv-1, kv-2, kv-3] # GUESS: clients might reach web instead, or too");
     }
 
     @Test
@@ -184,8 +227,8 @@ class ComposeStarterTest {
         String mount = "volumes: [{type: bind, source: DIR/NAME.sh, target: /NAME.sh}], command: sh /NAME.sh}\n";
 
         assertThat(linesFor("a: {image: redis, expose: [6379]}\n"
-                + "b: {image: redis, " + mount.replace("NAME", "one") + "c: {image: redis, "
-                + mount.replace("NAME", "two")))
+                        + "b: {image: redis, " + mount.replace("NAME", "one") + "c: {image: redis, "
+                        + mount.replace("NAME", "two")))
                 .containsExactly("nodes: [a, b]", "backends: [c]", "port: 6379", "client: redis");
     }
 
@@ -195,7 +238,9 @@ class ComposeStarterTest {
                 a: {image: redis-cluster, expose: [6379], volumes: [{type: volume, source: a, target: /d}]}
                 b: {image: redis-cluster, expose: [6379], volumes: [{type: volume, source: b, target: /d}]}
                 c: {image: redis-cluster, after: [a, b]}
-                """)).anyMatch(line -> line.startsWith("nodes: [a, b]")).noneMatch(line -> line.startsWith("client"));
+                """))
+                .anyMatch(line -> line.startsWith("nodes: [a, b]"))
+                .noneMatch(line -> line.startsWith("client"));
     }
 
     @Test
@@ -204,7 +249,8 @@ class ComposeStarterTest {
                 f: {image: front, deploy: {replicas: 2}}
                 s: {image: storage, deploy: {replicas: 3}, expose: [7050], command: --join f}
                 lb: {image: haproxy, environment: {SERVERS: "f-1:7030 f-2:7030"}}
-                """)).anyMatch(line -> line.startsWith("nodes: [f-1, f-2] # GUESS"))
+                """))
+                .anyMatch(line -> line.startsWith("nodes: [f-1, f-2] # GUESS"))
                 .anyMatch(line -> line.startsWith("backends: [s-1, s-2, s-3]"))
                 .anyMatch(line -> line.startsWith("port: 7030"));
     }
@@ -220,7 +266,8 @@ class ComposeStarterTest {
         assertThat(linesFor("a: {image: nats, command: -js}")).contains("client: nats");
         assertThat(linesFor("a: {image: nats}")).anyMatch(line -> line.startsWith("# client: nats # GUESS"));
         assertThat(linesFor("a: {image: redis, command: --requirepass hush}"))
-                .anyMatch(line -> line.startsWith("# client: redis # GUESS")).noneMatch(line -> line.contains("hush"));
+                .anyMatch(line -> line.startsWith("# client: redis # GUESS"))
+                .noneMatch(line -> line.contains("hush"));
         assertThat(linesFor("a: {image: redis, environment: {ALLOW_EMPTY_PASSWORD: 'yes', REDIS_PASSWORD: ''}}"))
                 .contains("client: redis");
     }
@@ -246,7 +293,8 @@ class ComposeStarterTest {
                 d: {image: mine, command: --my-role router, ports: [{target: 7000, published: "2"}]}
                 e: {image: mine, command: --my-role router}
                 f: {image: mine, command: --my-role keeper, ports: [{target: 7100, published: "3"}]}
-                """)).anyMatch(line -> line.startsWith("nodes: [c, d, e] # GUESS"))
+                """))
+                .anyMatch(line -> line.startsWith("nodes: [c, d, e] # GUESS"))
                 .anyMatch(line -> line.startsWith("backends: [a, b, f]"));
     }
 
@@ -256,7 +304,8 @@ class ComposeStarterTest {
                 stray: {image: redis, deploy: {replicas: 3}}
                 a: {image: consul, expose: [8500]}
                 b: {image: consul, after: [a]}
-                """)).anyMatch(line -> line.startsWith("nodes: [a, b] # GUESS"))
+                """))
+                .anyMatch(line -> line.startsWith("nodes: [a, b] # GUESS"))
                 .noneMatch(line -> line.startsWith("backends"));
     }
 
@@ -266,7 +315,8 @@ class ComposeStarterTest {
                 a: {build: {context: DIR/a}, expose: [80], after: [b]}
                 b: {build: {context: DIR/b}, expose: [3000], after: [c]}
                 c: {image: mongo}
-                """)).startsWith("nodes: [b] # GUESS: clients might reach a instead, or too", "backends: [c]");
+                """))
+                .startsWith("nodes: [b] # GUESS: clients might reach a instead, or too", "backends: [c]");
     }
 
     @Test
@@ -280,7 +330,8 @@ class ComposeStarterTest {
         assertThat(linesFor("""
                 a: {image: etcd, expose: [2379], deploy: {replicas: 3}}
                 b: {image: etcd, command: /bin/sh}
-                """)).anyMatch(line -> line.startsWith("nodes: [a-1, a-2, a-3]"))
+                """))
+                .anyMatch(line -> line.startsWith("nodes: [a-1, a-2, a-3]"))
                 .contains("# These run without faults: b");
     }
 
@@ -310,10 +361,14 @@ class ComposeStarterTest {
                   environment: {KAFKA_ADVERTISED_LISTENERS: "OUT://localhost:9092,IN://k:19092"}
                 """);
 
-        assertThat(lines).contains("port: 19092").last().asString()
+        assertThat(lines)
+                .contains("port: 19092")
+                .last()
+                .asString()
                 .startsWith("# WARNING: kafka_advertised_listeners of k advertises localhost");
         assertThat(linesFor("k: {image: apache/kafka, environment: {KAFKA_ADVERTISED_LISTENERS: 'IN://k:1909',"
-                + " KAFKA_JMX_HOSTNAME: localhost}}")).noneMatch(line -> line.contains("WARNING"));
+                        + " KAFKA_JMX_HOSTNAME: localhost}}"))
+                .noneMatch(line -> line.contains("WARNING"));
     }
 
     @Test
@@ -324,7 +379,8 @@ class ComposeStarterTest {
         assertThat(linesFor(pair + member)).startsWith("nodes: [a, b, c]");
         assertThat(linesFor(pair + "{image: mongo, expose: [27017]}").get(0))
                 .startsWith("nodes: [a, b, c] # GUESS: only some of these keep data");
-        assertThat(linesFor(pair + member.replace("expose", "environment: {NODE_TYPE: witness}, expose")).get(0))
+        assertThat(linesFor(pair + member.replace("expose", "environment: {NODE_TYPE: witness}, expose"))
+                        .get(0))
                 .startsWith("nodes: [a, b, c] # GUESS: these differ in node_type");
     }
 
@@ -348,7 +404,10 @@ class ComposeStarterTest {
 
     @Test
     void servers_that_cannot_be_isolated_are_still_described() throws IOException {
-        assertThat(linesFor("a: {image: redis, privileged: true}")).startsWith("nodes: [a]").last().asString()
+        assertThat(linesFor("a: {image: redis, privileged: true}"))
+                .startsWith("nodes: [a]")
+                .last()
+                .asString()
                 .startsWith("# WARNING: a has privileged: true");
     }
 

@@ -38,13 +38,15 @@ class ImageSourceTest {
 
     @TempDir
     Path directory;
+
     private ServerSocketChannel socket;
 
     @BeforeEach
     void listen() throws IOException {
         socket = ServerSocketChannel.open(StandardProtocolFamily.UNIX)
                 .bind(UnixDomainSocketAddress.of(directory.resolve("sock")));
-        assumeTrue(Exec.ask(List.of("curl", "--version"), Duration.ofSeconds(60)).succeeded(), "there is no curl here");
+        assumeTrue(
+                Exec.ask(List.of("curl", "--version"), Duration.ofSeconds(60)).succeeded(), "there is no curl here");
     }
 
     @AfterEach
@@ -56,8 +58,10 @@ class ImageSourceTest {
     private FutureTask<String> respond(int status) {
         var request = new FutureTask<>(() -> {
             try (SocketChannel client = socket.accept()) {
-                List<String> head = new BufferedReader(Channels.newReader(client, UTF_8)).lines()
-                        .takeWhile(line -> !line.isEmpty()).toList();
+                List<String> head = new BufferedReader(Channels.newReader(client, UTF_8))
+                        .lines()
+                        .takeWhile(line -> !line.isEmpty())
+                        .toList();
                 client.write(UTF_8.encode("HTTP/1.0 " + status + " Status\r\n\r\none-platform\n"));
                 return URLDecoder.decode(head.get(0), UTF_8);
             }
@@ -69,18 +73,24 @@ class ImageSourceTest {
     private String copy(String save, String image) throws IOException {
         var engine = new ContainerEngine(
                 List.of("sh", "-c", save, "docker", "--host", "unix://" + directory.resolve("sock")), List.of());
-        return new ImageSource(engine, RUNNER).forRunner(ContainerEngine.JSON.readTree(image)).path("Id").asText();
+        return new ImageSource(engine, RUNNER)
+                .forRunner(ContainerEngine.JSON.readTree(image))
+                .path("Id")
+                .asText();
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {"amd64 | '' | ''", "arm64 | , \"Variant\": \"v8\" | ,\"variant\":\"v8\""})
+    @CsvSource(
+            delimiter = '|',
+            value = {"amd64 | '' | ''", "arm64 | , \"Variant\": \"v8\" | ,\"variant\":\"v8\""})
     void it_requests_only_the_platform_of_the_image(String architecture, String has, String sent) throws Exception {
         FutureTask<String> request = respond(200);
 
         assertThat(copy(INCOMPLETE, IMAGE.formatted(architecture, has))).isEqualTo("one-platform");
 
-        assertThat(request.get(1, TimeUnit.MINUTES)).isEqualTo("GET /images/sha256:1/get?platform={\"os\":\"linux\","
-                + "\"architecture\":\"" + architecture + "\"" + sent + "} HTTP/1.1");
+        assertThat(request.get(1, TimeUnit.MINUTES))
+                .isEqualTo("GET /images/sha256:1/get?platform={\"os\":\"linux\"," + "\"architecture\":\"" + architecture
+                        + "\"" + sent + "} HTTP/1.1");
     }
 
     @Test

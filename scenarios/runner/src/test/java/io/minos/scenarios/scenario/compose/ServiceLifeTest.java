@@ -47,9 +47,16 @@ class ServiceLifeTest {
         JsonNode image = yaml("Config: {Healthcheck: {Test: [CMD-SHELL, ok], Interval: 7, Timeout: 2000000000}}");
 
         assertThat(HealthCheck.of(yaml("healthcheck: {interval: 1m30.5s, start_period: 250ms}"), image))
-                .contains(new HealthCheck(List.of("/bin/sh", "-c", "ok"), Duration.ofMillis(90_500),
-                        Duration.ofSeconds(2), Duration.ofMillis(250), Duration.ofSeconds(5), 3));
-        assertThat(HealthCheck.of(yaml("healthcheck: {test: [CMD, a, $$b]}"), image).orElseThrow().command())
+                .contains(new HealthCheck(
+                        List.of("/bin/sh", "-c", "ok"),
+                        Duration.ofMillis(90_500),
+                        Duration.ofSeconds(2),
+                        Duration.ofMillis(250),
+                        Duration.ofSeconds(5),
+                        3));
+        assertThat(HealthCheck.of(yaml("healthcheck: {test: [CMD, a, $$b]}"), image)
+                        .orElseThrow()
+                        .command())
                 .containsExactly("a", "$b");
         assertThat(HealthCheck.of(yaml("healthcheck: {disable: true}"), image)).isEmpty();
         assertThat(HealthCheck.of(yaml("healthcheck: {test: [NONE]}"), image)).isEmpty();
@@ -64,8 +71,9 @@ class ServiceLifeTest {
             start_period: 9m, start_interval: 1s, retries: 1         | 1 0 1   | 1 STARTING, 2 HEALTHY, 32 UNHEALTHY
             """)
     void probes_come_and_count_as_in_docker(String settings, String statuses, String expected) throws IOException {
-        var monitor = new HealthMonitor(
-                HealthCheck.of(yaml("healthcheck: {test: [CMD, x], " + settings + "}"), yaml("{}")).orElseThrow());
+        var monitor =
+                new HealthMonitor(HealthCheck.of(yaml("healthcheck: {test: [CMD, x], " + settings + "}"), yaml("{}"))
+                        .orElseThrow());
         List<String> seen = new ArrayList<>();
         for (String status : statuses.split(" ", -1)) {
             Duration age = monitor.nextProbeAge();
@@ -89,8 +97,11 @@ class ServiceLifeTest {
     void restarts_back_off_until_a_life_is_long(String service, int status, String millis) throws IOException {
         var policy = new RestartPolicy(new ComposeService("a", "a", 1, yaml(service)));
 
-        assertThat(Stream.of(1, 1, 9, 10).map(life -> policy.afterExit(status, Duration.ofSeconds(life))
-                .map(delay -> Long.toString(delay.toMillis())).orElse("never"))).containsExactly(millis.split(" ", -1));
+        assertThat(Stream.of(1, 1, 9, 10)
+                        .map(life -> policy.afterExit(status, Duration.ofSeconds(life))
+                                .map(delay -> Long.toString(delay.toMillis()))
+                                .orElse("never")))
+                .containsExactly(millis.split(" ", -1));
     }
 
     @ParameterizedTest
@@ -107,9 +118,10 @@ class ServiceLifeTest {
             nodes: [a], backends: [b]    | a: {environment: {DB: b}}, b: {depends_on: {a: {condition: c}}}      | ''
             nodes: [a], backends: [b]    | b: {environment: {DB: a}}, a: {depends_on: {b: {condition: c}}}      | b1
             """)
-    void a_service_depends_on_its_servers_and_neither_on_peers_nor_on_clients(String members, String services,
-            String ofA) throws IOException {
-        assertThat(String.join(" ", new Dependencies(model(members, services)).of("a"))).isEqualTo(ofA);
+    void a_service_depends_on_its_servers_and_neither_on_peers_nor_on_clients(
+            String members, String services, String ofA) throws IOException {
+        assertThat(String.join(" ", new Dependencies(model(members, services)).of("a")))
+                .isEqualTo(ofA);
     }
 
     @Test
@@ -132,7 +144,8 @@ class ServiceLifeTest {
             Files.createFile(directory.resolve(name));
         }
 
-        assertThat(section("nodes: [a], file: " + file).files()).map(path -> path.getFileName().toString())
+        assertThat(section("nodes: [a], file: " + file).files())
+                .map(path -> path.getFileName().toString())
                 .containsExactly(merged.split(" ", -1));
     }
 
@@ -141,9 +154,12 @@ class ServiceLifeTest {
         String backup = "a: {volumes: [{type: volume, source: v, target: /backup}]}";
         List<String> ofImage = List.of("/data", "/datalog/");
 
-        assertThat(new IsolatedMounts(model("nodes: [a]", "a: {}"), any -> ofImage).data("a")).hasSize(2);
-        assertThat(new IsolatedMounts(model("nodes: [a]", backup), any -> ofImage).data("a")).isEmpty();
+        assertThat(new IsolatedMounts(model("nodes: [a]", "a: {}"), any -> ofImage).data("a"))
+                .hasSize(2);
+        assertThat(new IsolatedMounts(model("nodes: [a]", backup), any -> ofImage).data("a"))
+                .isEmpty();
         assertThat(new IsolatedMounts(model("nodes: [a], data: [/data, /backup]", backup), any -> ofImage).data("a"))
-                .map(IsolatedMounts.Mount::target).containsExactly("/backup", "/data");
+                .map(IsolatedMounts.Mount::target)
+                .containsExactly("/backup", "/data");
     }
 }

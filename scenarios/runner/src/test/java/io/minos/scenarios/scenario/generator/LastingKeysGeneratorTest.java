@@ -22,14 +22,20 @@ class LastingKeysGeneratorTest {
             Generator.Step step = generator.next(random);
             Action request = step.operation().asked();
             requests.add(request);
-            generator = step.next().observe(step.operation(), i < failures
-                    ? Outcome.of(new CallError("timeout", false, "")) : Outcome.ok(new Answer(request)));
+            generator = step.next()
+                    .observe(
+                            step.operation(),
+                            i < failures
+                                    ? Outcome.of(new CallError("timeout", false, ""))
+                                    : Outcome.ok(new Answer(request)));
         }
         return requests;
     }
 
     private static long writes(List<Action> requests, String key) {
-        return requests.stream().filter(request -> request.firstKey().equals(key) && !request.readOnly()).count();
+        return requests.stream()
+                .filter(request -> request.firstKey().equals(key) && !request.readOnly())
+                .count();
     }
 
     @Test
@@ -39,9 +45,11 @@ class LastingKeysGeneratorTest {
         assertThat(writes(requests, "r/lasting-0")).isOne();
         assertThat(writes(requests, "r/lasting-1")).isBetween(2L, 25L);
         assertThat(writes(requests, "r/lasting-2")).isGreaterThan(60);
-        assertThat(requests.subList(9_500, 10_000)).contains(new Action.Read("r/lasting-0"))
+        assertThat(requests.subList(9_500, 10_000))
+                .contains(new Action.Read("r/lasting-0"))
                 .doesNotContain(new Action.Read("r/0"));
-        assertThat(requests).filteredOn(request -> request.firstKey().contains("lasting"))
+        assertThat(requests)
+                .filteredOn(request -> request.firstKey().contains("lasting"))
                 .hasOnlyElementsOfTypes(Action.Read.class, Action.Write.class);
     }
 

@@ -43,8 +43,12 @@ class LeaseGeneratorTest {
                 firstRenewals.putIfAbsent(renewal.lease(), millis - granted.get(renewal.lease()));
             }
             boolean again = response instanceof LeaseAction.Grant grant && granted.get(grant.lease()) < millis;
-            generator = step.next().observe(step.operation(),
-                    again ? Outcome.of(new CallError("lease-exists", true, "")) : Outcome.ok(new Answer(response)));
+            generator = step.next()
+                    .observe(
+                            step.operation(),
+                            again
+                                    ? Outcome.of(new CallError("lease-exists", true, ""))
+                                    : Outcome.ok(new Answer(response)));
         }
     }
 
@@ -53,8 +57,10 @@ class LeaseGeneratorTest {
         play(Generator.of(new LeaseWorkload(), f -> true));
 
         assertThat(firstRenewals.keySet()).anyMatch(id -> id >= SERVERS_IDS_FROM);
-        assertThat(firstRenewals.values()).anyMatch(millis -> millis >= 2_940 && millis < 3_000)
-                .anyMatch(millis -> millis > 3_000).allMatch(millis -> millis < 3_550);
+        assertThat(firstRenewals.values())
+                .anyMatch(millis -> millis >= 2_940 && millis < 3_000)
+                .anyMatch(millis -> millis > 3_000)
+                .allMatch(millis -> millis < 3_550);
         assertThat(requests).extracting(Action::f).contains(F.LEASE_TIME_TO_LIVE, F.LEASES);
     }
 

@@ -12,6 +12,7 @@ class MessageTest {
 
         assertThat(message.line()).isEqualTo("{\"src\":\"n1\",\"dest\":\"n2\",\"body\":{\"rumour\":[1]}}");
         assertThat(message.type()).isEmpty();
-        assertThatThrownBy(() -> Message.parse("{\"src\":\"n1\",\"body\":{}}")).hasMessage("is not a message with src, dest and body");
+        assertThatThrownBy(() -> Message.parse("{\"src\":\"n1\",\"body\":{}}"))
+                .hasMessage("is not a message with src, dest and body");
     }
 }

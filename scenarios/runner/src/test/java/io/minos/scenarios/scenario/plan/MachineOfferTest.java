@@ -37,15 +37,20 @@ class MachineOfferTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {
-        "CLOCK_JUMP | riscv64 | 0 | needs Linux on x86-64 or ARM64, and not Linux riscv64",
-        "CLOCK_JUMP | x86_64  | 1 | needs the right to debug processes",
-        "ROLL_BACK  | x86_64  | 0 | needs the programs find, tar, gzip, cksum",
-        "BIT_FLIP   | x86_64  | 0 | needs the programs find, awk",
-        "REORDER    | x86_64  | 0 | needs tc"})
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "CLOCK_JUMP | riscv64 | 0 | needs Linux on x86-64 or ARM64, and not Linux riscv64",
+                "CLOCK_JUMP | x86_64  | 1 | needs the right to debug processes",
+                "ROLL_BACK  | x86_64  | 0 | needs the programs find, tar, gzip, cksum",
+                "BIT_FLIP   | x86_64  | 0 | needs the programs find, awk",
+                "REORDER    | x86_64  | 0 | needs tc"
+            })
     void what_the_host_lacks_is_named_with_the_host(FaultKind kind, String machine, int statusOfDd, String reason)
             throws IOException {
-        assertThat(lack(kind, machine, statusOfDd).orElseThrow()).startsWith(reason).contains(", on n1 (env PATH=");
+        assertThat(lack(kind, machine, statusOfDd).orElseThrow())
+                .startsWith(reason)
+                .contains(", on n1 (env PATH=");
     }
 
     @Test

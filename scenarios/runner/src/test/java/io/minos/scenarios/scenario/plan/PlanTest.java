@@ -66,13 +66,24 @@ class PlanTest {
     }
 
     private static Scenario killing(String target, int nodes) {
-        return ScenarioFile.parse("f.yaml", "name: s\ncluster: {nodes: " + nodes + "}\nworkloads: [{kind: register}]\n"
-                + "faults: [{kind: kill, target: " + target + ", for: 1s}]\n");
+        return ScenarioFile.parse(
+                "f.yaml",
+                "name: s\ncluster: {nodes: " + nodes + "}\nworkloads: [{kind: register}]\n"
+                        + "faults: [{kind: kill, target: " + target + ", for: 1s}]\n");
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {"minority|4|1", "minority|5|2", "majority|1|1", "majority|2|2", "majority|4|3",
-        "leader-and-follower|2|2", "[leader, majority]|5|3"})
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "minority|4|1",
+                "minority|5|2",
+                "majority|1|1",
+                "majority|2|2",
+                "majority|4|3",
+                "leader-and-follower|2|2",
+                "[leader, majority]|5|3"
+            })
     void a_group_counts_with_its_size_and_is_written_as_it_was_read(String target, int nodes, int hit) {
         Scenario planned = Plan.of(killing(target, nodes), Place.LOCAL).scenario();
 
@@ -81,11 +92,17 @@ class PlanTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {"minority|1|minority needs at least 3",
-        "[leader, minority]|2|minority needs at least 3", "leader-and-follower|1|leader-and-follower needs at least 2"})
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "minority|1|minority needs at least 3",
+                "[leader, minority]|2|minority needs at least 3",
+                "leader-and-follower|1|leader-and-follower needs at least 2"
+            })
     void a_group_that_the_cluster_is_too_small_for_is_refused(String target, int nodes, String why) {
-        assertThatThrownBy(() -> Plan.of(killing(target, nodes), Place.LOCAL)).hasMessage("s: kill cannot have its"
-                + " target: " + why + " nodes, and the cluster has " + nodes + "; add nodes, or choose another target");
+        assertThatThrownBy(() -> Plan.of(killing(target, nodes), Place.LOCAL))
+                .hasMessage("s: kill cannot have its" + " target: " + why + " nodes, and the cluster has " + nodes
+                        + "; add nodes, or choose another target");
     }
 
     @Test
@@ -100,17 +117,26 @@ class PlanTest {
                 return Optional.of(new KnownBugTriggers("etcd", version));
             }
         };
-        return Plan.of(ScenarioFile.parse("f.yaml", "name: s\navoidKnownBugs: true\ncompactEvery: 1s\n"
-                + "workloads: [{kind: api}, {kind: watch, future: true}]\n"), Place.LOCAL.and(etcd));
+        return Plan.of(
+                ScenarioFile.parse(
+                        "f.yaml",
+                        "name: s\navoidKnownBugs: true\ncompactEvery: 1s\n"
+                                + "workloads: [{kind: api}, {kind: watch, future: true}]\n"),
+                Place.LOCAL.and(etcd));
     }
 
     @Test
     void the_workload_maintenance_leaves_the_members_to_the_faults_that_change_them() {
-        Function<String, Plan> under = fault -> Plan.of(ScenarioFile.parse("f.yaml", "name: s\nworkloads: [{kind: maintenance}]\n"
-                + "faults: [{kind: " + fault + ", target: follower, at: 1s, for: 1s}]\n"), Place.LOCAL);
+        Function<String, Plan> under = fault -> Plan.of(
+                ScenarioFile.parse(
+                        "f.yaml",
+                        "name: s\nworkloads: [{kind: maintenance}]\n" + "faults: [{kind: " + fault
+                                + ", target: follower, at: 1s, for: 1s}]\n"),
+                Place.LOCAL);
 
         assertThat(under.apply("kill").scenario().workloads()).containsExactly(new MaintenanceWorkload());
-        assertThat(under.apply("member-replace").scenario().workloads()).containsExactly(new MaintenanceWorkload(1, false, true));
+        assertThat(under.apply("member-replace").scenario().workloads())
+                .containsExactly(new MaintenanceWorkload(1, false, true));
         assertThat(under.apply("member-replace").differences())
                 .containsExactly("The workload maintenance changes no members, since the faults may.");
     }
@@ -118,12 +144,17 @@ class PlanTest {
     @Test
     void diverging_transactions_are_held_back_from_a_single_member_only_if_the_run_has_faults() {
         Scenario quiet = ScenarioFile.parse("f.yaml", "name: s\ncluster: {nodes: 1}\nworkloads: [{kind: auth}]\n");
-        Scenario killed = ScenarioFile.parse("f.yaml", "name: s\ncluster: {nodes: 1}\nworkloads: [{kind: auth}]\nfaults: [{kind: kill, target: all, at: 1s, for: 1s}]\n");
+        Scenario killed = ScenarioFile.parse(
+                "f.yaml",
+                "name: s\ncluster: {nodes: 1}\nworkloads: [{kind: auth}]\nfaults: [{kind: kill, target: all, at: 1s, for: 1s}]\n");
         KnownBugTriggers old = new KnownBugTriggers("etcd", "3.6.14");
 
         assertThat(old.withoutCorruption(quiet)).isEqualTo(quiet);
-        assertThat(old.withoutCorruption(killed).workloads(AuthWorkload.class)).noneMatch(AuthWorkload::rangesInWrites).hasSize(1);
-        assertThat(new KnownBugTriggers("etcd", "3.7.0").withoutCorruption(killed)).isEqualTo(killed);
+        assertThat(old.withoutCorruption(killed).workloads(AuthWorkload.class))
+                .noneMatch(AuthWorkload::rangesInWrites)
+                .hasSize(1);
+        assertThat(new KnownBugTriggers("etcd", "3.7.0").withoutCorruption(killed))
+                .isEqualTo(killed);
     }
 
     @Test
@@ -136,8 +167,12 @@ class PlanTest {
 
         assertThat(old.skippedWorkloads()).containsOnlyKeys("api.revisionsInWrites", "watch.future", "compactEvery");
         assertThat(old.scenario().compactEvery()).isZero();
-        assertThat(old.scenario().workloads(ApiWorkload.class)).noneMatch(ApiWorkload::revisionsInWrites).hasSize(1);
-        assertThat(old.scenario().workloads(WatchWorkload.class)).noneMatch(WatchWorkload::future).hasSize(1);
+        assertThat(old.scenario().workloads(ApiWorkload.class))
+                .noneMatch(ApiWorkload::revisionsInWrites)
+                .hasSize(1);
+        assertThat(old.scenario().workloads(WatchWorkload.class))
+                .noneMatch(WatchWorkload::future)
+                .hasSize(1);
     }
 
     @Test
@@ -146,9 +181,11 @@ class PlanTest {
         Plan plain = Plan.of(asked, new OperationsOffer(f -> !f.equals(WatchOptions.NAME)));
 
         assertThat(plain.scenario().workloads(WatchWorkload.class)).containsExactly(new WatchWorkload());
-        assertThat(plain.limitsOfVerdict()).anyMatch(sentence -> sentence.startsWith("Only whole prefixes are watched"));
+        assertThat(plain.limitsOfVerdict())
+                .anyMatch(sentence -> sentence.startsWith("Only whole prefixes are watched"));
         assertThat(Plan.of(asked, EXISTING, false).scenario().workloads(WatchWorkload.class))
-                .singleElement().matches(watch -> watch.perStream() == 3 && !watch.negative());
+                .singleElement()
+                .matches(watch -> watch.perStream() == 3 && !watch.negative());
     }
 
     @Test
@@ -158,23 +195,29 @@ class PlanTest {
         plan.describeIn(facts);
 
         assertThat(plan.scenario().faultKinds()).containsExactly(FaultKind.KILL);
-        assertThat(plan.scenario().workloads()).extracting(WorkloadDefinition::kind).containsExactly("register");
+        assertThat(plan.scenario().workloads())
+                .extracting(WorkloadDefinition::kind)
+                .containsExactly("register");
         assertThat(facts.path("faultsLeftOut").asText()).isEqualTo("compact");
         LeftOut.describe(plan, plan.asked(), facts);
         assertThat(facts.path("partsLeftOut").asText()).startsWith("the workload watch needs watch");
         assertThat(facts.has("lowered")).isFalse();
         LeftOut.describe(plan, ScenarioFile.parse("f.yaml", "{name: f, workloads: [{kind: set}], rate: max}"), facts);
         assertThat(facts.path("lowered").asText()).endsWith("instead of max");
-        assertThat(facts.path(Caveats.PLAN).asText()).isEqualTo(
-                "Skipped workloads: watch (needs watch, which the store does not support)."
-                + " Skipped faults: compact (needs etcd's maintenance API or an operator action, which the store does not have).");
+        assertThat(facts.path(Caveats.PLAN).asText())
+                .isEqualTo(
+                        "Skipped workloads: watch (needs watch, which the store does not support)."
+                                + " Skipped faults: compact (needs etcd's maintenance API or an operator action, which the store does not have).");
     }
 
     @Test
     void watches_are_skipped_if_no_workload_has_keys_for_them() {
-        Plan plan = Plan.of(ScenarioFile.parse("f.yaml", "name: s\nworkloads: [{kind: election}, {kind: watch}]"), new Offer() {});
+        Plan plan = Plan.of(
+                ScenarioFile.parse("f.yaml", "name: s\nworkloads: [{kind: election}, {kind: watch}]"), new Offer() {});
 
-        assertThat(plan.skippedWorkloads()).containsOnlyKeys("watch").containsValue("needs a workload whose keys it can watch");
+        assertThat(plan.skippedWorkloads())
+                .containsOnlyKeys("watch")
+                .containsValue("needs a workload whose keys it can watch");
     }
 
     @Test
@@ -186,13 +229,15 @@ class PlanTest {
             }
         };
         String head = "name: s\npromises: {reads: eventual}\nworkloads: ";
-        Scenario mixed = ScenarioFile.parse("f.yaml",
+        Scenario mixed = ScenarioFile.parse(
+                "f.yaml",
                 head + "[{kind: set}, {kind: lock}, {kind: lease}, {kind: bank}, {kind: long-fork}, {kind: watch}]");
 
         assertThat(Plan.of(mixed, withoutRevisions).skippedWorkloads()).containsOnlyKeys("bank", "long-fork", "watch");
         assertThatThrownBy(() -> Plan.of(ScenarioFile.parse("f.yaml", head + "[{kind: bank}]"), withoutRevisions))
-                .hasMessageContaining("none of its workloads can run: bank (no check would apply to it: the store does not"
-                        + " guarantee an isolation level that forbids lost updates)");
+                .hasMessageContaining(
+                        "none of its workloads can run: bank (no check would apply to it: the store does not"
+                                + " guarantee an isolation level that forbids lost updates)");
     }
 
     @Test
@@ -201,8 +246,11 @@ class PlanTest {
         Offer everything = new Offer() {};
 
         assertThat(Plan.of(ScenarioFile.parse("f.yaml", "name: s\npromises: {reads: eventual}" + workloads), everything)
-                .skippedWorkloads()).containsOnlyKeys("list-append", "counter");
-        assertThat(Plan.of(ScenarioFile.parse("f.yaml", "name: s" + workloads), everything).skippedWorkloads()).isEmpty();
+                        .skippedWorkloads())
+                .containsOnlyKeys("list-append", "counter");
+        assertThat(Plan.of(ScenarioFile.parse("f.yaml", "name: s" + workloads), everything)
+                        .skippedWorkloads())
+                .isEmpty();
     }
 
     @Test
@@ -221,7 +269,8 @@ class PlanTest {
             }
         };
 
-        assertThat(Plan.of(withFaults("{kind: kill}, {kind: restore}"), REDIS.and(bareMachine)).skippedFaults())
+        assertThat(Plan.of(withFaults("{kind: kill}, {kind: restore}"), REDIS.and(bareMachine))
+                        .skippedFaults())
                 .containsOnlyKeys("restore");
     }
 
@@ -238,9 +287,10 @@ class PlanTest {
         Plan plan = Plan.of(withFaults("{kind: kill}, {kind: partition}"), EXISTING, false);
 
         assertThat(plan.scenario().faults()).isEmpty();
-        assertThat(plan.differences()).containsExactly("Skipped faults: kill (needs nodes that Minos has started);"
-                + " partition (needs the members' packet filters, which --hosts would reach)."
-                + " No fault is left, so the run cannot be VALID.");
+        assertThat(plan.differences())
+                .containsExactly("Skipped faults: kill (needs nodes that Minos has started);"
+                        + " partition (needs the members' packet filters, which --hosts would reach)."
+                        + " No fault is left, so the run cannot be VALID.");
     }
 
     @ParameterizedTest
@@ -249,8 +299,11 @@ class PlanTest {
         Scenario asked = withFaults("{kind: " + kind + "}");
 
         assertThat(Plan.of(asked, EXISTING, false).scenario().faults()).hasSize(1);
-        assertThat(Plan.of(asked, Endpoints.parse("http://a.invalid:1,https://b.invalid:1"), false).differences())
-                .singleElement().asString().startsWith("Skipped faults: " + kind + " (needs a proxy in front of");
+        assertThat(Plan.of(asked, Endpoints.parse("http://a.invalid:1,https://b.invalid:1"), false)
+                        .differences())
+                .singleElement()
+                .asString()
+                .startsWith("Skipped faults: " + kind + " (needs a proxy in front of");
     }
 
     @Test
@@ -272,7 +325,9 @@ class PlanTest {
         String yaml = "name: s\nworkloads: [{kind: register}]\ncluster: {nodes: 1}\n";
 
         assertThat(Plan.of(ScenarioFile.parse("f.yaml", yaml), REDIS).limitsOfVerdict())
-                .singleElement().asString().startsWith("Skipped checks: convergence (");
+                .singleElement()
+                .asString()
+                .startsWith("Skipped checks: convergence (");
         assertThatThrownBy(() -> Plan.of(ScenarioFile.parse("f.yaml", yaml + "checks: [convergence]"), REDIS))
                 .hasMessageStartingWith("s: none of its checks applies to this cluster: convergence (");
     }
@@ -282,10 +337,12 @@ class PlanTest {
         var etcd = new EtcdBinary(Path.of("/bin/true"));
         String yaml = "name: s\nworkloads: [{kind: register}]\ncluster: {nodes: 1}\nfaults: [{kind: partition}, ";
 
-        assertThat(Plan.of(ScenarioFile.parse("f.yaml", yaml + "{kind: kill}]"), etcd, false).skippedFaults())
+        assertThat(Plan.of(ScenarioFile.parse("f.yaml", yaml + "{kind: kill}]"), etcd, false)
+                        .skippedFaults())
                 .isEqualTo(Map.of("partition", "needs at least two nodes"));
-        assertThatThrownBy(() -> Plan.of(ScenarioFile.parse("f.yaml", yaml + "{kind: kill, target: follower}]"), etcd,
-                false)).hasMessageContaining("one node has none");
+        assertThatThrownBy(() ->
+                        Plan.of(ScenarioFile.parse("f.yaml", yaml + "{kind: kill, target: follower}]"), etcd, false))
+                .hasMessageContaining("one node has none");
     }
 
     @Test
@@ -298,11 +355,13 @@ class PlanTest {
 
     @Test
     void a_command_that_does_not_exist_is_refused(@TempDir Path directory) throws IOException {
-        Path file = Files.writeString(directory.resolve("s.yaml"),
+        Path file = Files.writeString(
+                directory.resolve("s.yaml"),
                 "name: s\nworkloads: [{kind: register}]\ncluster: {start: ./node, adapter: ./adapter}\n");
         Scenario scenario = ScenarioFile.read(file);
 
-        assertThatThrownBy(() -> Plan.of(scenario, Stores.program(scenario.cluster().target().toString()), false))
+        assertThatThrownBy(() -> Plan.of(
+                        scenario, Stores.program(scenario.cluster().target().toString()), false))
                 .hasMessageStartingWith("s: cluster.start runs ./node, which is not an executable file");
     }
 
@@ -321,12 +380,15 @@ class PlanTest {
 
         assertThatThrownBy(() -> Plan.of(asked, EXISTING, false)).hasMessageEndingWith("add --hosts");
         Scenario hosted = new Overrides(RunOptions.NONE.with(RunOption.HOSTS, "{n1: env, n2: env}")).apply(asked);
-        assertThat(Plan.of(hosted, EXISTING, false).scenario().cluster().hosts()).isPresent();
+        assertThat(Plan.of(hosted, EXISTING, false).scenario().cluster().hosts())
+                .isPresent();
     }
 
     @Test
     void what_minos_withholds_from_an_existing_cluster_is_not_blamed_on_the_store() {
-        Scenario asked = new Overrides(RunOptions.NONE.with(RunOption.HOSTS, "{n1: env, n2: env}")).apply(scenario("{kind: register}, {kind: api}, {kind: watch, perStream: 3, negative: true}",
+        Scenario asked = new Overrides(RunOptions.NONE.with(RunOption.HOSTS, "{n1: env, n2: env}"))
+                .apply(scenario(
+                        "{kind: register}, {kind: api}, {kind: watch, perStream: 3, negative: true}",
                         "{kind: partition}"));
 
         Plan plan = Plan.of(asked, EXISTING, false);

@@ -12,8 +12,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 final class TargetNeedsTest {
     private static void require(int nodes, int backends, String yaml) {
-        new TargetNeeds(nodes, backends, true).require(ScenarioFile.parse("f.yaml",
-                "name: s\nworkloads: [{kind: register}]\ncluster: {nodes: " + nodes + "}\n" + yaml));
+        new TargetNeeds(nodes, backends, true)
+                .require(ScenarioFile.parse(
+                        "f.yaml", "name: s\nworkloads: [{kind: register}]\ncluster: {nodes: " + nodes + "}\n" + yaml));
     }
 
     @ParameterizedTest
@@ -34,14 +35,15 @@ final class TargetNeedsTest {
             1 | 1 | episodes: [{name: e, node: b2, steps: [{wait: 1s}]}]                 | has the backends b1
             """)
     void a_fault_that_cannot_reach_its_target_is_refused(int nodes, int backends, String yaml, String why) {
-        assertThatThrownBy(() -> require(nodes, backends, yaml)).isInstanceOf(ScenarioException.class)
+        assertThatThrownBy(() -> require(nodes, backends, yaml))
+                .isInstanceOf(ScenarioException.class)
                 .hasMessageContaining(why);
     }
 
     @Test
     void a_store_that_forms_no_cluster_has_none_of_the_other_nodes_of_its_scenario() {
-        Scenario ofThree = ScenarioFile.parse("f.yaml",
-                "name: s\nworkloads: [{kind: register}]\nfaults: [{kind: kill, target: n2}]");
+        Scenario ofThree = ScenarioFile.parse(
+                "f.yaml", "name: s\nworkloads: [{kind: register}]\nfaults: [{kind: kill, target: n2}]");
 
         assertThatThrownBy(() -> new TargetNeeds(1, 0, false).require(ofThree))
                 .hasMessage("s: a fault names n2, and this store runs only on n1");

@@ -32,7 +32,11 @@ class ClassPathTest {
     @BeforeAll
     static void build() throws IOException {
         Path classes = directory.resolve("classes");
-        run("javac", "-proc:none", "-d", classes.toString(),
+        run(
+                "javac",
+                "-proc:none",
+                "-d",
+                classes.toString(),
                 write("Logger.java", "package org.slf4j; public interface Logger {}"),
                 write("Provider.java", "package org.slf4j.spi; interface SLF4JServiceProvider {}"),
                 write("JsonNode.java", "package com.fasterxml.jackson.databind; class JsonNode {}"),
@@ -56,7 +60,8 @@ class ClassPathTest {
     }
 
     private static void run(String tool, String... arguments) {
-        assertThat(ToolProvider.findFirst(tool).orElseThrow().run(System.out, System.err, arguments)).isZero();
+        assertThat(ToolProvider.findFirst(tool).orElseThrow().run(System.out, System.err, arguments))
+                .isZero();
     }
 
     @Test
@@ -67,7 +72,9 @@ class ClassPathTest {
 
             assertThat(minos.loadClass("org.slf4j.Logger")).isSameAs(Logger.class);
             assertThat(users.loadClass("org.slf4j.Logger")).isNotSameAs(Logger.class);
-            assertThat(minos.resources(SERVICE)).isNotEmpty().allMatch(file -> file.getPath().contains("logback"));
+            assertThat(minos.resources(SERVICE))
+                    .isNotEmpty()
+                    .allMatch(file -> file.getPath().contains("logback"));
             assertThat(users.resources(SERVICE)).singleElement().asString().contains("mine.jar");
             assertThat(users.loadClass(JsonNode.class.getName())).isSameAs(JsonNode.class);
             assertThatThrownBy(() -> users.loadClass("ch.qos.logback.classic.Logger"))
@@ -96,10 +103,12 @@ class ClassPathTest {
     @Test
     void an_exception_of_the_store_is_not_blamed_on_minos() throws IOException {
         try (var added = new ClassPath(directory + "/*")) {
-            Throwable thrown = catchThrowable(() -> Stores.program("mine.Broken").command(null, Map.of("size", "x")));
+            Throwable thrown =
+                    catchThrowable(() -> Stores.program("mine.Broken").command(null, Map.of("size", "x")));
 
             assertThat(FailureLog.complaint(FailureLog.written(thrown, directory)))
-                    .startsWith("mine.Broken.command threw java.lang.NumberFormatException").contains("; details in ");
+                    .startsWith("mine.Broken.command threw java.lang.NumberFormatException")
+                    .contains("; details in ");
         }
     }
 }

@@ -50,7 +50,8 @@ final class FlawedStore implements Store {
 
     private boolean rejects(Effects.Write write) {
         return switch (flaw) {
-            case "rejects-lines", "rejects-lines-unless-compared" -> write.value() != null && write.value().contains("\n");
+            case "rejects-lines", "rejects-lines-unless-compared" ->
+                write.value() != null && write.value().contains("\n");
             case "rejects-large" -> write.value() != null && write.value().length() > 1_000;
             case "rejects-blanks" -> write.key().contains(" ");
             case "rejects-half" -> random.nextBoolean();
@@ -60,23 +61,31 @@ final class FlawedStore implements Store {
 
     private Action ofMessages(CustomAction request) {
         List<String> messages = logs.computeIfAbsent(request.key(), key -> new ArrayList<>());
-        return request.answered(switch (request.name()) {
-            case "dequeue" -> messages.isEmpty() ? null : messages.remove(0);
-            case "poll" -> IntStream.range(request.value().asInt(), messages.size())
-                    .mapToObj(offset -> List.of(offset, messages.get(offset))).toList();
-            default -> {
-                messages.add(kept(request.value().asText()));
-                yield request.name().equals("send") ? messages.size() - 1 : null;
-            }
-        });
+        return request.answered(
+                switch (request.name()) {
+                    case "dequeue" -> messages.isEmpty() ? null : messages.remove(0);
+                    case "poll" ->
+                        IntStream.range(request.value().asInt(), messages.size())
+                                .mapToObj(offset -> List.of(offset, messages.get(offset)))
+                                .toList();
+                    default -> {
+                        messages.add(kept(request.value().asText()));
+                        yield request.name().equals("send") ? messages.size() - 1 : null;
+                    }
+                });
     }
 
     private Action ofValues(Action request) {
         if (request instanceof CustomAction custom) return ofMessages(custom);
         if (request instanceof Action.Read read) return new Action.Read(read.key(), false, get(read.key()));
         if (request instanceof Action.Range range) {
-            return new Action.Range(range.prefix(), false,
-                    numbers.keySet().stream().map(key -> new Kv(key, "" + numbers.get(key))).toList(), numbers.size());
+            return new Action.Range(
+                    range.prefix(),
+                    false,
+                    numbers.keySet().stream()
+                            .map(key -> new Kv(key, "" + numbers.get(key)))
+                            .toList(),
+                    numbers.size());
         }
         if (request instanceof Action.Write write) put(write.key(), write.value());
         if (request instanceof Action.Delete delete) values.remove(stored(delete.key()));
@@ -86,13 +95,22 @@ final class FlawedStore implements Store {
             return new Action.Cas(cas.key(), cas.expect(), cas.value(), equal, null);
         }
         Set<String> written = new HashSet<>();
-        return !(request instanceof Action.Txn txn) ? request : txn.response(true, txn.micros().stream().map(micro -> {
-            if (micro instanceof Action.Micro.Delete) values.remove(stored(micro.key()));
-            if (micro instanceof Action.Micro.Write write && (written.add(write.key()) || !flaw.equals("first-write-wins"))) {
-                put(write.key(), write.value());
-            }
-            return micro instanceof Action.Micro.Read ? new Action.Micro.Read(micro.key(), get(micro.key())) : micro;
-        }).toList());
+        return !(request instanceof Action.Txn txn)
+                ? request
+                : txn.response(
+                        true,
+                        txn.micros().stream()
+                                .map(micro -> {
+                                    if (micro instanceof Action.Micro.Delete) values.remove(stored(micro.key()));
+                                    if (micro instanceof Action.Micro.Write write
+                                            && (written.add(write.key()) || !flaw.equals("first-write-wins"))) {
+                                        put(write.key(), write.value());
+                                    }
+                                    return micro instanceof Action.Micro.Read
+                                            ? new Action.Micro.Read(micro.key(), get(micro.key()))
+                                            : micro;
+                                })
+                                .toList());
     }
 
     private Action ofNumbers(ObjectAction request) {
@@ -108,12 +126,18 @@ final class FlawedStore implements Store {
             }
             return new ObjectAction.Transfer(move.from(), move.to(), move.amount(), first >= move.amount());
         }
-        return !(request instanceof ObjectAction.Balances read) ? request : new ObjectAction.Balances(read.keys(),
-                read.keys().stream().map(key -> new ObjectAction.Balance(key, numbers.get(key))).toList());
+        return !(request instanceof ObjectAction.Balances read)
+                ? request
+                : new ObjectAction.Balances(
+                        read.keys(),
+                        read.keys().stream()
+                                .map(key -> new ObjectAction.Balance(key, numbers.get(key)))
+                                .toList());
     }
 
     private void set(String key, long number) {
-        numbers.put(key, flaw.equals("32-bits") ? (int) number : flaw.equals("unsigned") ? Math.max(0, number) : number);
+        numbers.put(
+                key, flaw.equals("32-bits") ? (int) number : flaw.equals("unsigned") ? Math.max(0, number) : number);
     }
 
     private Seen get(String key) {

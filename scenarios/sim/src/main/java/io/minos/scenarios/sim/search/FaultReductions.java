@@ -15,7 +15,11 @@ final class FaultReductions {
 
     /** Those that would begin only after the promise was broken. They never happened, so this always succeeds. */
     static List<SimulatedScenario> onlyThoseThatBegan(Played failing) {
-        return ScenarioCopies.with(failing, "faults", Stream.of(failing.scenario().scenario().faults().stream()
-                .filter(fault -> fault.trigger().first().toNanos() <= failing.simulatedNanos()).toList()));
+        return ScenarioCopies.with(
+                failing,
+                "faults",
+                Stream.of(failing.scenario().scenario().faults().stream()
+                        .filter(fault -> fault.trigger().first().toNanos() <= failing.simulatedNanos())
+                        .toList()));
     }
 }

@@ -32,7 +32,8 @@ public final class MutantSearch {
     public MutantSearch(SeedSearch.Plan plan, LongFunction<SimulatedScenario> scenarios, Simulator player) {
         this.plan = new SeedSearch.Plan(plan.first(), plan.last(), plan.jobs(), true);
         // Only a pass needs evidence, and the next seed is likelier to show the bug than an extension without faults.
-        this.scenarios = seed -> ScenarioCopies.with(scenarios.apply(seed), "extensionsMax", 0).orElseThrow();
+        this.scenarios = seed ->
+                ScenarioCopies.with(scenarios.apply(seed), "extensionsMax", 0).orElseThrow();
         this.player = player;
     }
 
@@ -55,9 +56,10 @@ public final class MutantSearch {
 
     /** @throws IllegalArgumentException the catalogue has no such bug */
     public Outcome search(KnownBug knownBug) throws InterruptedException {
-        Mutant mutant = Mutant.find(knownBug.id()).orElseThrow(() -> new IllegalArgumentException("no mutant " + knownBug.id()));
+        Mutant mutant = Mutant.find(knownBug.id())
+                .orElseThrow(() -> new IllegalArgumentException("no mutant " + knownBug.id()));
         try (Planted planted = Planted.plant(mutant)) {
-            return new Outcome(knownBug, new SeedSearch(plan, scenarios, player, found -> { }).run(() -> false));
+            return new Outcome(knownBug, new SeedSearch(plan, scenarios, player, found -> {}).run(() -> false));
         }
     }
 }

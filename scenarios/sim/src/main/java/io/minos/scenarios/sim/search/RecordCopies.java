@@ -36,7 +36,8 @@ final class RecordCopies {
             if (!now.equals(plainer.get(component)) && !kept.contains(component)) {
                 with(record, component, plainer.get(component)).ifPresent(copies::add);
                 if (now instanceof Record part && plainer.get(component) instanceof Record plainPart) {
-                    towards(part, plainPart, kept).forEach(copy -> with(record, component, copy).ifPresent(copies::add));
+                    towards(part, plainPart, kept)
+                            .forEach(copy -> with(record, component, copy).ifPresent(copies::add));
                 }
             }
         });
@@ -46,9 +47,13 @@ final class RecordCopies {
     /** How many parts, those of parts counted instead of the whole, are unlike {@code plain}'s. */
     static long differences(Record record, Record plain) {
         Map<String, Object> plainer = Components.of(plain);
-        return Components.of(record).entrySet().stream().mapToLong(component -> {
-            Object other = plainer.get(component.getKey());
-            return component.getValue() instanceof Record part && other instanceof Record plainPart ? differences(part, plainPart) : component.getValue().equals(other) ? 0 : 1;
-        }).sum();
+        return Components.of(record).entrySet().stream()
+                .mapToLong(component -> {
+                    Object other = plainer.get(component.getKey());
+                    return component.getValue() instanceof Record part && other instanceof Record plainPart
+                            ? differences(part, plainPart)
+                            : component.getValue().equals(other) ? 0 : 1;
+                })
+                .sum();
     }
 }

@@ -17,9 +17,14 @@ interface Reduction {
 
     /** Returns a reduction that real runs have too, with as many members in the world as it leaves nodes. */
     static Reduction shared(Function<Scenario, List<Scenario>> reduction) {
-        return failing -> reduction.apply(failing.scenario().scenario()).stream().flatMap(smaller -> RecordCopies
-                .with(failing.scenario().world(), WorldReductions.MEMBERS, smaller.cluster().nodes())
-                .flatMap(world -> RecordCopies.with(failing.scenario(), Map.of("scenario", smaller, "world", world)))
-                .stream()).toList();
+        return failing -> reduction.apply(failing.scenario().scenario()).stream()
+                .flatMap(smaller -> RecordCopies.with(
+                        failing.scenario().world(),
+                        WorldReductions.MEMBERS,
+                        smaller.cluster().nodes())
+                        .flatMap(world ->
+                                RecordCopies.with(failing.scenario(), Map.of("scenario", smaller, "world", world)))
+                        .stream())
+                .toList();
     }
 }

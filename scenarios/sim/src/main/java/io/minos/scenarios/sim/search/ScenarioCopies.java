@@ -13,12 +13,16 @@ final class ScenarioCopies {
 
     /** Of the one that failed, a copy with each of these values, but for the one that it has. */
     static List<SimulatedScenario> with(Played failing, String component, Stream<?> values) {
-        return values.flatMap(value -> with(failing.scenario(), component, value).stream()).filter(copy -> !copy.equals(failing.scenario())).toList();
+        return values.flatMap(value -> with(failing.scenario(), component, value).stream())
+                .filter(copy -> !copy.equals(failing.scenario()))
+                .toList();
     }
 
     /** @param component of the scenario that a real run knows as well, or of what only the simulator is told */
     static Optional<SimulatedScenario> with(SimulatedScenario scenario, String component, Object value) {
-        return Components.of(scenario).containsKey(component) ? RecordCopies.with(scenario, component, value)
-                : RecordCopies.with(scenario.scenario(), component, value).flatMap(changed -> RecordCopies.with(scenario, "scenario", changed));
+        return Components.of(scenario).containsKey(component)
+                ? RecordCopies.with(scenario, component, value)
+                : RecordCopies.with(scenario.scenario(), component, value)
+                        .flatMap(changed -> RecordCopies.with(scenario, "scenario", changed));
     }
 }

@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 public final class ScenarioShrinker {
     /** How many seeds a smaller scenario is tried with. */
     private static final int SEEDS = 4;
+
     private static final int SEED_BOUND = 1_000_000_000;
 
     private final Simulator player;
@@ -60,15 +61,20 @@ public final class ScenarioShrinker {
         reductions.put("nobody asks for progress", LoadReductions::nobodyAsksForProgress);
         reductions.put("no compaction", Reduction.shared(ScenarioReductions::noCompaction));
         reductions.put("fewer clients", Reduction.shared(ScenarioReductions::fewerClients));
-        reductions.put("smaller workloads", Reduction.shared(
-                scenario -> ScenarioReductions.otherWorkloads(scenario, workload -> Stream.of(workload.smaller()))));
+        reductions.put(
+                "smaller workloads",
+                Reduction.shared(scenario ->
+                        ScenarioReductions.otherWorkloads(scenario, workload -> Stream.of(workload.smaller()))));
         reductions.put("plainer world", WorldReductions::plainer);
-        reductions.put("no flags", Reduction.shared(
-                scenario -> ScenarioReductions.withoutFlags(scenario, scenario.cluster().flags().keySet())));
+        reductions.put(
+                "no flags",
+                Reduction.shared(scenario -> ScenarioReductions.withoutFlags(
+                        scenario, scenario.cluster().flags().keySet())));
         reductions.put("fewer operations", LoadReductions::fewerOperations);
         reductions.put("lower rate", Reduction.shared(ScenarioReductions::lowerRate));
-        reductions.put("shorter faults", Reduction.shared(
-                scenario -> ScenarioReductions.shorterFaults(scenario, FaultReductions.SHORT)));
+        reductions.put(
+                "shorter faults",
+                Reduction.shared(scenario -> ScenarioReductions.shorterFaults(scenario, FaultReductions.SHORT)));
         return reductions;
     }
 
@@ -77,7 +83,9 @@ public final class ScenarioShrinker {
      * @return what is left; {@code failing} itself, when nothing could be left out
      */
     public Played shrink(Played failing) {
-        String promise = failing.violation().orElseThrow(() -> new IllegalArgumentException("seed " + failing.seed() + " violated no guarantee")).promise();
+        String promise = failing.violation()
+                .orElseThrow(() -> new IllegalArgumentException("seed " + failing.seed() + " violated no guarantee"))
+                .promise();
         Played smallest = failing;
         boolean smaller = true;
         while (smaller && !outOfTime.getAsBoolean()) {
@@ -105,7 +113,8 @@ public final class ScenarioShrinker {
     private Optional<Played> firstFailing(Reduction reduction, Played failing, String promise) {
         for (SimulatedScenario scenario : reduction.smaller(failing)) {
             for (long seed : seeds(failing.seed())) {
-                Optional<Played> broken = attempts.add(new Attempt(scenario, seed)) ? broken(scenario, seed, promise) : Optional.empty();
+                Optional<Played> broken =
+                        attempts.add(new Attempt(scenario, seed)) ? broken(scenario, seed, promise) : Optional.empty();
                 if (broken.isPresent()) {
                     return broken;
                 }
@@ -115,7 +124,8 @@ public final class ScenarioShrinker {
     }
 
     private static long[] seeds(long seed) {
-        return LongStream.concat(LongStream.of(seed), new SplittableRandom(seed).longs(SEEDS - 1, 0, SEED_BOUND)).toArray();
+        return LongStream.concat(LongStream.of(seed), new SplittableRandom(seed).longs(SEEDS - 1, 0, SEED_BOUND))
+                .toArray();
     }
 
     /** What cannot be played does not fail the way it should. */
@@ -126,7 +136,9 @@ public final class ScenarioShrinker {
         plays++;
         try {
             Played played = player.play(scenario, seed);
-            return played.violation().filter(violation -> violation.promise().equals(promise)).map(violation -> played);
+            return played.violation()
+                    .filter(violation -> violation.promise().equals(promise))
+                    .map(violation -> played);
         } catch (IllegalArgumentException | IllegalStateException e) {
             return Optional.empty();
         }

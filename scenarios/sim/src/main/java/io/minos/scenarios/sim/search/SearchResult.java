@@ -18,7 +18,14 @@ import java.util.TreeMap;
  * @param firstFailure of those, that of the smallest seed
  * @param doubts the undecided seeds, by the first check that could not decide
  */
-public record SearchResult(long seeds, long simulatedNanos, long operations, SortedMap<String, Found> violations, long undecided, long failed, Optional<Failure> firstFailure,
+public record SearchResult(
+        long seeds,
+        long simulatedNanos,
+        long operations,
+        SortedMap<String, Found> violations,
+        long undecided,
+        long failed,
+        Optional<Failure> firstFailure,
         SortedMap<String, Doubt> doubts) {
     /** One seed of so many may be undecided. */
     private static final int UNDECIDED_PART = 10;
@@ -56,8 +63,14 @@ public record SearchResult(long seeds, long simulatedNanos, long operations, Sor
         doubts = Collections.unmodifiableSortedMap(new TreeMap<>(doubts));
     }
 
-    public SearchResult(long seeds, long simulatedNanos, long operations, SortedMap<String, Found> violations, long undecided,
-            long failed, Optional<Failure> firstFailure) {
+    public SearchResult(
+            long seeds,
+            long simulatedNanos,
+            long operations,
+            SortedMap<String, Found> violations,
+            long undecided,
+            long failed,
+            Optional<Failure> firstFailure) {
         this(seeds, simulatedNanos, operations, violations, undecided, failed, firstFailure, new TreeMap<>());
     }
 
@@ -67,20 +80,34 @@ public record SearchResult(long seeds, long simulatedNanos, long operations, Sor
 
     SearchResult with(Played played) {
         SortedMap<String, Found> more = new TreeMap<>(violations);
-        played.violation().ifPresent(violation -> more.merge(violation.promise(), new Found(1, played.seed(), violation), Found::and));
+        played.violation()
+                .ifPresent(violation ->
+                        more.merge(violation.promise(), new Found(1, played.seed(), violation), Found::and));
         int doubt = played.violation().isEmpty() && !played.doubts().isEmpty() ? 1 : 0;
         SortedMap<String, Doubt> doubted = new TreeMap<>(doubts);
         if (doubt == 1) {
             String[] checkAndReason = played.doubts().get(0).split(": ", 2);
-            doubted.merge(checkAndReason[0], new Doubt(1, played.seed(), checkAndReason[checkAndReason.length - 1]), Doubt::and);
+            doubted.merge(
+                    checkAndReason[0],
+                    new Doubt(1, played.seed(), checkAndReason[checkAndReason.length - 1]),
+                    Doubt::and);
         }
-        return new SearchResult(seeds + 1, simulatedNanos + played.simulatedNanos(), operations + played.operations(), more, undecided + doubt, failed, firstFailure,
+        return new SearchResult(
+                seeds + 1,
+                simulatedNanos + played.simulatedNanos(),
+                operations + played.operations(),
+                more,
+                undecided + doubt,
+                failed,
+                firstFailure,
                 doubted);
     }
 
     SearchResult with(Failure failure) {
-        Optional<Failure> first = firstFailure.filter(known -> known.seed() < failure.seed()).or(() -> Optional.of(failure));
-        return new SearchResult(seeds + 1, simulatedNanos, operations, violations, undecided, failed + 1, first, doubts);
+        Optional<Failure> first =
+                firstFailure.filter(known -> known.seed() < failure.seed()).or(() -> Optional.of(failure));
+        return new SearchResult(
+                seeds + 1, simulatedNanos, operations, violations, undecided, failed + 1, first, doubts);
     }
 
     /**

@@ -29,7 +29,8 @@ public final class SeedSearch {
     public record Plan(long first, long last, int jobs, boolean untilFailure) {
         public Plan {
             if (last < first || jobs < 1) {
-                throw new IllegalArgumentException("a search needs seeds and jobs, not seeds " + first + " to " + last + " and " + jobs + " jobs");
+                throw new IllegalArgumentException(
+                        "a search needs seeds and jobs, not seeds " + first + " to " + last + " and " + jobs + " jobs");
             }
         }
     }
@@ -38,7 +39,8 @@ public final class SeedSearch {
      * @param scenarios of each seed
      * @param onViolation told of each, one at a time, in no order; should be quick
      */
-    public SeedSearch(Plan plan, LongFunction<SimulatedScenario> scenarios, Simulator player, Consumer<Played> onViolation) {
+    public SeedSearch(
+            Plan plan, LongFunction<SimulatedScenario> scenarios, Simulator player, Consumer<Played> onViolation) {
         this.plan = plan;
         this.scenarios = scenarios;
         this.player = player;

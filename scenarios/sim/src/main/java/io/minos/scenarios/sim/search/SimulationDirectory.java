@@ -39,6 +39,7 @@ public final class SimulationDirectory {
 
     /** How many of the last transitions the history keeps with a broken promise; {@link #EVENTS} has all. */
     private static final int LAST = 24;
+
     private static final String CHECKS = "checks";
     /** Whether the faults of one simulation did something is told, and decides nothing: what is drawn may come to nothing. */
     private static final String FAULTS = new FaultsEffective().name();
@@ -60,7 +61,8 @@ public final class SimulationDirectory {
      * @param played before
      * @throws IllegalStateException it went differently this time
      */
-    public static Judgement write(Path directory, Played played, TracingSimulator replayer, Origin origin) throws IOException {
+    public static Judgement write(Path directory, Played played, TracingSimulator replayer, Origin origin)
+            throws IOException {
         Files.createDirectories(directory);
         Artifacts.replace(directory.resolve(SCENARIO), ReplayFile.file(played));
         Played again = replayed(directory.resolve(EVENTS), played, replayer);
@@ -91,16 +93,34 @@ public final class SimulationDirectory {
     /** As played, with what a person wants to know in the first, and the promise that was broken inside as the last. */
     private static List<Event> events(Played played, Origin origin) {
         List<Event> events = new ArrayList<>(played.history().size() + 1);
-        played.history().forEach(event -> events.add(event.f().equals(F.RUN) && event.value() instanceof ObjectNode run ? run(event, run.deepCopy(), played, origin) : event));
-        played.violation().filter(violation -> !CheckRegistry.names().contains(violation.promise())).ifPresent(violation -> events.add(broken(played, violation)));
+        played.history()
+                .forEach(event -> events.add(
+                        event.f().equals(F.RUN) && event.value() instanceof ObjectNode run
+                                ? run(event, run.deepCopy(), played, origin)
+                                : event));
+        played.violation()
+                .filter(violation -> !CheckRegistry.names().contains(violation.promise()))
+                .ifPresent(violation -> events.add(broken(played, violation)));
         return events;
     }
 
     private static Event run(Event event, ObjectNode run, Played played, Origin origin) {
-        run.put("command", origin.command()).put("version", origin.version()).put("java", Runtime.version().toString())
-                .put("eventHash", Long.toHexString(played.eventHash())).put(InnerPromises.SIMULATED, true);
+        run.put("command", origin.command())
+                .put("version", origin.version())
+                .put("java", Runtime.version().toString())
+                .put("eventHash", Long.toHexString(played.eventHash()))
+                .put(InnerPromises.SIMULATED, true);
         checks(played).forEach(run.putArray(CHECKS)::add);
-        return new Event(event.index(), event.timeNanos(), event.process(), event.node(), event.type(), event.f(), run, event.error(), event.facts());
+        return new Event(
+                event.index(),
+                event.timeNanos(),
+                event.process(),
+                event.node(),
+                event.type(),
+                event.f(),
+                run,
+                event.error(),
+                event.facts());
     }
 
     /** Those that judged it when it was played, and the one about what is not in the history. */
@@ -116,10 +136,22 @@ public final class SimulationDirectory {
     }
 
     private static Event broken(Played played, Violation violation) {
-        ObjectNode value = JsonNodeFactory.instance.objectNode().put("promise", violation.promise()).put("detail", violation.detail());
+        ObjectNode value = JsonNodeFactory.instance
+                .objectNode()
+                .put("promise", violation.promise())
+                .put("detail", violation.detail());
         List<String> newest = played.newest();
         newest.subList(Math.max(0, newest.size() - LAST), newest.size()).forEach(value.putArray("last")::add);
         Event last = played.history().get(played.history().size() - 1);
-        return new Event(last.index() + 1, Math.max(last.timeNanos(), played.simulatedNanos()), Event.RUNNER, null, Event.Type.INFO, F.BROKEN_PROMISE, value, null, null);
+        return new Event(
+                last.index() + 1,
+                Math.max(last.timeNanos(), played.simulatedNanos()),
+                Event.RUNNER,
+                null,
+                Event.Type.INFO,
+                F.BROKEN_PROMISE,
+                value,
+                null,
+                null);
     }
 }

@@ -16,6 +16,9 @@ final class WorldReductions {
     static List<SimulatedScenario> plainer(Played failing) {
         WorldOptions world = failing.scenario().world();
         WorldOptions quiet = WorldOptions.quiet(world.members());
-        return ScenarioCopies.with(failing, "world", Stream.concat(Stream.of(quiet), RecordCopies.towards(world, quiet, List.of(MEMBERS)).stream()));
+        return ScenarioCopies.with(
+                failing,
+                "world",
+                Stream.concat(Stream.of(quiet), RecordCopies.towards(world, quiet, List.of(MEMBERS)).stream()));
     }
 }

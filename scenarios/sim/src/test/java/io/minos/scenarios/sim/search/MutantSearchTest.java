@@ -19,9 +19,21 @@ class MutantSearchTest {
     private static final int JOBS = 1;
 
     @ParameterizedTest
-    @ValueSource(strings = {"vote-is-not-durable", "older-term-is-committed-by-counting", "quorum-is-half", "conflicting-suffix-stays", "acknowledged-before-sync",
-            "torn-tail-is-accepted", "entry-is-applied-again", "reads-before-the-terms-first-commit", "read-does-not-wait-to-be-applied",
-            "tombstone-is-compacted-away", "watch-resumes-one-event-late", "new-leader-cuts-leases-short"})
+    @ValueSource(
+            strings = {
+                "vote-is-not-durable",
+                "older-term-is-committed-by-counting",
+                "quorum-is-half",
+                "conflicting-suffix-stays",
+                "acknowledged-before-sync",
+                "torn-tail-is-accepted",
+                "entry-is-applied-again",
+                "reads-before-the-terms-first-commit",
+                "read-does-not-wait-to-be-applied",
+                "tombstone-is-compacted-away",
+                "watch-resumes-one-event-late",
+                "new-leader-cuts-leases-short"
+            })
     void a_known_bug_is_found_within_a_few_seeds(String mutant) throws Exception {
         assertThat(search(mutant, 20).caught()).isPresent();
     }
@@ -30,7 +42,9 @@ class MutantSearchTest {
     void a_node_without_a_bug_is_not_accused() throws Exception {
         MutantSearch.Outcome before = search("quorum-is-half", 4);
 
-        SearchResult healthy = new SeedSearch(new SeedSearch.Plan(1, 4, JOBS, true), Swarm::draw, SimulatedRun::play, found -> { }).run(() -> false);
+        SearchResult healthy = new SeedSearch(
+                        new SeedSearch.Plan(1, 4, JOBS, true), Swarm::draw, SimulatedRun::play, found -> {})
+                .run(() -> false);
 
         assertThat(before.caught()).isPresent();
         assertThat(healthy.violations()).isEmpty();
@@ -38,15 +52,23 @@ class MutantSearchTest {
 
     @Test
     void every_bug_has_a_name_of_its_own() {
-        List<String> ids = MutantSearch.catalogue().stream().map(MutantSearch.KnownBug::id).toList();
+        List<String> ids =
+                MutantSearch.catalogue().stream().map(MutantSearch.KnownBug::id).toList();
 
         assertThat(Set.copyOf(ids)).isNotEmpty().hasSameSizeAs(ids);
         assertThat(MutantSearch.setAside()).isNotEmpty().doesNotContainAnyElementsOf(MutantSearch.catalogue());
-        assertThat(MutantSearch.catalogue().stream().map(MutantSearch.KnownBug::bug).collect(Collectors.toSet())).hasSameSizeAs(ids);
+        assertThat(MutantSearch.catalogue().stream()
+                        .map(MutantSearch.KnownBug::bug)
+                        .collect(Collectors.toSet()))
+                .hasSameSizeAs(ids);
     }
 
     private static MutantSearch.Outcome search(String mutant, int seeds) throws InterruptedException {
-        MutantSearch.KnownBug knownBug = MutantSearch.catalogue().stream().filter(one -> one.id().equals(mutant)).findFirst().orElseThrow();
-        return new MutantSearch(new SeedSearch.Plan(1, seeds, JOBS, true), Swarm::draw, SimulatedRun::play).search(knownBug);
+        MutantSearch.KnownBug knownBug = MutantSearch.catalogue().stream()
+                .filter(one -> one.id().equals(mutant))
+                .findFirst()
+                .orElseThrow();
+        return new MutantSearch(new SeedSearch.Plan(1, seeds, JOBS, true), Swarm::draw, SimulatedRun::play)
+                .search(knownBug);
     }
 }

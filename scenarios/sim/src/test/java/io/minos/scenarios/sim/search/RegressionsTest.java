@@ -28,14 +28,20 @@ class RegressionsTest {
     void what_was_found_once_stays_mended(Path file) {
         SimulatedScenario scenario = SimulatedScenarioFile.read(file);
 
-        assertThat(SimulatedRun.play(scenario, scenario.scenario().seed().orElseThrow()).violation()).isEmpty();
+        assertThat(SimulatedRun.play(scenario, scenario.scenario().seed().orElseThrow())
+                        .violation())
+                .isEmpty();
     }
 
     @ParameterizedTest
     @MethodSource("files")
     void it_says_what_it_found_and_at_which_commit(Path file) throws IOException {
-        List<String> head = Files.readAllLines(file).stream().takeWhile(line -> line.startsWith("# ")).toList();
+        List<String> head = Files.readAllLines(file).stream()
+                .takeWhile(line -> line.startsWith("# "))
+                .toList();
 
-        assertThat(head).anyMatch(line -> line.startsWith("# found: ")).anyMatch(line -> line.matches("# commit: [0-9a-f]{7,40}.*"));
+        assertThat(head)
+                .anyMatch(line -> line.startsWith("# found: "))
+                .anyMatch(line -> line.matches("# commit: [0-9a-f]{7,40}.*"));
     }
 }

@@ -25,14 +25,21 @@ class ScenarioShrinkerTest {
 
     @Test
     void what_the_bug_does_not_need_is_left_out() {
-        var bug = new PlantedBug((scenario, seed) -> kinds(scenario).contains(FaultKind.KILL) && kinds(scenario).contains(FaultKind.PAUSE)
-                && scenario.world().members() >= 3 && has(scenario, TxnWorkload.class) && scenario.world().net().duplication() > 0);
+        var bug = new PlantedBug((scenario, seed) -> kinds(scenario).contains(FaultKind.KILL)
+                && kinds(scenario).contains(FaultKind.PAUSE)
+                && scenario.world().members() >= 3
+                && has(scenario, TxnWorkload.class)
+                && scenario.world().net().duplication() > 0);
 
         SimulatedScenario smallest = shrunk(bug).scenario();
 
-        assertThat(smallest.scenario().faults()).extracting(FaultSpec::kind).containsExactlyInAnyOrder(FaultKind.KILL, FaultKind.PAUSE);
+        assertThat(smallest.scenario().faults())
+                .extracting(FaultSpec::kind)
+                .containsExactlyInAnyOrder(FaultKind.KILL, FaultKind.PAUSE);
         assertThat(smallest.scenario().faults()).extracting(FaultSpec::duration).containsOnly(Duration.ofMillis(100));
-        assertThat(smallest.world().members()).isEqualTo(3).isEqualTo(smallest.scenario().cluster().nodes());
+        assertThat(smallest.world().members())
+                .isEqualTo(3)
+                .isEqualTo(smallest.scenario().cluster().nodes());
         assertThat(smallest.scenario().workloads()).singleElement().isInstanceOf(TxnWorkload.class);
         assertThat(smallest.scenario().concurrency()).isEqualTo(1);
         assertThat(smallest.scenario().cluster().flags()).isEmpty();
@@ -41,7 +48,8 @@ class ScenarioShrinkerTest {
         assertThat(smallest.askProgressEvery()).isZero();
         assertThat(smallest.operationsMax()).isEqualTo(1);
         assertThat(smallest.scenario().duration()).isLessThan(Duration.ofMillis(200));
-        assertThat(RecordCopies.differences(smallest.world(), WorldOptions.quiet(3))).isEqualTo(1);
+        assertThat(RecordCopies.differences(smallest.world(), WorldOptions.quiet(3)))
+                .isEqualTo(1);
     }
 
     @Test
@@ -50,16 +58,22 @@ class ScenarioShrinkerTest {
         FaultSpec last = PlantedBug.large().scenario().faults().get(10);
         var bug = new PlantedBug((scenario, seed) -> at(scenario, first) && at(scenario, last));
 
-        assertThat(shrunk(bug).scenario().scenario().faults()).extracting(FaultSpec::trigger).containsExactly(first.trigger(), last.trigger());
+        assertThat(shrunk(bug).scenario().scenario().faults())
+                .extracting(FaultSpec::trigger)
+                .containsExactly(first.trigger(), last.trigger());
     }
 
     @Test
     void a_fault_of_a_node_that_is_gone_goes_with_it() {
         Played failing = new PlantedBug((scenario, seed) -> true).play(PlantedBug.large(), SEED);
 
-        assertThat(Reduction.shared(ScenarioReductions::fewerNodes).smaller(failing)).extracting(scenario -> scenario.world().members()).containsExactly(1, 3);
-        assertThat(Reduction.shared(ScenarioReductions::fewerNodes).smaller(failing)).allSatisfy(scenario ->
-                assertThat(scenario.scenario().faults()).hasSize(11).noneMatch(fault -> fault.target().toString().contains("n5")));
+        assertThat(Reduction.shared(ScenarioReductions::fewerNodes).smaller(failing))
+                .extracting(scenario -> scenario.world().members())
+                .containsExactly(1, 3);
+        assertThat(Reduction.shared(ScenarioReductions::fewerNodes).smaller(failing))
+                .allSatisfy(scenario -> assertThat(scenario.scenario().faults())
+                        .hasSize(11)
+                        .noneMatch(fault -> fault.target().toString().contains("n5")));
     }
 
     @Test
@@ -74,7 +88,8 @@ class ScenarioShrinkerTest {
 
     @Test
     void a_race_that_is_lost_by_a_change_is_found_again_with_another_seed() {
-        var race = new PlantedBug((scenario, seed) -> scenario.scenario().faults().size() == 12 ? seed == SEED : seed != SEED && seed % 2 == 0);
+        var race = new PlantedBug((scenario, seed) ->
+                scenario.scenario().faults().size() == 12 ? seed == SEED : seed != SEED && seed % 2 == 0);
 
         Played smallest = shrunk(race);
 
@@ -108,8 +123,12 @@ class ScenarioShrinkerTest {
     void each_success_is_told_and_is_smaller_than_the_one_before() {
         shrunk(new PlantedBug((scenario, seed) -> kinds(scenario).contains(FaultKind.KILL)));
 
-        assertThat(steps).hasSizeGreaterThan(5).extracting(ScenarioShrinker.Step::plays).isSorted();
-        assertThat(steps.get(steps.size() - 1).smallest().scenario().scenario().faults()).hasSize(1);
+        assertThat(steps)
+                .hasSizeGreaterThan(5)
+                .extracting(ScenarioShrinker.Step::plays)
+                .isSorted();
+        assertThat(steps.get(steps.size() - 1).smallest().scenario().scenario().faults())
+                .hasSize(1);
     }
 
     @Test
@@ -144,10 +163,12 @@ class ScenarioShrinkerTest {
     }
 
     private static boolean at(SimulatedScenario scenario, FaultSpec fault) {
-        return scenario.scenario().faults().stream().anyMatch(each -> each.trigger().equals(fault.trigger()));
+        return scenario.scenario().faults().stream()
+                .anyMatch(each -> each.trigger().equals(fault.trigger()));
     }
 
     private static Played violating(Played played, String promise) {
-        return RecordCopies.with(played, "violation", Optional.of(new Violation(promise, ""))).orElseThrow();
+        return RecordCopies.with(played, "violation", Optional.of(new Violation(promise, "")))
+                .orElseThrow();
     }
 }

@@ -19,12 +19,16 @@ class SeedsTest {
     void the_correct_node_violates_nothing_and_under_two_percent_of_the_seeds_are_undecided() throws Exception {
         var plan = new SeedSearch.Plan(FIRST, FIRST + SEEDS - 1, JOBS, false);
 
-        SearchResult tally = new SeedSearch(plan, Swarm::draw, SimulatedRun::play, found -> { }).run(() -> false);
+        SearchResult tally = new SeedSearch(plan, Swarm::draw, SimulatedRun::play, found -> {}).run(() -> false);
 
         assertThat(tally.violations()).as("replay with ./minos sim --seed N").isEmpty();
         assertThat(tally.firstFailure()).isEmpty();
         assertThat(tally.seeds()).isEqualTo(SEEDS);
-        assertThat(tally.undecided()).as("%s", tally.doubts()).isLessThanOrEqualTo(SEEDS / 50)
-                .isEqualTo(tally.doubts().values().stream().mapToLong(SearchResult.Doubt::seeds).sum());
+        assertThat(tally.undecided())
+                .as("%s", tally.doubts())
+                .isLessThanOrEqualTo(SEEDS / 50)
+                .isEqualTo(tally.doubts().values().stream()
+                        .mapToLong(SearchResult.Doubt::seeds)
+                        .sum());
     }
 }

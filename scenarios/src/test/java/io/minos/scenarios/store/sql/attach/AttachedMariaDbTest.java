@@ -43,6 +43,7 @@ class AttachedMariaDbTest {
 
     @TempDir
     static Path directory;
+
     private static Bystander owner;
     private static String primary;
     private static String replica;
@@ -64,8 +65,10 @@ class AttachedMariaDbTest {
         int port = Bystander.freePort();
         primary = server(1, port, "");
         replica = server(2, Bystander.freePort(), "");
-        sql(replica, "CHANGE MASTER TO master_host = '127.0.0.1', master_port = " + port
-                + ", master_user = 'admin', master_password = '" + Bystander.PASSWORD + "'");
+        sql(
+                replica,
+                "CHANGE MASTER TO master_host = '127.0.0.1', master_port = " + port
+                        + ", master_user = 'admin', master_password = '" + Bystander.PASSWORD + "'");
     }
 
     private static String mariadbd(int id) {
@@ -98,8 +101,12 @@ class AttachedMariaDbTest {
     }
 
     private static List<List<String>> state() throws SQLException {
-        String[] queries = {"SHOW TABLES", "SELECT * FROM theirs", "SHOW GLOBAL STATUS LIKE 'Com_kill'",
-            "SHOW GLOBAL VARIABLES WHERE Variable_name NOT LIKE 'gtid%'"};
+        String[] queries = {
+            "SHOW TABLES",
+            "SELECT * FROM theirs",
+            "SHOW GLOBAL STATUS LIKE 'Com_kill'",
+            "SHOW GLOBAL VARIABLES WHERE Variable_name NOT LIKE 'gtid%'"
+        };
         return List.of(sql(primary, queries), sql(replica, queries), sql(replica, "SELECT @@gtid_binlog_state"));
     }
 
@@ -113,8 +120,8 @@ class AttachedMariaDbTest {
         sql(replica, "SET GLOBAL read_only = " + interrupted);
         List<List<String>> before = state();
 
-        String console = interrupted ? owner.runAndInterrupt(primary + "," + replica)
-                : owner.runToEnd(replica + "," + primary);
+        String console =
+                interrupted ? owner.runAndInterrupt(primary + "," + replica) : owner.runToEnd(replica + "," + primary);
 
         assertThat(state()).isEqualTo(before);
         assertReplicates();
@@ -152,7 +159,8 @@ class AttachedMariaDbTest {
         sql(replica, "SET GLOBAL read_only = 1");
         SqlStore store = Bystander.attach("admin", primary, replica);
         assertThat(store.refusal(Map.of())).isEmpty();
-        try (SqlSession first = session(store, "n1"); SqlSession second = session(store, "n2")) {
+        try (SqlSession first = session(store, "n1");
+                SqlSession second = session(store, "n2")) {
             store.setUp(first);
             store.perform(first, WRITE);
 
@@ -195,7 +203,8 @@ class AttachedMariaDbTest {
 
             holder.execute("UNLOCK TABLES");
             assertThat(write).failsWithin(Duration.ofSeconds(60));
-            assertThat(holder.execute("SELECT k FROM " + tables.replace(",", " UNION SELECT k FROM"))).isEmpty();
+            assertThat(holder.execute("SELECT k FROM " + tables.replace(",", " UNION SELECT k FROM")))
+                    .isEmpty();
             store.tearDown(holder);
         }
         eventually(() -> assertThat(sql(replica, "SHOW TABLES")).isEqualTo(sql(primary, "SHOW TABLES")));
@@ -206,16 +215,21 @@ class AttachedMariaDbTest {
     void galera_is_judged_by_its_own_variables() throws Exception {
         assumeTrue(Files.exists(Path.of(GALERA)), "galera-4 is not installed");
         String peer = "127.0.0.1:" + Bystander.freePort();
-        String url = server(3, Bystander.freePort(), " --wsrep-on --wsrep-provider=" + GALERA
-                + " --wsrep-cluster-address=gcomm:// --innodb-snapshot-isolation=OFF --wsrep-node-address=" + peer
-                + " --wsrep-provider-options='gcache.size=4M;gmcast.listen_addr=tcp://" + peer + "'");
+        String url = server(
+                3,
+                Bystander.freePort(),
+                " --wsrep-on --wsrep-provider=" + GALERA
+                        + " --wsrep-cluster-address=gcomm:// --innodb-snapshot-isolation=OFF --wsrep-node-address="
+                        + peer
+                        + " --wsrep-provider-options='gcache.size=4M;gmcast.listen_addr=tcp://" + peer + "'");
 
         assertThat(weaknesses(primary)).isEqualTo("transactions are serializable");
         assertThat(weaknesses(url)).contains("reads are eventual", "read-committed");
         String stronger = url + "?sessionVariables=wsrep_sync_wait=7,innodb_snapshot_isolation=ON";
         assertThat(owner.runToEnd(stronger)).contains("weaker guarantees: transactions are snapshot-isolation");
         assertThat(sql(url, "SHOW TABLES", "SELECT @@wsrep_sync_wait")).containsExactly("theirs", "0");
-        assertThat(refusal("admin", url + "?sessionVariables=wsrep_OSU_method=RSU")).contains("RSU");
+        assertThat(refusal("admin", url + "?sessionVariables=wsrep_OSU_method=RSU"))
+                .contains("RSU");
     }
 
     private static String weaknesses(String url) throws IOException {

@@ -31,6 +31,7 @@ class AttachedPostgresTest {
 
     @TempDir
     static Path directory;
+
     private static Bystander owner;
     private static String pool;
     private static String standby;
@@ -45,14 +46,26 @@ class AttachedPostgresTest {
                 + " touch d2/standby.signal");
         int port = Bystander.freePort();
         server("d1", port);
-        standby = server("d2 -c primary_conninfo='host=127.0.0.1 user=admin port=" + port + " password="
-                + Bystander.PASSWORD + "'", Bystander.freePort());
+        standby = server(
+                "d2 -c primary_conninfo='host=127.0.0.1 user=admin port=" + port + " password=" + Bystander.PASSWORD
+                        + "'",
+                Bystander.freePort());
         int pooled = Bystander.freePort();
         Files.writeString(directory.resolve("users"), "\"admin\" \"" + Bystander.PASSWORD + "\"\n");
-        Files.write(directory.resolve("pool.ini"), List.of("[databases]", "postgres = host=127.0.0.1 port=" + port,
-                "[pgbouncer]", "listen_addr = 127.0.0.1", "listen_port = " + pooled, "unix_socket_dir =",
-                "auth_type = md5", "auth_file = users", "pool_mode = transaction", "default_pool_size = 3",
-                "server_round_robin = 1"));
+        Files.write(
+                directory.resolve("pool.ini"),
+                List.of(
+                        "[databases]",
+                        "postgres = host=127.0.0.1 port=" + port,
+                        "[pgbouncer]",
+                        "listen_addr = 127.0.0.1",
+                        "listen_port = " + pooled,
+                        "unix_socket_dir =",
+                        "auth_type = md5",
+                        "auth_file = users",
+                        "pool_mode = transaction",
+                        "default_pool_size = 3",
+                        "server_round_robin = 1"));
         owner.start("exec /usr/sbin/pgbouncer pool.ini");
         pool = served(pooled);
         sql(pool, "CREATE TABLE theirs (k SERIAL)");
@@ -94,7 +107,8 @@ class AttachedPostgresTest {
     void data_sessions_and_replication_are_as_before(boolean interrupted) throws Exception {
         Set<String> before = state();
 
-        String console = interrupted ? owner.runAndInterrupt(pool)
+        String console = interrupted
+                ? owner.runAndInterrupt(pool)
                 : owner.runToEnd(standby + "," + pool + "?prepareThreshold=1");
 
         assertThat(state()).hasSameElementsAs(before);

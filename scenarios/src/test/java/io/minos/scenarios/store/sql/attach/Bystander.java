@@ -54,13 +54,19 @@ final class Bystander implements AutoCloseable {
     /** Starts a shell line in the directory, and not as root, which servers refuse. */
     Process start(String line) throws IOException {
         String user = "[ $(id -u) != 0 ] || set -- unshare --user --map-user=65534 --map-group=65534; ";
-        return start(directory.resolve(processes.size() + ".log"),
+        return start(
+                directory.resolve(processes.size() + ".log"),
                 List.of("sh", "-c", user + "exec \"$@\" sh -ec \"$0\"", line));
     }
 
     private Process start(Path log, List<String> command) throws IOException {
-        processes.add(0, new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true)
-                .redirectOutput(log.toFile()).start());
+        processes.add(
+                0,
+                new ProcessBuilder(command)
+                        .directory(directory.toFile())
+                        .redirectErrorStream(true)
+                        .redirectOutput(log.toFile())
+                        .start());
         return processes.get(0);
     }
 
@@ -97,7 +103,8 @@ final class Bystander implements AutoCloseable {
     static SqlStore attach(String user, String... urls) throws IOException {
         Map<String, String> nodes = new TreeMap<>();
         Stream.of(urls).forEach(url -> nodes.put("n" + (nodes.size() + 1), url));
-        return (SqlStore) AttachableStore.of(urls[0]).orElseThrow()
+        return (SqlStore) AttachableStore.of(urls[0])
+                .orElseThrow()
                 .attach(new AttachableStore.Request(nodes, user, PASSWORD, Map.of()));
     }
 
@@ -106,13 +113,26 @@ final class Bystander implements AutoCloseable {
     }
 
     private List<String> run(String urls, String time, Path out) {
-        return List.of("run", "--attach", urls, "--user", "admin:" + PASSWORD, "--workload", "list-append",
-                "--concurrency", "4", "--time-limit", time, "--out", out.toString());
+        return List.of(
+                "run",
+                "--attach",
+                urls,
+                "--user",
+                "admin:" + PASSWORD,
+                "--workload",
+                "list-append",
+                "--concurrency",
+                "4",
+                "--time-limit",
+                time,
+                "--out",
+                out.toString());
     }
 
     /** Returns the console of a run, which must be VALID. */
     String runToEnd(String urls) throws IOException {
-        String[] line = run(urls, "1s", Files.createTempDirectory(directory, "run")).toArray(String[]::new);
+        String[] line =
+                run(urls, "1s", Files.createTempDirectory(directory, "run")).toArray(String[]::new);
         return StoreRuns.output(line);
     }
 
@@ -120,10 +140,17 @@ final class Bystander implements AutoCloseable {
     String runAndInterrupt(String urls) throws IOException, InterruptedException {
         Path out = Files.createTempDirectory(directory, "run");
         Path console = directory.resolve("console.txt");
-        Process minos = start(console, Stream.concat(
-                JavaCommand.of("-XX:TieredStopAtLevel=1", "-cp",
-                        System.getProperty("java.class.path"), Main.class.getName()).stream(),
-                run(urls, "2m", out).stream()).toList());
+        Process minos = start(
+                console,
+                Stream.concat(
+                                JavaCommand.of(
+                                        "-XX:TieredStopAtLevel=1",
+                                        "-cp",
+                                        System.getProperty("java.class.path"),
+                                        Main.class.getName())
+                                        .stream(),
+                                run(urls, "2m", out).stream())
+                        .toList());
         eventually(() -> assertThat(out.resolve("history.jsonl")).content().hasSizeGreaterThan(30_000));
         minos.destroy();
         assertThat(exit(minos)).isNotZero();
@@ -133,7 +160,9 @@ final class Bystander implements AutoCloseable {
     @Override
     public void close() {
         processes.forEach(Process::destroy);
-        processes.forEach(process -> process.onExit().completeOnTimeout(process, 10, TimeUnit.SECONDS).join()
+        processes.forEach(process -> process.onExit()
+                .completeOnTimeout(process, 10, TimeUnit.SECONDS)
+                .join()
                 .destroyForcibly());
     }
 }

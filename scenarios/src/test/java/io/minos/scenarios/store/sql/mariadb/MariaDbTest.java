@@ -45,16 +45,23 @@ class MariaDbTest {
             galera | wsrep_sync_wait=0                | reads are eventual, .* snapshot-isolation
             """)
     void the_guarantees_follow_the_settings(String detail, String settings, String weaknesses) throws IOException {
-        Map<String, String> flags = Stream.of(settings.split(" ")).map(setting -> setting.split("="))
+        Map<String, String> flags = Stream.of(settings.split(" "))
+                .map(setting -> setting.split("="))
                 .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
 
-        assertThat(String.join("; ", store(detail).documentedPromises(flags).weaknesses())).matches(weaknesses);
+        assertThat(String.join("; ", store(detail).documentedPromises(flags).weaknesses()))
+                .matches(weaknesses);
     }
 
     @ParameterizedTest
-    @CsvSource({"'', bind_address, itself", "galera, wsrep_provider_options, itself",
-        "'', innodb-snapshot-isolation, underscores", "'', wsrep_sync_wait, mariadb:galera",
-            "'', loose_innodb_snapshot_isolation, full name", "'', innodb_flush_log_at_trx, full name"})
+    @CsvSource({
+        "'', bind_address, itself",
+        "galera, wsrep_provider_options, itself",
+        "'', innodb-snapshot-isolation, underscores",
+        "'', wsrep_sync_wait, mariadb:galera",
+        "'', loose_innodb_snapshot_isolation, full name",
+        "'', innodb_flush_log_at_trx, full name"
+    })
     void a_flag_that_would_mislead_is_refused(String detail, String flag, String advice) throws IOException {
         assertThat(store(detail).refusal(Map.of(flag, "0")).orElse("")).contains(flag, advice);
     }
@@ -62,7 +69,8 @@ class MariaDbTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "galera"})
     void a_failed_sync_is_a_crash_with_an_excuse_and_an_assertion_has_none(String detail) throws IOException {
-        LogFormat logs = StoreProfile.read(store(detail).profile().orElseThrow()).logs();
+        LogFormat logs =
+                StoreProfile.read(store(detail).profile().orElseThrow()).logs();
         String sync = "2026-01-02  9:27:51 16 [ERROR] [FATAL] InnoDB: fdatasync() returned 5";
         String assertion = "2026-01-02 09:27:51 0x7f2c  InnoDB: Assertion failure in file fil0fil.cc line 5";
 
@@ -70,7 +78,8 @@ class MariaDbTest {
             assertThat(logs.crashes()).anyMatch(crash -> crash.message().isIn(line));
             assertThat(logs.timestamp().orElseThrow().asIso(line)).contains("2026-01-02T09:27:51");
         });
-        assertThat(logs.excused()).anyMatch(excuse -> excuse.message().isIn(sync))
+        assertThat(logs.excused())
+                .anyMatch(excuse -> excuse.message().isIn(sync))
                 .noneMatch(excuse -> excuse.message().isIn(assertion));
     }
 
@@ -88,8 +97,10 @@ class MariaDbTest {
                 """);
         var out = new StringWriter();
 
-        Verdict verdict = ScenarioRun.of(scenario.toString()).printingTo(new PrintWriter(out))
-                .run(directory.resolve("run")).verdict();
+        Verdict verdict = ScenarioRun.of(scenario.toString())
+                .printingTo(new PrintWriter(out))
+                .run(directory.resolve("run"))
+                .verdict();
 
         assertThat(verdict).as(out.toString()).isEqualTo(Verdict.VALID);
         assertThat(directory.resolve("run/history.jsonl")).content().containsPattern("\"key\":\"[^\"]*d \"");
@@ -109,14 +120,18 @@ class MariaDbTest {
                 """);
         var out = new StringWriter();
 
-        Verdict verdict = ScenarioRun.of(scenario.toString()).printingTo(new PrintWriter(out))
-                .run(directory.resolve("run")).verdict();
+        Verdict verdict = ScenarioRun.of(scenario.toString())
+                .printingTo(new PrintWriter(out))
+                .run(directory.resolve("run"))
+                .verdict();
 
         assertThat(verdict).as(out.toString()).isEqualTo(Verdict.VALID);
         String password = store("galera").credentials().get("password");
         try (Stream<Path> files = Files.walk(directory)) {
-            assertThat(files.filter(Files::isRegularFile)).allSatisfy(file ->
-                    assertThat(file).content(StandardCharsets.ISO_8859_1).doesNotContain(password));
+            assertThat(files.filter(Files::isRegularFile))
+                    .allSatisfy(file -> assertThat(file)
+                            .content(StandardCharsets.ISO_8859_1)
+                            .doesNotContain(password));
         }
     }
 

@@ -33,9 +33,14 @@ class PostgresTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"synchronous_commit, remote_apply, true, ''", "synchronous_commit, OFF, false, ''",
-        "synchronous_commit, local, true, failover", "replication, asynchronous, true, failover",
-        "fsync, f, true, power-cut", "full_page_writes, 0, true, power-cut"})
+    @CsvSource({
+        "synchronous_commit, remote_apply, true, ''",
+        "synchronous_commit, OFF, false, ''",
+        "synchronous_commit, local, true, failover",
+        "replication, asynchronous, true, failover",
+        "fsync, f, true, power-cut",
+        "full_page_writes, 0, true, power-cut"
+    })
     void the_guarantees_follow_the_settings(String flag, String value, boolean durable, String excepted)
             throws IOException {
         Guarantees guarantees = store("15.1").documentedPromises(Map.of(flag, value));
@@ -58,7 +63,8 @@ class PostgresTest {
         Files.move(StoreRuns.printing(directory, ""), directory.resolve("initdb"));
         Files.move(StoreRuns.printing(directory, "postgres (PostgreSQL) 13.20"), directory.resolve("postgres"));
 
-        assertThatThrownBy(() -> new PostgresKind().program(directory.toString())).hasMessageContaining("14 or newer");
+        assertThatThrownBy(() -> new PostgresKind().program(directory.toString()))
+                .hasMessageContaining("14 or newer");
         assertThat(store("15.1").canUpgradeTo(store("15.18"))).isTrue();
         assertThat(store("15.1").canUpgradeTo(store("16.1"))).isFalse();
     }
@@ -67,8 +73,10 @@ class PostgresTest {
     void the_list_of_targets_offers_the_same_faults_as_a_run() throws IOException {
         StoreOffer installed = StoreOffer.of(store("15.1"));
 
-        assertThat(FaultKind.values()).allSatisfy(kind ->
-                assertThat(StoreOffer.declaredBy(new PostgresKind()).lacks(kind)).isEqualTo(installed.lacks(kind)));
+        assertThat(FaultKind.values())
+                .allSatisfy(kind -> assertThat(
+                                StoreOffer.declaredBy(new PostgresKind()).lacks(kind))
+                        .isEqualTo(installed.lacks(kind)));
     }
 
     @Test
@@ -88,8 +96,10 @@ class PostgresTest {
         assertThat(console).containsPattern("leader-change: n1 \\S+ n3").contains("3 members agree");
         assertThat(directory.resolve("run/nodes/n3.log")).content().contains("received fast shutdown request");
         try (Stream<Path> files = Files.walk(directory)) {
-            assertThat(files.filter(Files::isRegularFile)).allSatisfy(file ->
-                    assertThat(file).content(StandardCharsets.ISO_8859_1).doesNotContain(PostgresServer.PASSWORD));
+            assertThat(files.filter(Files::isRegularFile))
+                    .allSatisfy(file -> assertThat(file)
+                            .content(StandardCharsets.ISO_8859_1)
+                            .doesNotContain(PostgresServer.PASSWORD));
         }
     }
 }

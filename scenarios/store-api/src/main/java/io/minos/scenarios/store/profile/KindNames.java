@@ -23,22 +23,36 @@ public final class KindNames {
     /** Returns the type of one of {@link #words}. Its complaint lists only the traits, because there are many kinds. */
     static ValueType<String> word() {
         List<String> words = words();
-        List<String> traits = words.stream().filter(word -> FaultTrait.named(word).isPresent()).toList();
-        return Types.choice(words, word -> word, (word, at) -> at.wrong("cannot be \"" + word + "\""
-                + Typos.hint(word, words) + "; allowed are the kinds of fault, also with a minus, and the traits that"
-                + " some kind always has: " + String.join(", ", traits)));
+        List<String> traits = words.stream()
+                .filter(word -> FaultTrait.named(word).isPresent())
+                .toList();
+        return Types.choice(
+                words,
+                word -> word,
+                (word, at) -> at.wrong("cannot be \"" + word + "\""
+                        + Typos.hint(word, words)
+                        + "; allowed are the kinds of fault, also with a minus, and the traits that"
+                        + " some kind always has: " + String.join(", ", traits)));
     }
 
     /** Returns the names of all kinds and of all traits that some kind always has, and then the kinds with a minus. */
     public static List<String> words() {
         List<String> kinds = Stream.of(FaultKind.values()).map(FaultKind::text).toList();
-        return Stream.of(kinds.stream(),
-                Stream.of(FaultTrait.values()).filter(trait -> !having(trait).isEmpty()).map(FaultTrait::text),
-                kinds.stream().map(WITHOUT::concat)).flatMap(words -> words).toList();
+        return Stream.of(
+                        kinds.stream(),
+                        Stream.of(FaultTrait.values())
+                                .filter(trait -> !having(trait).isEmpty())
+                                .map(FaultTrait::text),
+                        kinds.stream().map(WITHOUT::concat))
+                .flatMap(words -> words)
+                .toList();
     }
 
     private static List<String> having(FaultTrait trait) {
-        return Stream.of(FaultKind.values()).filter(kind -> kind.definition().has(trait)).map(FaultKind::text).toList();
+        return Stream.of(FaultKind.values())
+                .filter(kind -> kind.definition().has(trait))
+                .map(FaultKind::text)
+                .toList();
     }
 
     /** Returns the kinds that some of {@link #words} stand for, in alphabetical order. */

@@ -19,14 +19,27 @@ import java.util.concurrent.ConcurrentHashMap;
  *
  * @param documented what the store's documentation guarantees with its default settings
  */
-public record ProgramProfile(StoreProfile whole, StoreSettings settings, Guarantees documented,
-        boolean isDocumentedByDefault, Map<String, List<String>> strongestWith, String availableWith,
-        List<Guarantees.Damage> detectedDamage, List<String> survives, boolean hasSparseRevisions,
-        List<String> notJudged, String wal, Optional<String> scenario, Optional<String> stopSignal,
-        boolean hasDirectPeers, boolean waitsForAllPeers, boolean needsAsyncIo) {
+public record ProgramProfile(
+        StoreProfile whole,
+        StoreSettings settings,
+        Guarantees documented,
+        boolean isDocumentedByDefault,
+        Map<String, List<String>> strongestWith,
+        String availableWith,
+        List<Guarantees.Damage> detectedDamage,
+        List<String> survives,
+        boolean hasSparseRevisions,
+        List<String> notJudged,
+        String wal,
+        Optional<String> scenario,
+        Optional<String> stopSignal,
+        boolean hasDirectPeers,
+        boolean waitsForAllPeers,
+        boolean needsAsyncIo) {
     private static final ProgramProfile EMPTY = of(StoreProfile.EMPTY);
     /** A process reads each file once, so that all runs of a hunt have the same profile. */
     private static final Map<String, ProgramProfile> BY_FILE = new ConcurrentHashMap<>();
+
     private static final ClassValue<Optional<URL>> BY_CLASS = new ClassValue<>() {
         @Override
         protected Optional<URL> computeValue(Class<?> type) {
@@ -56,19 +69,32 @@ public record ProgramProfile(StoreProfile whole, StoreSettings settings, Guarant
         top.get(StoreProfile.KNOWN_BUGS).forEach(bug -> ProfileKeys.CHECKS.read(bug.at(BugDescription.SYMPTOMS)));
         Guarantees given =
                 GuaranteeKeys.read(stated, stated.get(ProfileKeys.SETTLE), List.of(), Optional.empty(), List.of());
-        return new ProgramProfile(whole, top.section(ProfileKeys.SETTINGS),
+        return new ProgramProfile(
+                whole,
+                top.section(ProfileKeys.SETTINGS),
                 given.weaknesses().isEmpty() && !stated.has(ProfileKeys.SETTLE) ? Guarantees.UNSTATED : given,
-                stated.get(ProfileKeys.BY_DEFAULT), stated.get(ProfileKeys.STRONGEST_WITH),
-                stated.get(ProfileKeys.AVAILABLE_WITH), damage(detects), stated.get(ProfileKeys.SURVIVES),
-                stated.get(ProfileKeys.SPARSE_REVISIONS), stated.get(ProfileKeys.NOT_JUDGED), top.get(ProfileKeys.WAL),
-                top.find(ProfileKeys.SCENARIO), top.find(ProfileKeys.STOP_SIGNAL), peers.get(ProfileKeys.DIRECT),
-                peers.get(ProfileKeys.WAIT_FOR_ALL), top.get(ProfileKeys.ASYNC_IO));
+                stated.get(ProfileKeys.BY_DEFAULT),
+                stated.get(ProfileKeys.STRONGEST_WITH),
+                stated.get(ProfileKeys.AVAILABLE_WITH),
+                damage(detects),
+                stated.get(ProfileKeys.SURVIVES),
+                stated.get(ProfileKeys.SPARSE_REVISIONS),
+                stated.get(ProfileKeys.NOT_JUDGED),
+                top.get(ProfileKeys.WAL),
+                top.find(ProfileKeys.SCENARIO),
+                top.find(ProfileKeys.STOP_SIGNAL),
+                peers.get(ProfileKeys.DIRECT),
+                peers.get(ProfileKeys.WAIT_FOR_ALL),
+                top.get(ProfileKeys.ASYNC_IO));
     }
 
     /** Keeps the order of the file, on which a hunt's draws depend. */
     private static List<Guarantees.Damage> damage(Mapping detects) {
-        return detects.place().node().propertyStream()
-                .flatMap(given -> ProfileKeys.DAMAGES.stream().filter(kind -> kind.name().equals(given.getKey())))
+        return detects.place()
+                .node()
+                .propertyStream()
+                .flatMap(given ->
+                        ProfileKeys.DAMAGES.stream().filter(kind -> kind.name().equals(given.getKey())))
                 .flatMap(kind -> detects.get(kind).stream().map(files -> new Guarantees.Damage(kind.name(), files)))
                 .toList();
     }
@@ -90,14 +116,16 @@ public record ProgramProfile(StoreProfile whole, StoreSettings settings, Guarant
 
     /** Returns whether nodes with these flags give the strongest guarantees, whatever the default settings give. */
     public boolean isStrongestWith(Map<String, String> flags) {
-        return strongestWith.entrySet().stream().anyMatch(flag ->
-                flag.getValue().stream().anyMatch(value -> value.equalsIgnoreCase(flags.get(flag.getKey()))));
+        return strongestWith.entrySet().stream()
+                .anyMatch(flag ->
+                        flag.getValue().stream().anyMatch(value -> value.equalsIgnoreCase(flags.get(flag.getKey()))));
     }
 
     /** Returns how long nodes with these flags wait for a silent leader. */
     public Optional<Duration> electionTimeout(Map<String, String> flags) {
         return Optional.ofNullable(flags.get(whole.time().electionTimeoutFlag()))
                 .filter(millis -> millis.matches("[1-9]\\d{0,4}"))
-                .map(millis -> Duration.ofMillis(Long.parseLong(millis))).or(whole.time()::electionTimeout);
+                .map(millis -> Duration.ofMillis(Long.parseLong(millis)))
+                .or(whole.time()::electionTimeout);
     }
 }

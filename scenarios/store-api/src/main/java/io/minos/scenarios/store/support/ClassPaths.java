@@ -20,12 +20,17 @@ public final class ClassPaths {
         }
         Stream<Path> own = Stream.empty();
         if (loader instanceof URLClassLoader listing) {
-            own = Stream.of(listing.getURLs()).filter(url -> url.getProtocol().equals("file")).map(ClassPaths::path);
+            own = Stream.of(listing.getURLs())
+                    .filter(url -> url.getProtocol().equals("file"))
+                    .map(ClassPaths::path);
         } else if (loader == ClassLoader.getSystemClassLoader()) {
             own = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-                    .filter(place -> !place.isEmpty()).map(Path::of);
+                    .filter(place -> !place.isEmpty())
+                    .map(Path::of);
         }
-        return Stream.concat(of(loader.getParent()).stream(), own.map(Path::toAbsolutePath)).distinct().toList();
+        return Stream.concat(of(loader.getParent()).stream(), own.map(Path::toAbsolutePath))
+                .distinct()
+                .toList();
     }
 
     private static Path path(URL url) {

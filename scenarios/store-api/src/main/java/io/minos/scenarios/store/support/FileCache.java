@@ -28,8 +28,11 @@ public final class FileCache<T> {
             return learn.get();
         }
         identity.put("path", file);
-        boolean isSettled = ((FileTime) identity.get("ctime")).toInstant().plus(AGE_MIN).isBefore(Instant.now());
-        return isSettled ? Optional.ofNullable(values.computeIfAbsent(identity, absent -> learn.get().orElse(null)))
+        boolean isSettled =
+                ((FileTime) identity.get("ctime")).toInstant().plus(AGE_MIN).isBefore(Instant.now());
+        return isSettled
+                ? Optional.ofNullable(
+                        values.computeIfAbsent(identity, absent -> learn.get().orElse(null)))
                 : learn.get();
     }
 }

@@ -73,7 +73,9 @@ public final class LeaderRedirect {
             boolean refused = isRefusal(outcome);
             Iterator<String> next = othersThan(node).iterator();
             // A node that is down must not hide the leader behind it, as long as the request certainly had no effect.
-            while (refused && next.hasNext() && outcome.problem().filter(CallError::definite).isPresent()) {
+            while (refused
+                    && next.hasNext()
+                    && outcome.problem().filter(CallError::definite).isPresent()) {
                 String other = next.next();
                 asked = others.computeIfAbsent(other, connect);
                 Outcome<Answer> latest = asked.perform(operation).join().map(answer -> answer.from(other));
@@ -85,7 +87,9 @@ public final class LeaderRedirect {
         }
 
         private boolean isRefusal(Outcome<Answer> outcome) {
-            return outcome.problem().filter(error -> error.definite() && error.name().equals(refusal)).isPresent();
+            return outcome.problem()
+                    .filter(error -> error.definite() && error.name().equals(refusal))
+                    .isPresent();
         }
 
         /** A watcher whose node refuses goes on to the next node by itself. */

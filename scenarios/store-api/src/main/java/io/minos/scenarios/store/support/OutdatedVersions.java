@@ -34,7 +34,8 @@ public final class OutdatedVersions {
     public synchronized OptionalLong of(Action.Cas request, long current) {
         if (request.expect() == null) return OptionalLong.of(0);
         Versions known = byKey.getOrDefault(request.key(), new Versions(0, 0));
-        return LongStream.of(known.latest(), known.former()).filter(version -> version > 0 && version < current)
+        return LongStream.of(known.latest(), known.former())
+                .filter(version -> version > 0 && version < current)
                 .findFirst();
     }
 }

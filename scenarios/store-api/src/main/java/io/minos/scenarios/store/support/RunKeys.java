@@ -34,9 +34,27 @@ public final class RunKeys {
     /** The fact of a run that names its prefix. */
     public static final String FACT = "keysUnder";
     /** The operations that reach nothing but their keys. Leases, for example, have ids that all users share. */
-    private static final Set<String> CONFINABLE = Set.of(F.READ, F.WRITE, F.CAS, F.DELETE, F.TXN, F.ADD, F.MEMBERS,
-            F.FINAL_READ, F.LIST_TXN, F.COUNTER_ADD, F.COUNTER_READ, F.OPEN_ACCOUNTS, F.TRANSFER, F.BALANCES, F.CUSTOM,
-            "total-queue", "fifo-queue", "kafka", "unique-ids");
+    private static final Set<String> CONFINABLE = Set.of(
+            F.READ,
+            F.WRITE,
+            F.CAS,
+            F.DELETE,
+            F.TXN,
+            F.ADD,
+            F.MEMBERS,
+            F.FINAL_READ,
+            F.LIST_TXN,
+            F.COUNTER_ADD,
+            F.COUNTER_READ,
+            F.OPEN_ACCOUNTS,
+            F.TRANSFER,
+            F.BALANCES,
+            F.CUSTOM,
+            "total-queue",
+            "fifo-queue",
+            "kafka",
+            "unique-ids");
+
     private static final Duration DRAINS_WITHIN = Duration.ofSeconds(5);
     private static final int SAMPLES_MAX = 50;
 
@@ -73,6 +91,7 @@ public final class RunKeys {
     private final AtomicInteger pending = new AtomicInteger();
     /** The keys that were written last, oldest first. */
     private final Set<String> samples = new LinkedHashSet<>();
+
     private volatile boolean used;
     private volatile boolean closed;
 
@@ -121,7 +140,8 @@ public final class RunKeys {
         closed = true;
         try {
             boolean drained = Deadline.await(DRAINS_WITHIN, () -> pending.get() == 0);
-            return removal.apply(prefix).or(() -> drained ? remains(client) : Optional.of("requests are still pending"));
+            return removal.apply(prefix)
+                    .or(() -> drained ? remains(client) : Optional.of("requests are still pending"));
         } finally {
             client.disconnect();
         }
@@ -129,10 +149,13 @@ public final class RunKeys {
 
     private synchronized Optional<String> remains(Store client) {
         for (String key : samples) {
-            Outcome<Answer> outcome = client.perform(Operation.request(new Action.Read(key))).join();
-            if (outcome.success().filter(answer -> answer.told() instanceof Action.Read read
-                    && Seen.MISSING.equals(read.seen())).isEmpty()) {
-                return Optional.of(outcome.problem().map(error -> "the removal cannot be confirmed: " + error)
+            Outcome<Answer> outcome =
+                    client.perform(Operation.request(new Action.Read(key))).join();
+            if (outcome.success()
+                    .filter(answer -> answer.told() instanceof Action.Read read && Seen.MISSING.equals(read.seen()))
+                    .isEmpty()) {
+                return Optional.of(outcome.problem()
+                        .map(error -> "the removal cannot be confirmed: " + error)
                         .orElse(key + " still exists after the removal"));
             }
         }
@@ -152,8 +175,10 @@ public final class RunKeys {
         // A read that overlaps the removal would show lost writes.
         return outcome.thenApply(ended -> closed && ended.success().isPresent()
                 ? Outcome.of(new CallError("run-over", false, "the run's data is being removed"))
-                : EncodedStore.with(ended, response ->
-                        withKeys(response, key -> key.startsWith(prefix) ? key.substring(prefix.length()) : key)));
+                : EncodedStore.with(
+                        ended,
+                        response -> withKeys(
+                                response, key -> key.startsWith(prefix) ? key.substring(prefix.length()) : key)));
     }
 
     private Operation outside(Operation operation) {
@@ -178,8 +203,13 @@ public final class RunKeys {
 
     private static Action withKeys(Action action, UnaryOperator<String> keys) {
         if (action instanceof CustomAction custom) {
-            return new CustomAction(custom.workload(), custom.name(), keys.apply(custom.key()), custom.readOnly(),
-                    custom.request(), custom.result());
+            return new CustomAction(
+                    custom.workload(),
+                    custom.name(),
+                    keys.apply(custom.key()),
+                    custom.readOnly(),
+                    custom.request(),
+                    custom.result());
         }
         Action mapped = new ArgumentMap(keys, (key, value) -> value, (key, value) -> value).apply(action);
         return mapped instanceof Action.Range range
@@ -190,7 +220,8 @@ public final class RunKeys {
     private record ConfinedClient(Store store, RunKeys keys) implements ForwardingStore {
         @Override
         public CompletableFuture<Outcome<Answer>> perform(Operation operation) {
-            return keys.keepsName.test(operation.asked().firstKey()) ? store.perform(operation)
+            return keys.keepsName.test(operation.asked().firstKey())
+                    ? store.perform(operation)
                     : keys.send(store, operation);
         }
     }

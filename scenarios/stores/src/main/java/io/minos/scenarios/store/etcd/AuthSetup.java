@@ -29,7 +29,9 @@ final class AuthSetup {
         Member first = running.get(0);
         for (AuthCall call : AuthCalls.enabling()) {
             setup.repeat(call.rpc(), () -> {
-                Outcome<?> outcome = journal.perform(first.name(), nodes.counted(first.operator()), Operation.request(call)).join();
+                Outcome<?> outcome = journal.perform(
+                                first.name(), nodes.counted(first.operator()), Operation.request(call))
+                        .join();
                 if (outcome instanceof Outcome.Info) {
                     nodes.login(first.name()).attempt(first.operator()); // Authentication may be on already.
                 }
@@ -37,13 +39,16 @@ final class AuthSetup {
             });
         }
         for (Member member : running) {
-            setup.repeat("root's login at " + member.name(), () -> nodes.login(member.name()).attempt(member.operator()));
+            setup.repeat(
+                    "root's login at " + member.name(),
+                    () -> nodes.login(member.name()).attempt(member.operator()));
         }
     }
 
     private void repeat(String step, Supplier<Outcome<?>> attempt) throws IOException {
         while (true) {
-            Optional<CallError> problem = attempt.get().problem().filter(error -> !error.name().endsWith("-exists"));
+            Optional<CallError> problem =
+                    attempt.get().problem().filter(error -> !error.name().endsWith("-exists"));
             if (problem.isEmpty()) {
                 return;
             } else if (System.nanoTime() - deadline > 0) {

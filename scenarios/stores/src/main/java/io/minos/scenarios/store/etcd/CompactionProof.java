@@ -34,16 +34,19 @@ record CompactionProof(Members members) {
             read = readAt(node, members.newestRevision(other(node).orElse(node)));
         }
         if (read.problem().isPresent()) {
-            throw new IOException("read of a revision that is kept: " + read.problem().get());
+            throw new IOException(
+                    "read of a revision that is kept: " + read.problem().get());
         } else if (!isCompacted(readAt(node, compacted - 1))) {
-            throw new IOException("revision " + (compacted - 1) + " can still be read after a compaction at " + compacted);
+            throw new IOException(
+                    "revision " + (compacted - 1) + " can still be read after a compaction at " + compacted);
         }
     }
 
     /** Another fault may end the node just after its compaction. The read is linearizable, so any member will do. */
     private Outcome<Answer> readAt(String node, long revision) {
         Outcome<Answer> first = members.readAt(node, revision);
-        return first.problem().isEmpty() || isCompacted(first) ? first
+        return first.problem().isEmpty() || isCompacted(first)
+                ? first
                 : other(node).map(other -> members.readAt(other, revision)).orElse(first);
     }
 

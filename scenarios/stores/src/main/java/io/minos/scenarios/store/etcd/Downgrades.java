@@ -13,6 +13,7 @@ import java.util.Optional;
 record Downgrades(EtcdNodes nodes) {
     /** The leader decides the cluster's version every 4 s (server.go, monitorVersionInterval). */
     private static final Duration LOWERED_WITHIN = Duration.ofSeconds(8);
+
     private static final Duration CANCELED_WITHIN = Duration.ofSeconds(20);
     private static final long POLL_MILLIS = 200;
 
@@ -46,12 +47,19 @@ record Downgrades(EtcdNodes nodes) {
     }
 
     private static boolean cancelsAt(Member member) {
-        return send(member, DowngradeAction.CANCEL, "").isEmpty() && member.status().status().success()
-                .filter(status -> !status.getDowngradeInfo().getEnabled()).isPresent();
+        return send(member, DowngradeAction.CANCEL, "").isEmpty()
+                && member.status()
+                        .status()
+                        .success()
+                        .filter(status -> !status.getDowngradeInfo().getEnabled())
+                        .isPresent();
     }
 
     private static Optional<CallError> send(Member member, DowngradeAction action, String version) {
-        var request = DowngradeRequest.newBuilder().setAction(action).setVersion(version).build();
+        var request = DowngradeRequest.newBuilder()
+                .setAction(action)
+                .setVersion(version)
+                .build();
         return member.operator().await(Rpc.DOWNGRADE, request).problem();
     }
 }

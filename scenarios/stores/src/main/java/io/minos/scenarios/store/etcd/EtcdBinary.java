@@ -27,9 +27,11 @@ import java.util.stream.Stream;
 public record EtcdBinary(Path executable) implements EtcdProgram {
     /** A run asks for many flags, and what a program says of itself takes its time. */
     private static final Map<Path, Set<String>> FLAGS = new ConcurrentHashMap<>();
+
     private static final FileCache<String> VERSIONS = new FileCache<>();
     /** The help begins a line with each flag, and mentions some elsewhere. */
     private static final Pattern FLAG = Pattern.compile("(?m)^\\s*--([\\w-]+)");
+
     private static final Map<Path, ApiSupport> PROBED = new ConcurrentHashMap<>();
     private static final Map<Path, Boolean> FAILPOINTS = new ConcurrentHashMap<>();
     private static final Duration SCRATCH_NODE_WITHIN = Duration.ofSeconds(10);
@@ -65,20 +67,28 @@ public record EtcdBinary(Path executable) implements EtcdProgram {
 
     @Override
     public Set<Capability> capabilities() {
-        return support().restrict(Takeover.minor(version()) >= Takeover.CAN_GO_DOWN
-                ? new EtcdKind().capabilitiesOnceInstalled() : Capability.ofStores());
+        return support()
+                .restrict(
+                        Takeover.minor(version()) >= Takeover.CAN_GO_DOWN
+                                ? new EtcdKind().capabilitiesOnceInstalled()
+                                : Capability.ofStores());
     }
 
     /** Beside it, and so of its version. Before 3.5 there was no etcdutl, and since 3.6 etcdctl restores nothing. */
     @Override
     public List<String> restoreTool() {
-        return Stream.of("etcdutl", "etcdctl").map(executable::resolveSibling).filter(Files::isExecutable).findFirst()
-                .map(tool -> List.of("env", "ETCDCTL_API=3", tool.toString(), "snapshot", "restore")).orElse(List.of());
+        return Stream.of("etcdutl", "etcdctl")
+                .map(executable::resolveSibling)
+                .filter(Files::isExecutable)
+                .findFirst()
+                .map(tool -> List.of("env", "ETCDCTL_API=3", tool.toString(), "snapshot", "restore"))
+                .orElse(List.of());
     }
 
     @Override
     public Optional<String> missing(Capability capability) {
-        return capability == Capability.FAILPOINTS && !FAILPOINTS.computeIfAbsent(executable, path -> mayHaveFailpoints())
+        return capability == Capability.FAILPOINTS
+                        && !FAILPOINTS.computeIfAbsent(executable, path -> mayHaveFailpoints())
                 ? Optional.of("needs an etcd that was built with gofail, and " + executable + " was not")
                 : EtcdProgram.super.missing(capability);
     }
@@ -98,14 +108,23 @@ public record EtcdBinary(Path executable) implements EtcdProgram {
     public Map<String, String> environment(NodePlace node) {
         InetAddress address = node.client().getAddress(); // on a real host anybody could set failpoints
         return address.isLoopbackAddress() || Namespaces.includes(address)
-                ? Map.of("GOFAIL_HTTP", EtcdProgram.failpoints(URI.create(EtcdProgram.url(node.client()))).getAuthority()) : Map.of();
+                ? Map.of(
+                        "GOFAIL_HTTP",
+                        EtcdProgram.failpoints(URI.create(EtcdProgram.url(node.client())))
+                                .getAuthority())
+                : Map.of();
     }
 
     /** From {@code etcd --version}; empty when it does not say within 5 s. */
     @Override
     public String version() {
-        return VERSIONS.get(executable, () -> Exec.answer(command(), "--version").lines()
-                .filter(line -> line.startsWith("etcd Version:")).findFirst().map(line -> line.substring(13).strip()))
+        return VERSIONS.get(
+                        executable,
+                        () -> Exec.answer(command(), "--version")
+                                .lines()
+                                .filter(line -> line.startsWith("etcd Version:"))
+                                .findFirst()
+                                .map(line -> line.substring(13).strip()))
                 .orElse("");
     }
 
@@ -130,7 +149,12 @@ public record EtcdBinary(Path executable) implements EtcdProgram {
 
     /** Returns whether it has a flag of exactly this name. */
     private boolean has(String flag) {
-        return FLAGS.computeIfAbsent(executable, path -> FLAG.matcher(Exec.answer(command(), "--help")).results()
-                .map(found -> found.group(1)).collect(Collectors.toSet())).contains(flag);
+        return FLAGS.computeIfAbsent(
+                        executable,
+                        path -> FLAG.matcher(Exec.answer(command(), "--help"))
+                                .results()
+                                .map(found -> found.group(1))
+                                .collect(Collectors.toSet()))
+                .contains(flag);
     }
 }

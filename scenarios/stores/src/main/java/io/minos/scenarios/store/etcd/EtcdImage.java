@@ -14,14 +14,16 @@ record EtcdImage(String version) implements EtcdProgram {
 
     /** Returns nothing if a script or a configuration file decides how the member starts. */
     static Optional<ObjectNode> joining(ObjectNode service, String data) {
-        String start = service.deepCopy().retain("command", "entrypoint", "environment").toString();
+        String start = service.deepCopy()
+                .retain("command", "entrypoint", "environment")
+                .toString();
         if (!start.matches("(?i).*data.dir\\W+" + Pattern.quote(data) + ".*")
                 || !start.matches("(?i).*initial.cluster[^-_].*")) {
             return Optional.empty();
         }
         try {
-            var joining = (ObjectNode) new ObjectMapper().readTree(
-                    STATE.matcher(service.toString()).replaceAll("$1existing"));
+            var joining = (ObjectNode) new ObjectMapper()
+                    .readTree(STATE.matcher(service.toString()).replaceAll("$1existing"));
             if (!start.contains("-initial-cluster-state")) { // etcd refuses a variable beside its flag.
                 joining.withObjectProperty("environment").put("ETCD_INITIAL_CLUSTER_STATE", "existing");
             }

@@ -26,7 +26,10 @@ public final class EtcdKind implements StoreKind, ImageClients {
 
     @Override
     public StoreProgram program(String path) throws IOException {
-        return new EtcdBinary(Executables.find("etcd", path, "there is no etcd on the PATH; install it (Debian, Ubuntu: etcd-server) or give --target etcd:PATH"));
+        return new EtcdBinary(Executables.find(
+                "etcd",
+                path,
+                "there is no etcd on the PATH; install it (Debian, Ubuntu: etcd-server) or give --target etcd:PATH"));
     }
 
     @Override

@@ -67,32 +67,45 @@ public class EtcdNodes implements StoreNodes {
     private final Membership membership;
     /** Learned from each node's own answers; a node may have been several members, one after the other. */
     private final Map<Long, String> nodeOfMemberId = new ConcurrentHashMap<>();
+
     private final Map<String, Long> memberIds = new ConcurrentHashMap<>();
     /** Why a node did not serve when it was last examined. */
     private final Map<String, String> reasons = new ConcurrentHashMap<>();
     /** Both change only while the cluster starts. */
     private volatile ClientMix mix = new ClientMix(0);
+
     private volatile boolean mixWasChosen;
     private volatile boolean hasRangeStream;
     private final AtomicLong ranges = new AtomicLong();
 
     protected EtcdNodes(List<NodePlace> places, Predicate<String> runs, Journal journal) {
-        certificates = places.stream().flatMap(place -> place.tls().stream()).findFirst().map(NodeTls::clients);
+        certificates = places.stream()
+                .flatMap(place -> place.tls().stream())
+                .findFirst()
+                .map(NodeTls::clients);
         EtcdConnector plain = EtcdConnector.start("cluster");
         connector = tls().map(plain::withTls).orElse(plain);
-        places.forEach(place -> members.put(place.name(), Member.of(place.name(), url(place.client()), asRoot(place.name()), mix.own())));
+        places.forEach(place -> members.put(
+                place.name(), Member.of(place.name(), url(place.client()), asRoot(place.name()), mix.own())));
         this.runs = runs;
         this.journal = journal;
         operator = new Operator(this, journal);
-        membership = new MemberChanges(this, journal, places.stream().collect(Collectors.toMap(NodePlace::name, place -> url(place.peers().get(place.name())))));
+        membership = new MemberChanges(
+                this,
+                journal,
+                places.stream()
+                        .collect(Collectors.toMap(
+                                NodePlace::name, place -> url(place.peers().get(place.name())))));
     }
 
     @Override
     public Store connect(String node, Map<String, InetSocketAddress> entrances, Duration timeout) {
         String url = url(entrances.get(node));
         Endpoint client = mix.connect(asRoot(node), url, timeout);
-        Endpoint ofUsers = certificates.<Endpoint>map(authority -> new CertificateUsers(client,
-                user -> new ClientMix(0).connect(connector.withTls(authority.named(user)), url, timeout)))
+        Endpoint ofUsers = certificates
+                .<Endpoint>map(authority -> new CertificateUsers(
+                        client,
+                        user -> new ClientMix(0).connect(connector.withTls(authority.named(user)), url, timeout)))
                 .orElse(client);
         return new EtcdStore(requests.counting(ofUsers))
                 .exercisingStreams(() -> hasRangeStream && ranges.incrementAndGet() % 2 == 0);
@@ -105,8 +118,10 @@ public class EtcdNodes implements StoreNodes {
         if (read.asked() instanceof Action.Read one) {
             return Optional.of(get + NextCommands.quoted(one.key()) + (one.serializable() ? " --consistency s" : ""));
         }
-        return read.asked() instanceof Action.Range range ? Optional.of(get + "--prefix "
-                + NextCommands.quoted(range.prefix()) + (range.serializable() ? " --consistency s" : "")) : Optional.empty();
+        return read.asked() instanceof Action.Range range
+                ? Optional.of(get + "--prefix " + NextCommands.quoted(range.prefix())
+                        + (range.serializable() ? " --consistency s" : ""))
+                : Optional.empty();
     }
 
     /** etcd knows users by their certificates only over TLS, and not through its gateway. */
@@ -128,8 +143,9 @@ public class EtcdNodes implements StoreNodes {
     @Override
     public void enableAuthentication() throws IOException {
         AuthSetup.enable(this, journal);
-        members.values().forEach(member -> login(member.name()).keep(member.putting(), () -> runs.test(member.name()),
-                () -> othersThan(member.name())));
+        members.values()
+                .forEach(member -> login(member.name())
+                        .keep(member.putting(), () -> runs.test(member.name()), () -> othersThan(member.name())));
     }
 
     private Stream<EtcdClient> othersThan(String node) {
@@ -192,13 +208,18 @@ public class EtcdNodes implements StoreNodes {
     /** Whether a linearizable read works, which needs a leader and a majority. */
     @Override
     public boolean serves(String node) {
-        var read = RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("ready")).build();
+        var read = RangeRequest.newBuilder()
+                .setKey(ByteString.copyFromUtf8("ready"))
+                .build();
         Member member = member(node);
         Outcome<?> outcome = member.status().await(Rpc.RANGE, read);
         if (outcome instanceof Outcome.Ok && mix.needsGateway() && mix.own() == Protocol.GRPC) {
-            outcome = asRoot(node).client(Protocol.GATEWAY, member.url(), GATEWAY_TIMEOUT).await(Rpc.RANGE, read);
+            outcome = asRoot(node)
+                    .client(Protocol.GATEWAY, member.url(), GATEWAY_TIMEOUT)
+                    .await(Rpc.RANGE, read);
         }
-        boolean serves = outcome instanceof Outcome.Ok && learn(node, member.status().status()).isPresent();
+        boolean serves = outcome instanceof Outcome.Ok
+                && learn(node, member.status().status()).isPresent();
         if (serves) {
             reasons.remove(node);
         }
@@ -234,7 +255,8 @@ public class EtcdNodes implements StoreNodes {
             Outcome<StatusResponse> status = client.status();
             if (RootLogin.isNeeded(status)) {
                 // Without a majority nobody can log in, and the refusal is all that the node can answer.
-                return !login(node).renew(client, othersThan(node)) || learn(node, client.status()).isPresent();
+                return !login(node).renew(client, othersThan(node))
+                        || learn(node, client.status()).isPresent();
             }
             return learn(node, status).isPresent();
         } finally {
@@ -255,7 +277,9 @@ public class EtcdNodes implements StoreNodes {
     @Override
     public Optional<Leader> leader() {
         Map<String, CompletableFuture<Outcome<StatusResponse>>> asked = new LinkedHashMap<>();
-        running().forEach(member -> asked.put(member.name(), member.status().call(Rpc.STATUS, StatusRequest.getDefaultInstance())));
+        running()
+                .forEach(member ->
+                        asked.put(member.name(), member.status().call(Rpc.STATUS, StatusRequest.getDefaultInstance())));
         var poll = new LeaderPoll(members.size(), asked.size(), nodeOfMemberId::containsKey);
         asked.forEach((node, answer) -> answer.thenAccept(outcome -> poll.answered(learn(node, outcome))));
         return poll.result().map(status -> new Leader(nodeOf(status.getLeader()), status.getRaftTerm()));
@@ -298,7 +322,10 @@ public class EtcdNodes implements StoreNodes {
 
     @Override
     public Optional<String> put(String node, String key, byte[] value) {
-        var request = PutRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)).setValue(ByteString.copyFrom(value)).build();
+        var request = PutRequest.newBuilder()
+                .setKey(ByteString.copyFromUtf8(key))
+                .setValue(ByteString.copyFrom(value))
+                .build();
         return member(node).putting().await(Rpc.PUT, request).problem().map(Object::toString);
     }
 
@@ -309,13 +336,20 @@ public class EtcdNodes implements StoreNodes {
 
     @Override
     public String version(String node) {
-        return member(node).status().status().success().map(StatusResponse::getVersion).orElse("");
+        return member(node)
+                .status()
+                .status()
+                .success()
+                .map(StatusResponse::getVersion)
+                .orElse("");
     }
 
     /** Only between versions of etcd is there anything to heed. */
     @Override
     public Optional<String> takeover(String node, StoreProgram next) throws IOException {
-        Member asked = runs.test(node) ? member(node) : running().findFirst().orElseThrow(() -> new IOException("no node runs"));
+        Member asked = runs.test(node)
+                ? member(node)
+                : running().findFirst().orElseThrow(() -> new IOException("no node runs"));
         boolean isEtcd = next instanceof EtcdBinary || next instanceof EtcdImage;
         return isEtcd ? new Takeover(asked.putting()).by(next.version()) : Optional.empty();
     }

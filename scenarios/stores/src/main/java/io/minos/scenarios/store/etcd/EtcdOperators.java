@@ -33,11 +33,13 @@ record EtcdOperators(EtcdNodes nodes, Operator operator) implements Operators, C
     private static final ByteString ALL_KEYS = ByteString.copyFrom(new byte[1]);
     /** The load may take up less than this while a database is defragmented. */
     private static final long FREE_BYTES_MIN = 4 << 20;
+
     private static final int VALUE_BYTES_SHOWN = 40;
 
     @Override
     public String handOver(String leader, String next) throws IOException {
-        var request = MoveLeaderRequest.newBuilder().setTargetID(nodes.memberId(next)).build();
+        var request =
+                MoveLeaderRequest.newBuilder().setTargetID(nodes.memberId(next)).build();
         ok("move-leader", nodes.member(leader).operator().await(Rpc.MOVE_LEADER, request));
         return "move-leader was answered";
     }
@@ -88,14 +90,16 @@ record EtcdOperators(EtcdNodes nodes, Operator operator) implements Operators, C
         long after = status(node).getDbSize();
         long free = before.getDbSizeInUse() == 0 ? 0 : before.getDbSize() - before.getDbSizeInUse();
         if (free > Math.max(FREE_BYTES_MIN, before.getDbSize() / 2) && after >= before.getDbSize()) {
-            throw new IOException(node + " answered that it is defragmented, and freed none of its " + free + " free bytes");
+            throw new IOException(
+                    node + " answered that it is defragmented, and freed none of its " + free + " free bytes");
         }
         return String.format(Locale.ROOT, "%d bytes → %d bytes, in %d ms", before.getDbSize(), after, millis);
     }
 
     @Override
     public String snapshot(String node) throws IOException {
-        return Snapshot.bytes(nodes.grpc(node, Snapshot.TIMEOUT), OutputStream.nullOutputStream()) + " bytes, as their hash says";
+        return Snapshot.bytes(nodes.grpc(node, Snapshot.TIMEOUT), OutputStream.nullOutputStream())
+                + " bytes, as their hash says";
     }
 
     @Override
@@ -109,19 +113,28 @@ record EtcdOperators(EtcdNodes nodes, Operator operator) implements Operators, C
     @Override
     public Contents contents(String node, long revision) throws IOException {
         EtcdClient member = nodes.member(node).operator();
-        RangeRequest.Builder everything = RangeRequest.newBuilder().setKey(ALL_KEYS).setRangeEnd(ALL_KEYS);
+        RangeRequest.Builder everything =
+                RangeRequest.newBuilder().setKey(ALL_KEYS).setRangeEnd(ALL_KEYS);
         RangeResponse answer = ok("range", member.await(Rpc.RANGE, everything.build()));
         long latest = answer.getHeader().getRevision();
         if (revision < latest) {
-            answer = ok("range at revision " + revision, member.await(Rpc.RANGE, everything.setRevision(revision).build()));
+            answer = ok(
+                    "range at revision " + revision,
+                    member.await(Rpc.RANGE, everything.setRevision(revision).build()));
         }
-        return new Contents(Math.min(revision, latest), answer.getKvsList().stream().collect(Collectors.toMap(kv -> kv.getKey().toStringUtf8(), EtcdOperators::words)));
+        return new Contents(
+                Math.min(revision, latest),
+                answer.getKvsList().stream()
+                        .collect(Collectors.toMap(kv -> kv.getKey().toStringUtf8(), EtcdOperators::words)));
     }
 
     private static String words(KeyValue kv) {
         ByteString value = kv.getValue();
-        String shown = value.size() <= VALUE_BYTES_SHOWN ? value.toStringUtf8() : value.size() + " bytes with the hash " + Integer.toHexString(value.hashCode());
-        return shown + " (create " + kv.getCreateRevision() + ", mod " + kv.getModRevision() + ", version " + kv.getVersion() + ", lease " + kv.getLease() + ")";
+        String shown = value.size() <= VALUE_BYTES_SHOWN
+                ? value.toStringUtf8()
+                : value.size() + " bytes with the hash " + Integer.toHexString(value.hashCode());
+        return shown + " (create " + kv.getCreateRevision() + ", mod " + kv.getModRevision() + ", version "
+                + kv.getVersion() + ", lease " + kv.getLease() + ")";
     }
 
     @Override

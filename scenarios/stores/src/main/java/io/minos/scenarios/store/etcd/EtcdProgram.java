@@ -51,7 +51,10 @@ public interface EtcdProgram extends StoreProgram {
         words.add("--advertise-client-urls=" + client);
         words.add("--listen-peer-urls=" + url(node.peer(), tls));
         words.add("--initial-advertise-peer-urls=" + url(node.peers().get(node.name()), tls));
-        words.add("--initial-cluster=" + node.peers().entrySet().stream().map(peer -> peer.getKey() + "=" + url(peer.getValue(), tls)).collect(Collectors.joining(",")));
+        words.add("--initial-cluster="
+                + node.peers().entrySet().stream()
+                        .map(peer -> peer.getKey() + "=" + url(peer.getValue(), tls))
+                        .collect(Collectors.joining(",")));
         words.add("--initial-cluster-token=minos");
         words.add(NEW);
         Map<String, String> all = new TreeMap<>(flags);
@@ -77,7 +80,8 @@ public interface EtcdProgram extends StoreProgram {
     @Override
     default Map<String, String> environment(NodePlace node, Map<String, String> flags) {
         Map<String, String> variables = new TreeMap<>(environment(node));
-        Optional.ofNullable(flags.get(EtcdSettings.VERIFY)).ifPresent(value -> variables.put(EtcdSettings.VERIFY, value));
+        Optional.ofNullable(flags.get(EtcdSettings.VERIFY))
+                .ifPresent(value -> variables.put(EtcdSettings.VERIFY, value));
         return variables;
     }
 
@@ -98,13 +102,17 @@ public interface EtcdProgram extends StoreProgram {
 
     @Override
     default List<String> commandToJoin(NodePlace node, Map<String, String> flags) {
-        return command(node, flags).stream().map(word -> word.equals(NEW) ? "--initial-cluster-state=existing" : word).toList();
+        return command(node, flags).stream()
+                .map(word -> word.equals(NEW) ? "--initial-cluster-state=existing" : word)
+                .toList();
     }
 
     /** The flags that say who a member is are those of its start. */
     @Override
     default List<String> restoreArguments(Path backup, NodePlace node) {
-        Stream<String> identity = command(node, Map.of()).stream().filter(word -> word.matches("--(name|data-dir|initial-advertise-peer-urls|initial-cluster|initial-cluster-token)=.*"));
+        Stream<String> identity = command(node, Map.of()).stream()
+                .filter(word -> word.matches(
+                        "--(name|data-dir|initial-advertise-peer-urls|initial-cluster|initial-cluster-token)=.*"));
         return Stream.concat(Stream.of(backup.toString()), identity).toList();
     }
 
@@ -142,8 +150,12 @@ public interface EtcdProgram extends StoreProgram {
         Map<String, String> all = new TreeMap<>(flagsWhenJudged());
         all.putAll(flags);
         Map<String, String> imposed = new TreeMap<>();
-        command(node, all).stream().skip(command().size()).filter(word -> word.startsWith("--")).map(word -> word.substring(2).split("=", 2))
-                .filter(flag -> !flag[0].matches("name|data-dir|.*-urls|initial-cluster.*")).forEach(flag -> imposed.put(flag[0], flag.length > 1 ? flag[1] : "true"));
+        command(node, all).stream()
+                .skip(command().size())
+                .filter(word -> word.startsWith("--"))
+                .map(word -> word.substring(2).split("=", 2))
+                .filter(flag -> !flag[0].matches("name|data-dir|.*-urls|initial-cluster.*"))
+                .forEach(flag -> imposed.put(flag[0], flag.length > 1 ? flag[1] : "true"));
         imposed.keySet().removeAll(named(flags).keySet());
         return imposed;
     }
@@ -155,7 +167,9 @@ public interface EtcdProgram extends StoreProgram {
 
     @Override
     default boolean tells(Moment moment) {
-        return moment instanceof Moment.FollowerLags || moment instanceof Moment.SnapshotOnItsWay || StoreProgram.super.tells(moment);
+        return moment instanceof Moment.FollowerLags
+                || moment instanceof Moment.SnapshotOnItsWay
+                || StoreProgram.super.tells(moment);
     }
 
     @Override
@@ -171,8 +185,10 @@ public interface EtcdProgram extends StoreProgram {
 
     /** Where a node's failpoints are: the port for clients, at an address of this machine where nobody else listens; in a namespace, a port of its own. */
     static URI failpoints(URI client) {
-        return URI.create(client.getHost().startsWith("127.") ? "http://127.0.0.2:" + client.getPort()
-                : "http://" + client.getHost() + ":22381");
+        return URI.create(
+                client.getHost().startsWith("127.")
+                        ? "http://127.0.0.2:" + client.getPort()
+                        : "http://" + client.getHost() + ":22381");
     }
 
     /** Of an address where clients or peers are served in cleartext. */

@@ -13,9 +13,13 @@ public final class EtcdSettings {
     static final String VERIFY = "ETCD_VERIFY";
 
     /** Those of Raft, which the reference node has too. */
-    public static final List<SettingRange> OF_RAFT = ProgramProfile
-            .of(Optional.ofNullable(EtcdSettings.class.getResource("/io/minos/scenarios/store/reference/profile.yaml")))
-            .settings().draw().stream().map(SettingRange::new).toList();
+    public static final List<SettingRange> OF_RAFT = ProgramProfile.of(Optional.ofNullable(
+                    EtcdSettings.class.getResource("/io/minos/scenarios/store/reference/profile.yaml")))
+            .settings()
+            .draw()
+            .stream()
+            .map(SettingRange::new)
+            .toList();
 
     private EtcdSettings() {}
 
@@ -27,9 +31,15 @@ public final class EtcdSettings {
 
     /** Returns the ranges whose flags this version has, and its assertions. */
     static List<SettingRange> known(List<SettingRange> ranges, EtcdProgram program) {
-        return ranges.stream().map(range -> program.knows(EtcdProgram.CATCH_UP) ? range
-                        : new SettingRange(range.choices().stream().map(EtcdSettings::withoutCatchUp).toList()))
-                .filter(range -> range.choices().stream().flatMap(choice -> choice.keySet().stream())
-                        .allMatch(flag -> flag.equals(VERIFY) || program.knows(flag))).toList();
+        return ranges.stream()
+                .map(range -> program.knows(EtcdProgram.CATCH_UP)
+                        ? range
+                        : new SettingRange(range.choices().stream()
+                                .map(EtcdSettings::withoutCatchUp)
+                                .toList()))
+                .filter(range -> range.choices().stream()
+                        .flatMap(choice -> choice.keySet().stream())
+                        .allMatch(flag -> flag.equals(VERIFY) || program.knows(flag)))
+                .toList();
     }
 }

@@ -20,7 +20,9 @@ final class FlagVariables {
 
     /** All that may be flags, where the program does not say which flags it has. */
     static Set<String> among(Set<String> names, EtcdProgram program) {
-        Set<String> candidates = names.stream().filter(name -> name.startsWith(PREFIX) && !NO_FLAGS.contains(name)).collect(Collectors.toSet());
+        Set<String> candidates = names.stream()
+                .filter(name -> name.startsWith(PREFIX) && !NO_FLAGS.contains(name))
+                .collect(Collectors.toSet());
         if (!candidates.isEmpty() && program.knows("name")) {
             candidates.removeIf(name -> !name.equals(CONFIG_FILE) && !program.knows(flag(name)));
         }

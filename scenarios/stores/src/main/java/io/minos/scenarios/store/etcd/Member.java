@@ -18,7 +18,11 @@ record Member(String name, String url, EtcdClient status, EtcdClient putting, Et
     private static final Duration OPERATOR_TIMEOUT = Duration.ofSeconds(10);
 
     static Member of(String name, String url, EtcdConnector connector, Protocol protocol) {
-        return new Member(name, url, connector.client(protocol, url, STATUS_TIMEOUT),
-                connector.client(protocol, url, PUT_TIMEOUT), connector.client(protocol, url, OPERATOR_TIMEOUT));
+        return new Member(
+                name,
+                url,
+                connector.client(protocol, url, STATUS_TIMEOUT),
+                connector.client(protocol, url, PUT_TIMEOUT),
+                connector.client(protocol, url, OPERATOR_TIMEOUT));
     }
 }

@@ -39,30 +39,43 @@ final class MemberChanges implements Membership {
 
     @Override
     public Set<String> list() throws IOException {
-        return reach("", members -> true, Operation.request(new Action.Administration.MemberList())).stream().map(Action.Member::toString).collect(Collectors.toCollection(TreeSet::new));
+        return reach("", members -> true, Operation.request(new Action.Administration.MemberList())).stream()
+                .map(Action.Member::toString)
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     @Override
     public void remove(String node) throws IOException {
         String id = id(node);
         // In a container, the user's file decides which URL the successor advertises.
-        nodes.running().flatMap(member -> member.status().memberList().success().stream()).limit(1)
+        nodes.running()
+                .flatMap(member -> member.status().memberList().success().stream())
+                .limit(1)
                 .flatMap(list -> list.getMembersList().stream())
                 .filter(member -> Long.toHexString(member.getID()).equals(id) && member.getPeerURLsCount() == 1)
                 .forEach(member -> peerUrls.put(node, member.getPeerURLs(0)));
-        reach(node, members -> members.stream().noneMatch(member -> member.id().equals(id)), Operation.request(new Action.Administration.MemberRemove(id)));
+        reach(
+                node,
+                members -> members.stream().noneMatch(member -> member.id().equals(id)),
+                Operation.request(new Action.Administration.MemberRemove(id)));
     }
 
     /** The new member is the one that no node has been yet. */
     @Override
     public void add(String node, boolean learner) throws IOException {
-        reach(node, members -> members.stream().anyMatch(member -> !nodes.isKnown(member.id())), new Operation.Administration.MemberAdd(peerUrls.get(node), learner));
+        reach(
+                node,
+                members -> members.stream().anyMatch(member -> !nodes.isKnown(member.id())),
+                new Operation.Administration.MemberAdd(peerUrls.get(node), learner));
     }
 
     @Override
     public void promote(String node) throws IOException {
         String id = id(node);
-        reach(node, members -> members.contains(new Action.Member(id, false)), Operation.request(new Action.Administration.MemberPromote(id)));
+        reach(
+                node,
+                members -> members.contains(new Action.Member(id, false)),
+                Operation.request(new Action.Administration.MemberPromote(id)));
     }
 
     private String id(String node) throws IOException {
@@ -74,23 +87,31 @@ final class MemberChanges implements Membership {
     }
 
     /** @param change asked for until the members are so; not of this node itself */
-    private List<Action.Member> reach(String node, Predicate<List<Action.Member>> goal, Operation change) throws IOException {
+    private List<Action.Member> reach(String node, Predicate<List<Action.Member>> goal, Operation change)
+            throws IOException {
         long startNanos = System.nanoTime();
         String problem = "no other member serves";
-        for (boolean retry = false; System.nanoTime() - startNanos < timeout.current().toNanos(); retry = true) {
+        for (boolean retry = false;
+                System.nanoTime() - startNanos < timeout.current().toNanos();
+                retry = true) {
             Optional<Member> asked = recipient(node, retry);
             if (asked.isPresent()) {
                 timeout.memberServed();
                 Outcome<Answer> list = ask(asked.get(), Operation.request(new Action.Administration.MemberList()));
-                Optional<List<Action.Member>> members = list.success().map(answer -> ((Action.Administration.MemberList) answer.told()).members());
+                Optional<List<Action.Member>> members =
+                        list.success().map(answer -> ((Action.Administration.MemberList) answer.told()).members());
                 if (members.filter(goal).isPresent()) {
                     return members.get();
                 }
-                problem = (members.isPresent() ? ask(asked.get(), change) : list).problem().map(Object::toString).orElse(problem);
+                problem = (members.isPresent() ? ask(asked.get(), change) : list)
+                        .problem()
+                        .map(Object::toString)
+                        .orElse(problem);
             }
             Waits.sleep(REST_MILLIS);
         }
-        throw new IOException(change.asked().says() + " did not complete within " + timeout.expired().toSeconds() + " s: " + problem);
+        throw new IOException(change.asked().says() + " did not complete within "
+                + timeout.expired().toSeconds() + " s: " + problem);
     }
 
     /**
@@ -98,13 +119,19 @@ final class MemberChanges implements Membership {
      * to forward the change: with authentication on, it cannot forward a promotion (etcd issue 20757).
      */
     private Optional<Member> recipient(String node, boolean retry) {
-        Optional<Member> leader = retry ? nodes.leader().flatMap(elected ->
-                nodes.running().filter(member -> member.name().equals(elected.node())).findFirst()) : Optional.empty();
+        Optional<Member> leader = retry
+                ? nodes.leader()
+                        .flatMap(elected -> nodes.running()
+                                .filter(member -> member.name().equals(elected.node()))
+                                .findFirst())
+                : Optional.empty();
         return Stream.concat(leader.stream(), nodes.running())
-                .filter(member -> !member.name().equals(node) && nodes.serves(member.name())).findFirst();
+                .filter(member -> !member.name().equals(node) && nodes.serves(member.name()))
+                .findFirst();
     }
 
     private Outcome<Answer> ask(Member member, Operation operation) {
-        return journal.perform(member.name(), nodes.counted(member.operator()), operation).join();
+        return journal.perform(member.name(), nodes.counted(member.operator()), operation)
+                .join();
     }
 }

@@ -14,11 +14,24 @@ public final class RenamedFlags {
     private static final String ONCE = "experimental-";
     private static final String GATES = "feature-gates";
 
-    private static final Set<String> NAMES = Set.of("bootstrap-defrag-threshold-megabytes", "compact-hash-check-time", "compaction-batch-limit",
-            "compaction-sleep-interval", "corrupt-check-time", "distributed-tracing-address", "distributed-tracing-instance-id",
-            "distributed-tracing-sampling-rate", "distributed-tracing-service-name", "downgrade-check-time", "enable-distributed-tracing",
-            "memory-mlock", "peer-skip-client-san-verification", "snapshot-catchup-entries", "warning-apply-duration",
-            "warning-unary-request-duration", "watch-progress-notify-interval");
+    private static final Set<String> NAMES = Set.of(
+            "bootstrap-defrag-threshold-megabytes",
+            "compact-hash-check-time",
+            "compaction-batch-limit",
+            "compaction-sleep-interval",
+            "corrupt-check-time",
+            "distributed-tracing-address",
+            "distributed-tracing-instance-id",
+            "distributed-tracing-sampling-rate",
+            "distributed-tracing-service-name",
+            "downgrade-check-time",
+            "enable-distributed-tracing",
+            "memory-mlock",
+            "peer-skip-client-san-verification",
+            "snapshot-catchup-entries",
+            "warning-apply-duration",
+            "warning-unary-request-duration",
+            "watch-progress-notify-interval");
 
     private static final Map<String, String> SWITCH_BY_GATE = new TreeMap<>(Map.of(
             "CompactHashCheck", "experimental-compact-hash-check-enabled",

@@ -25,12 +25,17 @@ import java.util.stream.Stream;
  */
 final class RootLogin implements AutoCloseable {
     private static final long CHECK_EVERY_MILLIS = 100;
-    private static final Set<String> NEEDS_LOGIN = Set.of("invalid-token", "user-name-empty", "auth-revision-old", "permission-denied");
+    private static final Set<String> NEEDS_LOGIN =
+            Set.of("invalid-token", "user-name-empty", "auth-revision-old", "permission-denied");
     private static final String NOT_ENABLED = "authentication is not enabled";
-    private static final AuthenticateRequest LOGIN =
-            AuthenticateRequest.newBuilder().setName(AuthCall.ROOT).setPassword(AuthCalls.ROOT_PASSWORD).build();
-    private static final RangeRequest CHECK =
-            RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("ready")).setSerializable(true).build();
+    private static final AuthenticateRequest LOGIN = AuthenticateRequest.newBuilder()
+            .setName(AuthCall.ROOT)
+            .setPassword(AuthCalls.ROOT_PASSWORD)
+            .build();
+    private static final RangeRequest CHECK = RangeRequest.newBuilder()
+            .setKey(ByteString.copyFromUtf8("ready"))
+            .setSerializable(true)
+            .build();
 
     private final ScheduledExecutorService renewals =
             Executors.newSingleThreadScheduledExecutor(Daemons.named("root-login"));
@@ -43,15 +48,20 @@ final class RootLogin implements AutoCloseable {
 
     /** Returns whether the member answered with this error only because it does not know Minos as root. */
     static boolean isNeeded(Outcome<?> outcome) {
-        return outcome.problem().filter(error -> NEEDS_LOGIN.contains(error.name())).isPresent();
+        return outcome.problem()
+                .filter(error -> NEEDS_LOGIN.contains(error.name()))
+                .isPresent();
     }
 
     /** Logs in once. */
     Outcome<AuthenticateResponse> attempt(Endpoint member) {
-        Outcome<AuthenticateResponse> outcome = member.withToken(() -> "").call(Rpc.AUTHENTICATE, LOGIN).join();
+        Outcome<AuthenticateResponse> outcome =
+                member.withToken(() -> "").call(Rpc.AUTHENTICATE, LOGIN).join();
         outcome.success().ifPresent(response -> token = response.getToken());
         // Without authentication, etcd rejects every token. To keep one would make a cluster that serves look dead.
-        if (outcome.problem().filter(error -> error.detail().contains(NOT_ENABLED)).isPresent()) {
+        if (outcome.problem()
+                .filter(error -> error.detail().contains(NOT_ENABLED))
+                .isPresent()) {
             token = "";
         }
         return outcome;
@@ -64,17 +74,25 @@ final class RootLogin implements AutoCloseable {
      */
     boolean renew(Endpoint member, Stream<? extends Endpoint> others) {
         Outcome<AuthenticateResponse> own = attempt(member);
-        return own.success().isPresent() || own.problem().filter(error -> error.name().equals("learner")).isPresent()
-                && others.anyMatch(other -> attempt(other).success().isPresent());
+        return own.success().isPresent()
+                || own.problem().filter(error -> error.name().equals("learner")).isPresent()
+                        && others.anyMatch(other -> attempt(other).success().isPresent());
     }
 
     /** From now on logs in whenever the member refuses the token. */
     void keep(Endpoint member, BooleanSupplier runs, Supplier<Stream<? extends Endpoint>> others) {
-        renewals.scheduleWithFixedDelay(() -> {
-            if (runs.getAsBoolean() && isNeeded(member.withToken(this::token).call(Rpc.RANGE, CHECK).join())) {
-                renew(member, others.get());
-            }
-        }, CHECK_EVERY_MILLIS, CHECK_EVERY_MILLIS, TimeUnit.MILLISECONDS);
+        renewals.scheduleWithFixedDelay(
+                () -> {
+                    if (runs.getAsBoolean()
+                            && isNeeded(member.withToken(this::token)
+                                    .call(Rpc.RANGE, CHECK)
+                                    .join())) {
+                        renew(member, others.get());
+                    }
+                },
+                CHECK_EVERY_MILLIS,
+                CHECK_EVERY_MILLIS,
+                TimeUnit.MILLISECONDS);
     }
 
     @Override

@@ -32,8 +32,12 @@ final class Snapshot {
      */
     static long bytes(EtcdClient member, OutputStream copy) throws IOException {
         BlockingQueue<Object> received = new LinkedBlockingQueue<>();
-        Streams.Sender<SnapshotRequest> stream = member.streams().orElseThrow().open(Rpc.SNAPSHOT, Streams.Options.DEFAULT,
-                Streams.Listener.of(piece -> received.add(piece.getBlob()), received::add));
+        Streams.Sender<SnapshotRequest> stream = member.streams()
+                .orElseThrow()
+                .open(
+                        Rpc.SNAPSHOT,
+                        Streams.Options.DEFAULT,
+                        Streams.Listener.of(piece -> received.add(piece.getBlob()), received::add));
         try {
             stream.send(SnapshotRequest.getDefaultInstance());
             stream.halfClose();
@@ -64,8 +68,10 @@ final class Snapshot {
             next = received.poll(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
         }
         if (!(next instanceof WatchEnd.Finished)) {
-            throw new IOException("the snapshot failed: " + (next instanceof WatchEnd.Broken broken ? broken.error()
-                    : "it took more than " + TIMEOUT.toSeconds() + " s"));
+            throw new IOException("the snapshot failed: "
+                    + (next instanceof WatchEnd.Broken broken
+                            ? broken.error()
+                            : "it took more than " + TIMEOUT.toSeconds() + " s"));
         }
         if (!MessageDigest.isEqual(digest.digest(), last.toByteArray())) {
             throw new IOException("the snapshot of " + bytes + " bytes is not what its hash says");

@@ -37,11 +37,13 @@ final class Takeover {
     Optional<String> by(String version) throws IOException {
         int next = minor(version);
         Optional<JsonNode> versions = versions();
-        int cluster = versions.map(said -> minor(said.path("etcdcluster").asText())).orElse(0);
+        int cluster =
+                versions.map(said -> minor(said.path("etcdcluster").asText())).orElse(0);
         if (next == 0 || cluster == 0) {
             return next == 0 ? Optional.empty() : Optional.of("the cluster does not report its cluster version");
         } else if (next > cluster + 1) {
-            return Optional.of("the cluster works as etcd 3." + cluster + ", and 3." + next + " takes over from 3." + (next - 1));
+            return Optional.of(
+                    "the cluster works as etcd 3." + cluster + ", and 3." + next + " takes over from 3." + (next - 1));
         } else if (next < cluster) {
             return down(next, cluster);
         }
@@ -53,9 +55,12 @@ final class Takeover {
         if (cluster < CAN_GO_DOWN || next < cluster - 1) {
             throw new IOException("etcd 3." + next + " does not start on data of etcd 3." + cluster);
         }
-        DowngradeRequest enable = DowngradeRequest.newBuilder().setAction(DowngradeRequest.DowngradeAction.ENABLE)
-                .setVersion("3." + next).build();
-        return Optional.of(member.await(Rpc.DOWNGRADE, enable).problem()
+        DowngradeRequest enable = DowngradeRequest.newBuilder()
+                .setAction(DowngradeRequest.DowngradeAction.ENABLE)
+                .setVersion("3." + next)
+                .build();
+        return Optional.of(member.await(Rpc.DOWNGRADE, enable)
+                .problem()
                 .map(error -> "the cluster does not go down to 3." + next + " yet: " + error.detail())
                 .orElse("the cluster is on its way down to 3." + next));
     }

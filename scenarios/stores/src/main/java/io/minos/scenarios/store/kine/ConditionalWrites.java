@@ -43,12 +43,20 @@ record ConditionalWrites(Endpoint endpoint, Store others, Duration timeout) impl
     private Event.Facts write(String key, String value) {
         Deadline deadline = Deadline.after(timeout);
         while (!deadline.hasPassed()) {
-            RangeResponse read = endpoint.call(Rpc.RANGE, KubernetesRequests.get(key)).join().orElseThrow();
-            TxnResponse written = endpoint.call(Rpc.TXN, read.getKvsCount() == 0 ? KubernetesRequests.create(key, value, 0)
-                    : KubernetesRequests.update(key, read.getKvs(0).getModRevision(), value, 0)).join().orElseThrow();
+            RangeResponse read =
+                    endpoint.call(Rpc.RANGE, KubernetesRequests.get(key)).join().orElseThrow();
+            TxnResponse written = endpoint.call(
+                            Rpc.TXN,
+                            read.getKvsCount() == 0
+                                    ? KubernetesRequests.create(key, value, 0)
+                                    : KubernetesRequests.update(
+                                            key, read.getKvs(0).getModRevision(), value, 0))
+                    .join()
+                    .orElseThrow();
             if (written.getSucceeded()) {
                 ResponseHeader header = written.getHeader();
-                return new Event.Facts(header.getRevision(), header.getRaftTerm(), Long.toHexString(header.getMemberId()));
+                return new Event.Facts(
+                        header.getRevision(), header.getRaftTerm(), Long.toHexString(header.getMemberId()));
             }
         }
         throw new CallFailedException(new CallError("conflict", true, ""));

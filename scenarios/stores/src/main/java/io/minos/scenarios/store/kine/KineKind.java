@@ -43,13 +43,17 @@ public final class KineKind implements StoreKind {
         boolean hasServer = overPostgres.matches();
         // The clients of these databases may be on the PATH under the same names.
         if (!hasServer && (detail.matches("mysql|mariadb|nats|sqlite3?") || Executables.isUnknownName(detail))) {
-            throw new IOException(detail + " is not a kine on the PATH, and Minos runs kine only on SQLite or PostgreSQL;"
-                    + " use kine or kine:postgres");
+            throw new IOException(
+                    detail + " is not a kine on the PATH, and Minos runs kine only on SQLite or PostgreSQL;"
+                            + " use kine or kine:postgres");
         }
-        Path executable = Executables.find("kine", hasServer ? Objects.requireNonNullElse(overPostgres.group(1), "") : detail,
+        Path executable = Executables.find(
+                "kine",
+                hasServer ? Objects.requireNonNullElse(overPostgres.group(1), "") : detail,
                 "there is no kine on the PATH; install it from a release of k3s-io/kine, or give --target kine:PATH");
         Optional<PostgresServer> server = hasServer
-                ? Optional.of(PostgresServer.find(Objects.requireNonNullElse(overPostgres.group(2), ""), "kine:postgres"))
+                ? Optional.of(
+                        PostgresServer.find(Objects.requireNonNullElse(overPostgres.group(2), ""), "kine:postgres"))
                 : Optional.empty();
         return new KineProgram(executable, support(executable), server);
     }
@@ -59,8 +63,10 @@ public final class KineKind implements StoreKind {
             try {
                 PROBED.put(executable, ScratchNode.probe(new KineProgram(executable, ApiSupport.FULL), SERVES_WITHIN));
             } catch (IOException e) {
-                throw new IOException("cannot probe " + executable + ": " + e.getMessage()
-                        + "; name a kine that was built with SQLite", e);
+                throw new IOException(
+                        "cannot probe " + executable + ": " + e.getMessage()
+                                + "; name a kine that was built with SQLite",
+                        e);
             }
         }
         return PROBED.get(executable);

@@ -86,7 +86,9 @@ final class KineNodes implements StoreNodes {
 
     @Override
     public boolean serves(String node) {
-        return postgres.isPresent() && Backends.includes(node) ? answers(node, SERVES_WITHIN) : reads(node, SERVES_WITHIN);
+        return postgres.isPresent() && Backends.includes(node)
+                ? answers(node, SERVES_WITHIN)
+                : reads(node, SERVES_WITHIN);
     }
 
     @Override
@@ -100,14 +102,27 @@ final class KineNodes implements StoreNodes {
             return reads(node, within);
         }
         // kine lists its members without its database.
-        return Backends.includes(node) ? acceptsConnections(postgres.get(), address(node), within)
-                : problemOf(node, Rpc.MEMBER_LIST, MemberListRequest.getDefaultInstance(), within).isEmpty();
+        return Backends.includes(node)
+                ? acceptsConnections(postgres.get(), address(node), within)
+                : problemOf(node, Rpc.MEMBER_LIST, MemberListRequest.getDefaultInstance(), within)
+                        .isEmpty();
     }
 
     private static boolean acceptsConnections(PostgresServer server, InetSocketAddress at, Duration within) {
-        return Exec.ask(List.of(server.programs().resolve("pg_isready").toString(), "-U", PostgresServer.USER,
-                "-d", "postgres", "-h", at.getAddress().getHostAddress(), "-p", Integer.toString(at.getPort())), within)
-                .status().equals(OptionalInt.of(0));
+        return Exec.ask(
+                        List.of(
+                                server.programs().resolve("pg_isready").toString(),
+                                "-U",
+                                PostgresServer.USER,
+                                "-d",
+                                "postgres",
+                                "-h",
+                                at.getAddress().getHostAddress(),
+                                "-p",
+                                Integer.toString(at.getPort())),
+                        within)
+                .status()
+                .equals(OptionalInt.of(0));
     }
 
     private boolean reads(String node, Duration within) {
@@ -118,8 +133,12 @@ final class KineNodes implements StoreNodes {
 
     @Override
     public Optional<String> put(String node, String key, byte[] value) {
-        return problemOf(postgres.isPresent() && Backends.includes(node) ? "n1" : node, Rpc.PUT,
-                PutRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)).setValue(ByteString.copyFrom(value))
+        return problemOf(
+                postgres.isPresent() && Backends.includes(node) ? "n1" : node,
+                Rpc.PUT,
+                PutRequest.newBuilder()
+                        .setKey(ByteString.copyFromUtf8(key))
+                        .setValue(ByteString.copyFrom(value))
                         .build(),
                 PUT_WITHIN);
     }

@@ -39,8 +39,10 @@ record KineProgram(Path executable, ApiSupport support, Optional<PostgresServer>
     /** A flag of Minos's own for SQLite's pragma, which kine takes only as a part of its endpoint. */
     private static final String SYNCHRONOUS = "sqlite.synchronous";
     /** kine's default endpoint (drivers/sqlite/sqlite.go), without the value of that pragma. */
-    private static final String SQLITE = "sqlite://./db/state.db?_journal_mode=WAL&_busy_timeout=30000&_txlock=immediate"
-            + "&_stmt_cache_size=20&cache=shared&_synchronous=";
+    private static final String SQLITE =
+            "sqlite://./db/state.db?_journal_mode=WAL&_busy_timeout=30000&_txlock=immediate"
+                    + "&_stmt_cache_size=20&cache=shared&_synchronous=";
+
     private static final Pattern VERSION = Pattern.compile("version v?(\\S+)");
     /** kine opens {@code ./db/state.db} with its own settings for SQLite only if no endpoint is named. */
     private static final String IN_DIRECTORY = "mkdir -p \"$1/db\" && cd \"$1\" && shift && exec \"$@\"";
@@ -95,8 +97,13 @@ record KineProgram(Path executable, ApiSupport support, Optional<PostgresServer>
     /** The password stays out of the command line. */
     @Override
     public Map<String, String> environment(NodePlace node) {
-        return postgres.isEmpty() ? Map.of() : Backends.includes(node.name()) ? PostgresServer.ENVIRONMENT
-                : Map.of("KINE_ENDPOINT", endpoint(Backends.seenFrom(node).get(0)));
+        return postgres.isEmpty()
+                ? Map.of()
+                : Backends.includes(node.name())
+                        ? PostgresServer.ENVIRONMENT
+                        : Map.of(
+                                "KINE_ENDPOINT",
+                                endpoint(Backends.seenFrom(node).get(0)));
     }
 
     private static String endpoint(InetSocketAddress server) {
@@ -119,15 +126,18 @@ record KineProgram(Path executable, ApiSupport support, Optional<PostgresServer>
 
     @Override
     public Optional<URL> profile() {
-        return postgres.isPresent() ? Optional.ofNullable(KineProgram.class.getResource("postgres/profile.yaml"))
+        return postgres.isPresent()
+                ? Optional.ofNullable(KineProgram.class.getResource("postgres/profile.yaml"))
                 : StoreProgram.super.profile();
     }
 
     @Override
     public Guarantees documentedPromises(Map<String, String> flags) {
-        boolean syncs = postgres.isEmpty() || Stream.of("fsync", "synchronous_commit")
-                .noneMatch(name -> PostgresServer.isOff(Backends.flags(flags), name));
-        return syncs ? StoreProgram.super.documentedPromises(flags)
+        boolean syncs = postgres.isEmpty()
+                || Stream.of("fsync", "synchronous_commit")
+                        .noneMatch(name -> PostgresServer.isOff(Backends.flags(flags), name));
+        return syncs
+                ? StoreProgram.super.documentedPromises(flags)
                 : Guarantees.UNSTATED.without("power-cut").without("kill");
     }
 
@@ -140,9 +150,18 @@ record KineProgram(Path executable, ApiSupport support, Optional<PostgresServer>
         Map<String, String> all = new TreeMap<>(Map.of("metrics-bind-address", "0"));
         all.putAll(Backends.otherFlags(flags));
         all.remove(PLAIN_PUTS);
-        Optional.ofNullable(all.remove(SYNCHRONOUS)).ifPresent(value -> all.put("endpoint", SQLITE + value.toUpperCase(Locale.ROOT)));
-        all.put("listen-address", node.client().getAddress().getHostAddress() + ":" + node.client().getPort());
-        List<String> words = new ArrayList<>(List.of("sh", "-c", IoTracer.START_SCRIPT + IN_DIRECTORY, "kine", node.data().toString(),
+        Optional.ofNullable(all.remove(SYNCHRONOUS))
+                .ifPresent(value -> all.put("endpoint", SQLITE + value.toUpperCase(Locale.ROOT)));
+        all.put(
+                "listen-address",
+                node.client().getAddress().getHostAddress() + ":"
+                        + node.client().getPort());
+        List<String> words = new ArrayList<>(List.of(
+                "sh",
+                "-c",
+                IoTracer.START_SCRIPT + IN_DIRECTORY,
+                "kine",
+                node.data().toString(),
                 executable.toAbsolutePath().toString()));
         all.forEach((flag, value) -> words.add("--" + flag + "=" + value));
         return words;
@@ -151,8 +170,10 @@ record KineProgram(Path executable, ApiSupport support, Optional<PostgresServer>
     /** Each of these is a flag to kine, and could point it at somebody's database. */
     @Override
     public Set<String> withheld(Set<String> variables) {
-        return Stream.concat(variables.stream().filter(name -> name.startsWith("KINE_")),
-                PostgresServer.withheld(variables).stream()).collect(Collectors.toSet());
+        return Stream.concat(
+                        variables.stream().filter(name -> name.startsWith("KINE_")),
+                        PostgresServer.withheld(variables).stream())
+                .collect(Collectors.toSet());
     }
 
     /** The database server counts as the leader. */

@@ -32,6 +32,7 @@ import java.util.stream.Stream;
 final class ApiServer implements AutoCloseable {
     /** The object has changed, appeared or gone since it was read, and the request had no effect. */
     static final String CONFLICT = "conflict";
+
     static final String COMPACTED = "compacted";
 
     /** Callers have shorter timeouts of their own. This one frees their threads. */
@@ -43,9 +44,16 @@ final class ApiServer implements AutoCloseable {
     ApiServer(InetSocketAddress address, String token) {
         Config config = new ConfigBuilder(Config.empty())
                 .withMasterUrl("https://" + address.getAddress().getHostAddress() + ":" + address.getPort())
-                .withOauthToken(token).withTrustCerts(true).withRequestTimeout(REQUEST_MILLIS)
-                .withRequestRetryBackoffLimit(0).withWatchReconnectLimit(0).build();
-        client = new KubernetesClientBuilder().withConfig(config).withHttpClientFactory(new JdkHttpClientFactory()).build();
+                .withOauthToken(token)
+                .withTrustCerts(true)
+                .withRequestTimeout(REQUEST_MILLIS)
+                .withRequestRetryBackoffLimit(0)
+                .withWatchReconnectLimit(0)
+                .build();
+        client = new KubernetesClientBuilder()
+                .withConfig(config)
+                .withHttpClientFactory(new JdkHttpClientFactory())
+                .build();
     }
 
     private static <T> T send(boolean writes, Supplier<T> request) {
@@ -60,14 +68,20 @@ final class ApiServer implements AutoCloseable {
 
     /** A server error proves nothing, since the write may have reached the store behind it. */
     static CallError error(KubernetesClientException e, boolean writes) {
-        boolean neverSent = Stream.iterate((Throwable) e, Objects::nonNull, Throwable::getCause).anyMatch(ConnectException.class::isInstance);
-        String detail = e.getStatus() == null ? String.valueOf(e.getCause()) : String.valueOf(e.getStatus().getMessage());
+        boolean neverSent = Stream.iterate((Throwable) e, Objects::nonNull, Throwable::getCause)
+                .anyMatch(ConnectException.class::isInstance);
+        String detail = e.getStatus() == null
+                ? String.valueOf(e.getCause())
+                : String.valueOf(e.getStatus().getMessage());
         return switch (e.getCode()) {
             case 404, 409 -> new CallError(CONFLICT, true, detail);
             case 410 -> new CallError(COMPACTED, !writes, detail);
             case 429 -> new CallError("too-many-requests", true, detail);
-            default -> new CallError(e.getCode() > 0 ? "status-" + e.getCode() : neverSent ? "refused" : "connection",
-                    neverSent || !writes, detail);
+            default ->
+                new CallError(
+                        e.getCode() > 0 ? "status-" + e.getCode() : neverSent ? "refused" : "connection",
+                        neverSent || !writes,
+                        detail);
         };
     }
 
@@ -80,24 +94,40 @@ final class ApiServer implements AutoCloseable {
     }
 
     Optional<ConfigMap> get(String key) {
-        return Optional.ofNullable(send(false, () ->
-                client.configMaps().inNamespace(ConfigMaps.namespace(key)).withName(ConfigMaps.name(key)).get()));
+        return Optional.ofNullable(send(
+                false,
+                () -> client.configMaps()
+                        .inNamespace(ConfigMaps.namespace(key))
+                        .withName(ConfigMaps.name(key))
+                        .get()));
     }
 
     /** Lists the one object of a key. Unlike a get, that says at which revision. */
     ConfigMapList listOne(String key, ListOptions options) {
-        return send(false, () -> client.configMaps().inNamespace(ConfigMaps.namespace(key))
-                .withField("metadata.name", ConfigMaps.name(key)).list(options));
+        return send(
+                false,
+                () -> client.configMaps()
+                        .inNamespace(ConfigMaps.namespace(key))
+                        .withField("metadata.name", ConfigMaps.name(key))
+                        .list(options));
     }
 
     ConfigMapList list(String prefix, ListOptions options) {
-        return send(false, () -> client.configMaps().inNamespace(ConfigMaps.namespace(prefix))
-                .withLabels(ConfigMaps.labels(prefix)).list(options));
+        return send(
+                false,
+                () -> client.configMaps()
+                        .inNamespace(ConfigMaps.namespace(prefix))
+                        .withLabels(ConfigMaps.labels(prefix))
+                        .list(options));
     }
 
     Watch watch(String prefix, ListOptions options, Watcher<ConfigMap> watcher) {
-        return send(false, () -> client.configMaps().inNamespace(ConfigMaps.namespace(prefix))
-                .withLabels(ConfigMaps.labels(prefix)).watch(options, watcher));
+        return send(
+                false,
+                () -> client.configMaps()
+                        .inNamespace(ConfigMaps.namespace(prefix))
+                        .withLabels(ConfigMaps.labels(prefix))
+                        .watch(options, watcher));
     }
 
     /**
@@ -113,14 +143,22 @@ final class ApiServer implements AutoCloseable {
     /** Changes an object that exists, whatever its revision. The server repeats that itself after a conflict. */
     long patch(String key, String value) {
         String patch = client.getKubernetesSerialization().asJson(Map.of("data", Map.of("value", value)));
-        return ConfigMaps.revision(send(true, () -> client.configMaps().resource(ConfigMaps.of(key, value, 0))
-                .patch(PatchContext.of(PatchType.JSON_MERGE), patch)));
+        return ConfigMaps.revision(send(
+                true,
+                () -> client.configMaps()
+                        .resource(ConfigMaps.of(key, value, 0))
+                        .patch(PatchContext.of(PatchType.JSON_MERGE), patch)));
     }
 
     /** Deletes an object if it still has its revision, and returns whether it was there. The response has no revision. */
     boolean delete(ConfigMap object) {
-        return !send(true, () -> client.configMaps().resource(object)
-                .lockResourceVersion(object.getMetadata().getResourceVersion()).delete()).isEmpty();
+        return !send(
+                        true,
+                        () -> client.configMaps()
+                                .resource(object)
+                                .lockResourceVersion(object.getMetadata().getResourceVersion())
+                                .delete())
+                .isEmpty();
     }
 
     @Override

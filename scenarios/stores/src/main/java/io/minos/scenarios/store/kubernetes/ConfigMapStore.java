@@ -58,7 +58,10 @@ final class ConfigMapStore implements Store {
     public CompletableFuture<Outcome<Answer>> perform(Operation operation) {
         long deadlineNanos = System.nanoTime() + timeout.toNanos();
         return CompletableFuture.supplyAsync(() -> outcome(operation.asked(), deadlineNanos), threads)
-                .completeOnTimeout(Outcome.of(new CallError("timeout", operation.readOnly(), "")), timeout.toNanos(), TimeUnit.NANOSECONDS);
+                .completeOnTimeout(
+                        Outcome.of(new CallError("timeout", operation.readOnly(), "")),
+                        timeout.toNanos(),
+                        TimeUnit.NANOSECONDS);
     }
 
     /** After a conflict, the operation begins again with what is there now. */
@@ -91,7 +94,8 @@ final class ConfigMapStore implements Store {
             return at(0, new Action.Delete(delete.key(), deleted.missing() ? 0L : 1L, deleted));
         } else if (request instanceof Action.ReadAt read) {
             // The list has the old revision, and so says nothing about the newest.
-            ConfigMapList list = server.listOne(read.key(), version(read.revision(), "Exact").build());
+            ConfigMapList list =
+                    server.listOne(read.key(), version(read.revision(), "Exact").build());
             return at(0, new Action.ReadAt(read.key(), read.revision(), read.serializable(), seen(list)));
         } else if (request instanceof Action.Range range) {
             return range(range);
@@ -104,7 +108,8 @@ final class ConfigMapStore implements Store {
         OptionalLong sent = holds ? OptionalLong.of(seen.mod()) : outdated.of(cas, seen.mod());
         try {
             if (sent.isPresent()) {
-                return at(server.put(cas.key(), cas.value(), sent.getAsLong()),
+                return at(
+                        server.put(cas.key(), cas.value(), sent.getAsLong()),
                         new Action.Cas(cas.key(), cas.expect(), cas.value(), true, null));
             }
         } catch (CallFailedException e) {
@@ -130,7 +135,9 @@ final class ConfigMapStore implements Store {
         if (!read.serializable() && !staleReads && turn.getAndIncrement() % 2 == 1) {
             return at(0, new Action.Read(read.key(), false, seen(server.get(read.key()))));
         }
-        ListOptionsBuilder options = staleReads && !read.serializable() ? new ListOptionsBuilder().withResourceVersion("0") : freshness(read);
+        ListOptionsBuilder options = staleReads && !read.serializable()
+                ? new ListOptionsBuilder().withResourceVersion("0")
+                : freshness(read);
         ConfigMapList list = server.listOne(read.key(), options.build());
         return at(revision(list), new Action.Read(read.key(), read.serializable(), seen(list)));
     }
@@ -140,13 +147,16 @@ final class ConfigMapStore implements Store {
     }
 
     private static ListOptionsBuilder version(long revision, String match) {
-        return new ListOptionsBuilder().withResourceVersion(Long.toString(revision)).withResourceVersionMatch(match);
+        return new ListOptionsBuilder()
+                .withResourceVersion(Long.toString(revision))
+                .withResourceVersionMatch(match);
     }
 
     /** All pages must show the revision of the first, so the checks compare them all with that. */
     private Answer range(Action.Range range) {
         Long limit = PAGE_SIZES.get(Math.floorMod(turn.getAndIncrement(), PAGE_SIZES.size()));
-        ConfigMapList page = server.list(range.prefix(), freshness(range).withLimit(limit).build());
+        ConfigMapList page =
+                server.list(range.prefix(), freshness(range).withLimit(limit).build());
         long revision = revision(page);
         List<Kv> kvs = new ArrayList<>();
         while (true) {
@@ -156,7 +166,12 @@ final class ConfigMapStore implements Store {
                 return at(revision, new Action.Range(range.prefix(), range.serializable(), kvs, kvs.size()));
             }
             try {
-                page = server.list(range.prefix(), new ListOptionsBuilder().withLimit(limit).withContinue(next).build());
+                page = server.list(
+                        range.prefix(),
+                        new ListOptionsBuilder()
+                                .withLimit(limit)
+                                .withContinue(next)
+                                .build());
             } catch (CallFailedException e) {
                 throw new CallFailedException(ofLaterPage(e.error()));
             }
@@ -165,7 +180,9 @@ final class ConfigMapStore implements Store {
 
     /** A compaction may overtake a list between its pages, although the range that was asked for names no revision. */
     static CallError ofLaterPage(CallError error) {
-        return error.name().equals(ApiServer.COMPACTED) ? new CallError("continue-expired", true, error.detail()) : error;
+        return error.name().equals(ApiServer.COMPACTED)
+                ? new CallError("continue-expired", true, error.detail())
+                : error;
     }
 
     static long revision(ConfigMapList list) {
@@ -191,6 +208,7 @@ final class ConfigMapStore implements Store {
 
     @Override
     public WatchedStream watch(String name, WatchSpec spec, WatchSink sink) {
-        return PrefixWatch.open(name, sink, stream -> new ConfigMapWatch(server, spec.prefix(), stream).open(spec.startRevision()));
+        return PrefixWatch.open(
+                name, sink, stream -> new ConfigMapWatch(server, spec.prefix(), stream).open(spec.startRevision()));
     }
 }

@@ -19,6 +19,7 @@ import java.util.regex.Pattern;
 final class ConfigMapWatch implements Watcher<ConfigMap> {
     /** A server sends a bookmark once a minute, and 2 s before a watch times out (storage/cacher/cache_watcher.go). */
     private static final long TIMEOUT_SECONDS = 5;
+
     private static final Pattern OLDEST = Pattern.compile("too old resource version: \\d+ \\((\\d+)\\)");
 
     private final ApiServer server;
@@ -39,15 +40,22 @@ final class ConfigMapWatch implements Watcher<ConfigMap> {
         long listed = startRevision == 0 ? newestRevision() : 0;
         // Version 0 would begin with the objects that exist. No object has revision 1.
         long after = Math.max(1, Math.max(listed, startRevision - 1));
-        Watch watch = server.watch(prefix, new ListOptionsBuilder().withResourceVersion(Long.toString(after))
-                .withAllowWatchBookmarks(true).withTimeoutSeconds(TIMEOUT_SECONDS).build(), this);
+        Watch watch = server.watch(
+                prefix,
+                new ListOptionsBuilder()
+                        .withResourceVersion(Long.toString(after))
+                        .withAllowWatchBookmarks(true)
+                        .withTimeoutSeconds(TIMEOUT_SECONDS)
+                        .build(),
+                this);
         stream.afterEnd(watch::close);
         stream.created(listed);
         created.complete(true);
     }
 
     private long newestRevision() {
-        return ConfigMapStore.revision(server.list(prefix, new ListOptionsBuilder().withLimit(1L).build()));
+        return ConfigMapStore.revision(
+                server.list(prefix, new ListOptionsBuilder().withLimit(1L).build()));
     }
 
     @Override
@@ -63,8 +71,12 @@ final class ConfigMapWatch implements Watcher<ConfigMap> {
     /** The checks then see that an object is added only when it is created, and is deleted with its last value. */
     static WatchStream.WatchEvent event(Watcher.Action type, Kv kv) {
         return type == Watcher.Action.DELETED
-                ? new WatchStream.WatchEvent(true, new Kv(kv.key(), "", 0, kv.mod(), 0, 0), new Kv(kv.key(), kv.value()))
-                : new WatchStream.WatchEvent(false, new Kv(kv.key(), kv.value(), type == Watcher.Action.ADDED ? kv.mod() : 0, kv.mod(), 0, 0), null);
+                ? new WatchStream.WatchEvent(
+                        true, new Kv(kv.key(), "", 0, kv.mod(), 0, 0), new Kv(kv.key(), kv.value()))
+                : new WatchStream.WatchEvent(
+                        false,
+                        new Kv(kv.key(), kv.value(), type == Watcher.Action.ADDED ? kv.mod() : 0, kv.mod(), 0, 0),
+                        null);
     }
 
     @Override

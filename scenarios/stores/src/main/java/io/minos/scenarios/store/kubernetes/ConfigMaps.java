@@ -22,7 +22,9 @@ final class ConfigMaps {
     }
 
     static String name(String key) {
-        return OTHER.matcher(key).replaceAll(other -> "x" + Integer.toHexString(other.group().codePointAt(0))).replace('/', '.');
+        return OTHER.matcher(key)
+                .replaceAll(other -> "x" + Integer.toHexString(other.group().codePointAt(0)))
+                .replace('/', '.');
     }
 
     /** Returns the labels of a key, or the selector of a prefix. The first part is the namespace, and needs none. */
@@ -37,13 +39,25 @@ final class ConfigMaps {
 
     /** @param revision that the object must have for an update; 0 for a new one */
     static ConfigMap of(String key, String value, long revision) {
-        return new ConfigMapBuilder().withNewMetadata().withNamespace(namespace(key)).withName(name(key))
-                .withLabels(labels(key)).withResourceVersion(revision == 0 ? null : Long.toString(revision)).endMetadata()
-                .withData(Map.of("key", key, "value", value)).build();
+        return new ConfigMapBuilder()
+                .withNewMetadata()
+                .withNamespace(namespace(key))
+                .withName(name(key))
+                .withLabels(labels(key))
+                .withResourceVersion(revision == 0 ? null : Long.toString(revision))
+                .endMetadata()
+                .withData(Map.of("key", key, "value", value))
+                .build();
     }
 
     static Kv kv(ConfigMap object) {
-        return new Kv(object.getData().getOrDefault("key", ""), object.getData().getOrDefault("value", ""), 0, revision(object), 0, 0);
+        return new Kv(
+                object.getData().getOrDefault("key", ""),
+                object.getData().getOrDefault("value", ""),
+                0,
+                revision(object),
+                0,
+                0);
     }
 
     /** With etcd's API behind it, a server's resource versions are that store's revisions. */

@@ -37,7 +37,9 @@ public final class KubernetesKind implements StoreKind {
             throw new IOException(detail + " is not a program on the PATH, and the store behind kubernetes must be"
                     + " etcd, reference or kine");
         }
-        Path server = Executables.find("kube-apiserver", namesBackend ? Objects.requireNonNullElse(named.group(1), "") : detail,
+        Path server = Executables.find(
+                "kube-apiserver",
+                namesBackend ? Objects.requireNonNullElse(named.group(1), "") : detail,
                 "there is no kube-apiserver on the PATH; install it (conda-forge: kubernetes-server)"
                         + " or give --target kubernetes:PATH");
         Matcher version = VERSION.matcher(Exec.answer(List.of(server.toString()), "--version"));
@@ -46,7 +48,8 @@ public final class KubernetesKind implements StoreKind {
         }
         StoreProgram backend = Stores.program(namesBackend ? named.group(2) : "etcd");
         if (backend.backends(1) > 0) {
-            throw new IOException("the store behind kubernetes can have no backend of its own; name kine without postgres");
+            throw new IOException(
+                    "the store behind kubernetes can have no backend of its own; name kine without postgres");
         }
         return new KubernetesProgram(server, version.group(1), backend);
     }

@@ -75,7 +75,10 @@ final class KubernetesNodes implements StoreNodes {
         if (Backends.includes(node)) {
             return backends.serves(node);
         }
-        Optional<CallError> problem = connect(node, addresses, SERVES_WITHIN).perform(Operation.request(new Action.Range("ready/"))).join().problem();
+        Optional<CallError> problem = connect(node, addresses, SERVES_WITHIN)
+                .perform(Operation.request(new Action.Range("ready/")))
+                .join()
+                .problem();
         reasons.put(node, problem.map(CallError::toString).orElse(""));
         return problem.isEmpty();
     }
@@ -87,9 +90,11 @@ final class KubernetesNodes implements StoreNodes {
 
     @Override
     public boolean answers(String node, Duration within) {
-        return Backends.includes(node) ? backends.answers(node, within)
+        return Backends.includes(node)
+                ? backends.answers(node, within)
                 : CompletableFuture.supplyAsync(() -> server(node, addresses).answers(), threads)
-                        .completeOnTimeout(false, within.toNanos(), TimeUnit.NANOSECONDS).join();
+                        .completeOnTimeout(false, within.toNanos(), TimeUnit.NANOSECONDS)
+                        .join();
     }
 
     @Override
@@ -100,7 +105,8 @@ final class KubernetesNodes implements StoreNodes {
     /** A single backend leads, whether or not its store has elections. */
     @Override
     public Optional<Leader> leader() {
-        List<String> names = addresses.keySet().stream().filter(Backends::includes).toList();
+        List<String> names =
+                addresses.keySet().stream().filter(Backends::includes).toList();
         return names.size() == 1 ? Optional.of(new Leader(names.get(0), 0)) : backends.leader();
     }
 

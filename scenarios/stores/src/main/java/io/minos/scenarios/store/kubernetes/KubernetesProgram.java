@@ -29,13 +29,14 @@ import java.util.stream.Stream;
 
 /** API servers, and as their {@link Backends} the nodes of a store with etcd's API. */
 record KubernetesProgram(Path server, String version, StoreProgram backend) implements StoreProgram {
-    static final Set<String> SUPPORTED = Set.of(F.READ, F.WRITE, F.CAS, F.DELETE, F.ADD, F.MEMBERS, F.RANGE, F.READ_AT,
-            F.FINAL_READ, F.WATCH);
+    static final Set<String> SUPPORTED =
+            Set.of(F.READ, F.WRITE, F.CAS, F.DELETE, F.ADD, F.MEMBERS, F.RANGE, F.READ_AT, F.FINAL_READ, F.WATCH);
     /** A flag of Minos's own, with which clients read with {@code resourceVersion=0}. */
     static final String STALE_READS = "client.stale-reads";
 
     /** Other users of the machine can reach the port, so clients need a token, which stays out of the command line. */
     private static final String TOKEN = UUID.randomUUID().toString();
+
     private static final String START = ShellScripts.read(KubernetesProgram.class, "start.sh");
 
     @Override
@@ -71,12 +72,33 @@ record KubernetesProgram(Path server, String version, StoreProgram backend) impl
         String host = node.client().getAddress().getHostAddress();
         Map<String, String> all = Backends.otherFlags(flags);
         all.remove(STALE_READS);
-        all.putAll(Map.of("bind-address", host, "advertise-address", host, "secure-port", Integer.toString(node.client().getPort()),
-                "etcd-servers", Backends.seenFrom(node).stream().map(EtcdProgram::url).collect(Collectors.joining(",")),
-                "cert-dir", "certificates", "token-auth-file", "tokens.csv", "service-account-issuer", "https://minos.invalid",
-                "service-account-key-file", "accounts.key", "service-account-signing-key-file", "accounts.key",
-                "service-cluster-ip-range", "10.0.0.0/24"));
-        List<String> words = new ArrayList<>(List.of("sh", "-c", IoTracer.START_SCRIPT + START, "kubernetes-node", node.data().toString(),
+        all.putAll(Map.of(
+                "bind-address",
+                host,
+                "advertise-address",
+                host,
+                "secure-port",
+                Integer.toString(node.client().getPort()),
+                "etcd-servers",
+                Backends.seenFrom(node).stream().map(EtcdProgram::url).collect(Collectors.joining(",")),
+                "cert-dir",
+                "certificates",
+                "token-auth-file",
+                "tokens.csv",
+                "service-account-issuer",
+                "https://minos.invalid",
+                "service-account-key-file",
+                "accounts.key",
+                "service-account-signing-key-file",
+                "accounts.key",
+                "service-cluster-ip-range",
+                "10.0.0.0/24"));
+        List<String> words = new ArrayList<>(List.of(
+                "sh",
+                "-c",
+                IoTracer.START_SCRIPT + START,
+                "kubernetes-node",
+                node.data().toString(),
                 server.toAbsolutePath().toString()));
         all.forEach((flag, value) -> words.add("--" + flag + "=" + value));
         return words;
@@ -84,7 +106,8 @@ record KubernetesProgram(Path server, String version, StoreProgram backend) impl
 
     @Override
     public Map<String, String> environment(NodePlace node, Map<String, String> flags) {
-        return Backends.includes(node.name()) ? backend.environment(Backends.amongThemselves(node), Backends.flags(flags))
+        return Backends.includes(node.name())
+                ? backend.environment(Backends.amongThemselves(node), Backends.flags(flags))
                 : Map.of("MINOS_TOKEN", TOKEN, "MINOS_KEY", signingKey());
     }
 
@@ -93,7 +116,9 @@ record KubernetesProgram(Path server, String version, StoreProgram backend) impl
         try {
             var keys = KeyPairGenerator.getInstance("RSA");
             keys.initialize(1024);
-            return "-----BEGIN PRIVATE KEY-----\n" + Base64.getMimeEncoder().encodeToString(keys.generateKeyPair().getPrivate().getEncoded())
+            return "-----BEGIN PRIVATE KEY-----\n"
+                    + Base64.getMimeEncoder()
+                            .encodeToString(keys.generateKeyPair().getPrivate().getEncoded())
                     + "\n-----END PRIVATE KEY-----\n";
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("every Java has RSA", e);
@@ -113,15 +138,20 @@ record KubernetesProgram(Path server, String version, StoreProgram backend) impl
 
     @Override
     public Optional<String> refusal(Map<String, String> flags) {
-        return flags.getOrDefault(STALE_READS, "false").matches("true|false") ? backend.refusal(Backends.flags(flags))
+        return flags.getOrDefault(STALE_READS, "false").matches("true|false")
+                ? backend.refusal(Backends.flags(flags))
                 : Optional.of(STALE_READS + " must be true or false");
     }
 
     @Override
     public List<SettingRange> settingRanges() {
-        return Stream.concat(StoreProgram.super.settingRanges().stream(),
-                backend.settingRanges().stream().map(range ->
-                        new SettingRange(range.choices().stream().map(Backends::inScenario).toList()))).toList();
+        return Stream.concat(
+                        StoreProgram.super.settingRanges().stream(),
+                        backend.settingRanges().stream()
+                                .map(range -> new SettingRange(range.choices().stream()
+                                        .map(Backends::inScenario)
+                                        .toList())))
+                .toList();
     }
 
     @Override
@@ -166,7 +196,14 @@ record KubernetesProgram(Path server, String version, StoreProgram backend) impl
 
     @Override
     public StoreNodes nodes(List<NodePlace> places, Predicate<String> runs, Journal journal) {
-        List<NodePlace> backends = places.stream().filter(place -> Backends.includes(place.name())).map(Backends::amongThemselves).toList();
-        return new KubernetesNodes(places, backend.nodes(backends, runs, journal), (backend.name() + " " + backend.version()).strip(), TOKEN);
+        List<NodePlace> backends = places.stream()
+                .filter(place -> Backends.includes(place.name()))
+                .map(Backends::amongThemselves)
+                .toList();
+        return new KubernetesNodes(
+                places,
+                backend.nodes(backends, runs, journal),
+                (backend.name() + " " + backend.version()).strip(),
+                TOKEN);
     }
 }

@@ -68,9 +68,16 @@ final class Bucket implements AutoCloseable {
     /** @param lost runs when the connection has ended */
     Bucket(InetSocketAddress server, Duration timeout, Runnable lost) {
         options = JetStreamOptions.builder().requestTimeout(timeout).build();
-        connection = send(false, () -> Nats.connect(Options.builder().server("nats://" + NatsSettings.text(server))
-                .noReconnect().ignoreDiscoveredServers().connectionTimeout(timeout).errorListener(new ErrorListener() {})
-                .connectionListener(new LossListener(lost)).build()));
+        connection = send(
+                false,
+                () -> Nats.connect(Options.builder()
+                        .server("nats://" + NatsSettings.text(server))
+                        .noReconnect()
+                        .ignoreDiscoveredServers()
+                        .connectionTimeout(timeout)
+                        .errorListener(new ErrorListener() {})
+                        .connectionListener(new LossListener(lost))
+                        .build()));
         management = send(false, () -> connection.jetStreamManagement(options));
     }
 
@@ -100,8 +107,10 @@ final class Bucket implements AutoCloseable {
             return request.send();
         } catch (JetStreamApiException e) {
             boolean conflict = WRONG_REVISION.contains(e.getApiErrorCode());
-            throw new CallFailedException(new CallError(conflict ? NatsStore.CONFLICT : "error-" + e.getApiErrorCode(),
-                    conflict || !writes, e.getErrorDescription()));
+            throw new CallFailedException(new CallError(
+                    conflict ? NatsStore.CONFLICT : "error-" + e.getApiErrorCode(),
+                    conflict || !writes,
+                    e.getErrorDescription()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new CallFailedException(new CallError("interrupted", !writes, ""));
@@ -114,7 +123,8 @@ final class Bucket implements AutoCloseable {
         if (message.contains(NO_RESPONDERS)) {
             return new CallError("no-responders", true, "");
         }
-        return new CallError(message.toLowerCase(Locale.ROOT).contains("timeout") ? "timeout" : "connection", !writes, message);
+        return new CallError(
+                message.toLowerCase(Locale.ROOT).contains("timeout") ? "timeout" : "connection", !writes, message);
     }
 
     boolean isConnected() {
@@ -126,16 +136,26 @@ final class Bucket implements AutoCloseable {
     }
 
     static String configuration(NatsSettings settings) {
-        StreamConfiguration usual = KeyValueConfiguration.builder().name(NAME)
-                .storageType(StorageType.File).maxHistoryPerKey(settings.history()).compression(settings.compresses())
-                .build().getBackingConfig();
-        return StreamConfiguration.builder(usual).allowDirect(settings.allowsDirectGets()).build().toJson();
+        StreamConfiguration usual = KeyValueConfiguration.builder()
+                .name(NAME)
+                .storageType(StorageType.File)
+                .maxHistoryPerKey(settings.history())
+                .compression(settings.compresses())
+                .build()
+                .getBackingConfig();
+        return StreamConfiguration.builder(usual)
+                .allowDirect(settings.allowsDirectGets())
+                .build()
+                .toJson();
     }
 
     /** The first call reads the stream's configuration, by which jnats chooses between direct gets and the leader's. */
     private KeyValue keyValue() {
         if (keyValue == null) {
-            keyValue = send(false, () -> connection.keyValue(NAME, KeyValueOptions.builder(options).build()));
+            keyValue = send(
+                    false,
+                    () -> connection.keyValue(
+                            NAME, KeyValueOptions.builder(options).build()));
         }
         return keyValue;
     }
@@ -168,7 +188,10 @@ final class Bucket implements AutoCloseable {
 
     /** Sends the request of {@code KeyValue.delete} or {@code purge}, which would not return its revision. */
     long delete(String key, long revision, boolean purge) {
-        return publish(true, key, purge ? NatsKeyValueUtil.getPurgeHeaders() : NatsKeyValueUtil.getDeleteHeaders(),
+        return publish(
+                true,
+                key,
+                purge ? NatsKeyValueUtil.getPurgeHeaders() : NatsKeyValueUtil.getDeleteHeaders(),
                 PublishOptions.builder().expectedLastSubjectSequence(revision));
     }
 
@@ -187,12 +210,19 @@ final class Bucket implements AutoCloseable {
 
     /** Returns a new revision at which the key still had the given one, if all servers can compare other keys. */
     long fence(String key, long revision) {
-        return publish(false, FENCE, new Headers(), PublishOptions.builder().expectedLastSubjectSequence(revision)
-                .expectedLastSubjectSequenceSubject(SUBJECTS + key));
+        return publish(
+                false,
+                FENCE,
+                new Headers(),
+                PublishOptions.builder()
+                        .expectedLastSubjectSequence(revision)
+                        .expectedLastSubjectSequenceSubject(SUBJECTS + key));
     }
 
     private long publish(boolean writes, String key, Headers headers, PublishOptions.Builder expected) {
-        return send(writes, () -> management.jetStream().publish(SUBJECTS + key, headers, new byte[0], expected.build()))
+        return send(
+                        writes,
+                        () -> management.jetStream().publish(SUBJECTS + key, headers, new byte[0], expected.build()))
                 .getSeqno();
     }
 
@@ -203,17 +233,28 @@ final class Bucket implements AutoCloseable {
 
     /** Creates a consumer on a replica that the cluster chooses, as {@code KeyValue.keys} and {@code history} do. */
     Scan scan(List<String> keys, DeliverPolicy policy) {
-        PushSubscribeOptions consumer = PushSubscribeOptions.builder().stream(STREAM).ordered(true)
-                .configuration(ConsumerConfiguration.builder().ackPolicy(AckPolicy.None).deliverPolicy(policy)
-                        .filterSubjects(keys.stream().map(SUBJECTS::concat).toList()).build()).build();
+        PushSubscribeOptions consumer = PushSubscribeOptions.builder().stream(STREAM)
+                .ordered(true)
+                .configuration(ConsumerConfiguration.builder()
+                        .ackPolicy(AckPolicy.None)
+                        .deliverPolicy(policy)
+                        .filterSubjects(keys.stream().map(SUBJECTS::concat).toList())
+                        .build())
+                .build();
         return new Scan(send(false, () -> management.jetStream().subscribe(null, consumer)));
     }
 
     /** Creates a consumer of all keys' entries from this revision on, without their values. */
     Scan follow(long revision) {
-        PushSubscribeOptions consumer = PushSubscribeOptions.builder().stream(STREAM).ordered(true)
-                .configuration(ConsumerConfiguration.builder().ackPolicy(AckPolicy.None).headersOnly(true)
-                        .deliverPolicy(DeliverPolicy.ByStartSequence).startSequence(revision).build()).build();
+        PushSubscribeOptions consumer = PushSubscribeOptions.builder().stream(STREAM)
+                .ordered(true)
+                .configuration(ConsumerConfiguration.builder()
+                        .ackPolicy(AckPolicy.None)
+                        .headersOnly(true)
+                        .deliverPolicy(DeliverPolicy.ByStartSequence)
+                        .startSequence(revision)
+                        .build())
+                .build();
         return new Scan(send(false, () -> management.jetStream().subscribe(SUBJECTS + ">", consumer)));
     }
 
@@ -230,8 +271,10 @@ final class Bucket implements AutoCloseable {
         }
 
         KeyValueEntry next() {
-            return send(false, () -> new KeyValueEntry(Optional.ofNullable(subscription.nextMessage(options.getRequestTimeout()))
-                    .orElseThrow(() -> new IOException("timeout while waiting for the next entry"))));
+            return send(
+                    false,
+                    () -> new KeyValueEntry(Optional.ofNullable(subscription.nextMessage(options.getRequestTimeout()))
+                            .orElseThrow(() -> new IOException("timeout while waiting for the next entry"))));
         }
 
         @Override

@@ -33,16 +33,20 @@ record JetStreamApi(Connection connection, Duration timeout) {
 
     /** Returns nothing if the server answers with the error code for something that is missing. */
     Optional<JsonNode> find(String method, @Nullable Object body, int missing) {
-        JsonNode response = Bucket.send(false, () -> JSON.readTree(
-                request(PREFIX + method, body == null ? new byte[0] : JSON.writeValueAsBytes(body)).getData()));
+        JsonNode response = Bucket.send(
+                false,
+                () -> JSON.readTree(request(PREFIX + method, body == null ? new byte[0] : JSON.writeValueAsBytes(body))
+                        .getData()));
         JsonNode error = response.path("error");
         if (error.isMissingNode()) {
             return Optional.of(response);
         } else if (missing != 0 && error.path("err_code").asInt() == missing) {
             return Optional.empty();
         }
-        throw new CallFailedException(
-                new CallError("error-" + error.path("err_code"), true, error.path("description").asText()));
+        throw new CallFailedException(new CallError(
+                "error-" + error.path("err_code"),
+                true,
+                error.path("description").asText()));
     }
 
     JsonNode info(String stream) {
@@ -51,8 +55,14 @@ record JetStreamApi(Connection connection, Duration timeout) {
 
     /** Returns the message's sequence number. */
     long publish(String subject, Headers headers, byte[] data) {
-        return Bucket.send(true, () -> connection.jetStream(JetStreamOptions.builder().requestTimeout(timeout).build())
-                .publish(subject, headers, data)).getSeqno();
+        return Bucket.send(
+                        true,
+                        () -> connection
+                                .jetStream(JetStreamOptions.builder()
+                                        .requestTimeout(timeout)
+                                        .build())
+                                .publish(subject, headers, data))
+                .getSeqno();
     }
 
     /** Returns the consumer's next message, if it has one now. */
@@ -80,7 +90,8 @@ record JetStreamApi(Connection connection, Duration timeout) {
         return Bucket.send(false, () -> {
             Subscription inbox = connection.subscribe(connection.createInbox());
             // The consumers of scans come and go, and one that is gone would fail the backup.
-            call("STREAM.SNAPSHOT." + stream,
+            call(
+                    "STREAM.SNAPSHOT." + stream,
                     Map.of("deliver_subject", inbox.getSubject(), "jsck", true, "no_consumers", true));
             long bytes = 0;
             Message chunk = next(inbox);

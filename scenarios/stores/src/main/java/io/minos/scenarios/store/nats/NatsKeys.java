@@ -16,13 +16,16 @@ final class NatsKeys {
     private NatsKeys() {}
 
     static String encode(String key) {
-        return OTHER.matcher(key).replaceAll(other -> other.group().chars().mapToObj("=%04x"::formatted)
-                .collect(Collectors.joining())).replace('/', '.');
+        return OTHER.matcher(key)
+                .replaceAll(other ->
+                        other.group().chars().mapToObj("=%04x"::formatted).collect(Collectors.joining()))
+                .replace('/', '.');
     }
 
     static String decode(String key) {
-        return ESCAPE.matcher(key.replace('.', '/')).replaceAll(escape ->
-                Matcher.quoteReplacement(String.valueOf((char) Integer.parseInt(escape.group(1), 16))));
+        return ESCAPE.matcher(key.replace('.', '/'))
+                .replaceAll(escape ->
+                        Matcher.quoteReplacement(String.valueOf((char) Integer.parseInt(escape.group(1), 16))));
     }
 
     /** @param prefix ends with a slash, as those of all workloads do */
@@ -32,8 +35,13 @@ final class NatsKeys {
 
     /** Returns an entry as the history has it, in which a deletion has an empty value. */
     static Kv kv(KeyValueEntry entry) {
-        return new Kv(decode(entry.getKey()), entry.getValue() == null ? "" : RawBytes.text(entry.getValue()), 0,
-                entry.getRevision(), 0, 0);
+        return new Kv(
+                decode(entry.getKey()),
+                entry.getValue() == null ? "" : RawBytes.text(entry.getValue()),
+                0,
+                entry.getRevision(),
+                0,
+                0);
     }
 
     static boolean isPut(KeyValueEntry entry) {

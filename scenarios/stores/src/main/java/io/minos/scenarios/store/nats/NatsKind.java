@@ -18,8 +18,8 @@ import java.util.regex.Pattern;
 /** Finds the nats-server on the PATH, or the one at a path. */
 public final class NatsKind implements StoreKind, ImageClients {
     private static final Pattern VERSION = Pattern.compile("nats-server: v(\\d+\\.\\d+\\S*)");
-    private static final String INSTALL = "\"go install github.com/nats-io/nats-server/v2@latest\","
-            + " or give --target nats:PATH";
+    private static final String INSTALL =
+            "\"go install github.com/nats-io/nats-server/v2@latest\"," + " or give --target nats:PATH";
 
     @Override
     public String name() {
@@ -33,8 +33,8 @@ public final class NatsKind implements StoreKind, ImageClients {
 
     @Override
     public StoreProgram program(String path) throws IOException {
-        Path server = Executables.find("nats-server", path,
-                "there is no nats-server on the PATH; install it with " + INSTALL);
+        Path server = Executables.find(
+                "nats-server", path, "there is no nats-server on the PATH; install it with " + INSTALL);
         Matcher version = VERSION.matcher(Exec.answer(List.of(server.toString()), "--version"));
         if (!version.find()) {
             throw new IOException(server + " is not a nats-server: its --version does not say so");

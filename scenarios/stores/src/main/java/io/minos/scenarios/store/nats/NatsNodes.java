@@ -39,6 +39,7 @@ final class NatsNodes implements StoreNodes {
     private static final Duration STATUS_WITHIN = Duration.ofMillis(500);
     /** jnats replaces a watch's consumer after 15 s without a heartbeat, and may have to try twice. */
     private static final Duration WATCH_DELAY = Duration.ofSeconds(35);
+
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Executor FETCHERS = Executors.newCachedThreadPool(Daemons.named("nats-monitoring"));
 
@@ -100,7 +101,9 @@ final class NatsNodes implements StoreNodes {
 
     @Override
     public Optional<String> diagnose(String node) {
-        return Optional.ofNullable(versions.get(node)).flatMap(NatsVersion::refusal).map("runs "::concat);
+        return Optional.ofNullable(versions.get(node))
+                .flatMap(NatsVersion::refusal)
+                .map("runs "::concat);
     }
 
     @Override
@@ -121,10 +124,14 @@ final class NatsNodes implements StoreNodes {
     /** Returns the leader of the bucket's stream. One that was cut off says for 10 s or more that it leads. */
     @Override
     public Optional<Leader> leader() {
-        List<CompletableFuture<Optional<Leader>>> asked = places.keySet().stream().filter(runs)
+        List<CompletableFuture<Optional<Leader>>> asked = places.keySet().stream()
+                .filter(runs)
                 .map(node -> page(node, "/raftz?acc=%24G", STATUS_WITHIN)
-                        .thenApplyAsync(page -> page.flatMap(groups -> leader(node, groups)), FETCHERS)).toList();
-        return asked.stream().map(CompletableFuture::join).flatMap(Optional::stream)
+                        .thenApplyAsync(page -> page.flatMap(groups -> leader(node, groups)), FETCHERS))
+                .toList();
+        return asked.stream()
+                .map(CompletableFuture::join)
+                .flatMap(Optional::stream)
                 .max(Comparator.comparingLong(Leader::term));
     }
 
@@ -132,27 +139,33 @@ final class NatsNodes implements StoreNodes {
         if (places.size() == 1) {
             return Optional.of(new Leader(node, 0));
         }
-        if (streams.hasOldServer() && (!accounts.has("$G") || streams.bucketGroup().isEmpty())) {
-            return page(node, "/jsz?accounts=true&streams=true", STATUS_WITHIN).join()
+        if (streams.hasOldServer()
+                && (!accounts.has("$G") || streams.bucketGroup().isEmpty())) {
+            return page(node, "/jsz?accounts=true&streams=true", STATUS_WITHIN)
+                    .join()
                     .flatMap(details -> leaderWithoutTerm(node, details));
         }
         JsonNode group = accounts.path("$G").path(streams.bucketGroup());
         return group.path("state").asText().equals("LEADER")
-                ? Optional.of(new Leader(node, group.path("term").asLong())) : Optional.empty();
+                ? Optional.of(new Leader(node, group.path("term").asLong()))
+                : Optional.empty();
     }
 
     /** Early releases of 2.10 show neither the Raft group of a stream nor its term. */
     private Optional<Leader> leaderWithoutTerm(String node, JsonNode details) {
-        boolean leads = details.findValues("stream_detail").stream().flatMap(JsonNode::valueStream)
+        boolean leads = details.findValues("stream_detail").stream()
+                .flatMap(JsonNode::valueStream)
                 .filter(stream -> stream.path("name").asText().equals(Bucket.STREAM))
                 .anyMatch(stream -> stream.at("/cluster/leader").asText().equals(serverNames.get(node)));
         return leads ? Optional.of(new Leader(node, 0)) : Optional.empty();
     }
 
     private CompletableFuture<Optional<JsonNode>> page(String node, String path, Duration within) {
-        URI uri = URI.create("http://" + NatsSettings.text(place(node).peerPorts().get(1)) + path);
+        URI uri =
+                URI.create("http://" + NatsSettings.text(place(node).peerPorts().get(1)) + path);
         return CompletableFuture.supplyAsync(() -> fetch(uri, within).map(NatsNodes::parse), FETCHERS)
-                .orTimeout(within.toNanos(), TimeUnit.NANOSECONDS).exceptionally(failure -> Optional.empty());
+                .orTimeout(within.toNanos(), TimeUnit.NANOSECONDS)
+                .exceptionally(failure -> Optional.empty());
     }
 
     /** Every node is asked five times a second, and Java's newer HTTP client passes each request between threads. */

@@ -19,8 +19,13 @@ import java.util.function.Supplier;
 /** What operators do to JetStream. No action removes a message that a workload may still read. */
 record NatsOperator(Function<String, InetSocketAddress> addresses, Supplier<NatsStreams> streams)
         implements VerifiedActions {
-    static final Set<OperatorAction> ACTIONS = Set.of(OperatorAction.TRANSFER_LEADER, OperatorAction.SNAPSHOT,
-            OperatorAction.COMPACT, OperatorAction.EXPIRE, OperatorAction.DROP_REPLICA, OperatorAction.ADD_REPLICA);
+    static final Set<OperatorAction> ACTIONS = Set.of(
+            OperatorAction.TRANSFER_LEADER,
+            OperatorAction.SNAPSHOT,
+            OperatorAction.COMPACT,
+            OperatorAction.EXPIRE,
+            OperatorAction.DROP_REPLICA,
+            OperatorAction.ADD_REPLICA);
 
     private static final Duration RESPONSE_WITHIN = Duration.ofSeconds(2);
     private static final Duration SCALED_WITHIN = Duration.ofSeconds(6);
@@ -38,7 +43,9 @@ record NatsOperator(Function<String, InetSocketAddress> addresses, Supplier<Nats
                 case EXPIRE -> new ScratchMessages(api, streams.get()).expire();
                 case DROP_REPLICA -> dropReplica(api, serverName(request.node()));
                 case ADD_REPLICA -> restoreReplicas(api);
-                default -> throw new IOException("NATS has no operator action " + request.action().text());
+                default ->
+                    throw new IOException(
+                            "NATS has no operator action " + request.action().text());
             };
         } catch (CallFailedException e) {
             throw new IOException(request.action().text() + " failed at " + request.via() + ": " + e.error(), e);
@@ -67,7 +74,12 @@ record NatsOperator(Function<String, InetSocketAddress> addresses, Supplier<Nats
         int fewer = before.size() - 1;
         if (api.info(Bucket.STREAM).at("/cluster/leader").asText().equals(node)) {
             // The removal of a leader would cost an election timeout.
-            stepDown(api, before.stream().filter(other -> !other.equals(node)).findFirst().orElseThrow());
+            stepDown(
+                    api,
+                    before.stream()
+                            .filter(other -> !other.equals(node))
+                            .findFirst()
+                            .orElseThrow());
         }
         streams.get().scale(api, fewer);
         Set<String> after = await(api, Bucket.STREAM, SCALED_WITHIN, nodes -> nodes.size() == fewer);
@@ -112,8 +124,11 @@ record NatsOperator(Function<String, InetSocketAddress> addresses, Supplier<Nats
     private static Set<String> currentReplicas(JetStreamApi api, String stream) {
         JsonNode cluster = api.info(stream).path("cluster");
         JsonNode followers = cluster.path("replicas");
-        if (!cluster.has("leader") || cluster.has("desired")
-                || !followers.valueStream().allMatch(follower -> follower.path("current").asBoolean())) {
+        if (!cluster.has("leader")
+                || cluster.has("desired")
+                || !followers
+                        .valueStream()
+                        .allMatch(follower -> follower.path("current").asBoolean())) {
             return Set.of();
         }
         Set<String> nodes = new TreeSet<>(followers.findValuesAsText("name"));

@@ -18,8 +18,18 @@ import java.util.stream.Collectors;
 
 /** A NATS server with JetStream. */
 record NatsProgram(Path server, String version) implements ReplicatedProgram {
-    static final Set<String> SUPPORTED = Set.of(F.READ, F.WRITE, F.CAS, F.DELETE, F.ADD, F.MEMBERS, F.RANGE, F.READ_AT,
-            F.FINAL_READ, F.WATCH, WorkQueues.WORKLOAD);
+    static final Set<String> SUPPORTED = Set.of(
+            F.READ,
+            F.WRITE,
+            F.CAS,
+            F.DELETE,
+            F.ADD,
+            F.MEMBERS,
+            F.RANGE,
+            F.READ_AT,
+            F.FINAL_READ,
+            F.WATCH,
+            WorkQueues.WORKLOAD);
 
     /** The configuration is written where the node sees it. */
     private static final String START =
@@ -43,7 +53,13 @@ record NatsProgram(Path server, String version) implements ReplicatedProgram {
 
     @Override
     public List<String> command(NodePlace node, Map<String, String> flags) {
-        return List.of("sh", "-c", IoTracer.START_SCRIPT + START, "nats-node", server.toAbsolutePath().toString(), node.data().toString(),
+        return List.of(
+                "sh",
+                "-c",
+                IoTracer.START_SCRIPT + START,
+                "nats-node",
+                server.toAbsolutePath().toString(),
+                node.data().toString(),
                 new NatsSettings(flags).configuration(node));
     }
 
@@ -64,7 +80,8 @@ record NatsProgram(Path server, String version) implements ReplicatedProgram {
 
     @Override
     public Set<OperatorAction> operatorActions() {
-        return NatsOperator.ACTIONS.stream().filter(new NatsVersion(version)::supports)
+        return NatsOperator.ACTIONS.stream()
+                .filter(new NatsVersion(version)::supports)
                 .collect(Collectors.toUnmodifiableSet());
     }
 

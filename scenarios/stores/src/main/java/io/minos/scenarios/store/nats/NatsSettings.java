@@ -22,20 +22,38 @@ record NatsSettings(Map<String, String> flags) {
 
     private static final String BOOLEAN = "true|false";
     /** The flags that are no part of the server's configuration, each with the pattern of its values. */
-    private static final Map<String, String> OWN = Map.of(HISTORY, "[1-9]|[1-5]\\d|6[0-4]", DIRECT, BOOLEAN,
-            COMPRESSION, BOOLEAN, FENCE, BOOLEAN, SMALL_BLOCKS, BOOLEAN, PURGE, BOOLEAN);
+    private static final Map<String, String> OWN = Map.of(
+            HISTORY,
+            "[1-9]|[1-5]\\d|6[0-4]",
+            DIRECT,
+            BOOLEAN,
+            COMPRESSION,
+            BOOLEAN,
+            FENCE,
+            BOOLEAN,
+            SMALL_BLOCKS,
+            BOOLEAN,
+            PURGE,
+            BOOLEAN);
 
     /** Returns a sentence on the first flag of the bucket or the clients that is unknown or has a wrong value. */
     Optional<String> refusal() {
-        return new TreeMap<>(flags).entrySet().stream().filter(flag -> isOwn(flag.getKey())).flatMap(flag -> {
-            String allowed = OWN.get(flag.getKey());
-            if (allowed == null) {
-                return Stream.of("there is no " + flag.getKey() + "; there are "
-                        + String.join(", ", new TreeSet<>(OWN.keySet())));
-            }
-            return flag.getValue().matches(allowed) ? Stream.empty() : Stream.of(flag.getKey() + " must be "
-                    + (allowed.equals(BOOLEAN) ? "true or false" : "1 to 64") + ", not " + flag.getValue());
-        }).findFirst();
+        return new TreeMap<>(flags)
+                .entrySet().stream()
+                        .filter(flag -> isOwn(flag.getKey()))
+                        .flatMap(flag -> {
+                            String allowed = OWN.get(flag.getKey());
+                            if (allowed == null) {
+                                return Stream.of("there is no " + flag.getKey() + "; there are "
+                                        + String.join(", ", new TreeSet<>(OWN.keySet())));
+                            }
+                            return flag.getValue().matches(allowed)
+                                    ? Stream.empty()
+                                    : Stream.of(flag.getKey() + " must be "
+                                            + (allowed.equals(BOOLEAN) ? "true or false" : "1 to 64") + ", not "
+                                            + flag.getValue());
+                        })
+                        .findFirst();
     }
 
     private static boolean isOwn(String flag) {
@@ -80,14 +98,17 @@ record NatsSettings(Map<String, String> flags) {
                 set(server, flag.equals(SYNC) ? "jetstream." + SYNC : flag, value);
             }
         });
-        server.put("server_name", node.name()).put("listen", text(node.client()))
+        server.put("server_name", node.name())
+                .put("listen", text(node.client()))
                 .put("http", text(node.peerPorts().get(1)));
         section(server, "jetstream").put("store_dir", node.data().toString());
         if (node.reached().size() == 1) {
             server.remove("cluster");
         } else {
             // Servers tell each other of the address that they advertise, so that must be the proxy's.
-            ObjectNode cluster = section(server, "cluster").put("name", "minos").put("listen", text(node.peer()))
+            ObjectNode cluster = section(server, "cluster")
+                    .put("name", "minos")
+                    .put("listen", text(node.peer()))
                     .put("advertise", text(node.peers().get(node.name())));
             var routes = cluster.putArray("routes");
             node.peers().forEach((name, address) -> {

@@ -119,12 +119,15 @@ final class NatsStore implements Store {
         if (request instanceof Action.Cas cas) {
             return cas(bucket, key, cas, seen, revision);
         } else if (request instanceof Action.Delete) {
-            return at(seen.missing() ? bucket.confirmed(streams).fence(key, revision)
+            return at(
+                    seen.missing()
+                            ? bucket.confirmed(streams).fence(key, revision)
                             : bucket.delete(key, revision, settings.deletesByPurge()),
                     new Action.Delete(request.key(), seen.missing() ? 0L : 1L, seen));
         }
         boolean fenced = !request.serializable() && settings.fencesReads();
-        return at(fenced ? bucket.confirmed(streams).fence(key, revision) : 0,
+        return at(
+                fenced ? bucket.confirmed(streams).fence(key, revision) : 0,
                 new Action.Read(request.key(), request.serializable(), seen));
     }
 
@@ -133,7 +136,8 @@ final class NatsStore implements Store {
         OptionalLong sent = holds ? OptionalLong.of(revision) : outdated.of(cas, revision);
         try {
             if (sent.isPresent()) {
-                return at(bucket.update(key, cas.value(), sent.getAsLong()),
+                return at(
+                        bucket.update(key, cas.value(), sent.getAsLong()),
                         new Action.Cas(cas.key(), cas.expect(), cas.value(), true, null));
             }
         } catch (CallFailedException e) {
@@ -141,12 +145,15 @@ final class NatsStore implements Store {
                 throw e;
             }
         }
-        return at(bucket.confirmed(streams).fence(key, revision),
+        return at(
+                bucket.confirmed(streams).fence(key, revision),
                 new Action.Cas(cas.key(), cas.expect(), cas.value(), false, seen));
     }
 
     private static Seen seen(Optional<KeyValueEntry> entry) {
-        return entry.filter(NatsKeys::isPut).map(put -> new Seen(NatsKeys.kv(put))).orElse(Seen.MISSING);
+        return entry.filter(NatsKeys::isPut)
+                .map(put -> new Seen(NatsKeys.kv(put)))
+                .orElse(Seen.MISSING);
     }
 
     private static Answer at(long revision, Action response) {
@@ -184,13 +191,25 @@ final class NatsStore implements Store {
     /** Reads this node's replica as it is, by creating consumers until one is placed there. */
     private Answer ownRange(Bucket bucket, Action.Range request) {
         for (int placement = 1; ; placement++) {
-            try (Bucket.Scan scan = bucket.scan(List.of(NatsKeys.below(request.prefix())), DeliverPolicy.LastPerSubject)) {
+            try (Bucket.Scan scan =
+                    bucket.scan(List.of(NatsKeys.below(request.prefix())), DeliverPolicy.LastPerSubject)) {
                 ConsumerInfo consumer = scan.consumer();
-                String host = Optional.ofNullable(consumer.getClusterInfo()).map(ClusterInfo::getLeader)
-                        .filter(name -> !name.equals(bucket.serverName())).orElse(node);
+                String host = Optional.ofNullable(consumer.getClusterInfo())
+                        .map(ClusterInfo::getLeader)
+                        .filter(name -> !name.equals(bucket.serverName()))
+                        .orElse(node);
                 if (host.equals(node) || placement == PLACEMENTS_MAX) {
-                    List<KeyValueEntry> entries = Stream.generate(scan::next).limit(consumer.getCalculatedPending()).toList();
-                    return range(request, entries, entries.stream().mapToLong(KeyValueEntry::getRevision).max().orElse(0)).from(host);
+                    List<KeyValueEntry> entries = Stream.generate(scan::next)
+                            .limit(consumer.getCalculatedPending())
+                            .toList();
+                    return range(
+                                    request,
+                                    entries,
+                                    entries.stream()
+                                            .mapToLong(KeyValueEntry::getRevision)
+                                            .max()
+                                            .orElse(0))
+                            .from(host);
                 }
             }
         }
@@ -199,7 +218,8 @@ final class NatsStore implements Store {
     private static Answer range(Action.Range request, List<KeyValueEntry> entries, long revision) {
         Map<String, KeyValueEntry> last = new TreeMap<>();
         entries.forEach(entry -> last.put(NatsKeys.decode(entry.getKey()), entry));
-        List<Kv> kvs = last.values().stream().filter(NatsKeys::isPut).map(NatsKeys::kv).toList();
+        List<Kv> kvs =
+                last.values().stream().filter(NatsKeys::isPut).map(NatsKeys::kv).toList();
         return at(revision, new Action.Range(request.prefix(), request.serializable(), kvs, kvs.size()));
     }
 
@@ -211,12 +231,15 @@ final class NatsStore implements Store {
             readThroughFence(bucket, scan, entries);
         }
         long revision = bucket.confirmed(streams)
-                .fence(key, entries.isEmpty() ? 0 : entries.get(entries.size() - 1).getRevision());
+                .fence(
+                        key,
+                        entries.isEmpty() ? 0 : entries.get(entries.size() - 1).getRevision());
         List<Long> revisions = entries.stream().map(KeyValueEntry::getRevision).toList();
         if (request.revision() > revision || !covers(revisions, settings.guaranteedHistory(), request.revision())) {
             throw new CallFailedException(new CallError("not-in-history", true, ""));
         }
-        Optional<KeyValueEntry> then = entries.stream().filter(entry -> entry.getRevision() <= request.revision())
+        Optional<KeyValueEntry> then = entries.stream()
+                .filter(entry -> entry.getRevision() <= request.revision())
                 .reduce((older, newer) -> newer);
         return at(revision, new Action.ReadAt(request.key(), request.revision(), request.serializable(), seen(then)));
     }
@@ -242,7 +265,8 @@ final class NatsStore implements Store {
             long now = spec.startRevision() == 0 ? bucket.fence() : 0;
             var created = new CompletableFuture<Boolean>();
             watch.afterEnd(() -> created.complete(false));
-            bucket.watch(NatsKeys.below(spec.prefix()), Math.max(now + 1, spec.startRevision()), new Events(watch, created));
+            bucket.watch(
+                    NatsKeys.below(spec.prefix()), Math.max(now + 1, spec.startRevision()), new Events(watch, created));
             watch.created(now);
             created.complete(true);
         });

@@ -98,11 +98,12 @@ final class NatsStreams {
 
     private ObjectNode initial(String stream) {
         if (stream.equals(Bucket.STREAM)) {
-            var bucket = (ObjectNode) Bucket.send(false,
-                    () -> JetStreamApi.JSON.readTree(Bucket.configuration(settings)));
+            var bucket =
+                    (ObjectNode) Bucket.send(false, () -> JetStreamApi.JSON.readTree(Bucket.configuration(settings)));
             return settings.hasSmallBlocks() ? bucket.put("max_bytes", SMALL_BYTES) : bucket;
         }
-        ObjectNode other = JetStreamApi.JSON.createObjectNode().put("name", stream).put("storage", "file");
+        ObjectNode other =
+                JetStreamApi.JSON.createObjectNode().put("name", stream).put("storage", "file");
         other.putArray("subjects").add(stream + ".>");
         return stream.equals(QUEUES) ? other.put("retention", "workqueue") : other.put("max_bytes", SMALL_BYTES);
     }

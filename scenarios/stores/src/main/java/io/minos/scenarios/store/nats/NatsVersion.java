@@ -11,7 +11,8 @@ record NatsVersion(String text) {
 
     /** Returns why it cannot be tested. A range needs a consumer with several filters. */
     Optional<String> refusal() {
-        return isBefore(10, 0) ? Optional.of("NATS " + text + ", which is too old: 2.10 and newer can be tested")
+        return isBefore(10, 0)
+                ? Optional.of("NATS " + text + ", which is too old: 2.10 and newer can be tested")
                 : Optional.empty();
     }
 

@@ -19,11 +19,13 @@ record ScratchMessages(JetStreamApi api, NatsStreams streams) {
     private static final String OWN = NatsStreams.SCRATCH + ".";
     /** Together they fill several small blocks. */
     private static final int MESSAGES = 16;
+
     private static final int MESSAGE_BYTES = 6_000;
     private static final int SUBJECTS = 4;
     private static final Duration EXPIRED_WITHIN = Duration.ofSeconds(4);
     /** Long enough that some messages expire while a node is down. */
     private static final Duration AGE_MAX = Duration.ofSeconds(5);
+
     private static final long POLL_MILLIS = 100;
 
     String purge(long keep) throws IOException {
@@ -34,12 +36,13 @@ record ScratchMessages(JetStreamApi api, NatsStreams streams) {
         if (purged == 0 || remain(PURGED)) {
             throw new IOException("the purge succeeded, but did not remove its messages");
         }
-        return purged + " messages were purged from the bucket" + inOwnStream(last -> {
-            api.call("STREAM.MSG.DELETE." + NatsStreams.SCRATCH, Map.of("seq", last - 1));
-            purge(NatsStreams.SCRATCH, Map.of("seq", last - MESSAGES / 2));
-            purge(NatsStreams.SCRATCH, Map.of("keep", SUBJECTS));
-            purge(NatsStreams.SCRATCH, Map.of());
-        });
+        return purged + " messages were purged from the bucket"
+                + inOwnStream(last -> {
+                    api.call("STREAM.MSG.DELETE." + NatsStreams.SCRATCH, Map.of("seq", last - 1));
+                    purge(NatsStreams.SCRATCH, Map.of("seq", last - MESSAGES / 2));
+                    purge(NatsStreams.SCRATCH, Map.of("keep", SUBJECTS));
+                    purge(NatsStreams.SCRATCH, Map.of());
+                });
     }
 
     private long purge(String stream, Map<String, ?> which) {
@@ -52,7 +55,9 @@ record ScratchMessages(JetStreamApi api, NatsStreams streams) {
         Deadline deadline = Deadline.after(EXPIRED_WITHIN);
         String note = inOwnStream(last -> {
             streams.update(api, NatsStreams.SCRATCH, Map.of("max_msgs_per_subject", 2, "max_msgs", MESSAGES / 2));
-            streams.update(api, NatsStreams.SCRATCH,
+            streams.update(
+                    api,
+                    NatsStreams.SCRATCH,
                     Map.of("max_msgs_per_subject", -1, "max_msgs", -1, "max_age", AGE_MAX.toNanos()));
         });
         while (remain(EXPIRING)) {
@@ -87,6 +92,7 @@ record ScratchMessages(JetStreamApi api, NatsStreams streams) {
 
     private boolean remain(String prefix) {
         return !api.call("STREAM.INFO." + Bucket.STREAM, Map.of("subjects_filter", prefix + ">"))
-                .at("/state/subjects").isEmpty();
+                .at("/state/subjects")
+                .isEmpty();
     }
 }

@@ -61,15 +61,18 @@ final class ApiProbe {
     /** @throws IOException if a request gets no response, so that nothing can be concluded */
     static ApiSupport of(Endpoint endpoint) throws IOException {
         ApiProbe probe = new ApiProbe(endpoint);
-        List<Operation> samples =
-                Stream.of(ofKeys(), ofLeasesAndLocks(), ofApi(), ofOperators()).flatMap(List::stream).toList();
+        List<Operation> samples = Stream.of(ofKeys(), ofLeasesAndLocks(), ofApi(), ofOperators())
+                .flatMap(List::stream)
+                .toList();
         for (Operation sample : samples) {
             probe.note(sample.f(), probe.errorOf(sample));
         }
-        probe.note(ApiSupport.SERIALIZABLE_READS, probe.errorOf(Operation.request(new Action.Read(PREFIX + "a", true))));
+        probe.note(
+                ApiSupport.SERIALIZABLE_READS, probe.errorOf(Operation.request(new Action.Read(PREFIX + "a", true))));
         try (ProbeWatch watch = new ProbeWatch(probe.store, WATCHED)) {
             probe.note(F.WATCH, watch.errorOfCreation());
-            return probe.refused.isEmpty() ? ApiSupport.FULL
+            return probe.refused.isEmpty()
+                    ? ApiSupport.FULL
                     : new ApiSupport(probe.accepted, probe.refused, probe.omittedFields(watch));
         }
     }
@@ -77,42 +80,70 @@ final class ApiProbe {
     private static List<Operation> ofKeys() {
         String a = PREFIX + "a";
         String b = PREFIX + "b";
-        List<Action.Micro> micros = List.of(new Action.Micro.Read(a, null), new Action.Micro.Read(b, null),
-                new Action.Micro.Write(a, "4"), new Action.Micro.Delete(b));
+        List<Action.Micro> micros = List.of(
+                new Action.Micro.Read(a, null),
+                new Action.Micro.Read(b, null),
+                new Action.Micro.Write(a, "4"),
+                new Action.Micro.Delete(b));
         List<Action.Guard> guards = List.of(new Action.Guard(a, null, 0), new Action.Guard(b, null, 0));
-        return List.of(Operation.request(new Action.Write(a, "1")), Operation.request(new Action.Read(a)),
-                Operation.request(new Action.Cas(a, "1", "2")), Operation.request(new Action.Txn(micros)),
-                Operation.request(new Action.Txn(micros, guards, "", null)), Operation.request(new Action.Range(PREFIX)),
-                Operation.request(new Action.ReadAt(a, 1, false, null)), Operation.request(new Action.Delete(a, null, null)),
-                new Operation.Add(b, "5"), new Operation.Members(PREFIX), new Operation.FinalRead(PREFIX, false));
+        return List.of(
+                Operation.request(new Action.Write(a, "1")),
+                Operation.request(new Action.Read(a)),
+                Operation.request(new Action.Cas(a, "1", "2")),
+                Operation.request(new Action.Txn(micros)),
+                Operation.request(new Action.Txn(micros, guards, "", null)),
+                Operation.request(new Action.Range(PREFIX)),
+                Operation.request(new Action.ReadAt(a, 1, false, null)),
+                Operation.request(new Action.Delete(a, null, null)),
+                new Operation.Add(b, "5"),
+                new Operation.Members(PREFIX),
+                new Operation.FinalRead(PREFIX, false));
     }
 
     private static List<Operation> ofLeasesAndLocks() {
         String holder = PREFIX + "lock/a";
-        return Stream.of(new LeaseAction.Grant(LEASE, TTL_SECONDS), new LeaseAction.KeepAlive(LEASE),
-                new LeaseAction.Put(LEASE, PREFIX + "leased", "1"), new LockAction.Try(PREFIX + "lock/", holder, LEASE),
-                new LockAction.GuardedRead(PREFIX + "guarded", holder),
-                new LockAction.GuardedWrite(PREFIX + "guarded", "1", holder, 1, true), new LockAction.Release(holder),
-                new LeaseAction.Revoke(LEASE)).map(Operation::request).toList();
+        return Stream.of(
+                        new LeaseAction.Grant(LEASE, TTL_SECONDS),
+                        new LeaseAction.KeepAlive(LEASE),
+                        new LeaseAction.Put(LEASE, PREFIX + "leased", "1"),
+                        new LockAction.Try(PREFIX + "lock/", holder, LEASE),
+                        new LockAction.GuardedRead(PREFIX + "guarded", holder),
+                        new LockAction.GuardedWrite(PREFIX + "guarded", "1", holder, 1, true),
+                        new LockAction.Release(holder),
+                        new LeaseAction.Revoke(LEASE))
+                .map(Operation::request)
+                .toList();
     }
 
     /** Transactions of any shape are {@code txn}; for {@code api-txn} those of Kubernetes suffice. */
     private static List<Operation> ofApi() {
         ByteString key = ByteString.copyFromUtf8(PREFIX + "c");
-        return Stream.of(PutRequest.newBuilder().setKey(key).build(), KubernetesRequests.list(PREFIX, PREFIX, 1, 0),
-                KubernetesRequests.update(PREFIX + "c", 1, "1", 0), DeleteRangeRequest.newBuilder().setKey(key).build(),
-                LeaseGrantRequest.newBuilder().setTTL(TTL_SECONDS).build(),
-                LeaseRevokeRequest.newBuilder().setID(LEASE).build()).map(ApiProbe::call).toList();
+        return Stream.of(
+                        PutRequest.newBuilder().setKey(key).build(),
+                        KubernetesRequests.list(PREFIX, PREFIX, 1, 0),
+                        KubernetesRequests.update(PREFIX + "c", 1, "1", 0),
+                        DeleteRangeRequest.newBuilder().setKey(key).build(),
+                        LeaseGrantRequest.newBuilder().setTTL(TTL_SECONDS).build(),
+                        LeaseRevokeRequest.newBuilder().setID(LEASE).build())
+                .map(ApiProbe::call)
+                .toList();
     }
 
     /** The new member has no valid URL, so that a store with this RPC refuses it for that and dials nobody. */
     private static List<Operation> ofOperators() {
-        return Stream.concat(Stream.of(new Operation.Administration.MemberAdd("no-url", true)),
-                Stream.of(new Action.Administration.MemberList(), new Action.Administration.MemberPromote(NO_MEMBER),
-                        new Action.Administration.MemberRemove(NO_MEMBER), new Action.Administration.Alarms(),
-                        new Action.Administration.Disarm("NOSPACE", NO_MEMBER, null),
-                        new Action.Administration.Leases(),
-                        new Action.Administration.Defragment(), new Action.Compact(1)).map(Operation::request)).toList();
+        return Stream.concat(
+                        Stream.of(new Operation.Administration.MemberAdd("no-url", true)),
+                        Stream.of(
+                                        new Action.Administration.MemberList(),
+                                        new Action.Administration.MemberPromote(NO_MEMBER),
+                                        new Action.Administration.MemberRemove(NO_MEMBER),
+                                        new Action.Administration.Alarms(),
+                                        new Action.Administration.Disarm("NOSPACE", NO_MEMBER, null),
+                                        new Action.Administration.Leases(),
+                                        new Action.Administration.Defragment(),
+                                        new Action.Compact(1))
+                                .map(Operation::request))
+                .toList();
     }
 
     private static Operation call(Message request) {
@@ -157,12 +188,17 @@ final class ApiProbe {
 
     private boolean deletionLacksDetails(ProbeWatch watch) throws IOException {
         String key = WATCHED + "leased";
-        long lease = response(LeaseGrantRequest.newBuilder().setTTL(TTL_SECONDS).build()).path("ID").asLong();
+        long lease = response(LeaseGrantRequest.newBuilder().setTTL(TTL_SECONDS).build())
+                .path("ID")
+                .asLong();
         response(KubernetesRequests.create(key, "1", lease));
-        long modRevision = response(KubernetesRequests.get(key)).at("/kvs/0/mod_revision").asLong();
+        long modRevision =
+                response(KubernetesRequests.get(key)).at("/kvs/0/mod_revision").asLong();
         response(KubernetesRequests.delete(key, modRevision));
         return watch.deletion()
-                .filter(event -> event.kv().create() != 0 && event.prev() != null && event.prev().lease() == 0)
+                .filter(event -> event.kv().create() != 0
+                        && event.prev() != null
+                        && event.prev().lease() == 0)
                 .isPresent();
     }
 
@@ -175,6 +211,7 @@ final class ApiProbe {
         if (outcome instanceof Outcome.Ok<Answer> ok) {
             return Objects.requireNonNull(((ApiCall) ok.value().told()).response());
         }
-        throw new IOException("a request of kube-apiserver failed: " + outcome.problem().orElseThrow());
+        throw new IOException(
+                "a request of kube-apiserver failed: " + outcome.problem().orElseThrow());
     }
 }

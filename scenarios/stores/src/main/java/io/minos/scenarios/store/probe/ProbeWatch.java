@@ -28,18 +28,22 @@ final class ProbeWatch implements WatchSink, AutoCloseable {
     /** Waits for the first response; empty if it creates the watch. */
     Optional<CallError> errorOfCreation() {
         CallError timeout = new CallError("timeout", false, "");
-        return creation.completeOnTimeout(Optional.of(timeout), SECONDS_MAX, TimeUnit.SECONDS).join();
+        return creation.completeOnTimeout(Optional.of(timeout), SECONDS_MAX, TimeUnit.SECONDS)
+                .join();
     }
 
     /** Waits for a deletion; empty if none comes. */
     Optional<WatchEvent> deletion() {
-        return deletion.completeOnTimeout(Optional.empty(), SECONDS_MAX, TimeUnit.SECONDS).join();
+        return deletion.completeOnTimeout(Optional.empty(), SECONDS_MAX, TimeUnit.SECONDS)
+                .join();
     }
 
     @Override
     public void response(WatchStream.Message response, Event.Facts facts) {
-        creation.complete(response.canceled() ? Optional.of(new CallError("canceled", true, response.cancelReason()))
-                : Optional.empty());
+        creation.complete(
+                response.canceled()
+                        ? Optional.of(new CallError("canceled", true, response.cancelReason()))
+                        : Optional.empty());
         response.events().stream().filter(WatchEvent::delete).forEach(event -> deletion.complete(Optional.of(event)));
     }
 

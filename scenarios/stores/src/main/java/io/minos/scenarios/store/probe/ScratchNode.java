@@ -43,10 +43,20 @@ public final class ScratchNode {
         Path directory = Files.createTempDirectory("minos-probe");
         try {
             List<InetSocketAddress> ports = Ports.free(1 + program.peerPorts()).stream()
-                    .map(port -> new InetSocketAddress("127.0.0.1", port)).toList();
+                    .map(port -> new InetSocketAddress("127.0.0.1", port))
+                    .toList();
             List<InetSocketAddress> peerPorts = ports.subList(1, ports.size());
-            return probe(program, new NodePlace(NAME, Files.createDirectory(directory.resolve("data")), peerPorts,
-                    ports.get(0), Map.of(NAME, peerPorts), OptionalLong.empty()), directory.resolve("log"), within);
+            return probe(
+                    program,
+                    new NodePlace(
+                            NAME,
+                            Files.createDirectory(directory.resolve("data")),
+                            peerPorts,
+                            ports.get(0),
+                            Map.of(NAME, peerPorts),
+                            OptionalLong.empty()),
+                    directory.resolve("log"),
+                    within);
         } finally {
             FileUtils.deleteQuietly(directory.toFile());
         }
@@ -55,11 +65,15 @@ public final class ScratchNode {
     private static ApiSupport probe(StoreProgram program, NodePlace place, Path log, Duration within)
             throws IOException {
         List<String> command = program.command(place, program.flagsWhenJudged());
-        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile());
-        builder.environment().keySet().removeAll(program.withheld(System.getenv().keySet()));
+        ProcessBuilder builder =
+                new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile());
+        builder.environment()
+                .keySet()
+                .removeAll(program.withheld(System.getenv().keySet()));
         TiedProcess node = TiedProcess.start(builder);
         try (GrpcTransport transport = GrpcTransport.start("probe")) {
-            Endpoint endpoint = new GrpcEndpoint(transport, "http://127.0.0.1:" + place.client().getPort(), TIMEOUT);
+            Endpoint endpoint = new GrpcEndpoint(
+                    transport, "http://127.0.0.1:" + place.client().getPort(), TIMEOUT);
             awaitService(endpoint, node, log, within);
             return ApiProbe.of(endpoint);
         } finally {
@@ -70,7 +84,10 @@ public final class ScratchNode {
     private static void awaitService(Endpoint endpoint, TiedProcess node, Path log, Duration within)
             throws IOException {
         Deadline deadline = Deadline.after(within);
-        while (endpoint.call(Rpc.RANGE, KubernetesRequests.get("ready")).join().success().isEmpty()) {
+        while (endpoint.call(Rpc.RANGE, KubernetesRequests.get("ready"))
+                .join()
+                .success()
+                .isEmpty()) {
             if (!node.root().isAlive()) {
                 throw new IOException("it ended with status " + node.root().exitValue() + lastLine(log));
             } else if (deadline.hasPassed()) {
@@ -82,8 +99,11 @@ public final class ScratchNode {
 
     private static String lastLine(Path log) throws IOException {
         try (Stream<String> lines = Files.lines(log, StandardCharsets.ISO_8859_1)) {
-            return lines.filter(line -> !line.isBlank()).reduce((earlier, later) -> later)
-                    .map(line -> " (" + line.replaceAll("\\e\\[[\\d;]*m|\\p{Cntrl}", "").strip() + ")").orElse("");
+            return lines.filter(line -> !line.isBlank())
+                    .reduce((earlier, later) -> later)
+                    .map(line -> " ("
+                            + line.replaceAll("\\e\\[[\\d;]*m|\\p{Cntrl}", "").strip() + ")")
+                    .orElse("");
         }
     }
 }

@@ -11,8 +11,10 @@ import org.jspecify.annotations.Nullable;
 
 /** An action as commands of Redis, and their answers as the action's. */
 final class Commands {
-    private static final String CAS = "if redis.call('GET', KEYS[1]) == ARGV[1] then redis.call('SET', KEYS[1], ARGV[2]) return 1 end return 0";
-    private static final String RANGE = "local found = {} for _, key in ipairs(redis.call('KEYS', ARGV[1])) do found[#found + 1] = key found[#found + 1] = redis.call('GET', key) end return found";
+    private static final String CAS =
+            "if redis.call('GET', KEYS[1]) == ARGV[1] then redis.call('SET', KEYS[1], ARGV[2]) return 1 end return 0";
+    private static final String RANGE =
+            "local found = {} for _, key in ipairs(redis.call('KEYS', ARGV[1])) do found[#found + 1] = key found[#found + 1] = redis.call('GET', key) end return found";
 
     /**
      * The arguments are triples of a command, a key and a value. {@code IF} and {@code UNLESS} are the guards, for a key
@@ -36,7 +38,9 @@ final class Commands {
 
     static List<List<String>> of(Action asked) {
         if (asked instanceof Action.Txn txn) {
-            return txn.guards().isEmpty() ? txn.micros().stream().map(Commands::of).toList() : List.of(guarded(txn));
+            return txn.guards().isEmpty()
+                    ? txn.micros().stream().map(Commands::of).toList()
+                    : List.of(guarded(txn));
         }
         return List.of(one(asked));
     }
@@ -47,7 +51,10 @@ final class Commands {
             String value = guard.value();
             words.addAll(value == null ? List.of("UNLESS", guard.key(), "") : List.of("IF", guard.key(), value));
         }
-        txn.micros().forEach(micro -> Stream.concat(of(micro).stream(), Stream.of("")).limit(3).forEach(words::add));
+        txn.micros()
+                .forEach(micro -> Stream.concat(of(micro).stream(), Stream.of(""))
+                        .limit(3)
+                        .forEach(words::add));
         return words;
     }
 
@@ -60,7 +67,9 @@ final class Commands {
             return List.of("DEL", delete.key());
         } else if (asked instanceof Action.Cas cas) {
             String expect = cas.expect();
-            return expect == null ? List.of("SET", cas.key(), cas.value(), "NX") : List.of("EVAL", CAS, "1", cas.key(), expect, cas.value());
+            return expect == null
+                    ? List.of("SET", cas.key(), cas.value(), "NX")
+                    : List.of("EVAL", CAS, "1", cas.key(), expect, cas.value());
         } else if (asked instanceof Action.Range range) {
             return List.of("EVAL", RANGE, "0", range.prefix().replaceAll("[*?\\[\\]\\\\]", "\\\\$0") + "*");
         }
@@ -71,7 +80,9 @@ final class Commands {
         if (micro instanceof Action.Micro.Read) {
             return List.of("GET", micro.key());
         }
-        return micro instanceof Action.Micro.Write write ? List.of("SET", write.key(), write.value()) : List.of("DEL", micro.key());
+        return micro instanceof Action.Micro.Write write
+                ? List.of("SET", write.key(), write.value())
+                : List.of("DEL", micro.key());
     }
 
     /** @param answers of the commands, in their order */
@@ -81,8 +92,11 @@ final class Commands {
             boolean guardsHold = script == null || Long.valueOf(1).equals(script.get(0));
             List<?> results = script == null ? answers : script.subList(1, script.size());
             List<Action.Micro> performed = txn.branch(guardsHold);
-            return txn.response(guardsHold,
-                    IntStream.range(0, results.size()).mapToObj(i -> told(performed.get(i), results.get(i))).toList());
+            return txn.response(
+                    guardsHold,
+                    IntStream.range(0, results.size())
+                            .mapToObj(i -> told(performed.get(i), results.get(i)))
+                            .toList());
         }
         Object answer = answers.get(0);
         if (asked instanceof Action.Read read) {
@@ -90,7 +104,12 @@ final class Commands {
         } else if (asked instanceof Action.Delete delete) {
             return new Action.Delete(delete.key(), (Long) answer, null);
         } else if (asked instanceof Action.Cas cas) {
-            return new Action.Cas(cas.key(), cas.expect(), cas.value(), "OK".equals(answer) || Long.valueOf(1).equals(answer), null);
+            return new Action.Cas(
+                    cas.key(),
+                    cas.expect(),
+                    cas.value(),
+                    "OK".equals(answer) || Long.valueOf(1).equals(answer),
+                    null);
         } else if (asked instanceof Action.Range range) {
             List<?> found = (List<?>) answer;
             List<Kv> kvs = new ArrayList<>();
@@ -103,7 +122,9 @@ final class Commands {
     }
 
     private static Action.Micro told(Action.Micro asked, @Nullable Object answer) {
-        return asked instanceof Action.Micro.Read ? new Action.Micro.Read(asked.key(), seen(asked.key(), answer)) : asked;
+        return asked instanceof Action.Micro.Read
+                ? new Action.Micro.Read(asked.key(), seen(asked.key(), answer))
+                : asked;
     }
 
     private static Seen seen(String key, @Nullable Object value) {

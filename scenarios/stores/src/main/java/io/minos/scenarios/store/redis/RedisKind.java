@@ -25,7 +25,12 @@ public final class RedisKind implements StoreKind, ImageClients {
 
     @Override
     public StoreProgram program(String path) throws IOException {
-        return new RedisProgram(name(), Executables.find("redis-server", path, "there is no redis-server on the PATH; install it (Debian, Ubuntu: redis-server) or give --target redis:PATH"));
+        return new RedisProgram(
+                name(),
+                Executables.find(
+                        "redis-server",
+                        path,
+                        "there is no redis-server on the PATH; install it (Debian, Ubuntu: redis-server) or give --target redis:PATH"));
     }
 
     @Override

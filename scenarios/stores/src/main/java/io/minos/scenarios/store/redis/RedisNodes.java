@@ -54,9 +54,11 @@ final class RedisNodes implements StoreNodes {
 
     @Override
     public Optional<String> shellCommand(String node, InetSocketAddress address, Operation read) {
-        return Optional.of(read.asked()).filter(asked -> asked instanceof Action.Read || asked instanceof Action.Range)
+        return Optional.of(read.asked())
+                .filter(asked -> asked instanceof Action.Read || asked instanceof Action.Range)
                 .map(asked -> "redis-cli -h " + address.getAddress().getHostAddress() + " -p " + address.getPort() + " "
-                        + Commands.of(asked).get(0).stream().map(word -> NextCommands.quoted(word.replace('\n', ' ')))
+                        + Commands.of(asked).get(0).stream()
+                                .map(word -> NextCommands.quoted(word.replace('\n', ' ')))
                                 .collect(Collectors.joining(" ")));
     }
 
@@ -65,7 +67,8 @@ final class RedisNodes implements StoreNodes {
         return places.values().iterator().next().peers().entrySet().stream()
                 .filter(peer -> peer.getValue().getAddress().getHostAddress().equals(known.get("ip")))
                 .filter(peer -> Integer.toString(peer.getValue().getPort()).equals(known.get("port")))
-                .map(Map.Entry::getKey).findFirst();
+                .map(Map.Entry::getKey)
+                .findFirst();
     }
 
     /** A read works, and the Sentinel knows all others: before, it could replace nobody. */
@@ -76,8 +79,12 @@ final class RedisNodes implements StoreNodes {
         }
         Map<String, String> known = sentinel(node);
         String others = Integer.toString(places.size() - 1);
-        return others.equals(known.get("num-slaves")) && others.equals(known.get("num-other-sentinels"))
-                && connect(node, servers, SOON).perform(Operation.request(new Action.Read("ready"))).join() instanceof Outcome.Ok;
+        return others.equals(known.get("num-slaves"))
+                && others.equals(known.get("num-other-sentinels"))
+                && connect(node, servers, SOON)
+                                .perform(Operation.request(new Action.Read("ready")))
+                                .join()
+                        instanceof Outcome.Ok;
     }
 
     @Override
@@ -100,8 +107,12 @@ final class RedisNodes implements StoreNodes {
 
     /** Who is the master, as the Sentinel of this node has it. */
     Optional<String> master(String node) {
-        return hasSentinels() ? masterIn(sentinel(node))
-                : Stream.concat(Stream.of(node), places.keySet().stream()).distinct().filter(this::isMaster).findFirst();
+        return hasSentinels()
+                ? masterIn(sentinel(node))
+                : Stream.concat(Stream.of(node), places.keySet().stream())
+                        .distinct()
+                        .filter(this::isMaster)
+                        .findFirst();
     }
 
     /** A container has only the server. Clients then ask the servers for their roles. */
@@ -123,8 +134,10 @@ final class RedisNodes implements StoreNodes {
 
     @Override
     public String reason(String node) {
-        return hasSentinels() || leader().isPresent() ? "" : "the built-in client needs one master, no password and"
-                + " no cluster mode; other set-ups need an adapter";
+        return hasSentinels() || leader().isPresent()
+                ? ""
+                : "the built-in client needs one master, no password and"
+                        + " no cluster mode; other set-ups need an adapter";
     }
 
     /** What the Sentinel of a node knows of the master; empty: it does not answer. */
@@ -145,11 +158,18 @@ final class RedisNodes implements StoreNodes {
     @Override
     public Optional<Leader> leader() {
         if (!hasSentinels()) {
-            List<String> masters = places.keySet().stream().filter(runs).filter(this::isMaster).toList();
+            List<String> masters =
+                    places.keySet().stream().filter(runs).filter(this::isMaster).toList();
             return masters.size() == 1 ? Optional.of(new Leader(masters.get(0), 0)) : Optional.empty();
         }
-        List<CompletableFuture<Map<String, String>>> asked = places.keySet().stream().filter(runs).map(node -> CompletableFuture.supplyAsync(() -> sentinel(node), threads)).toList();
-        return asked.stream().map(CompletableFuture::join).filter(known -> known.containsKey("config-epoch")).max(Comparator.comparingLong(RedisNodes::epoch))
+        List<CompletableFuture<Map<String, String>>> asked = places.keySet().stream()
+                .filter(runs)
+                .map(node -> CompletableFuture.supplyAsync(() -> sentinel(node), threads))
+                .toList();
+        return asked.stream()
+                .map(CompletableFuture::join)
+                .filter(known -> known.containsKey("config-epoch"))
+                .max(Comparator.comparingLong(RedisNodes::epoch))
                 .filter(known -> !known.getOrDefault("flags", "").contains("o_down"))
                 .flatMap(known -> masterIn(known).map(node -> new Leader(node, epoch(known))));
     }
@@ -160,18 +180,29 @@ final class RedisNodes implements StoreNodes {
 
     @Override
     public Optional<String> put(String node, String key, byte[] value) {
-        return connect(node, servers, WRITTEN_WITHIN).perform(Operation.request(new Action.Write(key, "x".repeat(value.length)))).join().problem().map(Object::toString);
+        return connect(node, servers, WRITTEN_WITHIN)
+                .perform(Operation.request(new Action.Write(key, "x".repeat(value.length))))
+                .join()
+                .problem()
+                .map(Object::toString);
     }
 
     @Override
     public void makeRoom(String prefix) throws IOException {
-        Store store = places.keySet().stream().filter(runs).findFirst().map(node -> connect(node, servers, WRITTEN_WITHIN)).orElseThrow(() -> new IOException("no node runs"));
+        Store store = places.keySet().stream()
+                .filter(runs)
+                .findFirst()
+                .map(node -> connect(node, servers, WRITTEN_WITHIN))
+                .orElseThrow(() -> new IOException("no node runs"));
         var found = store.perform(Operation.request(new Action.Range(prefix))).join();
         if (found.problem().isPresent()) {
-            throw new IOException("the space of Redis could not be freed: " + found.problem().get());
+            throw new IOException(
+                    "the space of Redis could not be freed: " + found.problem().get());
         }
-        Stream<String> keys = ((Action.Range) found.orElseThrow().told()).kvs().stream().map(kv -> kv.key());
-        keys.forEach(key -> store.perform(Operation.request(new Action.Delete(key))).join());
+        Stream<String> keys =
+                ((Action.Range) found.orElseThrow().told()).kvs().stream().map(kv -> kv.key());
+        keys.forEach(
+                key -> store.perform(Operation.request(new Action.Delete(key))).join());
     }
 
     @Override

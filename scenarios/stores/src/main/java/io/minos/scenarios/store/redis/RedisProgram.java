@@ -31,10 +31,13 @@ import java.util.stream.Collectors;
  * @param server {@code redis-server}, which is the Sentinel too
  */
 record RedisProgram(String name, Path server) implements StoreProgram, Shapes.Declaring {
-    static final Set<String> ANSWERED = Set.of(F.READ, F.WRITE, F.CAS, F.DELETE, F.TXN, F.GUARDED_TXN, F.ADD, F.MEMBERS, F.RANGE, F.FINAL_READ);
+    static final Set<String> ANSWERED =
+            Set.of(F.READ, F.WRITE, F.CAS, F.DELETE, F.TXN, F.GUARDED_TXN, F.ADD, F.MEMBERS, F.RANGE, F.FINAL_READ);
 
-    private static final Map<String, String> SERVER_SETTINGS = new TreeMap<>(Map.of("protected-mode", "no", "appendonly", "yes", "save", "\"\"", "repl-diskless-sync-delay", "0"));
-    private static final Map<String, String> SENTINEL_SETTINGS = new TreeMap<>(Map.of("down-after-milliseconds", "1000", "failover-timeout", "5000"));
+    private static final Map<String, String> SERVER_SETTINGS = new TreeMap<>(
+            Map.of("protected-mode", "no", "appendonly", "yes", "save", "\"\"", "repl-diskless-sync-delay", "0"));
+    private static final Map<String, String> SENTINEL_SETTINGS =
+            new TreeMap<>(Map.of("down-after-milliseconds", "1000", "failover-timeout", "5000"));
     private static final String START = ShellScripts.read(RedisProgram.class, "node.sh");
     private static final Pattern VERSION = Pattern.compile("v=(\\S+)");
 
@@ -70,8 +73,19 @@ record RedisProgram(String name, Path server) implements StoreProgram, Shapes.De
     @Override
     public List<String> command(NodePlace node, Map<String, String> flags) {
         List<InetSocketAddress> reached = node.reached().get(node.name());
-        List<String> words = new ArrayList<>(List.of("sh", "-c", IoTracer.START_SCRIPT + START, "redis-node", server.toString(), node.data().toString()));
-        for (InetSocketAddress address : List.of(node.client(), node.peerPorts().get(1), reached.get(0), reached.get(1), node.peers().values().iterator().next())) {
+        List<String> words = new ArrayList<>(List.of(
+                "sh",
+                "-c",
+                IoTracer.START_SCRIPT + START,
+                "redis-node",
+                server.toString(),
+                node.data().toString()));
+        for (InetSocketAddress address : List.of(
+                node.client(),
+                node.peerPorts().get(1),
+                reached.get(0),
+                reached.get(1),
+                node.peers().values().iterator().next())) {
             words.add(address.getAddress().getHostAddress() + " " + address.getPort());
         }
         words.add(quorum(node));
@@ -87,7 +101,9 @@ record RedisProgram(String name, Path server) implements StoreProgram, Shapes.De
     }
 
     private static String lines(Map<String, String> settings, String form) {
-        return settings.entrySet().stream().map(setting -> form.formatted(setting.getKey(), setting.getValue())).collect(Collectors.joining("\n"));
+        return settings.entrySet().stream()
+                .map(setting -> form.formatted(setting.getKey(), setting.getValue()))
+                .collect(Collectors.joining("\n"));
     }
 
     @Override

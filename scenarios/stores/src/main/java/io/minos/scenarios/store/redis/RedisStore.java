@@ -22,8 +22,14 @@ import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 /** A client that turns to one node: it asks the Sentinel there who is the master, and the master for all but serializable reads. */
-record RedisStore(RedisNodes nodes, String node, Map<String, InetSocketAddress> entrances, Duration timeout,
-        Executor threads, AtomicReference<@Nullable Wire> latest) implements Store {
+record RedisStore(
+        RedisNodes nodes,
+        String node,
+        Map<String, InetSocketAddress> entrances,
+        Duration timeout,
+        Executor threads,
+        AtomicReference<@Nullable Wire> latest)
+        implements Store {
     @Override
     public boolean abort() {
         Wire wire = latest.get();
@@ -32,7 +38,8 @@ record RedisStore(RedisNodes nodes, String node, Map<String, InetSocketAddress> 
 
     @Override
     public CompletableFuture<Outcome<Answer>> perform(Operation operation) {
-        return CompletableFuture.supplyAsync(() -> asked(operation), threads).completeOnTimeout(problem("timeout", false, ""), timeout.toMillis(), TimeUnit.MILLISECONDS);
+        return CompletableFuture.supplyAsync(() -> asked(operation), threads)
+                .completeOnTimeout(problem("timeout", false, ""), timeout.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private Outcome<Answer> asked(Operation operation) {
@@ -41,7 +48,8 @@ record RedisStore(RedisNodes nodes, String node, Map<String, InetSocketAddress> 
         if (master.isEmpty()) {
             return problem("no-master", true, node + " knows of no master");
         }
-        boolean own = action instanceof Action.Read read && read.serializable() || action instanceof Action.Range range && range.serializable();
+        boolean own = action instanceof Action.Read read && read.serializable()
+                || action instanceof Action.Range range && range.serializable();
         try (Wire wire = new Wire(entrances.get(own ? node : master.get()), timeout)) {
             latest.set(wire);
             if (operation instanceof Operation.FinalRead && !hasAll(master.get())) {
@@ -58,10 +66,12 @@ record RedisStore(RedisNodes nodes, String node, Map<String, InetSocketAddress> 
         if (nodes.leader().filter(leader -> leader.node().equals(master)).isEmpty()) {
             return false;
         }
-        try (Wire leading = new Wire(entrances.get(master), timeout); Wire following = new Wire(entrances.get(node), timeout)) {
+        try (Wire leading = new Wire(entrances.get(master), timeout);
+                Wire following = new Wire(entrances.get(node), timeout)) {
             Role there = leading.role();
             Role here = following.role();
-            return there.master() && (node.equals(master) || !here.master() && here.connected() && here.offset() >= there.offset());
+            return there.master()
+                    && (node.equals(master) || !here.master() && here.connected() && here.offset() >= there.offset());
         }
     }
 
@@ -85,12 +95,17 @@ record RedisStore(RedisNodes nodes, String node, Map<String, InetSocketAddress> 
         for (Object answer : answers) {
             if (answer instanceof JedisDataException error) {
                 // A script is not rolled back either, and does not say how far it got.
-                boolean wrote = action instanceof Action.Txn txn && (!txn.guards().isEmpty() || IntStream.range(0, answers.size())
-                        .anyMatch(i -> !(txn.micros().get(i) instanceof Action.Micro.Read) && !(answers.get(i) instanceof JedisDataException)));
+                boolean wrote = action instanceof Action.Txn txn
+                        && (!txn.guards().isEmpty()
+                                || IntStream.range(0, answers.size())
+                                        .anyMatch(i -> !(txn.micros().get(i) instanceof Action.Micro.Read)
+                                                && !(answers.get(i) instanceof JedisDataException)));
                 return problem(error, !wrote);
             }
         }
-        return own || told.role().master() ? Outcome.ok(new Answer(Commands.told(action, answers))) : problem("not-master", true, "");
+        return own || told.role().master()
+                ? Outcome.ok(new Answer(Commands.told(action, answers)))
+                : problem("not-master", true, "");
     }
 
     private static Outcome<Answer> problem(JedisDataException error, boolean definite) {

@@ -13,6 +13,8 @@ record Role(boolean master, boolean connected, long offset) {
     static Role of(Object told) {
         List<?> words = (List<?>) told;
         boolean master = words.get(0).equals("master");
-        return master ? new Role(true, true, (Long) words.get(1)) : new Role(false, words.get(3).equals("connected"), (Long) words.get(4));
+        return master
+                ? new Role(true, true, (Long) words.get(1))
+                : new Role(false, words.get(3).equals("connected"), (Long) words.get(4));
     }
 }

@@ -25,8 +25,13 @@ public final class ValkeyKind implements StoreKind, ImageClients {
 
     @Override
     public StoreProgram program(String path) throws IOException {
-        return new RedisProgram(name(), Executables.find("valkey-server", path, "there is no valkey-server on the PATH;"
-                + " install it (Debian 13, Ubuntu 24.04, conda-forge: valkey-server) or give --target valkey:PATH"));
+        return new RedisProgram(
+                name(),
+                Executables.find(
+                        "valkey-server",
+                        path,
+                        "there is no valkey-server on the PATH;"
+                                + " install it (Debian 13, Ubuntu 24.04, conda-forge: valkey-server) or give --target valkey:PATH"));
     }
 
     @Override

@@ -28,8 +28,11 @@ final class Wire implements AutoCloseable {
     /** @throws JedisConnectionException nobody accepts there */
     Wire(InetSocketAddress address, Duration timeout) {
         int millis = Math.toIntExact(timeout.toMillis());
-        JedisClientConfig config = DefaultJedisClientConfig.builder().timeoutMillis(millis)
-                .protocol(RedisProtocol.RESP2).clientSetInfoConfig(ClientSetInfoConfig.DISABLED).build();
+        JedisClientConfig config = DefaultJedisClientConfig.builder()
+                .timeoutMillis(millis)
+                .protocol(RedisProtocol.RESP2)
+                .clientSetInfoConfig(ClientSetInfoConfig.DISABLED)
+                .build();
         var server = new HostAndPort(address.getAddress().getHostAddress(), address.getPort());
         socket = new DefaultJedisSocketFactory(server, config).createSocket();
         // After an abort Jedis would connect again, and send the rest of a transaction without its MULTI.
@@ -63,7 +66,8 @@ final class Wire implements AutoCloseable {
     Told together(List<List<String>> commands) {
         connection.sendCommand(Command.MULTI);
         connection.sendCommand(Command.ROLE);
-        commands.forEach(words -> connection.sendCommand(Command.valueOf(words.get(0)), encoded(words.subList(1, words.size()))));
+        commands.forEach(words ->
+                connection.sendCommand(Command.valueOf(words.get(0)), encoded(words.subList(1, words.size()))));
         connection.sendCommand(Command.EXEC);
         List<Object> replies = connection.getMany(commands.size() + AROUND);
         for (Object reply : replies) {
@@ -76,7 +80,8 @@ final class Wire implements AutoCloseable {
     }
 
     private static Object decoded(Object reply) {
-        return reply instanceof List<?> list ? list.stream().map(Wire::decoded).toList()
+        return reply instanceof List<?> list
+                ? list.stream().map(Wire::decoded).toList()
                 : reply instanceof byte[] bytes ? RawBytes.text(bytes) : reply;
     }
 

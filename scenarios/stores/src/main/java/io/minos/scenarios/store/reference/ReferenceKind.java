@@ -15,6 +15,7 @@ import java.util.Set;
 public final class ReferenceKind implements StoreKind {
     /** Property or environment variable with the command that starts it, words separated by blanks. */
     public static final String COMMAND_PROPERTY = "minos.node.command";
+
     public static final String COMMAND_VARIABLE = "MINOS_NODE_COMMAND";
 
     @Override
@@ -29,17 +30,23 @@ public final class ReferenceKind implements StoreKind {
 
     @Override
     public StoreProgram program(String detail) throws IOException {
-        String told = detail.isBlank() ? System.getProperty(COMMAND_PROPERTY, System.getenv().getOrDefault(COMMAND_VARIABLE, "")).strip() : detail.strip();
+        String told = detail.isBlank()
+                ? System.getProperty(COMMAND_PROPERTY, System.getenv().getOrDefault(COMMAND_VARIABLE, ""))
+                        .strip()
+                : detail.strip();
         if (!told.isEmpty()) {
             return new ReferenceNode(List.of(told.split("\\s+")));
         }
-        return new ReferenceNode(ownCommand().orElseThrow(() -> new IOException("cannot find the reference node: start Minos with ./minos, set the system property minos.home, or set "
-                + COMMAND_VARIABLE)));
+        return new ReferenceNode(ownCommand()
+                .orElseThrow(() -> new IOException(
+                        "cannot find the reference node: start Minos with ./minos, set the system property minos.home, or set "
+                                + COMMAND_VARIABLE)));
     }
 
     /** Empty: no launcher has started this JVM. */
     static Optional<List<String>> ownCommand() {
-        return Optional.ofNullable(System.getProperty(Launcher.HOME_PROPERTY)).map(home -> List.of(Path.of(home, "minos").toString(), "node"));
+        return Optional.ofNullable(System.getProperty(Launcher.HOME_PROPERTY))
+                .map(home -> List.of(Path.of(home, "minos").toString(), "node"));
     }
 
     @Override

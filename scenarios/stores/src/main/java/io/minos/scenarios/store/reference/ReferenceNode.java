@@ -36,6 +36,7 @@ public record ReferenceNode(List<String> command) implements EtcdProgram {
     private static final Logger log = LoggerFactory.getLogger(ReferenceNode.class);
     /** Without the jars of tests, sources and Javadoc. */
     private static final String OWN_JARS = "node-{,core-}[0-9]*{[0-9],SNAPSHOT}.jar";
+
     private static final Map<List<String>, String> HELP = new ConcurrentHashMap<>();
 
     public ReferenceNode {
@@ -60,7 +61,8 @@ public record ReferenceNode(List<String> command) implements EtcdProgram {
     /** Returns the node's own jars in the checkout or package whose launcher starts it; none for other commands. */
     @Override
     public List<Path> files() {
-        Optional<String> launcher = command.stream().filter(word -> word.endsWith("/minos")).findFirst();
+        Optional<String> launcher =
+                command.stream().filter(word -> word.endsWith("/minos")).findFirst();
         if (launcher.isEmpty()) {
             return List.of();
         }
@@ -84,7 +86,10 @@ public record ReferenceNode(List<String> command) implements EtcdProgram {
     /** All of etcd 3.4's. Another command than this Minos's own may start an older node, which lacks the one that came later. */
     @Override
     public boolean knows(String flag) {
-        return !flag.equals(CATCH_UP) || ReferenceKind.ownCommand().equals(Optional.of(command)) || HELP.computeIfAbsent(command, words -> Exec.answer(words, "--help")).contains(flag);
+        return !flag.equals(CATCH_UP)
+                || ReferenceKind.ownCommand().equals(Optional.of(command))
+                || HELP.computeIfAbsent(command, words -> Exec.answer(words, "--help"))
+                        .contains(flag);
     }
 
     @Override
@@ -95,7 +100,9 @@ public record ReferenceNode(List<String> command) implements EtcdProgram {
     /** Its launcher then starts it for a short life, and with the planted bug of this JVM. */
     @Override
     public Map<String, String> environment(NodePlace node) {
-        return Launcher.mutant().map(bug -> Map.of("MINOS_JUDGED", "1", "MINOS_MUTANT", bug)).orElse(Map.of("MINOS_JUDGED", "1"));
+        return Launcher.mutant()
+                .map(bug -> Map.of("MINOS_JUDGED", "1", "MINOS_MUTANT", bug))
+                .orElse(Map.of("MINOS_JUDGED", "1"));
     }
 
     @Override
@@ -125,14 +132,17 @@ public record ReferenceNode(List<String> command) implements EtcdProgram {
             var tool = new RaftLogs(command);
             // Each takes a JVM's start, so they are read side by side.
             return data.entrySet().stream()
-                    .gather(Gatherers.mapConcurrent(Runtime.getRuntime().availableProcessors(),
+                    .gather(Gatherers.mapConcurrent(
+                            Runtime.getRuntime().availableProcessors(),
                             node -> raftLog(tool, node.getKey(), node.getValue())))
-                    .flatMap(Optional::stream).toList();
+                    .flatMap(Optional::stream)
+                    .toList();
         }
 
         private Optional<ObjectNode> raftLog(RaftLogs tool, String node, Path data) {
             try {
-                return Optional.of(tool.read(node, memberId(node), data.resolve("member").resolve("wal")));
+                return Optional.of(
+                        tool.read(node, memberId(node), data.resolve("member").resolve("wal")));
             } catch (IOException e) {
                 log.warn("{}", e.getMessage());
                 return Optional.empty();

@@ -21,6 +21,7 @@ import java.util.zip.ZipFile;
 record Installation(Path server, String classPath, Version version) {
     /** The first that reads several keys at once and, for a peer that names no address of its own, goes by its own list of servers. */
     static final Version OLDEST = Version.parse("3.6.1");
+
     private static final String PROPERTIES = "META-INF/maven/org.apache.zookeeper/zookeeper/pom.properties";
 
     /**
@@ -32,7 +33,9 @@ record Installation(Path server, String classPath, Version version) {
     static Installation ofDebian(Path jars) throws IOException {
         Path server = jars.resolve("zookeeper.jar");
         if (!Files.exists(server)) {
-            throw new IOException("there is no " + server + "; install ZooKeeper (Debian, Ubuntu: zookeeper) or give --target zookeeper:PATH of an unpacked release");
+            throw new IOException(
+                    "there is no " + server
+                            + "; install ZooKeeper (Debian, Ubuntu: zookeeper) or give --target zookeeper:PATH of an unpacked release");
         }
         return of(server, server + File.pathSeparator + jars.resolve("slf4j-simple.jar"));
     }
@@ -45,17 +48,20 @@ record Installation(Path server, String classPath, Version version) {
             try (DirectoryStream<Path> servers = Files.newDirectoryStream(libraries, "zookeeper-[0-9]*.jar")) {
                 Iterator<Path> found = servers.iterator();
                 if (found.hasNext()) {
-                    return of(found.next(), home.resolve("conf") + File.pathSeparator + libraries + File.separator + "*");
+                    return of(
+                            found.next(), home.resolve("conf") + File.pathSeparator + libraries + File.separator + "*");
                 }
             }
         }
-        throw new IOException(directory + " is not an unpacked release of ZooKeeper: it has no lib/zookeeper-VERSION.jar");
+        throw new IOException(
+                directory + " is not an unpacked release of ZooKeeper: it has no lib/zookeeper-VERSION.jar");
     }
 
     private static Installation of(Path server, String classPath) throws IOException {
         Version version = version(server);
         if (version.compareTo(OLDEST) < 0) {
-            throw new IOException("ZooKeeper " + version + " in " + server + " is too old: " + OLDEST + " and newer can be tested; give --target zookeeper:PATH of an unpacked release");
+            throw new IOException("ZooKeeper " + version + " in " + server + " is too old: " + OLDEST
+                    + " and newer can be tested; give --target zookeeper:PATH of an unpacked release");
         }
         return new Installation(server, classPath, version);
     }

@@ -42,8 +42,10 @@ final class PendingChanges {
             }
             newestRevision = Math.max(newestRevision, kv.mod());
         }
-        List<Kv> ready = held.stream().filter(kv -> kv.mod() <= completeUpTo)
-                .sorted(Comparator.comparingLong(Kv::mod)).toList();
+        List<Kv> ready = held.stream()
+                .filter(kv -> kv.mod() <= completeUpTo)
+                .sorted(Comparator.comparingLong(Kv::mod))
+                .toList();
         held.removeIf(kv -> kv.mod() <= completeUpTo);
         return ready;
     }

@@ -54,20 +54,25 @@ final class Requests {
     /** @throws CallFailedException there is none */
     Answer answer(Action asked) {
         if (asked instanceof Action.Read read) {
-            return told(new Action.Read(read.key(), read.serializable(), seen(List.of(read.key()), read.serializable()).get(read.key())));
+            return told(new Action.Read(
+                    read.key(),
+                    read.serializable(),
+                    seen(List.of(read.key()), read.serializable()).get(read.key())));
         } else if (asked instanceof Action.Write write) {
             txn(new Action.Txn(List.of(new Action.Micro.Write(write.key(), write.value()))));
             return told(write);
         } else if (asked instanceof Action.Cas cas) {
             return cas(cas);
-        } else if (asked instanceof Action.Txn txn && txn.micros().stream().noneMatch(Action.Micro.Delete.class::isInstance)) {
+        } else if (asked instanceof Action.Txn txn
+                && txn.micros().stream().noneMatch(Action.Micro.Delete.class::isInstance)) {
             return told(txn(txn));
         } else if (asked instanceof LeaseAction.Put put) {
             putEphemeral(put);
             return told(put);
         } else if (asked instanceof LeaseAction.KeepAlive renewal) {
             catchUp();
-            return new Answer(new LeaseAction.KeepAlive(renewal.lease(), session.identity().timeoutMillis() / 1_000L));
+            return new Answer(new LeaseAction.KeepAlive(
+                    renewal.lease(), session.identity().timeoutMillis() / 1_000L));
         } else if (asked instanceof Action.Range range) {
             return range(range);
         }
@@ -99,17 +104,22 @@ final class Requests {
      * counts as a success if the server takes it. Otherwise only a race would test the server's comparison.
      */
     private static Optional<Seen> outdated(Seen seen, @Nullable String expected) {
-        return expected == null ? Optional.of(Seen.MISSING)
-                : Optional.ofNullable(seen.kv()).filter(kv -> version(kv) > 0)
+        return expected == null
+                ? Optional.of(Seen.MISSING)
+                : Optional.ofNullable(seen.kv())
+                        .filter(kv -> version(kv) > 0)
                         .map(kv -> new Seen(new Kv(kv.key(), expected, kv.create(), 0, kv.version() - 1, 0)));
     }
 
     /** Sends a transaction's writes behind the check of an outdated version, and returns whether they were made. */
     private boolean madeDespiteGuard(Action.Txn txn, Map<String, String> written, Map<String, Seen> before) {
         List<Op> changes = new ArrayList<>();
-        txn.guards().stream().filter(guard -> !guard.holds(before.get(guard.key())))
-                .flatMap(guard -> Stream.ofNullable(before.get(guard.key()).kv())).filter(kv -> version(kv) > 0)
-                .findFirst().ifPresent(kv -> changes.add(Op.check(path(kv.key()), version(kv) - 1)));
+        txn.guards().stream()
+                .filter(guard -> !guard.holds(before.get(guard.key())))
+                .flatMap(guard -> Stream.ofNullable(before.get(guard.key()).kv()))
+                .filter(kv -> version(kv) > 0)
+                .findFirst()
+                .ifPresent(kv -> changes.add(Op.check(path(kv.key()), version(kv) - 1)));
         if (changes.isEmpty() || written.isEmpty()) {
             return false;
         }
@@ -130,17 +140,26 @@ final class Requests {
     /** What is read is part of what the changes suppose, so that all of it is true at one moment. */
     private Action.Txn txn(Action.Txn txn) {
         List<Action.Micro> asked = txn.micros();
-        Set<String> read = asked.stream().filter(Action.Micro.Read.class::isInstance).map(Action.Micro::key).collect(Collectors.toSet());
-        Map<String, String> written = asked.stream().filter(Action.Micro.Write.class::isInstance).map(Action.Micro.Write.class::cast)
+        Set<String> read = asked.stream()
+                .filter(Action.Micro.Read.class::isInstance)
+                .map(Action.Micro::key)
+                .collect(Collectors.toSet());
+        Map<String, String> written = asked.stream()
+                .filter(Action.Micro.Write.class::isInstance)
+                .map(Action.Micro.Write.class::cast)
                 .collect(Collectors.toMap(Action.Micro.Write::key, Action.Micro.Write::value));
         while (true) {
-            Map<String, Seen> before = seen(asked.stream().map(Action.Micro::key).distinct().toList(), !written.isEmpty());
+            Map<String, Seen> before =
+                    seen(asked.stream().map(Action.Micro::key).distinct().toList(), !written.isEmpty());
             List<Op> changes = new ArrayList<>();
             boolean guardsHold = txn.guards().stream().allMatch(guard -> guard.holds(before.get(guard.key())));
             if (!guardsHold && madeDespiteGuard(txn, written, before)) {
                 return txn.response(true, told(asked, before));
             }
-            before.forEach((key, seen) -> changes.addAll(guardsHold && written.containsKey(key) ? List.of(put(key, written.get(key), seen, read.contains(key))) : unchanged(key, seen)));
+            before.forEach((key, seen) -> changes.addAll(
+                    guardsHold && written.containsKey(key)
+                            ? List.of(put(key, written.get(key), seen, read.contains(key)))
+                            : unchanged(key, seen)));
             if (written.isEmpty() || made(changes)) {
                 return txn.response(guardsHold, told(txn.branch(guardsHold), before));
             }
@@ -155,7 +174,10 @@ final class Requests {
             if (micro instanceof Action.Micro.Write write) {
                 now.put(write.key(), new Seen(new Kv(write.key(), write.value())));
             }
-            told.add(micro instanceof Action.Micro.Read ? new Action.Micro.Read(micro.key(), now.get(micro.key())) : micro);
+            told.add(
+                    micro instanceof Action.Micro.Read
+                            ? new Action.Micro.Read(micro.key(), now.get(micro.key()))
+                            : micro);
         }
         return told;
     }
@@ -164,13 +186,17 @@ final class Requests {
     private static Op put(String key, String value, Seen seen, boolean unchanged) {
         Kv kv = seen.kv();
         byte[] data = RawBytes.of(value);
-        return kv == null ? create(path(key), data) : Op.setData(path(key), data, unchanged ? version(kv) : ANY_VERSION);
+        return kv == null
+                ? create(path(key), data)
+                : Op.setData(path(key), data, unchanged ? version(kv) : ANY_VERSION);
     }
 
     /** Nothing can check that a key is missing, but only then can it be made. */
     private static List<Op> unchanged(String key, Seen seen) {
         Kv kv = seen.kv();
-        return kv == null ? List.of(create(path(key), new byte[0]), Op.delete(path(key), ANY_VERSION)) : List.of(Op.check(path(key), version(kv)));
+        return kv == null
+                ? List.of(create(path(key), new byte[0]), Op.delete(path(key), ANY_VERSION))
+                : List.of(Op.check(path(key), version(kv)));
     }
 
     private static Op create(String path, byte[] data) {
@@ -181,8 +207,13 @@ final class Requests {
     private boolean made(List<Op> changes) {
         Code answer = session.change(changes).orElseThrow();
         if (answer == Code.NONODE) {
-            Set<String> parents = changes.stream().filter(Op.Create.class::isInstance).map(Op::getPath).map(path -> path.substring(0, path.lastIndexOf('/'))).collect(Collectors.toSet());
-            parents.forEach(parent -> session.ask(List.of(create(parent, new byte[0]))).orElseThrow());
+            Set<String> parents = changes.stream()
+                    .filter(Op.Create.class::isInstance)
+                    .map(Op::getPath)
+                    .map(path -> path.substring(0, path.lastIndexOf('/')))
+                    .collect(Collectors.toSet());
+            parents.forEach(
+                    parent -> session.ask(List.of(create(parent, new byte[0]))).orElseThrow());
         }
         return answer == Code.OK;
     }
@@ -196,10 +227,16 @@ final class Requests {
         if (!own) {
             catchUp();
         }
-        List<OpResult> results = session.ask(keys.stream().map(key -> Op.getData(path(key))).toList()).orElseThrow();
+        List<OpResult> results = session.ask(
+                        keys.stream().map(key -> Op.getData(path(key))).toList())
+                .orElseThrow();
         Map<String, Seen> seen = new LinkedHashMap<>();
         for (String key : keys) {
-            seen.put(key, results.get(seen.size()) instanceof OpResult.GetDataResult found ? new Seen(kv(key, found)) : Seen.MISSING);
+            seen.put(
+                    key,
+                    results.get(seen.size()) instanceof OpResult.GetDataResult found
+                            ? new Seen(kv(key, found))
+                            : Seen.MISSING);
         }
         return seen;
     }
@@ -218,37 +255,54 @@ final class Requests {
             catchUp();
         }
         List<String> keys = keys(range.prefix());
-        for (int attempt = 0; !range.serializable() && keys.size() <= KEYS_AT_ONCE && attempt < SNAPSHOT_ATTEMPTS; attempt++) {
+        for (int attempt = 0;
+                !range.serializable() && keys.size() <= KEYS_AT_ONCE && attempt < SNAPSHOT_ATTEMPTS;
+                attempt++) {
             Optional<List<Kv>> whole = snapshot(range.prefix(), keys);
             if (whole.isPresent()) {
-                return told(new Action.Range(range.prefix(), false, whole.get(), whole.get().size()));
+                return told(new Action.Range(
+                        range.prefix(), false, whole.get(), whole.get().size()));
             }
             keys = keys(range.prefix());
         }
         List<Kv> kvs = new ArrayList<>();
         for (int from = 0; from < keys.size(); from += KEYS_AT_ONCE) {
-            seen(keys.subList(from, Math.min(keys.size(), from + KEYS_AT_ONCE)), true).values().stream().filter(seen -> !seen.missing()).map(Seen::kv).forEach(kvs::add);
+            seen(keys.subList(from, Math.min(keys.size(), from + KEYS_AT_ONCE)), true).values().stream()
+                    .filter(seen -> !seen.missing())
+                    .map(Seen::kv)
+                    .forEach(kvs::add);
         }
-        long revision = range.serializable() && kvs.stream().allMatch(kv -> kv.lease() == 0) ? kvs.stream().mapToLong(Kv::mod).max().orElse(0) : 0;
-        return new Answer(new Action.Range(range.prefix(), range.serializable(), kvs, kvs.size()), new Event.Facts(revision, 0, null));
+        long revision = range.serializable() && kvs.stream().allMatch(kv -> kv.lease() == 0)
+                ? kvs.stream().mapToLong(Kv::mod).max().orElse(0)
+                : 0;
+        return new Answer(
+                new Action.Range(range.prefix(), range.serializable(), kvs, kvs.size()),
+                new Event.Facts(revision, 0, null));
     }
 
     /** Reads these keys in one request, which also lists the range; empty if the range has other keys by then. */
     private Optional<List<Kv>> snapshot(String prefix, List<String> keys) {
         List<String> parents = parents(prefix, children(List.of("")).get(0));
-        List<Op> requests = Stream.concat(Stream.concat(Stream.of(""), parents.stream()).map(parent -> Op.getChildren("/" + parent)),
-                keys.stream().map(key -> Op.getData(path(key)))).toList();
+        List<Op> requests = Stream.concat(
+                        Stream.concat(Stream.of(""), parents.stream()).map(parent -> Op.getChildren("/" + parent)),
+                        keys.stream().map(key -> Op.getData(path(key))))
+                .toList();
         List<OpResult> results = session.ask(requests).orElseThrow();
-        List<List<String>> listed = results.subList(0, 1 + parents.size()).stream().map(Requests::names).toList();
+        List<List<String>> listed = results.subList(0, 1 + parents.size()).stream()
+                .map(Requests::names)
+                .toList();
         boolean complete = parents.containsAll(parents(prefix, listed.get(0)))
                 && new HashSet<>(keys).containsAll(keys(prefix, parents, listed.subList(1, listed.size())));
-        return Optional.of(kvs(keys, results.subList(listed.size(), results.size()))).filter(kvs -> complete);
+        return Optional.of(kvs(keys, results.subList(listed.size(), results.size())))
+                .filter(kvs -> complete);
     }
 
     /** Returns those of the keys that the results of their reads show. */
     List<Kv> kvs(List<String> keys, List<OpResult> results) {
-        return IntStream.range(0, keys.size()).filter(i -> results.get(i) instanceof OpResult.GetDataResult)
-                .mapToObj(i -> kv(keys.get(i), (OpResult.GetDataResult) results.get(i))).toList();
+        return IntStream.range(0, keys.size())
+                .filter(i -> results.get(i) instanceof OpResult.GetDataResult)
+                .mapToObj(i -> kv(keys.get(i), (OpResult.GetDataResult) results.get(i)))
+                .toList();
     }
 
     /** Returns all keys with this prefix, in order. */
@@ -258,18 +312,32 @@ final class Requests {
     }
 
     private static List<String> parents(String prefix, List<String> all) {
-        return all.stream().filter(parent -> key("/" + parent + "/").startsWith(prefix) || prefix.startsWith(key("/" + parent + "/"))).toList();
+        return all.stream()
+                .filter(parent ->
+                        key("/" + parent + "/").startsWith(prefix) || prefix.startsWith(key("/" + parent + "/")))
+                .toList();
     }
 
     private static List<String> keys(String prefix, List<String> parents, List<List<String>> children) {
-        return IntStream.range(0, parents.size()).boxed()
+        return IntStream.range(0, parents.size())
+                .boxed()
                 .flatMap(i -> children.get(i).stream().map(child -> key("/" + parents.get(i) + "/" + child)))
-                .filter(key -> key.startsWith(prefix)).sorted().toList();
+                .filter(key -> key.startsWith(prefix))
+                .sorted()
+                .toList();
     }
 
     private List<List<String>> children(List<String> parents) {
-        return parents.isEmpty() ? List.of()
-                : session.ask(parents.stream().map(parent -> Op.getChildren("/" + parent)).toList()).orElseThrow().stream().map(Requests::names).toList();
+        return parents.isEmpty()
+                ? List.of()
+                : session
+                        .ask(parents.stream()
+                                .map(parent -> Op.getChildren("/" + parent))
+                                .toList())
+                        .orElseThrow()
+                        .stream()
+                        .map(Requests::names)
+                        .toList();
     }
 
     private static List<String> names(OpResult result) {
@@ -291,7 +359,12 @@ final class Requests {
     /** Versions of znodes begin with 0. */
     private Kv kv(String key, OpResult.GetDataResult found) {
         Stat stat = found.getStat();
-        return new Kv(key, RawBytes.text(found.getData()), stat.getCzxid(), stat.getMzxid(), stat.getVersion() + 1L,
+        return new Kv(
+                key,
+                RawBytes.text(found.getData()),
+                stat.getCzxid(),
+                stat.getMzxid(),
+                stat.getVersion() + 1L,
                 leaseOfSession.applyAsLong(stat.getEphemeralOwner()));
     }
 

@@ -40,6 +40,7 @@ final class Session {
     private static final int LEAVE_ATTEMPTS = 20;
     /** The client's thread sleeps for 100 ms as it ends. */
     private static final long LEAVE_MILLIS = 500;
+
     private static final String TIMEOUT = "timeout";
     private static final CallError NO_SESSION = new CallError("no-session", true, "");
     /** Why changes are refused that suppose something else than what is there. */
@@ -54,9 +55,17 @@ final class Session {
 
     /** Exposes what ZooKeeper's client knows and can do, but does not offer. */
     private static final class Client extends ZooKeeper {
-        Client(InetSocketAddress server, Identity session, Watcher watcher, ZKClientConfig settings) throws IOException {
-            super(server.getAddress().getHostAddress() + ":" + server.getPort(), session.timeoutMillis(), watcher, session.id(),
-                    HexFormat.of().parseHex(session.password()), false, new StaticHostProvider(List.of(server)), settings);
+        Client(InetSocketAddress server, Identity session, Watcher watcher, ZKClientConfig settings)
+                throws IOException {
+            super(
+                    server.getAddress().getHostAddress() + ":" + server.getPort(),
+                    session.timeoutMillis(),
+                    watcher,
+                    session.id(),
+                    HexFormat.of().parseHex(session.password()),
+                    false,
+                    new StaticHostProvider(List.of(server)),
+                    settings);
         }
 
         /** Ends the connection and leaves the session alive. */
@@ -128,7 +137,8 @@ final class Session {
         var answer = new CompletableFuture<Outcome<T>>();
         MultiCallback callback = (code, path, context, results) -> answer.complete(reading.read(code, results));
         client.multi(requests, callback, null);
-        Outcome<T> outcome = answer.completeOnTimeout(unanswered, leftNanos(), TimeUnit.NANOSECONDS).join();
+        Outcome<T> outcome = answer.completeOnTimeout(unanswered, leftNanos(), TimeUnit.NANOSECONDS)
+                .join();
         silent |= outcome.equals(unanswered);
         return outcome;
     }
@@ -143,7 +153,8 @@ final class Session {
     }
 
     private KeeperState awaitFirstState() {
-        return begun.completeOnTimeout(KeeperState.Disconnected, leftNanos(), TimeUnit.NANOSECONDS).join();
+        return begun.completeOnTimeout(KeeperState.Disconnected, leftNanos(), TimeUnit.NANOSECONDS)
+                .join();
     }
 
     /** Returns the client, for the requests of a watch. */
@@ -156,7 +167,10 @@ final class Session {
 
     /** Returns the session's identity, with the timeout that the server has granted. */
     Identity identity() {
-        return new Identity(client().getSessionId(), HexFormat.of().formatHex(client.getSessionPasswd()), client.getSessionTimeout());
+        return new Identity(
+                client().getSessionId(),
+                HexFormat.of().formatHex(client.getSessionPasswd()),
+                client.getSessionTimeout());
     }
 
     /** Closes the session, and returns the zxid at which its ephemeral nodes were deleted. */
@@ -165,8 +179,10 @@ final class Session {
             return Outcome.of(NO_SESSION);
         }
         return CompletableFuture.supplyAsync(client::closeSession, PrefixWatch::inBackground)
-                .<Outcome<Long>>thenApply(reply -> reply.getErr() == 0 ? Outcome.ok(reply.getZxid()) : Outcome.of(error(reply.getErr(), false)))
-                .completeOnTimeout(Outcome.of(new CallError(TIMEOUT, false, "")), leftNanos(), TimeUnit.NANOSECONDS).join();
+                .<Outcome<Long>>thenApply(reply ->
+                        reply.getErr() == 0 ? Outcome.ok(reply.getZxid()) : Outcome.of(error(reply.getErr(), false)))
+                .completeOnTimeout(Outcome.of(new CallError(TIMEOUT, false, "")), leftNanos(), TimeUnit.NANOSECONDS)
+                .join();
     }
 
     /** Disconnects in the background. The session then expires, unless another client takes it over. */
@@ -179,7 +195,8 @@ final class Session {
      * would renew the session for good, so it is closed again until its thread has ended.
      */
     private void leave(int attempts) {
-        CompletableFuture.runAsync(client::leave, PrefixWatch::inBackground).orTimeout(LEAVE_MILLIS, TimeUnit.MILLISECONDS)
+        CompletableFuture.runAsync(client::leave, PrefixWatch::inBackground)
+                .orTimeout(LEAVE_MILLIS, TimeUnit.MILLISECONDS)
                 .whenComplete((left, late) -> {
                     if (late != null && attempts > 1) {
                         leave(attempts - 1);
@@ -220,7 +237,8 @@ final class Session {
 
     /** Whether it can serve another user. */
     boolean isUsable() {
-        return !silent && begun.getNow(KeeperState.Disconnected) == KeeperState.SyncConnected
+        return !silent
+                && begun.getNow(KeeperState.Disconnected) == KeeperState.SyncConnected
                 && client.getState().isConnected();
     }
 

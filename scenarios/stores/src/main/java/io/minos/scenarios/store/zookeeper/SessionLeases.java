@@ -22,6 +22,7 @@ final class SessionLeases {
         final Session.Identity session;
         /** Is held during a request, since a session has one client at a time. It guards the fields below. */
         final Semaphore turn = new Semaphore(1);
+
         long renewedNanos = nanoTime.getAsLong();
         boolean expired;
 
@@ -100,12 +101,15 @@ final class SessionLeases {
     }
 
     private Answer grant(LeaseAction.Grant grant, InetSocketAddress server, Duration timeout) {
-        Session session = new Session(server, Session.Identity.ofNew((int) Math.min(Integer.MAX_VALUE, grant.ttl() * 1_000))).within(timeout);
+        Session session = new Session(
+                        server, Session.Identity.ofNew((int) Math.min(Integer.MAX_VALUE, grant.ttl() * 1_000)))
+                .within(timeout);
         try {
             Session.Identity granted = session.identity();
             if (granted.timeoutMillis() < 1_000) {
                 // A history has whole seconds, and 0 would stand for the time that was requested.
-                throw new CallFailedException(new CallError("session-too-short", true, granted.timeoutMillis() + " ms"));
+                throw new CallFailedException(
+                        new CallError("session-too-short", true, granted.timeoutMillis() + " ms"));
             }
             leaseOfSession.put(granted.id(), grant.lease());
             leases.put(grant.lease(), new Lease(granted));

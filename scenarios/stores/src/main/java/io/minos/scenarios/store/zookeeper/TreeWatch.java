@@ -65,7 +65,8 @@ final class TreeWatch {
             if (message instanceof Changed change) {
                 changes.notified(change.key());
             } else if (message instanceof Read read) {
-                report(changes.endRead(requests.kvs(reading, read.results())),
+                report(
+                        changes.endRead(requests.kvs(reading, read.results())),
                         startRevision == 0 ? now + 1 : startRevision);
                 reading = List.of();
             } else {
@@ -78,22 +79,30 @@ final class TreeWatch {
     private void notified(WatchedEvent event) {
         if (event.getState() != Watcher.Event.KeeperState.SyncConnected) {
             stream.broken(new CallError("disconnected", false, ""));
-        } else if (event.getPath() != null && event.getPath().lastIndexOf('/') > 0 && Requests.key(event.getPath()).startsWith(prefix)) {
+        } else if (event.getPath() != null
+                && event.getPath().lastIndexOf('/') > 0
+                && Requests.key(event.getPath()).startsWith(prefix)) {
             messages.add(new Changed(Requests.key(event.getPath())));
         }
     }
 
     private void read(List<String> keys) {
-        session.client().multi(keys.stream().map(key -> Op.getData(Requests.path(key))).toList(), (code, path, context, results) -> {
-            Outcome<List<OpResult>> outcome = Session.answered(code, results);
-            outcome.success().ifPresent(found -> messages.add(new Read(found)));
-            outcome.problem().ifPresent(stream::broken);
-        }, null);
+        session.client()
+                .multi(
+                        keys.stream().map(key -> Op.getData(Requests.path(key))).toList(),
+                        (code, path, context, results) -> {
+                            Outcome<List<OpResult>> outcome = Session.answered(code, results);
+                            outcome.success().ifPresent(found -> messages.add(new Read(found)));
+                            outcome.problem().ifPresent(stream::broken);
+                        },
+                        null);
     }
 
     private void report(List<Kv> kvs, long firstRevision) {
-        List<WatchStream.WatchEvent> events = kvs.stream().filter(kv -> kv.mod() >= firstRevision)
-                .map(kv -> new WatchStream.WatchEvent(false, kv, null)).toList();
+        List<WatchStream.WatchEvent> events = kvs.stream()
+                .filter(kv -> kv.mod() >= firstRevision)
+                .map(kv -> new WatchStream.WatchEvent(false, kv, null))
+                .toList();
         if (!events.isEmpty()) {
             stream.events(events);
         }

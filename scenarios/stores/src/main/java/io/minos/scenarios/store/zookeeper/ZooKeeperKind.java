@@ -24,7 +24,10 @@ public final class ZooKeeperKind implements StoreKind, ImageClients {
 
     @Override
     public StoreProgram program(String path) throws IOException {
-        return new ZooKeeperProgram(path.isEmpty() ? Installation.ofDebian(Path.of("/usr/share/java")) : Installation.unpacked(Path.of(path)));
+        return new ZooKeeperProgram(
+                path.isEmpty()
+                        ? Installation.ofDebian(Path.of("/usr/share/java"))
+                        : Installation.unpacked(Path.of(path)));
     }
 
     @Override
@@ -44,7 +47,7 @@ public final class ZooKeeperKind implements StoreKind, ImageClients {
 
     @Override
     public StoreProgram clients(String version) {
-        return new ZooKeeperProgram(new Installation(Path.of("zookeeper.jar"), "",
-                Version.parse(version.isEmpty() ? "0" : version)));
+        return new ZooKeeperProgram(
+                new Installation(Path.of("zookeeper.jar"), "", Version.parse(version.isEmpty() ? "0" : version)));
     }
 }

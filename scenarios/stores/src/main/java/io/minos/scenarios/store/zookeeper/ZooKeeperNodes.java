@@ -32,6 +32,7 @@ final class ZooKeeperNodes implements StoreNodes {
     private static final Duration SOON = Duration.ofSeconds(1);
     /** One that hangs must not make the news of a new leader late. */
     private static final int STATUS_MILLIS = 500;
+
     private static final Pattern VERSION = Pattern.compile("Zookeeper version: (\\d{1,9}\\.\\d{1,9}\\.\\d{1,9})");
     private static final Pattern LEADING = Pattern.compile("Zxid: 0x(\\p{XDigit}+)\\s+Mode: leader");
 
@@ -60,13 +61,18 @@ final class ZooKeeperNodes implements StoreNodes {
 
     @Override
     public boolean answers(Operation operation) {
-        return !(operation.asked() instanceof Action.Txn txn && txn.micros().stream().anyMatch(Action.Micro.Delete.class::isInstance));
+        return !(operation.asked() instanceof Action.Txn txn
+                && txn.micros().stream().anyMatch(Action.Micro.Delete.class::isInstance));
     }
 
     /** Whether a linearizable read works. */
     @Override
     public boolean serves(String node) {
-        return diagnose(node).isEmpty() && connect(node, servers, SOON).perform(Operation.request(new Action.Read("any/key"))).join() instanceof Outcome.Ok;
+        return diagnose(node).isEmpty()
+                && connect(node, servers, SOON)
+                                .perform(Operation.request(new Action.Read("any/key")))
+                                .join()
+                        instanceof Outcome.Ok;
     }
 
     /** Only the server itself knows the version in a user's image. */
@@ -89,7 +95,8 @@ final class ZooKeeperNodes implements StoreNodes {
     private String status(String node, int millis) {
         InetSocketAddress server = servers.get(node);
         try {
-            return FourLetterWordMain.send4LetterWord(server.getAddress().getHostAddress(), server.getPort(), "srvr", false, millis);
+            return FourLetterWordMain.send4LetterWord(
+                    server.getAddress().getHostAddress(), server.getPort(), "srvr", false, millis);
         } catch (IOException | SSLContextException e) {
             return "";
         }
@@ -98,14 +105,22 @@ final class ZooKeeperNodes implements StoreNodes {
     /** A leader that was cut off says so for a while; its successor has a later epoch, with which the numbers of changes begin. */
     @Override
     public Optional<Leader> leader() {
-        List<CompletableFuture<Optional<Leader>>> asked = servers.keySet().stream().filter(runs)
-                .map(node -> CompletableFuture.supplyAsync(() -> leading(node), Thread.ofPlatform().daemon()::start)).toList();
-        return asked.stream().map(CompletableFuture::join).flatMap(Optional::stream).max(Comparator.comparingLong(Leader::term));
+        List<CompletableFuture<Optional<Leader>>> asked = servers.keySet().stream()
+                .filter(runs)
+                .map(node -> CompletableFuture.supplyAsync(
+                        () -> leading(node), Thread.ofPlatform().daemon()::start))
+                .toList();
+        return asked.stream()
+                .map(CompletableFuture::join)
+                .flatMap(Optional::stream)
+                .max(Comparator.comparingLong(Leader::term));
     }
 
     private Optional<Leader> leading(String node) {
         Matcher leading = LEADING.matcher(status(node, STATUS_MILLIS));
-        return leading.find() ? Optional.of(new Leader(node, Long.parseUnsignedLong(leading.group(1), 16) >>> Integer.SIZE)) : Optional.empty();
+        return leading.find()
+                ? Optional.of(new Leader(node, Long.parseUnsignedLong(leading.group(1), 16) >>> Integer.SIZE))
+                : Optional.empty();
     }
 
     @Override

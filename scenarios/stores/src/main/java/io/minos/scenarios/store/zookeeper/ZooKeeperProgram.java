@@ -28,18 +28,41 @@ import java.util.function.Predicate;
  */
 record ZooKeeperProgram(Installation installation) implements StoreProgram {
     /** No deletes: a znode that is made anew has the versions of the old one, so that a compare by version could take it for that. */
-    static final Set<String> ANSWERED = Set.of(F.READ, F.WRITE, F.CAS, F.TXN, F.GUARDED_TXN, F.ADD, F.MEMBERS, F.RANGE, F.FINAL_READ,
-            F.WATCH, F.LEASE_GRANT, F.LEASE_KEEP_ALIVE, F.LEASE_PUT, F.LEASE_REVOKE);
+    static final Set<String> ANSWERED = Set.of(
+            F.READ,
+            F.WRITE,
+            F.CAS,
+            F.TXN,
+            F.GUARDED_TXN,
+            F.ADD,
+            F.MEMBERS,
+            F.RANGE,
+            F.FINAL_READ,
+            F.WATCH,
+            F.LEASE_GRANT,
+            F.LEASE_KEEP_ALIVE,
+            F.LEASE_PUT,
+            F.LEASE_REVOKE);
 
     /** The first that tells its name. Older ones tell the address that it stands for, which then has to be the wildcard. */
     private static final Version TELLS_NAME = Version.parse("3.8.2");
+
     private static final String WILDCARD = "0.0.0.0";
 
     private static final String START = ShellScripts.read(ZooKeeperProgram.class, "start.sh");
 
     /** A follower or leader is given up after a second, and an election begins at once. */
-    private static final List<String> SETTINGS = List.of("tickTime=200", "initLimit=10", "syncLimit=5", "fastleader.maxNotificationInterval=1000",
-            "standaloneEnabled=false", "maxSessionTimeout=3600000", "maxClientCnxns=0", "preAllocSize=1024", "4lw.commands.whitelist=srvr,mntr", "admin.enableServer=false");
+    private static final List<String> SETTINGS = List.of(
+            "tickTime=200",
+            "initLimit=10",
+            "syncLimit=5",
+            "fastleader.maxNotificationInterval=1000",
+            "standaloneEnabled=false",
+            "maxSessionTimeout=3600000",
+            "maxClientCnxns=0",
+            "preAllocSize=1024",
+            "4lw.commands.whitelist=srvr,mntr",
+            "admin.enableServer=false");
 
     @Override
     public String name() {
@@ -72,18 +95,33 @@ record ZooKeeperProgram(Installation installation) implements StoreProgram {
     public List<String> command(NodePlace node, Map<String, String> flags) {
         List<String> hosts = new ArrayList<>();
         List<String> settings = new ArrayList<>(SETTINGS);
-        settings.addAll(List.of("dataDir=./store", "clientPortAddress=" + host(node.client()), "clientPort=" + node.client().getPort()));
+        settings.addAll(List.of(
+                "dataDir=./store",
+                "clientPortAddress=" + host(node.client()),
+                "clientPort=" + node.client().getPort()));
         List<String> names = List.copyOf(node.reached().keySet());
         for (String name : names) {
             boolean itself = name.equals(node.name());
-            List<InetSocketAddress> ports = itself ? node.peerPorts() : node.reached().get(name);
-            boolean ownAddress = itself && (installation.version().compareTo(TELLS_NAME) >= 0 || isDialedDirectly(node));
+            List<InetSocketAddress> ports =
+                    itself ? node.peerPorts() : node.reached().get(name);
+            boolean ownAddress =
+                    itself && (installation.version().compareTo(TELLS_NAME) >= 0 || isDialedDirectly(node));
             hosts.add((ownAddress ? host(ports.get(0)) : WILDCARD) + " " + name);
-            settings.add("server." + number(names, name) + "=" + (itself ? name : host(ports.get(0))) + ":" + ports.get(0).getPort() + ":" + ports.get(1).getPort());
+            settings.add("server." + number(names, name) + "=" + (itself ? name : host(ports.get(0))) + ":"
+                    + ports.get(0).getPort() + ":" + ports.get(1).getPort());
         }
         new TreeMap<>(flags).forEach((setting, value) -> settings.add(setting + "=" + value));
-        return List.of("sh", "-c", IoTracer.START_SCRIPT + START, "zookeeper-node", JavaCommand.PROGRAM, installation.classPath(),
-                node.data().toString(), Integer.toString(number(names, node.name())), String.join("\n", hosts), String.join("\n", settings));
+        return List.of(
+                "sh",
+                "-c",
+                IoTracer.START_SCRIPT + START,
+                "zookeeper-node",
+                JavaCommand.PROGRAM,
+                installation.classPath(),
+                node.data().toString(),
+                Integer.toString(number(names, node.name())),
+                String.join("\n", hosts),
+                String.join("\n", settings));
     }
 
     /** Returns whether no proxy stands before the node, as on a host of its own, so that it may tell its address. */

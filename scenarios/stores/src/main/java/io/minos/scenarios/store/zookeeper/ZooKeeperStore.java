@@ -18,14 +18,17 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 
 /** A client of one server. The caller's thread waits for the answer. */
-record ZooKeeperStore(Sessions sessions, SessionLeases leases, InetSocketAddress server, Duration timeout,
-        Queue<Session> inUse) implements Store {
+record ZooKeeperStore(
+        Sessions sessions, SessionLeases leases, InetSocketAddress server, Duration timeout, Queue<Session> inUse)
+        implements Store {
     @Override
     public CompletableFuture<Outcome<Answer>> perform(Operation operation) {
         try {
             Action request = operation.asked();
             return CompletableFuture.completedFuture(Outcome.ok(
-                    request instanceof LeaseAction ofLease ? leases.answer(ofLease, server, timeout) : answer(request)));
+                    request instanceof LeaseAction ofLease
+                            ? leases.answer(ofLease, server, timeout)
+                            : answer(request)));
         } catch (CallFailedException e) {
             return CompletableFuture.completedFuture(Outcome.of(e.error()));
         }
@@ -56,14 +59,20 @@ record ZooKeeperStore(Sessions sessions, SessionLeases leases, InetSocketAddress
     /** A notification has no value, and before 3.9 no zxid, so a deletion cannot be placed among the other events. */
     @Override
     public WatchSpec supported(WatchSpec spec) {
-        return new WatchSpec(spec.prefix(), spec.startRevision(), false, false, new WatchOptions("", "", false, false, true, false, true, 0));
+        return new WatchSpec(
+                spec.prefix(),
+                spec.startRevision(),
+                false,
+                false,
+                new WatchOptions("", "", false, false, true, false, true, 0));
     }
 
     @Override
     public WatchedStream watch(String name, WatchSpec spec, WatchSink sink) {
         return PrefixWatch.open(name, sink, stream -> {
             Session session = new Session(server).within(timeout);
-            new TreeWatch(session, new Requests(session, leases::leaseOf), spec.prefix(), stream).follow(spec.startRevision());
+            new TreeWatch(session, new Requests(session, leases::leaseOf), spec.prefix(), stream)
+                    .follow(spec.startRevision());
         });
     }
 }

@@ -21,11 +21,13 @@ class EtcdImageTest {
 
         assertThat(joining(flags).orElseThrow()).contains("\"ETCD_INITIAL_CLUSTER_STATE\":\"existing\"");
         assertThat(joining(flags + " --initial-cluster-state new").orElseThrow())
-                .contains("existing").doesNotContain("ETCD_", "new");
+                .contains("existing")
+                .doesNotContain("ETCD_", "new");
     }
 
     @Test
     void a_member_whose_data_is_outside_its_volume_cannot_be_replaced() {
-        assertThat(joining("--data-dir=/other --initial-cluster a=http://a:2380")).isEmpty();
+        assertThat(joining("--data-dir=/other --initial-cluster a=http://a:2380"))
+                .isEmpty();
     }
 }

@@ -14,10 +14,21 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class RenamedFlagsTest {
-    private static final Set<String> ETCD_3_5 = Set.of("name", "experimental-corrupt-check-time", "experimental-watch-progress-notify-interval", "experimental-initial-corrupt-check");
-    private static final Set<String> ETCD_3_6 = Set.of("name", "corrupt-check-time", "experimental-corrupt-check-time", "watch-progress-notify-interval",
-            "experimental-watch-progress-notify-interval", "experimental-initial-corrupt-check", "feature-gates");
-    private static final Set<String> ETCD_3_7 = Set.of("name", "corrupt-check-time", "watch-progress-notify-interval", "feature-gates");
+    private static final Set<String> ETCD_3_5 = Set.of(
+            "name",
+            "experimental-corrupt-check-time",
+            "experimental-watch-progress-notify-interval",
+            "experimental-initial-corrupt-check");
+    private static final Set<String> ETCD_3_6 = Set.of(
+            "name",
+            "corrupt-check-time",
+            "experimental-corrupt-check-time",
+            "watch-progress-notify-interval",
+            "experimental-watch-progress-notify-interval",
+            "experimental-initial-corrupt-check",
+            "feature-gates");
+    private static final Set<String> ETCD_3_7 =
+            Set.of("name", "corrupt-check-time", "watch-progress-notify-interval", "feature-gates");
 
     @TempDir
     Path directory;
@@ -35,18 +46,24 @@ class RenamedFlagsTest {
 
     @Test
     void what_the_user_writes_in_the_new_spelling_overrules_a_default_in_the_old_one() {
-        Map<String, String> both = Map.of("watch-progress-notify-interval", "2s", "experimental-watch-progress-notify-interval", "500ms");
+        Map<String, String> both =
+                Map.of("watch-progress-notify-interval", "2s", "experimental-watch-progress-notify-interval", "500ms");
 
-        assertThat(RenamedFlags.named(both, ETCD_3_5::contains)).isEqualTo(Map.of("experimental-watch-progress-notify-interval", "2s"));
-        assertThat(RenamedFlags.named(both, ETCD_3_6::contains)).isEqualTo(Map.of("watch-progress-notify-interval", "2s"));
-        assertThat(RenamedFlags.named(both, ETCD_3_7::contains)).isEqualTo(Map.of("watch-progress-notify-interval", "2s"));
+        assertThat(RenamedFlags.named(both, ETCD_3_5::contains))
+                .isEqualTo(Map.of("experimental-watch-progress-notify-interval", "2s"));
+        assertThat(RenamedFlags.named(both, ETCD_3_6::contains))
+                .isEqualTo(Map.of("watch-progress-notify-interval", "2s"));
+        assertThat(RenamedFlags.named(both, ETCD_3_7::contains))
+                .isEqualTo(Map.of("watch-progress-notify-interval", "2s"));
     }
 
     @Test
     void a_switch_that_became_a_gate_joins_the_gates_that_are_given() {
-        Map<String, String> flags = Map.of("experimental-initial-corrupt-check", "true", "feature-gates", "SetMemberLocalAddr=true");
+        Map<String, String> flags =
+                Map.of("experimental-initial-corrupt-check", "true", "feature-gates", "SetMemberLocalAddr=true");
 
-        assertThat(RenamedFlags.named(flags, ETCD_3_7::contains)).isEqualTo(Map.of("feature-gates", "SetMemberLocalAddr=true,InitialCorruptCheck=true"));
+        assertThat(RenamedFlags.named(flags, ETCD_3_7::contains))
+                .isEqualTo(Map.of("feature-gates", "SetMemberLocalAddr=true,InitialCorruptCheck=true"));
     }
 
     @Test
@@ -54,15 +71,28 @@ class RenamedFlagsTest {
         Map<String, String> flags = Map.of("feature-gates", "InitialCorruptCheck=true, SetMemberLocalAddr=true");
 
         assertThat(RenamedFlags.named(flags, ETCD_3_5::contains))
-                .isEqualTo(Map.of("experimental-initial-corrupt-check", "true", "feature-gates", "SetMemberLocalAddr=true"));
+                .isEqualTo(Map.of(
+                        "experimental-initial-corrupt-check", "true", "feature-gates", "SetMemberLocalAddr=true"));
     }
 
     @Test
     void the_reference_node_takes_both_spellings() {
         var reference = new ReferenceNode(List.of("node"));
 
-        assertThat(reference.named(Map.of("watch-progress-notify-interval", "1s", "feature-gates", "InitialCorruptCheck=true", "snapshot-count", "9")))
-                .isEqualTo(Map.of("experimental-watch-progress-notify-interval", "1s", "experimental-initial-corrupt-check", "true", "snapshot-count", "9"));
+        assertThat(reference.named(Map.of(
+                        "watch-progress-notify-interval",
+                        "1s",
+                        "feature-gates",
+                        "InitialCorruptCheck=true",
+                        "snapshot-count",
+                        "9")))
+                .isEqualTo(Map.of(
+                        "experimental-watch-progress-notify-interval",
+                        "1s",
+                        "experimental-initial-corrupt-check",
+                        "true",
+                        "snapshot-count",
+                        "9"));
     }
 
     @Test
@@ -78,8 +108,11 @@ class RenamedFlagsTest {
         assertThat(etcd.knows("name")).isTrue();
         assertThat(etcd.knows("nickname")).as("mentioned only").isFalse();
         assertThat(etcd.knows("watch-progress")).as("a beginning only").isFalse();
-        assertThat(etcd.knows("experimental-watch-progress-notify-interval")).as("by its old name").isTrue();
-        assertThat(etcd.named(Map.of("experimental-watch-progress-notify-interval", "1s"))).isEqualTo(Map.of("watch-progress-notify-interval", "1s"));
+        assertThat(etcd.knows("experimental-watch-progress-notify-interval"))
+                .as("by its old name")
+                .isTrue();
+        assertThat(etcd.named(Map.of("experimental-watch-progress-notify-interval", "1s")))
+                .isEqualTo(Map.of("watch-progress-notify-interval", "1s"));
     }
 
     private EtcdProgram saying(String help) throws IOException {

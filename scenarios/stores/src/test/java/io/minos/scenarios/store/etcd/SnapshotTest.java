@@ -32,13 +32,17 @@ final class SnapshotTest {
 
     @BeforeEach
     void open() throws IOException {
-        server = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)).addService(new MaintenanceGrpc.MaintenanceImplBase() {
-            @Override
-            public void snapshot(SnapshotRequest request, StreamObserver<SnapshotResponse> answer) {
-                pieces.forEach(piece -> answer.onNext(SnapshotResponse.newBuilder().setBlob(piece).build()));
-                answer.onCompleted();
-            }
-        }).build().start();
+        server = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+                .addService(new MaintenanceGrpc.MaintenanceImplBase() {
+                    @Override
+                    public void snapshot(SnapshotRequest request, StreamObserver<SnapshotResponse> answer) {
+                        pieces.forEach(piece -> answer.onNext(
+                                SnapshotResponse.newBuilder().setBlob(piece).build()));
+                        answer.onCompleted();
+                    }
+                })
+                .build()
+                .start();
     }
 
     @AfterEach
@@ -49,13 +53,15 @@ final class SnapshotTest {
     private long taken() throws IOException {
         try (var connector = EtcdConnector.start("test")) {
             String url = "http://127.0.0.1:" + server.getPort();
-            return Snapshot.bytes(connector.client(Protocol.GRPC, url, Duration.ofSeconds(60)), OutputStream.nullOutputStream());
+            return Snapshot.bytes(
+                    connector.client(Protocol.GRPC, url, Duration.ofSeconds(60)), OutputStream.nullOutputStream());
         }
     }
 
     @Test
     void a_whole_one_ends_with_its_hash() throws Exception {
-        ByteString hash = ByteString.copyFrom(MessageDigest.getInstance("SHA-256").digest(DATABASE.toByteArray()));
+        ByteString hash =
+                ByteString.copyFrom(MessageDigest.getInstance("SHA-256").digest(DATABASE.toByteArray()));
         pieces = List.of(DATABASE.substring(0, 4), DATABASE.substring(4), hash);
         assertThat(taken()).isEqualTo(DATABASE.size());
     }
@@ -63,6 +69,8 @@ final class SnapshotTest {
     @Test
     void one_that_breaks_off_before_its_hash_is_none() {
         pieces = List.of(DATABASE.substring(0, 4), DATABASE.substring(4));
-        assertThatThrownBy(this::taken).isInstanceOf(IOException.class).hasMessage("the snapshot of 4 bytes is not what its hash says");
+        assertThatThrownBy(this::taken)
+                .isInstanceOf(IOException.class)
+                .hasMessage("the snapshot of 4 bytes is not what its hash says");
     }
 }

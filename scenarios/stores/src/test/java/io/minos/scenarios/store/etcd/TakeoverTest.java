@@ -35,7 +35,8 @@ final class TakeoverTest {
             reply(exchange, "{}");
         });
         server.start();
-        takeover = new Takeover(connector.client(Protocol.GATEWAY, "http://127.0.0.1:" + server.getAddress().getPort(), Duration.ofSeconds(60)));
+        takeover = new Takeover(connector.client(
+                Protocol.GATEWAY, "http://127.0.0.1:" + server.getAddress().getPort(), Duration.ofSeconds(60)));
     }
 
     @AfterEach
@@ -67,7 +68,9 @@ final class TakeoverTest {
     @Test
     void from_3_5_there_is_no_way_back_to_3_4() {
         versions = "{\"etcdserver\":\"3.5.36\",\"etcdcluster\":\"3.5.0\"}";
-        assertThatThrownBy(() -> takeover.by("3.4.23")).isInstanceOf(IOException.class).hasMessage("etcd 3.4 does not start on data of etcd 3.5");
+        assertThatThrownBy(() -> takeover.by("3.4.23"))
+                .isInstanceOf(IOException.class)
+                .hasMessage("etcd 3.4 does not start on data of etcd 3.5");
         assertThat(posted).isEmpty();
     }
 

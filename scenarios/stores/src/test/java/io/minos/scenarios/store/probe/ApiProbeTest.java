@@ -46,19 +46,25 @@ class ApiProbeTest {
         @SuppressWarnings("unchecked") // only a range gets a range's response
         public <Q extends Message, R extends Message> CompletableFuture<Outcome<R>> call(Rpc<Q, R> rpc, Q request) {
             Failure failure = failures.apply(request);
-            R response = request instanceof RangeRequest ? (R) RangeResponse.newBuilder()
-                    .addKvs(KeyValue.newBuilder().setModRevision(2).setVersion(version)).build() : rpc.answer();
-            return CompletableFuture.completedFuture(failure == null ? Outcome.ok(response)
-                    : rpc.failed(request, failure));
+            R response = request instanceof RangeRequest
+                    ? (R) RangeResponse.newBuilder()
+                            .addKvs(KeyValue.newBuilder().setModRevision(2).setVersion(version))
+                            .build()
+                    : rpc.answer();
+            return CompletableFuture.completedFuture(
+                    failure == null ? Outcome.ok(response) : rpc.failed(request, failure));
         }
 
         @Override
         public OpenWatch watch(WatchCreateRequest request, WatchListener listener) {
             listener.onResponse(WatchResponse.newBuilder().setCreated(true).build());
-            listener.onResponse(WatchResponse.newBuilder().addEvents(Event.newBuilder().setType(Event.EventType.DELETE)
-                    .setKv(KeyValue.newBuilder().setModRevision(3).setCreateRevision(version == 0 ? 2 : 0))
-                    .setPrevKv(KeyValue.newBuilder().setModRevision(2))).build());
-            return () -> { };
+            listener.onResponse(WatchResponse.newBuilder()
+                    .addEvents(Event.newBuilder()
+                            .setType(Event.EventType.DELETE)
+                            .setKv(KeyValue.newBuilder().setModRevision(3).setCreateRevision(version == 0 ? 2 : 0))
+                            .setPrevKv(KeyValue.newBuilder().setModRevision(2)))
+                    .build());
+            return () -> {};
         }
     }
 
@@ -83,12 +89,22 @@ class ApiProbeTest {
         ApiSupport support = ApiProbe.of(new FakeEndpoint(0, ApiProbeTest::asKine));
 
         assertThat(support.refused())
-                .containsExactlyInAnyOrder(F.TXN, F.GUARDED_TXN, F.DELETE, F.LOCK_TRY, F.LOCK_RELEASE,
-                F.LEASE_REVOKE, ApiCall.DELETE_RANGE, ApiCall.LEASE_REVOKE, ApiSupport.SERIALIZABLE_READS);
+                .containsExactlyInAnyOrder(
+                        F.TXN,
+                        F.GUARDED_TXN,
+                        F.DELETE,
+                        F.LOCK_TRY,
+                        F.LOCK_RELEASE,
+                        F.LEASE_REVOKE,
+                        ApiCall.DELETE_RANGE,
+                        ApiCall.LEASE_REVOKE,
+                        ApiSupport.SERIALIZABLE_READS);
         assertThat(support.accepted()).contains(F.READ, F.WATCH, F.COMPACT, ApiCall.TXN);
         assertThat(support.omittedFields()).containsExactly(OmittedFields.VERSION, OmittedFields.EVENT_DETAILS);
-        assertThat(support.supports(Operation.request(new Action.Read("k", false)))).isTrue();
-        assertThat(support.supports(Operation.request(new Action.Read("k", true)))).isFalse();
+        assertThat(support.supports(Operation.request(new Action.Read("k", false))))
+                .isTrue();
+        assertThat(support.supports(Operation.request(new Action.Read("k", true))))
+                .isFalse();
         assertThat(support.supports("what-the-probe-never-sent")).isFalse();
     }
 
@@ -99,18 +115,21 @@ class ApiProbeTest {
 
     @Test
     void faults_that_need_a_refused_rpc_lose_their_capability() throws IOException {
-        ApiSupport support = ApiProbe.of(new FakeEndpoint(1,
-                request -> request instanceof MemberAddRequest ? refusal(2, "member add is not supported") : null));
+        ApiSupport support = ApiProbe.of(new FakeEndpoint(
+                1, request -> request instanceof MemberAddRequest ? refusal(2, "member add is not supported") : null));
 
-        assertThat(support.restrict(Capability.ofStores())).doesNotContain(Capability.MEMBERS)
+        assertThat(support.restrict(Capability.ofStores()))
+                .doesNotContain(Capability.MEMBERS)
                 .contains(Capability.OPERATORS);
     }
 
     @Test
     void a_program_is_started_for_a_probe_once_and_only_if_it_is_not_etcd(@TempDir Path directory) throws IOException {
         for (String name : List.of("etcd", "other")) {
-            Path script = Files.writeString(directory.resolve(name), "#!/bin/sh\ncase $1 in --version) echo " + name
-                    + " Version: 3.6.0;; --name=*) echo " + name + " >>\"${0%/*}/started\";; esac\n");
+            Path script = Files.writeString(
+                    directory.resolve(name),
+                    "#!/bin/sh\ncase $1 in --version) echo " + name + " Version: 3.6.0;; --name=*) echo " + name
+                            + " >>\"${0%/*}/started\";; esac\n");
             Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
 
             assertThat(new EtcdBinary(script).answers(F.TXN)).isTrue();
@@ -121,13 +140,14 @@ class ApiProbeTest {
 
     @Test
     void a_wrong_version_is_no_omission() throws IOException {
-        assertThat(ApiProbe.of(new FakeEndpoint(9, ApiProbeTest::asKine)).omittedFields()).isEmpty();
+        assertThat(ApiProbe.of(new FakeEndpoint(9, ApiProbeTest::asKine)).omittedFields())
+                .isEmpty();
     }
 
     @Test
     void an_error_that_is_no_explicit_refusal_is_left_for_the_run_to_judge() throws IOException {
-        Endpoint buggy = new FakeEndpoint(1,
-                request -> request instanceof DeleteRangeRequest ? refusal(13, "index out of range") : null);
+        Endpoint buggy = new FakeEndpoint(
+                1, request -> request instanceof DeleteRangeRequest ? refusal(13, "index out of range") : null);
 
         assertThat(ApiProbe.of(buggy)).isEqualTo(ApiSupport.FULL);
     }
@@ -137,7 +157,8 @@ class ApiProbeTest {
         Failure timeout = new Failure.Broken(Failure.Stage.SENT, Failure.Cause.TIMEOUT, "10 s");
         Endpoint slow = new FakeEndpoint(1, request -> request instanceof DeleteRangeRequest ? timeout : null);
 
-        assertThatThrownBy(() -> ApiProbe.of(slow)).isInstanceOf(IOException.class)
+        assertThatThrownBy(() -> ApiProbe.of(slow))
+                .isInstanceOf(IOException.class)
                 .hasMessage("its delete request got no response: timeout (10 s)");
     }
 }

@@ -15,9 +15,8 @@ class RedisStoreTest {
     private static final JedisDataException DISK_FULL =
             new JedisDataException("MISCONF Errors writing to the AOF file");
     private static final Action CAS = new Action.Cas("k", "old", "new", null, null);
-    private static final Action TXN = new Action.Txn(
-            List.of(new Action.Micro.Read("a", null), new Action.Micro.Write("b", "1"),
-                    new Action.Micro.Write("c", "2")));
+    private static final Action TXN = new Action.Txn(List.of(
+            new Action.Micro.Read("a", null), new Action.Micro.Write("b", "1"), new Action.Micro.Write("c", "2")));
 
     private static Outcome<Answer> outcome(Action action, Object... answers) {
         return RedisStore.outcome(action, new Wire.Told(new Role(true, true, 0), List.of(answers)), false);

@@ -16,12 +16,19 @@ import org.junit.jupiter.api.Test;
 class SupportedApiTest {
     @Test
     void the_plug_in_uses_only_supported_types() throws IOException {
-        String tests = SupportedApiTest.class.getProtectionDomain().getCodeSource().getLocation().getPath();
-        JavaClasses plugIn = new ClassFileImporter().withImportOption(location -> !location.contains(tests))
+        String tests = SupportedApiTest.class
+                .getProtectionDomain()
+                .getCodeSource()
+                .getLocation()
+                .getPath();
+        JavaClasses plugIn = new ClassFileImporter()
+                .withImportOption(location -> !location.contains(tests))
                 .importPackages("io.minos.scenarios.store.sql");
 
-        Set<String> used = plugIn.stream().flatMap(type -> type.getDirectDependenciesFromSelf().stream())
-                .map(use -> use.getTargetClass().getBaseComponentType().getName().replaceFirst("\\$.*", ""))
+        Set<String> used = plugIn.stream()
+                .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
+                .map(use ->
+                        use.getTargetClass().getBaseComponentType().getName().replaceFirst("\\$.*", ""))
                 .filter(name -> name.startsWith("io.minos.") && !name.startsWith("io.minos.scenarios.store.sql."))
                 .collect(Collectors.toCollection(TreeSet::new));
 

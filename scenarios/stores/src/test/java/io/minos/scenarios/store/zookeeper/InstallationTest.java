@@ -40,16 +40,21 @@ class InstallationTest {
 
     @Test
     void what_is_missing_is_said_with_what_to_do() {
-        assertThatThrownBy(() -> Installation.ofDebian(directory)).hasMessage(
-                "there is no " + directory + "/zookeeper.jar; install ZooKeeper (Debian, Ubuntu: zookeeper) or give --target zookeeper:PATH of an unpacked release");
-        assertThatThrownBy(() -> new ZooKeeperKind().program("no/such")).hasMessage("no/such is not an unpacked release of ZooKeeper: it has no lib/zookeeper-VERSION.jar");
+        assertThatThrownBy(() -> Installation.ofDebian(directory))
+                .hasMessage(
+                        "there is no " + directory
+                                + "/zookeeper.jar; install ZooKeeper (Debian, Ubuntu: zookeeper) or give --target zookeeper:PATH of an unpacked release");
+        assertThatThrownBy(() -> new ZooKeeperKind().program("no/such"))
+                .hasMessage("no/such is not an unpacked release of ZooKeeper: it has no lib/zookeeper-VERSION.jar");
     }
 
     @Test
     void a_server_that_could_not_be_judged_is_not_started() throws Exception {
         Path server = jar("zookeeper.jar", "3.4.13");
 
-        assertThatThrownBy(() -> Installation.ofDebian(directory)).hasMessage(
-                "ZooKeeper 3.4.13 in " + server + " is too old: 3.6.1 and newer can be tested; give --target zookeeper:PATH of an unpacked release");
+        assertThatThrownBy(() -> Installation.ofDebian(directory))
+                .hasMessage(
+                        "ZooKeeper 3.4.13 in " + server
+                                + " is too old: 3.6.1 and newer can be tested; give --target zookeeper:PATH of an unpacked release");
     }
 }

@@ -20,15 +20,21 @@ class LeftSessionTest {
     private static final int ATTEMPTS = 200;
     private static final int HOUR_MILLIS = 3_600_000;
     /** Its length, the protocol's version, the timeout, the session's id, an empty password, and "not read-only". */
-    private static final byte[] CONNECTED =
-            ByteBuffer.allocate(25).putInt(21).putInt(0).putInt(HOUR_MILLIS).putLong(7).putInt(0).array();
+    private static final byte[] CONNECTED = ByteBuffer.allocate(25)
+            .putInt(21)
+            .putInt(0)
+            .putInt(HOUR_MILLIS)
+            .putLong(7)
+            .putInt(0)
+            .array();
 
     @Test
     void a_session_that_is_left_just_as_its_server_answers_disconnects() throws IOException {
         try (var server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             server.setSoTimeout(20_000);
             for (int i = 0; i < ATTEMPTS; i++) {
-                var session = new Session((InetSocketAddress) server.getLocalSocketAddress(), Session.Identity.ofNew(HOUR_MILLIS));
+                var session = new Session(
+                        (InetSocketAddress) server.getLocalSocketAddress(), Session.Identity.ofNew(HOUR_MILLIS));
                 try (Socket client = server.accept()) {
                     client.setSoTimeout(20_000);
                     var requests = new DataInputStream(client.getInputStream());

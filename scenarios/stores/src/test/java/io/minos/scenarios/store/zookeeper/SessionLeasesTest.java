@@ -54,8 +54,13 @@ class SessionLeasesTest {
                 client.setSoTimeout(WAIT_MILLIS);
                 var handshake = new DataInputStream(client.getInputStream());
                 handshake.skipNBytes(handshake.readInt());
-                client.getOutputStream().write(
-                        ByteBuffer.allocate(25).putInt(21).putInt(0).putInt(timeoutMillis).putLong(7).array());
+                client.getOutputStream()
+                        .write(ByteBuffer.allocate(25)
+                                .putInt(21)
+                                .putInt(0)
+                                .putInt(timeoutMillis)
+                                .putLong(7)
+                                .array());
                 return answer.join().told();
             }
         }

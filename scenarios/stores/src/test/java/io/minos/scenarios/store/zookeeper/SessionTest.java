@@ -13,21 +13,29 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 class SessionTest {
     @ParameterizedTest
-    @EnumSource(value = Code.class, names = {"CONNECTIONLOSS", "SESSIONEXPIRED", "OPERATIONTIMEOUT", "REQUESTTIMEOUT", "SYSTEMERROR"})
+    @EnumSource(
+            value = Code.class,
+            names = {"CONNECTIONLOSS", "SESSIONEXPIRED", "OPERATIONTIMEOUT", "REQUESTTIMEOUT", "SYSTEMERROR"})
     void nobody_knows_what_became_of_a_change_without_an_answer_of_its_own(Code code) {
         assertThat(Session.changed(code.intValue(), null)).isInstanceOf(Outcome.Info.class);
         assertThat(Session.answered(code.intValue(), null)).as("a read").isInstanceOf(Outcome.Fail.class);
     }
 
     @ParameterizedTest
-    @EnumSource(value = Code.class, names = {"OK", "NONODE", "NODEEXISTS", "BADVERSION"})
+    @EnumSource(
+            value = Code.class,
+            names = {"OK", "NONODE", "NODEEXISTS", "BADVERSION"})
     void whether_a_change_fits_what_is_there_is_an_answer(Code code) {
-        assertThat(Session.changed(code.intValue(), List.of(new OpResult.ErrorResult(code.intValue())))).isEqualTo(Outcome.ok(code));
+        assertThat(Session.changed(code.intValue(), List.of(new OpResult.ErrorResult(code.intValue()))))
+                .isEqualTo(Outcome.ok(code));
     }
 
     @ParameterizedTest
-    @EnumSource(value = Code.class, names = {"NOAUTH", "QUOTAEXCEEDED", "BADARGUMENTS"})
+    @EnumSource(
+            value = Code.class,
+            names = {"NOAUTH", "QUOTAEXCEEDED", "BADARGUMENTS"})
     void a_change_that_was_refused_has_not_happened(Code code) {
-        assertThat(Session.changed(code.intValue(), List.of(new OpResult.ErrorResult(code.intValue())))).isEqualTo(Outcome.of(new CallError(code.name().toLowerCase(Locale.ROOT), true, "")));
+        assertThat(Session.changed(code.intValue(), List.of(new OpResult.ErrorResult(code.intValue()))))
+                .isEqualTo(Outcome.of(new CallError(code.name().toLowerCase(Locale.ROOT), true, "")));
     }
 }

@@ -59,12 +59,14 @@ import org.jspecify.annotations.Nullable;
 public class AttachedEtcd extends AttachedCluster {
     /** The store's name in messages and in the run's facts. */
     public static final String STORE = "etcd";
+
     private static final Duration LOGIN_TIMEOUT = Duration.ofSeconds(3);
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     /** Beyond twice the run's length: for a load that is prolonged, for nodes that come back slowly, and for judging. */
     private static final Duration KEPT_LONGER = Duration.ofMinutes(30);
     /** What a fault has broken is mended meanwhile. */
     private static final Duration LEFT_WITHIN = Duration.ofSeconds(40);
+
     private static final long RETRY_MILLIS = 25;
     private static final DateTimeFormatter STAMP = DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss");
     /** A run grants far fewer leases than there are numbers below this. */
@@ -101,14 +103,22 @@ public class AttachedEtcd extends AttachedCluster {
         this.filtersPackets = Endpoints.filtersPackets(scenario);
         this.kept = scenario.expectedRunTime().multipliedBy(2).plus(KEPT_LONGER);
         long lease = (1L << 60) + (new SecureRandom().nextLong(1L << (60 - LEASE_BITS)) << LEASE_BITS);
-        this.prefix = "minos/run-" + LocalDateTime.now().format(STAMP) + "-" + Long.toHexString(lease >>> LEASE_BITS) + "/";
+        this.prefix =
+                "minos/run-" + LocalDateTime.now().format(STAMP) + "-" + Long.toHexString(lease >>> LEASE_BITS) + "/";
         this.namespace = new Namespace(prefix, lease);
         this.leases = new GrantedLeases(lease);
         this.connector = EtcdConnector.start("attached").withTls(access.tls()).withToken(token::get);
         try {
-            mix = ExistingMembers.protocol(connector, endpoints, scenario.cluster().connections().gatewayPercent());
+            mix = ExistingMembers.protocol(
+                    connector, endpoints, scenario.cluster().connections().gatewayPercent());
             if (!access.user().isEmpty()) {
-                login = new Login(access.user(), access.password(), nodes().stream().map(node -> client(node, LOGIN_TIMEOUT)).toList(), token::set);
+                login = new Login(
+                        access.user(),
+                        access.password(),
+                        nodes().stream()
+                                .map(node -> client(node, LOGIN_TIMEOUT))
+                                .toList(),
+                        token::set);
             }
             members = new ExistingMembers(connector, mix.own(), endpoints);
             openProxies(scenario);
@@ -132,8 +142,8 @@ public class AttachedEtcd extends AttachedCluster {
 
     /** @param run a name that no other run has on the members' hosts */
     private Capabilities findHosts(String run) throws IOException {
-        List<HostedNode> hosted = hosts.isEmpty() ? List.of()
-                : MemberHosts.find(hosts.get(), members.peerUrls(), filtersPackets);
+        List<HostedNode> hosted =
+                hosts.isEmpty() ? List.of() : MemberHosts.find(hosts.get(), members.peerUrls(), filtersPackets);
         Map<String, Host> machines = new HashMap<>();
         hosted.forEach(node -> machines.put(node.address().name(), node.host()));
         Capabilities all = capabilities(machines, members::answers, _ -> true)
@@ -175,7 +185,8 @@ public class AttachedEtcd extends AttachedCluster {
             facts.put(Provenance.MIXED_VERSIONS, "true");
         }
         facts.put(ClientMix.FACT, mix.describe());
-        network.ifPresent(hosts -> facts.merge("network", hosts.describe(), (clients, peers) -> peers + "; " + clients));
+        network.ifPresent(
+                hosts -> facts.merge("network", hosts.describe(), (clients, peers) -> peers + "; " + clients));
         facts.put(RunKeys.FACT, prefix);
         facts.put(RevisionMonotonic.SHARED, "true");
         return facts;
@@ -206,7 +217,9 @@ public class AttachedEtcd extends AttachedCluster {
 
     @Override
     public Store connect(String node, Duration timeout) {
-        String url = proxies().entrance(node).map(proxy -> "http://" + proxy.getHostString() + ":" + proxy.getPort())
+        String url = proxies()
+                .entrance(node)
+                .map(proxy -> "http://" + proxy.getHostString() + ":" + proxy.getPort())
                 .orElseGet(() -> url(node));
         return guest(mix.connect(connector, url, timeout));
     }
@@ -257,8 +270,10 @@ public class AttachedEtcd extends AttachedCluster {
 
     @Override
     protected Optional<String> footprint() {
-        return Optional.of("the run's leases and its keys under " + prefix + network.map(rules ->
-                ", and the hosts' nftables tables " + rules.tablePrefix() + "*").orElse("")).filter(any -> entered);
+        return Optional.of("the run's leases and its keys under " + prefix
+                        + network.map(rules -> ", and the hosts' nftables tables " + rules.tablePrefix() + "*")
+                                .orElse(""))
+                .filter(any -> entered);
     }
 
     /** Through the first member that does it. */
@@ -267,7 +282,13 @@ public class AttachedEtcd extends AttachedCluster {
         for (String node : nodes()) {
             Endpoint guest = namespace.of(client(node, TIMEOUT));
             problem = leases.revoke(guest)
-                    .or(() -> guest.call(Rpc.DELETE, DeleteRangeRequest.newBuilder().setRangeEnd(ByteString.copyFrom(new byte[1])).build()).join().problem());
+                    .or(() -> guest.call(
+                                    Rpc.DELETE,
+                                    DeleteRangeRequest.newBuilder()
+                                            .setRangeEnd(ByteString.copyFrom(new byte[1]))
+                                            .build())
+                            .join()
+                            .problem());
             guest.close();
             if (problem.isEmpty()) {
                 return problem;

@@ -67,14 +67,16 @@ final class ExistingMembers {
      *
      * @throws IOException a member does not answer; one line with the cause
      */
-    static ClientMix protocol(EtcdConnector connector, Endpoints endpoints, OptionalInt gatewayPercent) throws IOException {
+    static ClientMix protocol(EtcdConnector connector, Endpoints endpoints, OptionalInt gatewayPercent)
+            throws IOException {
         var mix = new ClientMix(gatewayPercent.orElse(0));
         for (String node : endpoints.nodes()) {
             Diagnosis found = Diagnosis.of(connector, endpoints.url(node).toString(), mix);
             if (found.finding() == Diagnosis.Finding.OTHER_PROTOCOL && gatewayPercent.isEmpty()) {
                 return protocol(connector, endpoints, OptionalInt.of(100));
             } else if (found.finding() != Diagnosis.Finding.SERVES) {
-                throw new IOException(node + " (" + endpoints.url(node) + ") " + TlsRemedies.withRemedy(found.explanation()));
+                throw new IOException(
+                        node + " (" + endpoints.url(node) + ") " + TlsRemedies.withRemedy(found.explanation()));
             }
         }
         return mix;
@@ -84,7 +86,9 @@ final class ExistingMembers {
     private StatusResponse identify(String node) throws IOException {
         EtcdClient client = client(node, TIMEOUT);
         Outcome<StatusResponse> answer = client.raftStatus().join();
-        if (answer.problem().filter(error -> error.name().equals("permission-denied")).isPresent()) {
+        if (answer.problem()
+                .filter(error -> error.name().equals("permission-denied"))
+                .isPresent()) {
             throw new IOException(named(node) + " does not show who leads: it refuses Status to this user, and"
                     + " /debug/vars is not reachable; let that path through, or give the user the root role");
         }
@@ -92,13 +96,16 @@ final class ExistingMembers {
         if (!status.getVersion().isEmpty()) {
             return status;
         }
-        return status.toBuilder().setHeader(required(node, client.memberList()).getHeader())
-                .setVersion(client.version().join().orElse("unknown")).build();
+        return status.toBuilder()
+                .setHeader(required(node, client.memberList()).getHeader())
+                .setVersion(client.version().join().orElse("unknown"))
+                .build();
     }
 
     private <T> T required(String node, Outcome<T> answer) throws IOException {
-        return answer.success().orElseThrow(() -> new IOException(
-                named(node) + " does not answer as etcd does: " + TlsRemedies.explained(answer.problem().orElseThrow())));
+        return answer.success()
+                .orElseThrow(() -> new IOException(named(node) + " does not answer as etcd does: "
+                        + TlsRemedies.explained(answer.problem().orElseThrow())));
     }
 
     private EtcdClient client(String node, Duration timeout) {
@@ -141,6 +148,9 @@ final class ExistingMembers {
 
     boolean answers(String node, Duration deadline) {
         EtcdClient client = client(node, deadline);
-        return client.raftStatus().whenComplete((status, failure) -> client.close()).join() instanceof Outcome.Ok;
+        return client.raftStatus()
+                        .whenComplete((status, failure) -> client.close())
+                        .join()
+                instanceof Outcome.Ok;
     }
 }

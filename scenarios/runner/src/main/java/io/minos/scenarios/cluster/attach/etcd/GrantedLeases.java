@@ -45,9 +45,12 @@ final class GrantedLeases {
     /** Revokes them through an endpoint of the namespace, and returns the first error. */
     Optional<CallError> revoke(Endpoint guest) {
         for (long id : new TreeSet<>(terms.keySet())) {
-            Optional<CallError> problem = guest
-                    .call(Rpc.LEASE_REVOKE, LeaseRevokeRequest.newBuilder().setID(id).build())
-                    .join().problem().filter(error -> !error.name().equals("lease-not-found"));
+            Optional<CallError> problem = guest.call(
+                            Rpc.LEASE_REVOKE,
+                            LeaseRevokeRequest.newBuilder().setID(id).build())
+                    .join()
+                    .problem()
+                    .filter(error -> !error.name().equals("lease-not-found"));
             if (problem.isPresent()) {
                 return problem;
             }

@@ -31,13 +31,17 @@ final class Login implements Closeable {
      * @throws IOException no member takes the user and the password
      */
     Login(String user, String password, List<EtcdClient> members, Consumer<String> token) throws IOException {
-        this.request = AuthenticateRequest.newBuilder().setName(user).setPassword(password).build();
+        this.request = AuthenticateRequest.newBuilder()
+                .setName(user)
+                .setPassword(password)
+                .build();
         this.members = List.copyOf(members);
         this.token = token;
         Outcome<AuthenticateResponse> first = authenticate();
         if (first.problem().isPresent()) {
             renewing.shutdownNow();
-            throw new IOException("the cluster does not let " + user + " in: " + TlsRemedies.explained(first.problem().get()));
+            throw new IOException("the cluster does not let " + user + " in: "
+                    + TlsRemedies.explained(first.problem().get()));
         }
         renewing.scheduleWithFixedDelay(this::authenticate, RENEW_SECONDS, RENEW_SECONDS, TimeUnit.SECONDS);
     }

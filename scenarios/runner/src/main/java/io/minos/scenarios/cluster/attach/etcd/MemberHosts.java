@@ -46,7 +46,8 @@ final class MemberHosts {
                     throw new IOException("network faults cannot tell members on loopback addresses apart, since all"
                             + " connect from 127.0.0.1; use command faults, or rehearse with --target etcd");
                 } else if (filtersPackets && !addresses.add(peer.getAddress())) {
-                    throw new IOException("faults of the network need an address for each member, and it shares " + peer.getHostString());
+                    throw new IOException("faults of the network need an address for each member, and it shares "
+                            + peer.getHostString());
                 }
                 nodes.add(new HostedNode(new NodeAddress(node, peer, peer), host));
             } catch (IOException e) {
@@ -62,7 +63,10 @@ final class MemberHosts {
         for (HostedNode node : nodes) {
             String name = node.address().name();
             try {
-                node.host().run("nft list tables").lines().filter(line -> line.contains(tables))
+                node.host()
+                        .run("nft list tables")
+                        .lines()
+                        .filter(line -> line.contains(tables))
                         .forEach(table -> left.add(name + " still has rules; run there: nft delete " + table));
             } catch (IOException e) {
                 left.add(name + " may still have the nftables tables " + tables + "*: " + e.getMessage());
@@ -75,11 +79,12 @@ final class MemberHosts {
         String name = given.orElse(url.getHost());
         Matcher found = FOUND.matcher(host.run(FIND, name, String.format(Locale.ROOT, "%04X", url.getPort())));
         if (!found.find()) {
-            throw new IOException(given.isPresent()
-                    ? "this host does not have the address " + name + ": correct its address or its prefix"
-                    : "the member listens to its peers at " + name + ":" + url.getPort()
-                            + ", which is not on this host: name the hosts in the order of the URLs,"
-                            + " or give its address");
+            throw new IOException(
+                    given.isPresent()
+                            ? "this host does not have the address " + name + ": correct its address or its prefix"
+                            : "the member listens to its peers at " + name + ":" + url.getPort()
+                                    + ", which is not on this host: name the hosts in the order of the URLs,"
+                                    + " or give its address");
         } else if (found.group(1).equals("closed")) {
             throw new IOException("nothing on this host listens on the member's peer port " + url.getPort()
                     + ": give a prefix that leads into the member's network");

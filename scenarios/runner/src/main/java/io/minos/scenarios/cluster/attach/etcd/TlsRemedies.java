@@ -10,9 +10,11 @@ final class TlsRemedies {
     /** Java's and etcd's messages for a refused connection name no option, so each gets its remedy. */
     private static final List<Map.Entry<String, String>> REMEDIES = List.of(
             Map.entry("PKIX path", "name who signed the members' certificates, by --cacert"),
-            Map.entry("subject alternative|No name matching",
+            Map.entry(
+                    "subject alternative|No name matching",
                     "use a name that the member's certificate has, or --insecure-skip-tls-verify"),
-            Map.entry("certificate_required|bad_certificate|unknown_ca",
+            Map.entry(
+                    "certificate_required|bad_certificate|unknown_ca",
                     "it requires a trusted client certificate, given by --cert and --key"),
             Map.entry("CommonName of client", "use a certificate without a common name, and --user"));
 
@@ -24,8 +26,13 @@ final class TlsRemedies {
     }
 
     static String withRemedy(String problem) {
-        return problem + REMEDIES.stream()
-                .filter(remedy -> Pattern.compile(remedy.getKey()).matcher(problem).find())
-                .findFirst().map(remedy -> ": " + remedy.getValue()).orElse("");
+        return problem
+                + REMEDIES.stream()
+                        .filter(remedy -> Pattern.compile(remedy.getKey())
+                                .matcher(problem)
+                                .find())
+                        .findFirst()
+                        .map(remedy -> ": " + remedy.getValue())
+                        .orElse("");
     }
 }

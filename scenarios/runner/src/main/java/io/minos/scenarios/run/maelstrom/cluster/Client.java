@@ -35,7 +35,15 @@ final class Client {
     /** Of the last request. */
     private Event.Type outcome = Event.Type.OK;
 
-    Client(String node, MaelstromCluster cluster, Workload workload, Duration timeout, Journal journal, ProcessIds processes, SplittableRandom random, Progress progress) {
+    Client(
+            String node,
+            MaelstromCluster cluster,
+            Workload workload,
+            Duration timeout,
+            Journal journal,
+            ProcessIds processes,
+            SplittableRandom random,
+            Progress progress) {
         this.node = node;
         this.cluster = cluster;
         this.caller = cluster.caller();
@@ -77,7 +85,9 @@ final class Client {
     void read(FinalReader reader, Duration patience) throws InterruptedException {
         long beganNanos = System.nanoTime();
         long progressNanos = beganNanos;
-        for (Optional<Request> next = reader.next(); next.isPresent() && System.nanoTime() - beganNanos < FINAL_READS_WITHIN.toNanos(); next = reader.next()) {
+        for (Optional<Request> next = reader.next();
+                next.isPresent() && System.nanoTime() - beganNanos < FINAL_READS_WITHIN.toNanos();
+                next = reader.next()) {
             Request request = next.get();
             if (ask(request).map(value -> reader.completed(request, value)).orElse(false)) {
                 progressNanos = System.nanoTime();
@@ -94,7 +104,8 @@ final class Client {
         Event asked = journal.asks(process, node, request);
         progress.invoked(1);
         boolean serving = cluster.isServing(node);
-        Optional<ObjectNode> response = serving ? caller.call(node, request.body(), timeout).map(Message::body) : Optional.empty();
+        Optional<ObjectNode> response =
+                serving ? caller.call(node, request.body(), timeout).map(Message::body) : Optional.empty();
         outcome = serving ? journal.told(asked, request, response.orElse(null)) : journal.refused(asked);
         progress.completed(outcome);
         if (outcome == Event.Type.INFO) {

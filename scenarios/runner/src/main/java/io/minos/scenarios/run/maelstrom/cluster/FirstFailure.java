@@ -70,7 +70,8 @@ final class FirstFailure {
 
     /** Starts a task for each of these nodes. What a task throws fails the run. */
     Tasks inParallel(List<String> nodes, Function<String, Task> task) {
-        return new Tasks(nodes.stream().map(node -> thread(node, task.apply(node))).toList());
+        return new Tasks(
+                nodes.stream().map(node -> thread(node, task.apply(node))).toList());
     }
 
     private Thread thread(String node, Task task) {

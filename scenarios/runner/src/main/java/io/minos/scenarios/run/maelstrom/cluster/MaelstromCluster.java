@@ -72,9 +72,11 @@ final class MaelstromCluster implements ClusterLifecycle, Nodes, Processes, Data
     private final Map<String, NodeProgram> running = new ConcurrentHashMap<>();
     /** The nodes that have answered {@code init} and the workload's first message since they were last started. */
     private final Set<String> serving = ConcurrentHashMap.newKeySet();
+
     private final AtomicInteger callers = new AtomicInteger();
     /** The reading of {@link System#nanoTime} at which the history's clock shows zero. */
     private volatile long historyNanos;
+
     private final Traffic traffic = new Traffic(() -> System.nanoTime() - historyNanos);
     private volatile @Nullable Recorder recorder;
     private volatile boolean keepsData;
@@ -87,19 +89,23 @@ final class MaelstromCluster implements ClusterLifecycle, Nodes, Processes, Data
         network = new Network(program.names(), program.network(), random.nextLong(), traffic);
         Services.join(network, random.nextLong());
         source = BuildSource.of(program.title(), program.command(), program.directory());
-        build = new BuildObserver(source,
-                List.of(directory, AssertionCollector.directoryIn(directory.resolveSibling(""))), false);
+        build = new BuildObserver(
+                source, List.of(directory, AssertionCollector.directoryIn(directory.resolveSibling(""))), false);
     }
 
     @Override
     public <T> Optional<T> capability(Class<T> type) {
         return Optional.of(type == Nodes.class ? this : type == BuildSource.class ? source : build)
-                .filter(type::isInstance).map(type::cast);
+                .filter(type::isInstance)
+                .map(type::cast);
     }
 
     Capabilities capabilities() {
-        return Capabilities.of(this).with(Processes.class, this).with(Messages.class, network.faults())
-                .with(DataFiles.class, this).with(LogFiles.class, this);
+        return Capabilities.of(this)
+                .with(Processes.class, this)
+                .with(Messages.class, network.faults())
+                .with(DataFiles.class, this)
+                .with(LogFiles.class, this);
     }
 
     Traffic traffic() {
@@ -157,12 +163,16 @@ final class MaelstromCluster implements ClusterLifecycle, Nodes, Processes, Data
         failure.rethrow();
         for (String node : nodes) {
             Path data = Files.createDirectories(data(node));
-            TalkingProgram process = TalkingProgram.start(program.command(), log(node), program.directory(),
-                    Map.of(MaelstromProgram.DATA_VARIABLE, data.toString()), Optional.of(build.watch(source)));
+            TalkingProgram process = TalkingProgram.start(
+                    program.command(),
+                    log(node),
+                    program.directory(),
+                    Map.of(MaelstromProgram.DATA_VARIABLE, data.toString()),
+                    Optional.of(build.watch(source)));
             Daemons.afterExit(process.process(), new LogStamper(log(node))::close);
             ProcessorMeter.assign(process.process(), ProcessorMeter.Role.NODES);
-            running.put(node,
-                    new NodeProgram(node, process, log(node), network, end -> ended(node, end), failure::fail));
+            running.put(
+                    node, new NodeProgram(node, process, log(node), network, end -> ended(node, end), failure::fail));
             recordState(node, "started", "pid " + process.process().pid());
         }
         greet(nodes, node -> {
@@ -177,17 +187,20 @@ final class MaelstromCluster implements ClusterLifecycle, Nodes, Processes, Data
         serving.addAll(nodes);
     }
 
-    private void greet(List<String> nodes, Function<String, ObjectNode> greeting)
-            throws IOException {
+    private void greet(List<String> nodes, Function<String, ObjectNode> greeting) throws IOException {
         try {
             failure.inParallel(nodes, node -> {
-                Caller caller = caller();
-                ObjectNode body = greeting.apply(node);
-                return () -> caller.askPastFaults(node, body, GREETED_WITHIN).problem().ifPresent(error -> {
-                    throw new HarnessFailure("node " + node + " does not answer " + body.path("type").asText()
-                            + " as it should: " + error + "; does it flush what it prints?");
-                });
-            }).await();
+                        Caller caller = caller();
+                        ObjectNode body = greeting.apply(node);
+                        return () -> caller.askPastFaults(node, body, GREETED_WITHIN)
+                                .problem()
+                                .ifPresent(error -> {
+                                    throw new HarnessFailure("node " + node + " does not answer "
+                                            + body.path("type").asText() + " as it should: " + error
+                                            + "; does it flush what it prints?");
+                                });
+                    })
+                    .await();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);
@@ -197,7 +210,9 @@ final class MaelstromCluster implements ClusterLifecycle, Nodes, Processes, Data
     @Override
     public OptionalLong pid(String node) {
         NodeProgram process = running.get(node);
-        return process == null ? OptionalLong.empty() : OptionalLong.of(process.process().pid());
+        return process == null
+                ? OptionalLong.empty()
+                : OptionalLong.of(process.process().pid());
     }
 
     @Override
@@ -210,7 +225,8 @@ final class MaelstromCluster implements ClusterLifecycle, Nodes, Processes, Data
         process.close();
         running.remove(node);
         int status = process.process().exitValue();
-        record(ExitFacts.of(true, status).writeTo(JsonNodeFactory.instance.objectNode().put("node", node)));
+        record(ExitFacts.of(true, status)
+                .writeTo(JsonNodeFactory.instance.objectNode().put("node", node)));
         return status;
     }
 
@@ -226,20 +242,27 @@ final class MaelstromCluster implements ClusterLifecycle, Nodes, Processes, Data
             process.close();
             running.remove(node, process);
             record(ExitFacts.of(false, process.process().exitValue())
-                    .writeTo(JsonNodeFactory.instance.objectNode().put("node", node)).put(NodeExit.LOGGED, logged));
+                    .writeTo(JsonNodeFactory.instance.objectNode().put("node", node))
+                    .put(NodeExit.LOGGED, logged));
         } catch (IOException | HarnessFailure e) {
             failure.fail(unlessItHasServed);
         }
     }
 
     private void recordState(String node, String state, String detail) {
-        record(JsonNodeFactory.instance.objectNode().put("node", node).put("state", state).put("detail", detail));
+        record(JsonNodeFactory.instance
+                .objectNode()
+                .put("node", node)
+                .put("state", state)
+                .put("detail", detail));
     }
 
     private void record(ObjectNode value) {
         long now = System.nanoTime();
-        historyNanos = now - Objects.requireNonNull(recorder, "the cluster was not started")
-                .record(Event.RUNNER, null, Event.Type.INFO, F.NODE_STATE, value, null, null).timeNanos();
+        historyNanos = now
+                - Objects.requireNonNull(recorder, "the cluster was not started")
+                        .record(Event.RUNNER, null, Event.Type.INFO, F.NODE_STATE, value, null, null)
+                        .timeNanos();
     }
 
     /** The protocol has no request that every program answers, so this waits for the node's process to run. */
@@ -247,7 +270,9 @@ final class MaelstromCluster implements ClusterLifecycle, Nodes, Processes, Data
     public boolean answers(String node, Duration deadline) {
         long endNanos = System.nanoTime() + deadline.toNanos();
         try {
-            for (OptionalLong pid = pid(node); pid.isPresent() && System.nanoTime() - endNanos < 0; Waits.sleepBriefly()) {
+            for (OptionalLong pid = pid(node);
+                    pid.isPresent() && System.nanoTime() - endNanos < 0;
+                    Waits.sleepBriefly()) {
                 if (HostProcess.of(Host.HERE, pid.getAsLong()).states().matches("[^TZX].*")) {
                     return true;
                 }

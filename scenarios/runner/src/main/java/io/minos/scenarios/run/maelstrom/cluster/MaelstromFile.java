@@ -39,7 +39,8 @@ public final class MaelstromFile {
     public static MaelstromProgram of(Scenario.Cluster cluster) {
         ConfiguredFile source = cluster.target().file().orElseThrow();
         Path file = source.path();
-        if (!Files.isRegularFile(file) || (Files.isExecutable(file) && !file.toString().matches(".*\\.ya?ml"))) {
+        if (!Files.isRegularFile(file)
+                || (Files.isExecutable(file) && !file.toString().matches(".*\\.ya?ml"))) {
             throw new ScenarioException("there is no scenario file " + file + "; --target maelstrom: takes one with"
                     + " cluster.maelstrom, or a command if a Maelstrom workload stands in place of the scenario");
         }
@@ -47,10 +48,15 @@ public final class MaelstromFile {
             Mapping fields = ScenarioFile.maelstromSection(top);
             MaelstromSection stated = MaelstromSection.SECTION.read(fields.place());
             List<String> command = fields.at(MaelstromSection.COMMAND).checked(() -> Template.words(stated.command()));
-            return fields.place().checked(() -> new MaelstromProgram(ScenarioFile.name(top), command,
-                    file.toAbsolutePath().normalize().getParent(), MaelstromProgram.numbered(1, cluster.nodes()),
-                    new Weather(stated.latency(), stated.loss(), stated.duplication()), stated.recovery(),
-                    test(stated)));
+            return fields.place()
+                    .checked(() -> new MaelstromProgram(
+                            ScenarioFile.name(top),
+                            command,
+                            file.toAbsolutePath().normalize().getParent(),
+                            MaelstromProgram.numbered(1, cluster.nodes()),
+                            new Weather(stated.latency(), stated.loss(), stated.duplication()),
+                            stated.recovery(),
+                            test(stated)));
         });
     }
 
@@ -62,20 +68,32 @@ public final class MaelstromFile {
      */
     public static String text(Scenario scenario, MaelstromProgram program, @Nullable Object topology, long seed) {
         MaelstromProgram.Test test = program.test();
-        String command = Stream.concat(Stream.of("env", "-C", program.directory().toString()),
-                        program.command().stream())
+        String command = Stream.concat(
+                        Stream.of("env", "-C", program.directory().toString()), program.command().stream())
                 .map(word -> word.matches("[\\w./=:-]+") ? word : "'" + word.replace("'", "'\"'\"'") + "'")
                 .collect(Collectors.joining(" "));
-        Optional<String> neighbours = topology == null || !test.name().equals(Workloads.BROADCAST) ? Optional.empty()
+        Optional<String> neighbours = topology == null || !test.name().equals(Workloads.BROADCAST)
+                ? Optional.empty()
                 : Optional.of(topology.toString().toLowerCase(Locale.ROOT));
         Weather network = program.network();
-        Map<String, Object> section = MaelstromSection.SECTION.write(new MaelstromSection(command, test.name(),
-                neighbours, test.name().startsWith("txn-") ? test.consistency() : List.of(), test.availability(),
-                network.latency(), network.loss(), network.duplication(), program.recovery()), false);
+        Map<String, Object> section = MaelstromSection.SECTION.write(
+                new MaelstromSection(
+                        command,
+                        test.name(),
+                        neighbours,
+                        test.name().startsWith("txn-") ? test.consistency() : List.of(),
+                        test.availability(),
+                        network.latency(),
+                        network.loss(),
+                        network.duplication(),
+                        program.recovery()),
+                false);
         Map<String, Object> top = new LinkedHashMap<>();
         top.put("name", scenario.name());
-        top.put("cluster", new YamlOutput.InLines(
-                new TreeMap<>(Map.of("nodes", scenario.cluster().nodes(), "maelstrom", section))));
+        top.put(
+                "cluster",
+                new YamlOutput.InLines(
+                        new TreeMap<>(Map.of("nodes", scenario.cluster().nodes(), "maelstrom", section))));
         top.put("duration", Quantities.duration(scenario.duration()));
         top.put("rate", Rate.text(scenario.rate()));
         top.put("concurrency", scenario.concurrency());
@@ -85,9 +103,12 @@ public final class MaelstromFile {
     }
 
     private static MaelstromProgram.Test test(MaelstromSection stated) {
-        WorkloadOptions options = WorkloadOptions.DEFAULT
-                .with(Topology.valueOf(stated.topology().orElseThrow().toUpperCase(Locale.ROOT)));
-        return new MaelstromProgram.Test(stated.workload(),
-                () -> Workloads.named(stated.workload(), options).orElseThrow(), stated.consistency(), stated.availability());
+        WorkloadOptions options = WorkloadOptions.DEFAULT.with(
+                Topology.valueOf(stated.topology().orElseThrow().toUpperCase(Locale.ROOT)));
+        return new MaelstromProgram.Test(
+                stated.workload(),
+                () -> Workloads.named(stated.workload(), options).orElseThrow(),
+                stated.consistency(),
+                stated.availability());
     }
 }

@@ -48,8 +48,15 @@ final class MaelstromLoad implements TimedLoad {
     private @Nullable Burst burst;
 
     /** @param recovery how long the cluster has before its final reads count */
-    MaelstromLoad(Scenario scenario, Workload workload, Duration recovery, MaelstromCluster cluster, Recorder recorder,
-            ProcessIds ids, SplittableRandom random, Progress progress) {
+    MaelstromLoad(
+            Scenario scenario,
+            Workload workload,
+            Duration recovery,
+            MaelstromCluster cluster,
+            Recorder recorder,
+            ProcessIds ids,
+            SplittableRandom random,
+            Progress progress) {
         this.scenario = scenario;
         this.workload = workload;
         this.recovery = recovery.plus(cluster.network().latencyMax());
@@ -61,8 +68,8 @@ final class MaelstromLoad implements TimedLoad {
     }
 
     private Client client(String node) {
-        return new Client(node, cluster, workload, scenario.timeout(), new Journal(recorder), ids, random.split(),
-                progress);
+        return new Client(
+                node, cluster, workload, scenario.timeout(), new Journal(recorder), ids, random.split(), progress);
     }
 
     @Override
@@ -75,9 +82,13 @@ final class MaelstromLoad implements TimedLoad {
         if (burst == null) {
             List<String> nodes = cluster.nodes();
             var pace = new RequestPace(scenario.rate(), random.split());
-            burst = new Burst(pace, withClients(
-                    IntStream.range(0, scenario.concurrency()).mapToObj(i -> nodes.get(i % nodes.size())).toList(),
-                    client -> () -> client.converse(pace)));
+            burst = new Burst(
+                    pace,
+                    withClients(
+                            IntStream.range(0, scenario.concurrency())
+                                    .mapToObj(i -> nodes.get(i % nodes.size()))
+                                    .toList(),
+                            client -> () -> client.converse(pace)));
         }
         while (endNanos - System.nanoTime() > 0 && !isOver.getAsBoolean()) {
             cluster.failure().sleep(Duration.ofNanos(Math.min(POLL_NANOS, endNanos - System.nanoTime())));
@@ -121,12 +132,13 @@ final class MaelstromLoad implements TimedLoad {
         Set<String> served = ConcurrentHashMap.newKeySet();
         Deadline deadline = Deadline.after(recovery.multipliedBy(2));
         withClients(cluster.nodes(), client -> () -> {
-            do {
-                Event.Type outcome = client.probe();
-                if (outcome != Event.Type.INFO) responded.add(client.node());
-                if (outcome == Event.Type.OK) served.add(client.node());
-            } while ((served.isEmpty() || !responded.contains(client.node())) && !deadline.hasPassed());
-        }).await();
+                    do {
+                        Event.Type outcome = client.probe();
+                        if (outcome != Event.Type.INFO) responded.add(client.node());
+                        if (outcome == Event.Type.OK) served.add(client.node());
+                    } while ((served.isEmpty() || !responded.contains(client.node())) && !deadline.hasPassed());
+                })
+                .await();
         return !served.isEmpty() && responded.size() == cluster.nodes().size();
     }
 
@@ -143,14 +155,21 @@ final class MaelstromLoad implements TimedLoad {
         if (any.isPresent()) {
             cluster.failure().sleep(any.get().needsRecovery() ? recovery : Duration.ZERO);
             withClients(cluster.nodes(), client -> {
-                FinalReader reader = workload.finalReader().orElseThrow();
-                return () -> client.read(reader, recovery.multipliedBy(2));
-            }).await();
+                        FinalReader reader = workload.finalReader().orElseThrow();
+                        return () -> client.read(reader, recovery.multipliedBy(2));
+                    })
+                    .await();
         }
         cluster.failure().rethrow();
         long messages = cluster.network().betweenNodes();
-        note(F.MESSAGES, JsonNodeFactory.instance.objectNode().put("messagesBetweenNodes", messages)
-                .put("messagesForEachRequest", tenths((double) messages / Math.max(1, progress.invocations()))));
+        note(
+                F.MESSAGES,
+                JsonNodeFactory.instance
+                        .objectNode()
+                        .put("messagesBetweenNodes", messages)
+                        .put(
+                                "messagesForEachRequest",
+                                tenths((double) messages / Math.max(1, progress.invocations()))));
     }
 
     private static double tenths(double exact) {

@@ -28,9 +28,9 @@ public record MaelstromOffer() implements Offer {
         return switch (capability) {
             case PROCESSES, FILES, COMMANDS -> Optional.empty();
             case LINKS, CLIENT_LINKS, PROXIES, PACKETS, ADDRESSES, NAMES ->
-                    Lack.byNature("needs TCP connections, and a Maelstrom program has only its standard streams");
+                Lack.byNature("needs TCP connections, and a Maelstrom program has only its standard streams");
             case DISKS ->
-                    Lack.byNature("needs a file system of Minos's own, and a Maelstrom node has a plain directory");
+                Lack.byNature("needs a file system of Minos's own, and a Maelstrom node has a plain directory");
             case MEMBERS, SPARE_NODE -> Lack.byNature("needs to change the members, and init fixes them in Maelstrom");
             case CLOCKS -> Lack.byNature("needs to read a node's clock" + NO_REQUEST);
             default -> Lack.byNature("needs to operate the store" + NO_REQUEST);

@@ -23,8 +23,14 @@ import java.util.stream.IntStream;
  * @param network what happens to messages all the time, apart from faults
  * @param recovery how long the cluster has after the load, before its final reads count
  */
-public record MaelstromProgram(String title, List<String> command, Path directory, List<String> names, Weather network,
-        Duration recovery, Test test) {
+public record MaelstromProgram(
+        String title,
+        List<String> command,
+        Path directory,
+        List<String> names,
+        Weather network,
+        Duration recovery,
+        Test test) {
     /** As long as Maelstrom waits. */
     public static final Duration RECOVERY = MaelstromSection.USUAL_RECOVERY;
     /** The environment variable that names a node's data directory, which outlasts a kill. */
@@ -38,8 +44,8 @@ public record MaelstromProgram(String title, List<String> command, Path director
      * @param consistency what transactions must satisfy; empty for the default
      * @param availability the fraction of requests that must succeed
      */
-    public record Test(String name, Supplier<Workload> workload, List<ConsistencyModel> consistency,
-            double availability) {
+    public record Test(
+            String name, Supplier<Workload> workload, List<ConsistencyModel> consistency, double availability) {
         public Test {
             consistency = List.copyOf(consistency);
         }
@@ -64,6 +70,7 @@ public record MaelstromProgram(String title, List<String> command, Path director
     /** Returns {@code count} names such as {@code n0}, {@code n1}, from this number on. */
     public static List<String> numbered(int first, int count) {
         return IntStream.range(first, first + Math.min(count, Scenario.Cluster.MAELSTROM_NODES_MAX + 1))
-                .mapToObj(i -> "n" + i).toList();
+                .mapToObj(i -> "n" + i)
+                .toList();
     }
 }

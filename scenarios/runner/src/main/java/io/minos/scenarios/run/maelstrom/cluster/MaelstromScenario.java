@@ -56,11 +56,10 @@ public record MaelstromScenario(Plan plan, MaelstromProgram program, Optional<Ra
     }
 
     /** @throws ScenarioException if the run is refused */
-    public static MaelstromScenario of(Scenario asked, MaelstromProgram program,
-            Optional<RandomPartitions> partitions) {
+    public static MaelstromScenario of(
+            Scenario asked, MaelstromProgram program, Optional<RandomPartitions> partitions) {
         if (asked.cluster().hosts().isPresent()) {
-            throw new ScenarioException(asked.name()
-                    + ": a Maelstrom program has its network in memory; remove hosts");
+            throw new ScenarioException(asked.name() + ": a Maelstrom program has its network in memory; remove hosts");
         }
         if (!asked.checks().isEmpty() || asked.hasLimits() || !asked.promises().equals(Guarantees.UNSTATED)) {
             throw new ScenarioException(asked.name() + ": a Maelstrom program gets the checks of its workload;"
@@ -68,11 +67,13 @@ public record MaelstromScenario(Plan plan, MaelstromProgram program, Optional<Ra
         }
         Plan faults = Plan.of(asked.with(List.of()), new MaelstromOffer());
         Map<String, String> replaced = new LinkedHashMap<>();
-        asked.workloads().forEach(workload ->
-                replaced.put(workload.kind(), "Maelstrom's " + program.test().name() + " runs instead"));
+        asked.workloads()
+                .forEach(workload -> replaced.put(
+                        workload.kind(), "Maelstrom's " + program.test().name() + " runs instead"));
         return new MaelstromScenario(
                 new Plan(asked, faults.scenario(), replaced, faults.skippedFaults(), Map.of(), faults.retargeted()),
-                program, partitions);
+                program,
+                partitions);
     }
 
     /**
@@ -81,12 +82,26 @@ public record MaelstromScenario(Plan plan, MaelstromProgram program, Optional<Ra
      * @param faults dropped if there is only one node, since they are between nodes
      * @throws IllegalArgumentException if a value is not allowed
      */
-    public static Scenario scenario(MaelstromProgram program, int concurrency, double rate, Duration load,
-            Duration timeout, List<FaultSpec> faults) {
+    public static Scenario scenario(
+            MaelstromProgram program,
+            int concurrency,
+            double rate,
+            Duration load,
+            Duration timeout,
+            List<FaultSpec> faults) {
         int nodes = program.names().size();
         var cluster = new Scenario.Cluster(new StoreTarget.Maelstrom(program.title()), nodes, Map.of(), 1);
-        return Scenario.plain(program.test().name(), "", cluster, List.of(), nodes > 1 ? faults : List.of(), load, rate,
-                concurrency, timeout, Duration.ZERO);
+        return Scenario.plain(
+                program.test().name(),
+                "",
+                cluster,
+                List.of(),
+                nodes > 1 ? faults : List.of(),
+                load,
+                rate,
+                concurrency,
+                timeout,
+                Duration.ZERO);
     }
 
     /** Prepares one run, which starts nothing yet. */
@@ -107,7 +122,10 @@ public record MaelstromScenario(Plan plan, MaelstromProgram program, Optional<Ra
             // The checks that judge a run while it goes on know only etcd's operations.
             this.spec = spec.with(RunOption.FAIL_FAST, false);
             workload = scenario.program.test().workload().get();
-            cluster = new MaelstromCluster(scenario.program, workload, spec.directory().resolve(RunLogs.NODES),
+            cluster = new MaelstromCluster(
+                    scenario.program,
+                    workload,
+                    spec.directory().resolve(RunLogs.NODES),
                     new SplittableRandom(~spec.seed()));
             run = new Run(scenario.plan, this.spec, cluster, new Loads(), this::faults, progress);
         }
@@ -124,9 +142,12 @@ public record MaelstromScenario(Plan plan, MaelstromProgram program, Optional<Ra
          */
         public Judgement perform() throws IOException, InterruptedException {
             Judgement judgement = run.perform();
-            var anomaly = judgement.checks().stream().flatMap(check -> check.anomalies().stream()).findFirst();
+            var anomaly = judgement.checks().stream()
+                    .flatMap(check -> check.anomalies().stream())
+                    .findFirst();
             if (anomaly.isPresent()) {
-                Reports.replace(spec.directory().resolve(MESSAGES),
+                Reports.replace(
+                        spec.directory().resolve(MESSAGES),
                         MessagePicture.of(anomaly.get(), traffic().letters()));
             }
             return judgement;
@@ -134,8 +155,9 @@ public record MaelstromScenario(Plan plan, MaelstromProgram program, Optional<Ra
 
         private Faults faults(Recorder recorder, RandomGenerator random) {
             Faults nemesis = Faults.of(new Nemesis(cluster.capabilities(), recorder, random));
-            return scenario.partitions.map(drawn -> drawn.aim(nemesis, cluster.nodes(), cluster.network(),
-                    new Random(random.nextLong()))).orElse(nemesis);
+            return scenario.partitions
+                    .map(drawn -> drawn.aim(nemesis, cluster.nodes(), cluster.network(), new Random(random.nextLong())))
+                    .orElse(nemesis);
         }
 
         @Override
@@ -150,20 +172,28 @@ public record MaelstromScenario(Plan plan, MaelstromProgram program, Optional<Ra
                 facts.put(Recording.RECORDED_AS, MaelstromHistory.RECORDED_AS)
                         .put(MaelstromHistory.WORKLOAD, test.name());
                 if (!test.consistency().isEmpty()) {
-                    facts.put(MaelstromChecks.CONSISTENCY_MODELS,
+                    facts.put(
+                            MaelstromChecks.CONSISTENCY_MODELS,
                             test.consistency().stream().map(Object::toString).collect(Collectors.joining(",")));
                 }
                 if (test.availability() > 0) {
                     facts.put(MaelstromChecks.AVAILABILITY, test.availability());
                 }
-                scenario.partitions.ifPresent(
-                        drawn -> facts.put(MaelstromChecks.PARTITIONS, drawn.interval().toMillis()));
+                scenario.partitions.ifPresent(drawn ->
+                        facts.put(MaelstromChecks.PARTITIONS, drawn.interval().toMillis()));
             }
 
             @Override
             public TimedLoad open(Recorder recorder, ProcessIds ids, SplittableRandom random, Progress progress) {
-                return new MaelstromLoad(scenario.plan.scenario(), workload, scenario.program.recovery(), cluster,
-                        recorder, ids, random, progress);
+                return new MaelstromLoad(
+                        scenario.plan.scenario(),
+                        workload,
+                        scenario.program.recovery(),
+                        cluster,
+                        recorder,
+                        ids,
+                        random,
+                        progress);
             }
         }
     }

@@ -36,8 +36,10 @@ public record RandomPartitions(Duration interval, boolean asInMaelstrom) {
             return List.of(repeated(interval, interval, interval.multipliedBy(2)));
         }
         Random random = new Random(seed);
-        List<Duration> times = Stream.generate(() -> Duration.ofNanos(
-                1 + (long) (2 * random.nextDouble() * interval.toNanos()))).limit(2L * TIMES_MAX).toList();
+        List<Duration> times = Stream.generate(
+                        () -> Duration.ofNanos(1 + (long) (2 * random.nextDouble() * interval.toNanos())))
+                .limit(2L * TIMES_MAX)
+                .toList();
         Duration cycle = times.stream().reduce(Duration.ZERO, Duration::plus);
         List<FaultSpec> faults = new ArrayList<>();
         Duration at = Duration.ZERO;
@@ -49,8 +51,8 @@ public record RandomPartitions(Duration interval, boolean asInMaelstrom) {
     }
 
     private static FaultSpec repeated(Duration first, Duration length, Duration period) {
-        return new FaultSpec(FaultKind.PARTITION, new Target.Any(), Map.of(), new Trigger.Every(first, period, false),
-                length);
+        return new FaultSpec(
+                FaultKind.PARTITION, new Target.Any(), Map.of(), new Trigger.Every(first, period, false), length);
     }
 
     /** Returns one partition, at random. */
@@ -62,8 +64,10 @@ public record RandomPartitions(Duration interval, boolean asInMaelstrom) {
             return isolate(random.nextInt(3) == 0 ? FaultKind.PARTITION_ONE_WAY : FaultKind.PARTITION, order, size / 2);
         }
         // jepsen.nemesis.combined/grudge: one, minority-third, majority, majorities-ring
-        List<FaultSpec> shapes = new ArrayList<>(Stream.of(1, (size - 1) / 3, size / 2).filter(count -> count > 0)
-                .map(count -> isolate(FaultKind.PARTITION, order, count)).toList());
+        List<FaultSpec> shapes = new ArrayList<>(Stream.of(1, (size - 1) / 3, size / 2)
+                .filter(count -> count > 0)
+                .map(count -> isolate(FaultKind.PARTITION, order, count))
+                .toList());
         if (size > 2 && size <= RING_NODES_MAX && order.stream().noneMatch(node -> node.contains("-"))) {
             shapes.add(ring(order));
         }
@@ -71,7 +75,8 @@ public record RandomPartitions(Duration interval, boolean asInMaelstrom) {
     }
 
     private static FaultSpec isolate(FaultKind kind, List<String> order, int count) {
-        return FaultSpec.of(kind, new Target.Named(order.subList(0, count).stream().sorted().toList()));
+        return FaultSpec.of(
+                kind, new Target.Named(order.subList(0, count).stream().sorted().toList()));
     }
 
     /** Every node hears a majority, those around it in the ring, and no two nodes hear the same one. */
@@ -121,8 +126,11 @@ public record RandomPartitions(Duration interval, boolean asInMaelstrom) {
             try {
                 // At least one draw in ten cuts a given link.
                 return nemesis.inject(Stream.generate(shapes)
-                        .filter(shape -> shape.ways(nodes, shape.target().named().toList()).contains(link))
-                        .findFirst().orElseThrow());
+                        .filter(shape -> shape.ways(
+                                        nodes, shape.target().named().toList())
+                                .contains(link))
+                        .findFirst()
+                        .orElseThrow());
             } finally {
                 network.trap().release();
             }

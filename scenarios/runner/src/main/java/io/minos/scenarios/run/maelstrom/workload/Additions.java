@@ -21,14 +21,18 @@ record Additions(int least, AtomicBoolean begun) implements Workload {
     /** The first request is an addition, so that the shortest run has one. */
     @Override
     public Talk talk(SplittableRandom random) {
-        return () -> request(begun.getAndSet(true) && random.nextBoolean() ? Workload.body("read") : Workload.body("add").put("delta", random.nextInt(least, MOST + 1)));
+        return () -> request(
+                begun.getAndSet(true) && random.nextBoolean()
+                        ? Workload.body("read")
+                        : Workload.body("add").put("delta", random.nextInt(least, MOST + 1)));
     }
 
     @Override
     public Request request(ObjectNode body) {
         return switch (body.path("type").asText()) {
             case "add" -> new Request(body, "add", Data.of(body.path("delta")), response -> Datum.NIL);
-            case "read" -> new Request(body, "read", Datum.NIL, response -> Data.integer(Data.field(response, "value"), "value"));
+            case "read" ->
+                new Request(body, "read", Datum.NIL, response -> Data.integer(Data.field(response, "value"), "value"));
             default -> Workload.super.request(body);
         };
     }

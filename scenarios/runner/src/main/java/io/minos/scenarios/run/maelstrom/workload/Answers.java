@@ -34,7 +34,9 @@ final class Answers {
         public Request request(ObjectNode body) {
             return new Request(body, "echo", Data.of(body.path("echo")), response -> {
                 JsonNode echo = Data.field(response, "echo");
-                return echo.isObject() ? Datum.of(echo.toString()) : Data.of(echo); // the model takes a map for a whole body
+                return echo.isObject()
+                        ? Datum.of(echo.toString())
+                        : Data.of(echo); // the model takes a map for a whole body
             });
         }
     }

@@ -27,7 +27,9 @@ final class Data {
         }
         // Models compare texts, and "5" is not 5.
         boolean ambiguous = json.isTextual() && NO_TEXT.matcher(json.asText()).matches();
-        return json.isNull() || json.isMissingNode() ? Datum.NIL : Datum.of(ambiguous ? json.toString() : json.asText());
+        return json.isNull() || json.isMissingNode()
+                ? Datum.NIL
+                : Datum.of(ambiguous ? json.toString() : json.asText());
     }
 
     /** @throws IllegalArgumentException if the response has no such field */
@@ -60,7 +62,9 @@ final class Data {
             throw new IllegalArgumentException(what + " is " + json + ", not a map");
         }
         Map<String, Datum> fields = new TreeMap<>();
-        json.properties().forEach(field -> fields.put(field.getKey(), value.apply(field.getValue(), what + "." + field.getKey())));
+        json.properties()
+                .forEach(field ->
+                        fields.put(field.getKey(), value.apply(field.getValue(), what + "." + field.getKey())));
         return new Datum.Fields(fields);
     }
 }

@@ -14,7 +14,8 @@ import java.util.concurrent.atomic.AtomicInteger;
  * @param elements the field of the answer to a read
  * @param topology what nodes are told of their neighbours; empty: nothing
  */
-record Elements(String adds, String element, String elements, Optional<Topology> topology, AtomicInteger next) implements Workload {
+record Elements(String adds, String element, String elements, Optional<Topology> topology, AtomicInteger next)
+        implements Workload {
     static Elements ofSet() {
         return new Elements("add", "element", "value", Optional.empty(), new AtomicInteger());
     }
@@ -26,7 +27,10 @@ record Elements(String adds, String element, String elements, Optional<Topology>
     /** The first request adds an element, so that the shortest run has one. */
     @Override
     public Talk talk(SplittableRandom random) {
-        return () -> request(next.get() > 0 && random.nextBoolean() ? Workload.body("read") : Workload.body(adds).put(element, next.getAndIncrement()));
+        return () -> request(
+                next.get() > 0 && random.nextBoolean()
+                        ? Workload.body("read")
+                        : Workload.body(adds).put(element, next.getAndIncrement()));
     }
 
     @Override
@@ -35,7 +39,9 @@ record Elements(String adds, String element, String elements, Optional<Topology>
         if (type.equals(adds)) {
             return new Request(body, "add", Data.of(body.path(element)), response -> Datum.NIL);
         }
-        return type.equals("read") ? new Request(body, "read", Datum.NIL, response -> Data.list(Data.field(response, elements), elements)) : Workload.super.request(body);
+        return type.equals("read")
+                ? new Request(body, "read", Datum.NIL, response -> Data.list(Data.field(response, elements), elements))
+                : Workload.super.request(body);
     }
 
     @Override

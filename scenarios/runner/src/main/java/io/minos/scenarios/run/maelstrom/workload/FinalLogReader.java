@@ -20,6 +20,7 @@ final class FinalLogReader implements FinalReader {
     private final Map<String, Long> acknowledged;
     /** The next offset of each unfinished log; the log that was polled longest ago comes first. */
     private final Map<String, Long> next = new LinkedHashMap<>();
+
     private Map<String, Long> requested = Map.of();
 
     /** @param acknowledged the highest acknowledged offset of each log */

@@ -42,12 +42,30 @@ final class Logs implements Workload {
     public Request request(ObjectNode body) {
         Datum poll = Datum.of("poll");
         return switch (body.path("type").asText()) {
-            case "send" -> new Request(body, "send", send(body, Data.of(body.path("msg"))),
-                    response -> send(body, Datum.of(Data.integer(Data.field(response, "offset"), "offset"), Data.of(body.path("msg")))));
-            case "poll" -> new Request(body, "poll", Datum.of(Datum.of(poll, Data.of(body.path(OFFSETS)))),
-                    response -> Datum.of(Datum.of(poll, Data.map(Data.field(response, "msgs"), "msgs", Logs::messages))));
+            case "send" ->
+                new Request(
+                        body,
+                        "send",
+                        send(body, Data.of(body.path("msg"))),
+                        response -> send(
+                                body,
+                                Datum.of(
+                                        Data.integer(Data.field(response, "offset"), "offset"),
+                                        Data.of(body.path("msg")))));
+            case "poll" ->
+                new Request(
+                        body,
+                        "poll",
+                        Datum.of(Datum.of(poll, Data.of(body.path(OFFSETS)))),
+                        response -> Datum.of(
+                                Datum.of(poll, Data.map(Data.field(response, "msgs"), "msgs", Logs::messages))));
             case "commit_offsets" -> new Request(body, "commit", Data.of(body.path(OFFSETS)), response -> Datum.NIL);
-            case "list_committed_offsets" -> new Request(body, "assign", keys(body.path("keys")), response -> Data.map(Data.field(response, OFFSETS), OFFSETS, Data::integer));
+            case "list_committed_offsets" ->
+                new Request(
+                        body,
+                        "assign",
+                        keys(body.path("keys")),
+                        response -> Data.map(Data.field(response, OFFSETS), OFFSETS, Data::integer));
             default -> Workload.super.request(body);
         };
     }
@@ -82,8 +100,15 @@ final class Logs implements Workload {
     /** The highest offset that a poll returned of each log of which it returned any. */
     static Map<String, Long> highestPolled(Datum completion) {
         Map<String, Long> highest = new TreeMap<>();
-        completion.items(1).get(0).items(2).get(1).fieldsOrNone().forEach((key, messages) ->
-                messages.itemsOrNone().forEach(message -> highest.merge(key, message.items(2).get(0).number(0), Math::max)));
+        completion
+                .items(1)
+                .get(0)
+                .items(2)
+                .get(1)
+                .fieldsOrNone()
+                .forEach((key, messages) -> messages.itemsOrNone()
+                        .forEach(message ->
+                                highest.merge(key, message.items(2).get(0).number(0), Math::max)));
         return highest;
     }
 
@@ -136,14 +161,26 @@ final class Logs implements Workload {
         @Override
         public void completed(Request request, Datum value) {
             switch (request.f()) {
-                case "send" -> acknowledged.merge(request.body().path("key").asText(), value.items(1).get(0).items(3).get(2).items(2).get(0).number(0), Math::max);
+                case "send" ->
+                    acknowledged.merge(
+                            request.body().path("key").asText(),
+                            value.items(1)
+                                    .get(0)
+                                    .items(3)
+                                    .get(2)
+                                    .items(2)
+                                    .get(0)
+                                    .number(0),
+                            Math::max);
                 // It starts at the listed offset, not after it: a node may list 0 where nothing was committed.
-                case "assign" -> value.fieldsOrNone().forEach((key, offset) -> next.replace(key, Math.max(0, offset.number(0))));
-                case "poll" -> highestPolled(value).forEach((key, offset) -> {
-                    if (next.computeIfPresent(key, (same, from) -> Math.max(from, offset + 1)) != null) {
-                        uncommitted.merge(key, offset, Math::max);
-                    }
-                });
+                case "assign" ->
+                    value.fieldsOrNone().forEach((key, offset) -> next.replace(key, Math.max(0, offset.number(0))));
+                case "poll" ->
+                    highestPolled(value).forEach((key, offset) -> {
+                        if (next.computeIfPresent(key, (same, from) -> Math.max(from, offset + 1)) != null) {
+                            uncommitted.merge(key, offset, Math::max);
+                        }
+                    });
                 default -> {
                     // the response to a commit says nothing
                 }

@@ -18,14 +18,22 @@ import org.jspecify.annotations.Nullable;
  * @param answered the completion's value, from the answer's body; throws an IllegalArgumentException if that is malformed
  * @param refusals the errors that are an answer: there was something else
  */
-public record Request(ObjectNode body, String f, @Nullable String key, Datum asked, Function<ObjectNode, Datum> answered, Set<String> refusals) {
+public record Request(
+        ObjectNode body,
+        String f,
+        @Nullable String key,
+        Datum asked,
+        Function<ObjectNode, Datum> answered,
+        Set<String> refusals) {
     Request(ObjectNode body, String f, Datum asked, Function<ObjectNode, Datum> answered) {
         this(body, f, null, asked, answered, Set.of());
     }
 
     /** Returns whether the response is the error that a read's key does not exist, which is as good as reading nil. */
     public boolean findsNothing(JsonNode response) {
-        return f.equals("read") && response.path("type").asText().equals("error") && refusals.contains(ErrorCode.of(response).name());
+        return f.equals("read")
+                && response.path("type").asText().equals("error")
+                && refusals.contains(ErrorCode.of(response).name());
     }
 
     /**
@@ -37,9 +45,12 @@ public record Request(ObjectNode body, String f, @Nullable String key, Datum ask
         String type = body.path("type").asText() + "_ok";
         if (findsNothing(response)) {
             return Datum.NIL;
-        } else if (response instanceof ObjectNode fields && type.equals(response.path("type").textValue())) {
+        } else if (response instanceof ObjectNode fields
+                && type.equals(response.path("type").textValue())) {
             return answered.apply(fields);
         }
-        throw new IllegalArgumentException((response.has("type") ? "its type is " + response.get("type") : "it has no type") + ", not " + type + " or error");
+        throw new IllegalArgumentException(
+                (response.has("type") ? "its type is " + response.get("type") : "it has no type") + ", not " + type
+                        + " or error");
     }
 }

@@ -11,14 +11,17 @@ import java.util.concurrent.atomic.AtomicInteger;
  * @param model that judges them
  * @param writes what puts a value into a key: {@code append} or {@code w}
  */
-record Transactions(String model, String writes, ActiveKeys keys, int partsMax, AtomicInteger written) implements Workload {
+record Transactions(String model, String writes, ActiveKeys keys, int partsMax, AtomicInteger written)
+        implements Workload {
     private static final int KEYS = 3;
     /** Lists are read whole, so that a key gets no more. */
     private static final int WRITES_PER_KEY = 40;
+
     private static final String TXN = "txn";
 
     static Transactions of(String model, String writes, WorkloadOptions options) {
-        return new Transactions(model, writes, options.keys(KEYS, WRITES_PER_KEY), options.txnLengthMax(), new AtomicInteger());
+        return new Transactions(
+                model, writes, options.keys(KEYS, WRITES_PER_KEY), options.txnLengthMax(), new AtomicInteger());
     }
 
     /** A transaction may read what it has written, and write a key twice. */

@@ -9,7 +9,10 @@ import org.jspecify.annotations.Nullable;
  * @param keyCount how many keys or logs are in use at a time; null: the workload's default
  * @param writesPerKeyMax after which a key is replaced; null: the workload's default
  */
-public record WorkloadOptions(Topology topology, @Nullable Integer keyCount, @Nullable Integer writesPerKeyMax,
+public record WorkloadOptions(
+        Topology topology,
+        @Nullable Integer keyCount,
+        @Nullable Integer writesPerKeyMax,
         int txnLengthMax) {
     public static final WorkloadOptions DEFAULT = new WorkloadOptions(Topology.GRID, null, null, 4);
 
@@ -18,7 +21,8 @@ public record WorkloadOptions(Topology topology, @Nullable Integer keyCount, @Nu
     }
 
     ActiveKeys keys(int defaultCount, int defaultWrites) {
-        return new ActiveKeys(Objects.requireNonNullElse(keyCount, defaultCount),
+        return new ActiveKeys(
+                Objects.requireNonNullElse(keyCount, defaultCount),
                 Objects.requireNonNullElse(writesPerKeyMax, defaultWrites));
     }
 }

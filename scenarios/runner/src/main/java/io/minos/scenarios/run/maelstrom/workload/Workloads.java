@@ -13,16 +13,26 @@ public final class Workloads {
     public static final String BROADCAST = "broadcast";
 
     private static final Map<String, Function<WorkloadOptions, Workload>> ALL = new TreeMap<>(Map.of(
-            "echo", options -> new Answers.Echoes(new AtomicInteger()),
-            "unique-ids", options -> new Answers.Ids(),
-            BROADCAST, options -> Elements.ofBroadcast(options.topology()),
-            "g-set", options -> Elements.ofSet(),
-            "g-counter", options -> new Additions(0),
-            "pn-counter", options -> new Additions(-5),
-            "lin-kv", options -> new Registers(),
-            "txn-list-append", options -> Transactions.of("list-append", "append", options),
-            "txn-rw-register", options -> Transactions.of("rw-register", "w", options),
-            "kafka", Logs::new));
+            "echo",
+            options -> new Answers.Echoes(new AtomicInteger()),
+            "unique-ids",
+            options -> new Answers.Ids(),
+            BROADCAST,
+            options -> Elements.ofBroadcast(options.topology()),
+            "g-set",
+            options -> Elements.ofSet(),
+            "g-counter",
+            options -> new Additions(0),
+            "pn-counter",
+            options -> new Additions(-5),
+            "lin-kv",
+            options -> new Registers(),
+            "txn-list-append",
+            options -> Transactions.of("list-append", "append", options),
+            "txn-rw-register",
+            options -> Transactions.of("rw-register", "w", options),
+            "kafka",
+            Logs::new));
 
     private Workloads() {}
 

@@ -27,14 +27,20 @@ import org.jspecify.annotations.Nullable;
  * @param serial how many requests it has drawn
  * @param followUp what to send next because of a response; null: nothing
  */
-public record ApiGenerator(Options options, Observations seen, long serial, @Nullable Message followUp) implements Generator {
+public record ApiGenerator(
+        Options options,
+        Observations seen,
+        long serial,
+        @Nullable Message followUp) implements Generator {
     /** The default of etcd's {@code --max-request-bytes}. */
     private static final int REQUEST_BYTES_MAX = 3 << 19;
     /** etcd's gRPC server reads messages up to so much above that limit. */
     private static final int GRPC_OVERHEAD_BYTES = 512 << 10;
+
     private static final int LEASES_MAX = 3;
     /** Longer than any run, whatever its clocks do: these leases end only by revocation. */
     private static final long TTL_SECONDS = 900_000_000;
+
     private static final long TTL_SECONDS_MAX = 9_000_000_000L;
 
     /** The parameters of the workload; docs/reference/workloads.md explains them. */
@@ -46,7 +52,8 @@ public record ApiGenerator(Options options, Observations seen, long serial, @Nul
 
     @Override
     public Step next(RandomGenerator random) {
-        return new Step(ApiJson.call(RequestDraw.LAST_SPACE, followUp == null ? draw(random) : followUp),
+        return new Step(
+                ApiJson.call(RequestDraw.LAST_SPACE, followUp == null ? draw(random) : followUp),
                 new ApiGenerator(options, seen, serial + 1, null));
     }
 
@@ -57,7 +64,8 @@ public record ApiGenerator(Options options, Observations seen, long serial, @Nul
             return RequestDraw.everything(RequestDraw.LAST_SPACE);
         } else if (kind < 90 || seen.leases().isEmpty() && kind < 200) {
             return random.nextInt(LEASES_MAX + 1) >= seen.leases().size()
-                    ? grant(draw, random) : LeaseRevokeRequest.newBuilder().setID(draw.lease()).build();
+                    ? grant(draw, random)
+                    : LeaseRevokeRequest.newBuilder().setID(draw.lease()).build();
         } else if (kind >= (options.largeValues() ? 995 : 999)) {
             return draw.put(largeSize(random));
         }
@@ -77,9 +85,12 @@ public record ApiGenerator(Options options, Observations seen, long serial, @Nul
         int kind = random.nextInt(10);
         long used = draw.lease();
         long id = kind < 5 || used == Observations.FIRST_LEASE
-                ? Magnitudes.spread(Observations.FIRST_LEASE + 1 + serial, random) : kind < 8 ? 0 : used;
-        long ttl = random.nextInt(10) > 0 ? TTL_SECONDS + Magnitudes.upTo(TTL_SECONDS_MAX - TTL_SECONDS, random)
-                : TTL_SECONDS_MAX - 1
+                ? Magnitudes.spread(Observations.FIRST_LEASE + 1 + serial, random)
+                : kind < 8 ? 0 : used;
+        long ttl = random.nextInt(10) > 0
+                ? TTL_SECONDS + Magnitudes.upTo(TTL_SECONDS_MAX - TTL_SECONDS, random)
+                : TTL_SECONDS_MAX
+                        - 1
                         + Magnitudes.upTo(random.nextInt(3) > 0 ? 2 : Long.MAX_VALUE - TTL_SECONDS_MAX, random);
         return LeaseGrantRequest.newBuilder().setID(id).setTTL(ttl).build();
     }
@@ -87,7 +98,9 @@ public record ApiGenerator(Options options, Observations seen, long serial, @Nul
     @Override
     public Generator observe(Operation operation, Outcome<Answer> outcome) {
         Message next = followUp;
-        if (outcome instanceof Outcome.Ok<Answer> ok && ok.value().told() instanceof ApiCall call && hasNextPage(call)) {
+        if (outcome instanceof Outcome.Ok<Answer> ok
+                && ok.value().told() instanceof ApiCall call
+                && hasNextPage(call)) {
             next = nextPage(call, ok.value().facts().revision());
         } else if (outcome instanceof Outcome.Info) {
             // The sooner a read shows what became of it, the fewer states the check has to consider.
@@ -98,17 +111,23 @@ public record ApiGenerator(Options options, Observations seen, long serial, @Nul
 
     private static boolean hasNextPage(ApiCall call) {
         JsonNode response = Objects.requireNonNull(call.response());
-        return response.has("more") && response.has("kvs") && !call.request().has("sort_order") && !call.request().has("sort_target");
+        return response.has("more")
+                && response.has("kvs")
+                && !call.request().has("sort_order")
+                && !call.request().has("sort_target");
     }
 
     /** Continues after the last key, at the revision of the first page. */
     private static RangeRequest nextPage(ApiCall call, long revision) {
         RangeRequest.Builder page = ApiJson.merge(call.request(), RangeRequest.newBuilder());
-        List<KeyValue> kvs = ApiJson.merge(Objects.requireNonNull(call.response()), RangeResponse.newBuilder()).getKvsList();
+        List<KeyValue> kvs = ApiJson.merge(Objects.requireNonNull(call.response()), RangeResponse.newBuilder())
+                .getKvsList();
         ByteString after = kvs.get(kvs.size() - 1).getKey().concat(Operands.bytes("\0"));
         // A store that ignores the start of a range must not keep the workload on one range for ever.
         boolean advances = ByteString.unsignedLexicographicalComparator().compare(after, page.getKey()) > 0;
-        return page.setKey(after).setLimit(advances ? page.getLimit() : 0)
-                .setRevision(page.getRevision() > 0 ? page.getRevision() : revision).build();
+        return page.setKey(after)
+                .setLimit(advances ? page.getLimit() : 0)
+                .setRevision(page.getRevision() > 0 ? page.getRevision() : revision)
+                .build();
     }
 }

@@ -11,12 +11,21 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /** Any request that etcd's schema allows, on a few keys that live for the whole run. */
-public record ApiWorkload(int share,
-        @Meaning(max = 64, value = "The requests use this many keys, which last for the whole run.") int keys,
-        @Meaning("With `true`, some values are just below etcd's limit of 1.5 MiB.") boolean largeValues,
-        @Meaning("With `true`, a transaction that writes may also read at a revision.") boolean revisionsInWrites,
+public record ApiWorkload(
+        int share,
+
+        @Meaning(max = 64, value = "The requests use this many keys, which last for the whole run.")
+        int keys,
+
+        @Meaning("With `true`, some values are just below etcd's limit of 1.5 MiB.")
+        boolean largeValues,
+
+        @Meaning("With `true`, a transaction that writes may also read at a revision.")
+        boolean revisionsInWrites,
+
         @Meaning("With `true`, a transaction may put and delete one key, which the API forbids. This can crash every"
-                + " etcd member.") boolean putAndDelete)
+                + " etcd member.")
+        boolean putAndDelete)
         implements WireWorkload {
     public ApiWorkload {
         WorkloadBounds.positive("share", share);
@@ -59,8 +68,11 @@ public record ApiWorkload(int share,
 
     @Override
     public Draw huntDraw() {
-        return new Draw(2, 0.6, dice -> new ApiWorkload(dice.between(2, 6), (int) dice.scaled(2, 64), dice.chance(0.15),
-                dice.chance(0.4), false));
+        return new Draw(
+                2,
+                0.6,
+                dice -> new ApiWorkload(
+                        dice.between(2, 6), (int) dice.scaled(2, 64), dice.chance(0.15), dice.chance(0.4), false));
     }
 
     @Override

@@ -38,8 +38,12 @@ final class AuthAudit implements Audit {
         add(read(keys.get(0), Credentials.ANONYMOUS));
         addAsRoot(AuthUserListRequest.getDefaultInstance());
         addAsRoot(AuthRoleListRequest.getDefaultInstance());
-        accounts.users().forEach(user -> addAsRoot(AuthUserGetRequest.newBuilder().setName(user.name()).build()));
-        accounts.roles().forEach(role -> addAsRoot(AuthRoleGetRequest.newBuilder().setRole(role.name()).build()));
+        accounts.users()
+                .forEach(user -> addAsRoot(
+                        AuthUserGetRequest.newBuilder().setName(user.name()).build()));
+        accounts.roles()
+                .forEach(role -> addAsRoot(
+                        AuthRoleGetRequest.newBuilder().setRole(role.name()).build()));
         accounts.users().stream().filter(Account::exists).limit(USERS_TRIED).forEach(this::addUser);
     }
 
@@ -47,7 +51,11 @@ final class AuthAudit implements Audit {
         if (user.password().isEmpty()) {
             tryKeys(Credentials.certificate(user.name()));
         } else {
-            add(AuthCalls.of(AuthenticateRequest.newBuilder().setName(user.name()).setPassword(user.password()).build(),
+            add(AuthCalls.of(
+                    AuthenticateRequest.newBuilder()
+                            .setName(user.name())
+                            .setPassword(user.password())
+                            .build(),
                     Credentials.ANONYMOUS));
         }
     }
@@ -56,13 +64,20 @@ final class AuthAudit implements Audit {
         for (ByteString key : keys) {
             add(read(key, user));
             // A transaction needs the permissions of both branches, and without compares it never takes this one.
-            add(ApiJson.call(AuthCall.SPACE, TxnRequest.newBuilder().addFailure(RequestOp.newBuilder()
-                    .setRequestDeleteRange(DeleteRangeRequest.newBuilder().setKey(key))).build()).by(user));
+            add(ApiJson.call(
+                            AuthCall.SPACE,
+                            TxnRequest.newBuilder()
+                                    .addFailure(RequestOp.newBuilder()
+                                            .setRequestDeleteRange(DeleteRangeRequest.newBuilder()
+                                                    .setKey(key)))
+                                    .build())
+                    .by(user));
         }
     }
 
     private static AuthCall read(ByteString key, Credentials user) {
-        return AuthCalls.of(RangeRequest.newBuilder().setKey(key).setCountOnly(true).build(), user);
+        return AuthCalls.of(
+                RangeRequest.newBuilder().setKey(key).setCountOnly(true).build(), user);
     }
 
     private void addAsRoot(Message request) {
@@ -81,8 +96,11 @@ final class AuthAudit implements Audit {
     @Override
     public void advance(Outcome<Answer> outcome) {
         requests.remove();
-        if (outcome instanceof Outcome.Ok<Answer> ok && ok.value().told() instanceof AuthCall login
-                && login.f().equals(AuthCall.LOGIN) && login.response() != null && login.response().has("token")) {
+        if (outcome instanceof Outcome.Ok<Answer> ok
+                && ok.value().told() instanceof AuthCall login
+                && login.f().equals(AuthCall.LOGIN)
+                && login.response() != null
+                && login.response().has("token")) {
             tryKeys(new Credentials(login.user(), login.response().path("token").asText()));
         }
     }

@@ -38,10 +38,18 @@ final class AuthChangeDraw {
     }
 
     private Optional<Message> missing() {
-        return Stream.concat(accounts.roles().stream(), accounts.users().stream()).filter(account -> !account.exists())
-                .findFirst().map(this::add)
-                .or(() -> accounts.roles().stream().filter(any -> any.permissions().isEmpty()).findFirst().map(this::grantPermission))
-                .or(() -> accounts.users().stream().filter(any -> any.granted().isEmpty()).findFirst().map(any -> grantRole(any, role.name())));
+        return Stream.concat(accounts.roles().stream(), accounts.users().stream())
+                .filter(account -> !account.exists())
+                .findFirst()
+                .map(this::add)
+                .or(() -> accounts.roles().stream()
+                        .filter(any -> any.permissions().isEmpty())
+                        .findFirst()
+                        .map(this::grantPermission))
+                .or(() -> accounts.users().stream()
+                        .filter(any -> any.granted().isEmpty())
+                        .findFirst()
+                        .map(any -> grantRole(any, role.name())));
     }
 
     /** Returns an attempt of a user to change something, or to turn authentication off. */
@@ -52,16 +60,25 @@ final class AuthChangeDraw {
     private Message change() {
         int kind = draw.below(100);
         if (kind < 45) {
-            return draw.below(PERMISSIONS_MAX + 1) >= role.permissions().size() ? grantPermission(role) : revokePermission();
+            return draw.below(PERMISSIONS_MAX + 1) >= role.permissions().size()
+                    ? grantPermission(role)
+                    : revokePermission();
         } else if (kind < 65) {
             return grantRole(user, user.slot() == ROOT_SLOT && draw.percent(30) ? AuthCall.ROOT : role.name());
         } else if (kind < 82) {
             String revoked = user.granted().isEmpty() || draw.percent(15) ? role.name() : draw.oneOf(user.granted());
-            return AuthUserRevokeRoleRequest.newBuilder().setName(user.name()).setRole(revoked).build();
+            return AuthUserRevokeRoleRequest.newBuilder()
+                    .setName(user.name())
+                    .setRole(revoked)
+                    .build();
         } else if (kind < 90) {
             // etcd accepts a new password for a user without one, and ignores it.
-            return user.exists() && user.password().isEmpty() ? delete(user)
-                    : AuthUserChangePasswordRequest.newBuilder().setName(user.name()).setPassword(newPassword).build();
+            return user.exists() && user.password().isEmpty()
+                    ? delete(user)
+                    : AuthUserChangePasswordRequest.newBuilder()
+                            .setName(user.name())
+                            .setPassword(newPassword)
+                            .build();
         }
         Account either = draw.percent(50) ? user : role;
         return kind < 96 ? delete(either) : kind < 99 ? add(either) : AuthEnableRequest.getDefaultInstance();
@@ -71,7 +88,9 @@ final class AuthChangeDraw {
     Message get(Account caller) {
         int kind = draw.below(10);
         if (kind < 4) {
-            return AuthUserGetRequest.newBuilder().setName((draw.percent(50) ? caller : user).name()).build();
+            return AuthUserGetRequest.newBuilder()
+                    .setName((draw.percent(50) ? caller : user).name())
+                    .build();
         } else if (kind < 8) {
             return AuthRoleGetRequest.newBuilder().setRole(role.name()).build();
         }
@@ -84,16 +103,23 @@ final class AuthChangeDraw {
         }
         AuthUserAddRequest.Builder add = AuthUserAddRequest.newBuilder().setName(account.name());
         boolean hasPassword = account.slot() == ROOT_SLOT || draw.percent(75);
-        return (hasPassword ? add.setPassword(newPassword) : add.setOptions(UserAddOptions.newBuilder().setNoPassword(true))).build();
+        return (hasPassword
+                        ? add.setPassword(newPassword)
+                        : add.setOptions(UserAddOptions.newBuilder().setNoPassword(true)))
+                .build();
     }
 
     private static Message delete(Account account) {
-        return account.isUser() ? AuthUserDeleteRequest.newBuilder().setName(account.name()).build()
+        return account.isUser()
+                ? AuthUserDeleteRequest.newBuilder().setName(account.name()).build()
                 : AuthRoleDeleteRequest.newBuilder().setRole(account.name()).build();
     }
 
     private static Message grantRole(Account to, String granted) {
-        return AuthUserGrantRoleRequest.newBuilder().setUser(to.name()).setRole(granted).build();
+        return AuthUserGrantRoleRequest.newBuilder()
+                .setUser(to.name())
+                .setRole(granted)
+                .build();
     }
 
     /**
@@ -102,15 +128,23 @@ final class AuthChangeDraw {
      */
     private Message grantPermission(Account to) {
         Permission drawn = permission();
-        Permission range = to.permissions().stream().filter(old -> old.getKey().equals(drawn.getKey())).findFirst().orElse(drawn);
-        return AuthRoleGrantPermissionRequest.newBuilder().setName(to.name())
-                .setPerm(range.toBuilder().setPermTypeValue(Math.min(draw.below(4), Permission.Type.READWRITE_VALUE))).build();
+        Permission range = to.permissions().stream()
+                .filter(old -> old.getKey().equals(drawn.getKey()))
+                .findFirst()
+                .orElse(drawn);
+        return AuthRoleGrantPermissionRequest.newBuilder()
+                .setName(to.name())
+                .setPerm(range.toBuilder().setPermTypeValue(Math.min(draw.below(4), Permission.Type.READWRITE_VALUE)))
+                .build();
     }
 
     private Message revokePermission() {
         Permission revoked = draw.percent(10) ? permission() : draw.oneOf(role.permissions());
-        return AuthRoleRevokePermissionRequest.newBuilder().setRole(role.name()).setKey(revoked.getKey())
-                .setRangeEnd(revoked.getRangeEnd()).build();
+        return AuthRoleRevokePermissionRequest.newBuilder()
+                .setRole(role.name())
+                .setKey(revoked.getKey())
+                .setRangeEnd(revoked.getRangeEnd())
+                .build();
     }
 
     /** Returns a permission on a single key, a range, or all keys from one on. */
@@ -118,7 +152,11 @@ final class AuthChangeDraw {
         ByteString key = draw.percent(25) ? draw.spaceStart() : draw.validKey();
         int kind = draw.below(10);
         ByteString end = kind < 2 ? ByteString.EMPTY : draw.end(key);
-        boolean isEmpty = !end.isEmpty() && ByteString.unsignedLexicographicalComparator().compare(end, key) <= 0;
-        return Permission.newBuilder().setKey(key).setRangeEnd(isEmpty || kind == 9 ? Operands.bytes("\0") : end).build();
+        boolean isEmpty =
+                !end.isEmpty() && ByteString.unsignedLexicographicalComparator().compare(end, key) <= 0;
+        return Permission.newBuilder()
+                .setKey(key)
+                .setRangeEnd(isEmpty || kind == 9 ? Operands.bytes("\0") : end)
+                .build();
     }
 }

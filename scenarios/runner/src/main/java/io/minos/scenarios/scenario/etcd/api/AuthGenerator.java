@@ -27,6 +27,7 @@ public final class AuthGenerator implements Generator {
     private static final int OPENING_REQUESTS = 400;
     /** Enough that tokens from before a fault are still tried after it. */
     private static final int LOGINS_KEPT = 256;
+
     private static final int LEASES_MAX = 2;
     /** Longer than any run: these leases end only by revocation. */
     private static final long TTL_SECONDS = 900_000_000;
@@ -41,6 +42,7 @@ public final class AuthGenerator implements Generator {
     private final Accounts accounts;
     /** The newest first. */
     private final List<Login> logins;
+
     private final Observations seen;
     private final long serial;
     private final boolean changing;
@@ -49,8 +51,8 @@ public final class AuthGenerator implements Generator {
         this(options, Accounts.of(options.users(), options.roles()), List.of(), Observations.NONE, 0, false);
     }
 
-    private AuthGenerator(Options options, Accounts accounts, List<Login> logins, Observations seen, long serial,
-            boolean changing) {
+    private AuthGenerator(
+            Options options, Accounts accounts, List<Login> logins, Observations seen, long serial, boolean changing) {
         this.options = options;
         this.accounts = accounts;
         this.logins = logins;
@@ -63,8 +65,10 @@ public final class AuthGenerator implements Generator {
     public Step next(RandomGenerator random) {
         Operands draw = new Operands(AuthCall.SPACE, options.keys(), seen, serial, random);
         AuthChangeDraw changes = new AuthChangeDraw(accounts, draw, serial);
-        boolean changesNow = !changing && (serial < OPENING_REQUESTS && !accounts.areComplete() || draw.percent(options.changePercent()));
-        Action action = changesNow ? AuthCalls.of(changes.ofAdministrator(), null)
+        boolean changesNow = !changing
+                && (serial < OPENING_REQUESTS && !accounts.areComplete() || draw.percent(options.changePercent()));
+        Action action = changesNow
+                ? AuthCalls.of(changes.ofAdministrator(), null)
                 : request(draw, changes, new RequestDraw(AuthCall.SPACE, options.keys(), seen, serial, random));
         return new Step(action, new AuthGenerator(options, accounts, logins, seen, serial + 1, changing || changesNow));
     }
@@ -73,7 +77,9 @@ public final class AuthGenerator implements Generator {
         Account user = draw.oneOf(accounts.users());
         int kind = draw.below(100);
         if (kind < 6) {
-            return kind < 3 ? ApiJson.call(AuthCall.SPACE, requests.everything()) : AuthCalls.of(changes.get(user), null);
+            return kind < 3
+                    ? ApiJson.call(AuthCall.SPACE, requests.everything())
+                    : AuthCalls.of(changes.get(user), null);
         }
         Optional<Credentials> caller = credentials(user, draw);
         if (caller.isEmpty()) {
@@ -90,7 +96,9 @@ public final class AuthGenerator implements Generator {
 
     private Message drawn(RequestDraw requests) {
         Message request = requests.any();
-        return request instanceof TxnRequest txn && !options.rangesInWrites() ? Hazards.withoutRangesInWrite(txn) : request;
+        return request instanceof TxnRequest txn && !options.rangesInWrites()
+                ? Hazards.withoutRangesInWrite(txn)
+                : request;
     }
 
     /** Returns how the user is identified this time; empty if by a new login. The load skips certificates without TLS. */
@@ -108,15 +116,23 @@ public final class AuthGenerator implements Generator {
     }
 
     private List<Login> loginsOf(Account user) {
-        return logins.stream().filter(login -> login.credentials().user().equals(user.name())).toList();
+        return logins.stream()
+                .filter(login -> login.credentials().user().equals(user.name()))
+                .toList();
     }
 
     /** Returns a login with the user's password, an earlier one, or another user's. */
     private Message login(Account user, Operands draw) {
         List<Login> own = loginsOf(user);
-        String password = draw.percent(75) ? user.password()
-                : own.isEmpty() || draw.percent(30) ? draw.oneOf(accounts.users()).password() : draw.oneOf(own).password();
-        return AuthenticateRequest.newBuilder().setName(user.name()).setPassword(password).build();
+        String password = draw.percent(75)
+                ? user.password()
+                : own.isEmpty() || draw.percent(30)
+                        ? draw.oneOf(accounts.users()).password()
+                        : draw.oneOf(own).password();
+        return AuthenticateRequest.newBuilder()
+                .setName(user.name())
+                .setPassword(password)
+                .build();
     }
 
     /** Only a probe may be open-ended, since it then covers the keys of other workloads. */
@@ -125,19 +141,36 @@ public final class AuthGenerator implements Generator {
         ByteString end = draw.oneOf(List.of(ByteString.EMPTY, Operands.bytes("\0"), draw.end(key), draw.spaceEnd()));
         int kind = draw.below(10);
         if (kind < 2) {
-            return LeaseTimeToLiveRequest.newBuilder().setID(draw.lease()).setKeys(draw.percent(90)).build();
-        } else if (kind < 5 || key.equals(end) || !end.isEmpty() && end.size() > 1
-                && ByteString.unsignedLexicographicalComparator().compare(end, key) < 0) {
-            return RangeRequest.newBuilder().setKey(key).setRangeEnd(draw.percent(70) ? Operands.bytes("\0") : end)
-                    .setCountOnly(true).setSerializable(draw.percent(40)).build();
+            return LeaseTimeToLiveRequest.newBuilder()
+                    .setID(draw.lease())
+                    .setKeys(draw.percent(90))
+                    .build();
+        } else if (kind < 5
+                || key.equals(end)
+                || !end.isEmpty()
+                        && end.size() > 1
+                        && ByteString.unsignedLexicographicalComparator().compare(end, key) < 0) {
+            return RangeRequest.newBuilder()
+                    .setKey(key)
+                    .setRangeEnd(draw.percent(70) ? Operands.bytes("\0") : end)
+                    .setCountOnly(true)
+                    .setSerializable(draw.percent(40))
+                    .build();
         }
-        return WatchCreateRequest.newBuilder().setKey(key).setRangeEnd(end).setPrevKv(draw.percent(50)).build();
+        return WatchCreateRequest.newBuilder()
+                .setKey(key)
+                .setRangeEnd(end)
+                .setPrevKv(draw.percent(50))
+                .build();
     }
 
     /** The ids of these leases are above those of the workload {@code api}. */
     private Message lease(Operands draw) {
         return draw.below(LEASES_MAX + 1) >= seen.leases().size()
-                ? LeaseGrantRequest.newBuilder().setID(2 * Observations.FIRST_LEASE + serial).setTTL(TTL_SECONDS).build()
+                ? LeaseGrantRequest.newBuilder()
+                        .setID(2 * Observations.FIRST_LEASE + serial)
+                        .setTTL(TTL_SECONDS)
+                        .build()
                 : LeaseRevokeRequest.newBuilder().setID(draw.lease()).build();
     }
 
@@ -155,14 +188,17 @@ public final class AuthGenerator implements Generator {
         }
         for (int depth = draw.below(3) + (operation.hasRequestTxn() ? 0 : 1); depth > 0; depth--) {
             TxnRequest.Builder txn = TxnRequest.newBuilder();
-            operation = RequestOp.newBuilder().setRequestTxn(draw.percent(75) ? txn.addSuccess(operation) : txn.addFailure(operation));
+            operation = RequestOp.newBuilder()
+                    .setRequestTxn(draw.percent(75) ? txn.addSuccess(operation) : txn.addFailure(operation));
         }
         return operation.getRequestTxn();
     }
 
     @Override
     public List<Audit> audits(Predicate<Operation> supported) {
-        List<ByteString> keys = IntStream.range(0, options.keys()).mapToObj(index -> Operands.key(AuthCall.SPACE, index)).toList();
+        List<ByteString> keys = IntStream.range(0, options.keys())
+                .mapToObj(index -> Operands.key(AuthCall.SPACE, index))
+                .toList();
         return List.of(new AuthAudit(accounts, keys, supported));
     }
 
@@ -172,21 +208,36 @@ public final class AuthGenerator implements Generator {
         if (asked instanceof AuthCall call && call.as() == null && call.f().equals(AuthCall.CHANGE)) {
             return new AuthGenerator(options, accounts.after(call, outcome), logins, seen, serial, false);
         }
-        return new AuthGenerator(options, accounts, loginsAfter(asked, outcome), seen.after(asked, outcome), serial, changing);
+        return new AuthGenerator(
+                options, accounts, loginsAfter(asked, outcome), seen.after(asked, outcome), serial, changing);
     }
 
     private List<Login> loginsAfter(Action asked, Outcome<Answer> outcome) {
-        if (outcome instanceof Outcome.Ok<Answer> ok && ok.value().told() instanceof AuthCall call
-                && call.f().equals(AuthCall.LOGIN) && call.response() != null && call.response().has("token")) {
-            Login login = new Login(new Credentials(call.user(), call.response().path("token").asText()),
-                    call.request().path("password").asText(), false);
-            return Stream.concat(Stream.of(login), logins.stream()).limit(LOGINS_KEPT).toList();
+        if (outcome instanceof Outcome.Ok<Answer> ok
+                && ok.value().told() instanceof AuthCall call
+                && call.f().equals(AuthCall.LOGIN)
+                && call.response() != null
+                && call.response().has("token")) {
+            Login login = new Login(
+                    new Credentials(call.user(), call.response().path("token").asText()),
+                    call.request().path("password").asText(),
+                    false);
+            return Stream.concat(Stream.of(login), logins.stream())
+                    .limit(LOGINS_KEPT)
+                    .toList();
         }
         Credentials used = Credentials.of(asked);
         // A signed token stays too old for good, where a simple one gets the current revision with each request.
-        boolean refused = used != null && outcome.problem().filter(error -> error.name().equals("invalid-token")
-                || error.name().equals("auth-revision-old") && used.isSigned()).isPresent();
-        return !refused ? logins : logins.stream()
-                .map(login -> login.credentials().equals(used) ? new Login(used, login.password(), true) : login).toList();
+        boolean refused = used != null
+                && outcome.problem()
+                        .filter(error -> error.name().equals("invalid-token")
+                                || error.name().equals("auth-revision-old") && used.isSigned())
+                        .isPresent();
+        return !refused
+                ? logins
+                : logins.stream()
+                        .map(login ->
+                                login.credentials().equals(used) ? new Login(used, login.password(), true) : login)
+                        .toList();
     }
 }

@@ -12,12 +12,21 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Turns authentication on. Users work on a few keys while an administrator changes their rights. */
-public record AuthWorkload(int share,
+public record AuthWorkload(
+        int share,
         @Meaning("This many users send requests.") int users,
-        @Meaning("The users get their permissions from this many roles.") int roles,
-        @Meaning(max = 64, value = "The requests use this many keys.") int keys,
-        @Meaning(max = 50, value = "This percentage of the requests changes a user or a role.") int changePercent,
-        @Meaning("With `true`, a transaction that writes may also read ranges.") boolean rangesInWrites)
+
+        @Meaning("The users get their permissions from this many roles.")
+        int roles,
+
+        @Meaning(max = 64, value = "The requests use this many keys.")
+        int keys,
+
+        @Meaning(max = 50, value = "This percentage of the requests changes a user or a role.")
+        int changePercent,
+
+        @Meaning("With `true`, a transaction that writes may also read ranges.")
+        boolean rangesInWrites)
         implements WireWorkload {
     public AuthWorkload {
         WorkloadBounds.positive("share", share);
@@ -65,13 +74,28 @@ public record AuthWorkload(int share,
 
     @Override
     public Draw huntDraw() {
-        return new Draw(7, 0.3, dice -> new AuthWorkload(dice.between(3, 6), dice.between(2, 4), dice.between(2, 4),
-                dice.between(3, 8), dice.pick(List.of(1, 2, 5, 10)), dice.chance(0.4)));
+        return new Draw(
+                7,
+                0.3,
+                dice -> new AuthWorkload(
+                        dice.between(3, 6),
+                        dice.between(2, 4),
+                        dice.between(2, 4),
+                        dice.between(3, 8),
+                        dice.pick(List.of(1, 2, 5, 10)),
+                        dice.chance(0.4)));
     }
 
     @Override
     public Draw simulationDraw() {
-        return new Draw(0.15, dice -> new AuthWorkload(dice.between(2, 6), dice.between(1, 4), dice.between(1, 4),
-                dice.between(2, 8), dice.between(2, 15), true));
+        return new Draw(
+                0.15,
+                dice -> new AuthWorkload(
+                        dice.between(2, 6),
+                        dice.between(1, 4),
+                        dice.between(1, 4),
+                        dice.between(2, 8),
+                        dice.between(2, 15),
+                        true));
     }
 }

@@ -14,7 +14,8 @@ final class Hazards {
 
     /** Returns whether a transaction that etcd replicates has a range at a revision, which may be compacted or future. */
     static boolean readsRevisionInWrite(TxnRequest txn) {
-        return !Stream.concat(txn.getSuccessList().stream(), txn.getFailureList().stream()).allMatch(RequestOp::hasRequestRange)
+        return !Stream.concat(txn.getSuccessList().stream(), txn.getFailureList().stream())
+                        .allMatch(RequestOp::hasRequestRange)
                 && leaves(txn).anyMatch(operation -> operation.getRequestRange().getRevision() != 0);
     }
 
@@ -23,10 +24,20 @@ final class Hazards {
      * answers looks at these ranges, so the others apply a transaction that it denies for one of them.
      */
     static TxnRequest withoutRangesInWrite(TxnRequest txn) {
-        List<RequestOp> success = txn.getSuccessList().stream().filter(operation -> !operation.hasRequestRange()).toList();
-        List<RequestOp> failure = txn.getFailureList().stream().filter(operation -> !operation.hasRequestRange()).toList();
-        return success.isEmpty() && failure.isEmpty() ? txn
-                : txn.toBuilder().clearSuccess().addAllSuccess(success).clearFailure().addAllFailure(failure).build();
+        List<RequestOp> success = txn.getSuccessList().stream()
+                .filter(operation -> !operation.hasRequestRange())
+                .toList();
+        List<RequestOp> failure = txn.getFailureList().stream()
+                .filter(operation -> !operation.hasRequestRange())
+                .toList();
+        return success.isEmpty() && failure.isEmpty()
+                ? txn
+                : txn.toBuilder()
+                        .clearSuccess()
+                        .addAllSuccess(success)
+                        .clearFailure()
+                        .addAllFailure(failure)
+                        .build();
     }
 
     /**
@@ -36,10 +47,14 @@ final class Hazards {
     static boolean putsAndDeletesUnnoticed(TxnRequest txn) {
         return Stream.of(txn.getSuccessList(), txn.getFailureList()).anyMatch(branch -> {
             List<RequestOp> all = leaves(branch).toList();
-            return all.stream().filter(RequestOp::hasRequestDeleteRange)
+            return all.stream()
+                    .filter(RequestOp::hasRequestDeleteRange)
                     .filter(delete -> !branch.contains(delete) || isOpenEnded(delete.getRequestDeleteRange()))
-                    .anyMatch(delete -> all.stream().anyMatch(put -> put.hasRequestPut()
-                            && covers(delete.getRequestDeleteRange(), put.getRequestPut().getKey())));
+                    .anyMatch(delete -> all.stream()
+                            .anyMatch(put -> put.hasRequestPut()
+                                    && covers(
+                                            delete.getRequestDeleteRange(),
+                                            put.getRequestPut().getKey())));
         });
     }
 
@@ -49,8 +64,9 @@ final class Hazards {
 
     private static boolean covers(DeleteRangeRequest delete, ByteString key) {
         Comparator<ByteString> order = ByteString.unsignedLexicographicalComparator();
-        return key.equals(delete.getKey()) || order.compare(delete.getKey(), key) < 0
-                && (isOpenEnded(delete) || order.compare(key, delete.getRangeEnd()) < 0);
+        return key.equals(delete.getKey())
+                || order.compare(delete.getKey(), key) < 0
+                        && (isOpenEnded(delete) || order.compare(key, delete.getRangeEnd()) < 0);
     }
 
     private static Stream<RequestOp> leaves(TxnRequest txn) {
@@ -58,6 +74,8 @@ final class Hazards {
     }
 
     private static Stream<RequestOp> leaves(List<RequestOp> branch) {
-        return branch.stream().flatMap(operation -> operation.hasRequestTxn() ? leaves(operation.getRequestTxn()) : Stream.of(operation));
+        return branch.stream()
+                .flatMap(operation ->
+                        operation.hasRequestTxn() ? leaves(operation.getRequestTxn()) : Stream.of(operation));
     }
 }

@@ -22,6 +22,7 @@ import java.util.List;
 public record Observations(long revision, long compacted, List<KeyValue> keys, List<Long> leases, long revokedLease) {
     /** Leases of calls have ids from here on, so that they never meet those of other workloads. This one is never granted. */
     public static final long FIRST_LEASE = 1L << 40;
+
     public static final Observations NONE = new Observations(1, 0, List.of(), List.of(), FIRST_LEASE);
 
     public Observations {
@@ -33,7 +34,9 @@ public record Observations(long revision, long compacted, List<KeyValue> keys, L
     public Observations after(Action request, Outcome<Answer> outcome) {
         List<Long> granted = new ArrayList<>(leases);
         long revoked = revokedLease;
-        if (request instanceof ApiCall call && call.f().equals(ApiCall.LEASE_REVOKE) && !(outcome instanceof Outcome.Fail)) {
+        if (request instanceof ApiCall call
+                && call.f().equals(ApiCall.LEASE_REVOKE)
+                && !(outcome instanceof Outcome.Fail)) {
             revoked = call.request().path("ID").asLong();
             granted.remove(Long.valueOf(revoked));
         }
@@ -47,11 +50,15 @@ public record Observations(long revision, long compacted, List<KeyValue> keys, L
                 granted.add(lease);
             }
             if (call.response().path("kvs").size() > 1 && !call.request().has("revision")) {
-                shown = ApiJson.merge(call.response(), RangeResponse.newBuilder()).getKvsList();
+                shown = ApiJson.merge(call.response(), RangeResponse.newBuilder())
+                        .getKvsList();
             }
         }
-        return new Observations(Math.max(revision, ok.value().facts().revision()),
+        return new Observations(
+                Math.max(revision, ok.value().facts().revision()),
                 request instanceof Action.Compact compact ? Math.max(compacted, compact.revision()) : compacted,
-                shown, granted, revoked);
+                shown,
+                granted,
+                revoked);
     }
 }

@@ -11,7 +11,9 @@ import java.util.random.RandomGenerator;
 /** Draws the keys, values, revisions and leases of one request. */
 final class Operands {
     /** The first keys of a space: neighbours, prefixes of each other, bytes that are no text, and a long one. */
-    private static final List<String> ODD_KEYS = List.of("a", "b", "a\0", "ab", "", "\u00ff", "b/\u0080\n", "k".repeat(700));
+    private static final List<String> ODD_KEYS =
+            List.of("a", "b", "a\0", "ab", "", "\u00ff", "b/\u0080\n", "k".repeat(700));
+
     private static final int LARGE_VALUE_BYTES = 16 << 10;
 
     private final String space;
@@ -90,7 +92,8 @@ final class Operands {
         if (kind < 4) {
             return ByteString.EMPTY;
         }
-        String unique = (kind < 12 ? (char) random.nextInt(256) : (char) ('a' + random.nextInt(26))) + "-" + tag + "." + values++;
+        String unique = (kind < 12 ? (char) random.nextInt(256) : (char) ('a' + random.nextInt(26))) + "-" + tag + "."
+                + values++;
         return bytes(kind >= 96 ? unique + "x".repeat((int) upTo(LARGE_VALUE_BYTES)) : unique);
     }
 
@@ -112,7 +115,8 @@ final class Operands {
         } else if (kind < 92) {
             return seen.revision() + random.nextInt(4);
         }
-        return kind < 97 ? seen.revision() + upTo(Long.MAX_VALUE - seen.revision())
+        return kind < 97
+                ? seen.revision() + upTo(Long.MAX_VALUE - seen.revision())
                 : -upTo(percent(50) ? 2 : Long.MAX_VALUE);
     }
 
@@ -127,7 +131,9 @@ final class Operands {
 
     /** Returns a key as it was seen last, or a key with the fields of a missing one. */
     KeyValue knownKey() {
-        return seen.keys().isEmpty() || percent(25) ? KeyValue.newBuilder().setKey(key()).build() : oneOf(seen.keys());
+        return seen.keys().isEmpty() || percent(25)
+                ? KeyValue.newBuilder().setKey(key()).build()
+                : oneOf(seen.keys());
     }
 
     /** Returns a number that is equal or next to this one, or now and then any number. */

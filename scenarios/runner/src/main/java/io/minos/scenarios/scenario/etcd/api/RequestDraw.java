@@ -49,8 +49,9 @@ public final class RequestDraw {
      */
     Message any(boolean revisionsInWrites, boolean putAndDelete) {
         Message request = anyAtAll();
-        while (request instanceof TxnRequest txn && (!revisionsInWrites && Hazards.readsRevisionInWrite(txn)
-                || !putAndDelete && Hazards.putsAndDeletesUnnoticed(txn))) {
+        while (request instanceof TxnRequest txn
+                && (!revisionsInWrites && Hazards.readsRevisionInWrite(txn)
+                        || !putAndDelete && Hazards.putsAndDeletesUnnoticed(txn))) {
             request = txn(1);
         }
         return request;
@@ -69,7 +70,10 @@ public final class RequestDraw {
     /** Returns a read of every key of a space. */
     public static RangeRequest everything(String space) {
         ByteString start = Operands.bytes(space);
-        return RangeRequest.newBuilder().setKey(start).setRangeEnd(EtcdStore.prefixEnd(start)).build();
+        return RangeRequest.newBuilder()
+                .setKey(start)
+                .setRangeEnd(EtcdStore.prefixEnd(start))
+                .build();
     }
 
     /** Returns a read of every key of the space. */
@@ -78,13 +82,17 @@ public final class RequestDraw {
     }
 
     RangeRequest range() {
-        RangeRequest.Builder range = draw.percent(35) ? everything().toBuilder() : RangeRequest.newBuilder().setKey(draw.key());
+        RangeRequest.Builder range = draw.percent(35)
+                ? everything().toBuilder()
+                : RangeRequest.newBuilder().setKey(draw.key());
         if (range.getRangeEnd().isEmpty() && draw.percent(55)) {
             range.setRangeEnd(draw.end(range.getKey()));
         }
         if (draw.percent(30)) {
-            range.setLimit(draw.percent(80) ? 1 + draw.below(5)
-                    : draw.percent(60) ? draw.upTo(Long.MAX_VALUE) : draw.oneOf(List.of(-1L, Long.MAX_VALUE)));
+            range.setLimit(
+                    draw.percent(80)
+                            ? 1 + draw.below(5)
+                            : draw.percent(60) ? draw.upTo(Long.MAX_VALUE) : draw.oneOf(List.of(-1L, Long.MAX_VALUE)));
         }
         if (draw.percent(30)) {
             range.setRevision(draw.revision());
@@ -97,16 +105,24 @@ public final class RequestDraw {
             range.setMinCreateRevision(bound(KeyValue::getCreateRevision));
             range.setMaxCreateRevision(bound(KeyValue::getCreateRevision));
         }
-        return range.setKeysOnly(draw.percent(12)).setCountOnly(draw.percent(10)).setSerializable(draw.percent(15)).build();
+        return range.setKeysOnly(draw.percent(12))
+                .setCountOnly(draw.percent(10))
+                .setSerializable(draw.percent(15))
+                .build();
     }
 
     private long bound(ToLongFunction<KeyValue> field) {
-        return draw.percent(60) ? 0 : draw.percent(70) ? draw.near(field.applyAsLong(draw.knownKey())) : draw.recentRevision();
+        return draw.percent(60)
+                ? 0
+                : draw.percent(70) ? draw.near(field.applyAsLong(draw.knownKey())) : draw.recentRevision();
     }
 
     PutRequest put() {
-        PutRequest.Builder put = PutRequest.newBuilder().setKey(draw.key()).setPrevKv(draw.percent(50))
-                .setIgnoreValue(draw.percent(8)).setIgnoreLease(draw.percent(10));
+        PutRequest.Builder put = PutRequest.newBuilder()
+                .setKey(draw.key())
+                .setPrevKv(draw.percent(50))
+                .setIgnoreValue(draw.percent(8))
+                .setIgnoreLease(draw.percent(10));
         if (!put.getIgnoreValue() || draw.percent(5)) {
             put.setValue(draw.value());
         }
@@ -118,11 +134,15 @@ public final class RequestDraw {
 
     /** Returns a put whose value has this size. */
     PutRequest put(int valueBytes) {
-        return PutRequest.newBuilder().setKey(draw.key()).setValue(draw.value(valueBytes)).build();
+        return PutRequest.newBuilder()
+                .setKey(draw.key())
+                .setValue(draw.value(valueBytes))
+                .build();
     }
 
     DeleteRangeRequest delete() {
-        DeleteRangeRequest.Builder delete = DeleteRangeRequest.newBuilder().setKey(draw.key()).setPrevKv(draw.percent(50));
+        DeleteRangeRequest.Builder delete =
+                DeleteRangeRequest.newBuilder().setKey(draw.key()).setPrevKv(draw.percent(50));
         return (draw.percent(35) ? delete.setRangeEnd(draw.end(delete.getKey())) : delete).build();
     }
 
@@ -143,7 +163,8 @@ public final class RequestDraw {
 
     /** Returns a transaction with as many operations as etcd accepts by default, with one more, or with fewer. */
     private TxnRequest longTxn() {
-        TxnRequest.Builder txn = TxnRequest.newBuilder().addSuccess(RequestOp.newBuilder().setRequestPut(put()));
+        TxnRequest.Builder txn =
+                TxnRequest.newBuilder().addSuccess(RequestOp.newBuilder().setRequestPut(put()));
         RangeRequest count = everything().toBuilder().setCountOnly(true).build();
         long ranges = draw.percent(30) ? draw.upTo(TXN_OPERATIONS_MAX) : TXN_OPERATIONS_MAX - draw.below(2);
         for (long i = ranges; i > 0; i--) {

@@ -19,8 +19,8 @@ record Compactor(long version, long revision) {
     static final Compactor NEW = new Compactor(0, 0);
 
     Operation claim() {
-        return Operation.request(ApiJson.call(KubernetesRequests.COMPACT_REV_KEY,
-                KubernetesRequests.claimCompaction(version, revision)));
+        return Operation.request(ApiJson.call(
+                KubernetesRequests.COMPACT_REV_KEY, KubernetesRequests.claimCompaction(version, revision)));
     }
 
     boolean hasSent(ApiCall claim) {
@@ -29,13 +29,18 @@ record Compactor(long version, long revision) {
 
     /** Returns the compactor after the response to its claim. */
     Compactor after(Answer answer) {
-        return new Compactor(won(answer) ? version + 1 : Registry.readOnFailure(answer).path("version").asLong(),
+        return new Compactor(
+                won(answer)
+                        ? version + 1
+                        : Registry.readOnFailure(answer).path("version").asLong(),
                 answer.facts().revision());
     }
 
     /** Returns the compaction that follows the response to its claim. The first round has none. */
     Optional<Operation> compaction(Answer answer) {
-        return won(answer) && revision > 0 ? Optional.of(Operation.request(new Action.Compact(revision))) : Optional.empty();
+        return won(answer) && revision > 0
+                ? Optional.of(Operation.request(new Action.Compact(revision)))
+                : Optional.empty();
     }
 
     private static boolean won(Answer answer) {

@@ -75,6 +75,7 @@ public final class Informers {
         private int node;
         /** The informer has seen all changes up to this revision; 0 if it must list. */
         private long revision;
+
         private @Nullable WatchedStream stream;
         private Duration rest = REST;
 
@@ -91,7 +92,8 @@ public final class Informers {
         private void request(Operation page) {
             if (!stopped) {
                 underWay++;
-                driver.connect(node).perform(driver.process(), page)
+                driver.connect(node)
+                        .perform(driver.process(), page)
                         .thenAccept(outcome -> driver.after(Duration.ZERO, () -> listed(outcome)));
             }
         }
@@ -114,8 +116,12 @@ public final class Informers {
                 return;
             }
             underWay++;
-            WatchedStream opened = driver.connect(node).watch(driver.process(), "informer-" + streams++,
-                    new WatchSpec(resource, revision + 1, true, false, WatchOptions.wholePrefix(true)), new Sink());
+            WatchedStream opened = driver.connect(node)
+                    .watch(
+                            driver.process(),
+                            "informer-" + streams++,
+                            new WatchSpec(resource, revision + 1, true, false, WatchOptions.wholePrefix(true)),
+                            new Sink());
             stream = opened;
             if (staysAway) {
                 driver.after(Duration.ofMillis(1 + random.nextInt(CONNECTED_MILLIS_MAX)), () -> leave(opened));

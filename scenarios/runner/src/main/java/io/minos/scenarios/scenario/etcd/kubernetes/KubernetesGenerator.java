@@ -28,6 +28,7 @@ public final class KubernetesGenerator implements Generator {
     private static final int EVENTS_PER_LEASE = 100;
     /** Real events live for an hour. These must outlive the run, because the check cannot tell when they expire. */
     private static final long EVENT_TTL_SECONDS = 30 * 24 * 3600;
+
     private static final int PAGE_MAX = 5;
     private static final int REVISIONS_BACK_MAX = 100;
     private static final int FOLLOW_UPS_MAX = 16;
@@ -48,6 +49,7 @@ public final class KubernetesGenerator implements Generator {
     private Map<String, Long> staleCache = Map.of();
     /** The requests that responses have called for: next pages, retries after conflicts, and compactions. */
     private List<Operation> followUps = List.of();
+
     private List<Compactor> compactors = List.of(Compactor.NEW, Compactor.NEW);
     private long drawn;
     private long written;
@@ -93,8 +95,10 @@ public final class KubernetesGenerator implements Generator {
         }
         int percent = random.nextInt(100);
         String key = Registry.key(settings.objects(), random);
-        return Registry.call(percent < 60 ? write(key, random)
-                : percent < 80 ? KubernetesRequests.get(key) : readCollection(random));
+        return Registry.call(
+                percent < 60
+                        ? write(key, random)
+                        : percent < 80 ? KubernetesRequests.get(key) : readCollection(random));
     }
 
     private Message write(String key, RandomGenerator random) {
@@ -102,7 +106,9 @@ public final class KubernetesGenerator implements Generator {
         if (leased && leaseUsesLeft == 0) {
             leaseUsesLeft = lease == 0 ? 0 : EVENTS_PER_LEASE;
             // kine returns the time to live as the lease's id, so each grant asks for another.
-            return LeaseGrantRequest.newBuilder().setTTL(EVENT_TTL_SECONDS + drawn).build();
+            return LeaseGrantRequest.newBuilder()
+                    .setTTL(EVENT_TTL_SECONDS + drawn)
+                    .build();
         }
         leaseUsesLeft -= leased ? 1 : 0;
         long attached = leased ? lease : 0;
@@ -113,7 +119,8 @@ public final class KubernetesGenerator implements Generator {
         } else if (modRevision == 0 || percent < 5) {
             return KubernetesRequests.create(key, value(), attached);
         }
-        return percent < 25 && !key.startsWith(Registry.HEARTBEATS) ? KubernetesRequests.delete(key, modRevision)
+        return percent < 25 && !key.startsWith(Registry.HEARTBEATS)
+                ? KubernetesRequests.delete(key, modRevision)
                 : KubernetesRequests.update(key, modRevision, value(), attached);
     }
 
@@ -127,8 +134,12 @@ public final class KubernetesGenerator implements Generator {
             case 0 -> KubernetesRequests.count(prefix);
             case 1 -> KubernetesRequests.keys(prefix);
             case 2 -> KubernetesRequests.get(prefix); // GetCurrentResourceVersion, which wants only the header
-            case 3, 4 -> KubernetesRequests.list(prefix, prefix, random.nextInt(PAGE_MAX + 1),
-                    Math.max(0, revision - random.nextInt(REVISIONS_BACK_MAX))); // resourceVersionMatch=Exact
+            case 3, 4 ->
+                KubernetesRequests.list(
+                        prefix,
+                        prefix,
+                        random.nextInt(PAGE_MAX + 1),
+                        Math.max(0, revision - random.nextInt(REVISIONS_BACK_MAX))); // resourceVersionMatch=Exact
             default -> KubernetesRequests.list(prefix, prefix, random.nextInt(PAGE_MAX + 1), 0);
         };
     }
@@ -162,7 +173,9 @@ public final class KubernetesGenerator implements Generator {
         } else if (call.request().has("range_end")) {
             Registry.nextPage(answer).ifPresent(this::follow);
         } else {
-            remember(call.request().path("key").asText(), Registry.response(answer).at("/kvs/0/mod_revision").asLong());
+            remember(
+                    call.request().path("key").asText(),
+                    Registry.response(answer).at("/kvs/0/mod_revision").asLong());
         }
     }
 
@@ -191,8 +204,11 @@ public final class KubernetesGenerator implements Generator {
             long current = Registry.readOnFailure(answer).path("mod_revision").asLong();
             remember(key, current);
             if (current > 0) {
-                follow(Registry.call(put.isMissingNode() ? KubernetesRequests.delete(key, current)
-                        : KubernetesRequests.update(key, current, value(), put.path("lease").asLong())));
+                follow(Registry.call(
+                        put.isMissingNode()
+                                ? KubernetesRequests.delete(key, current)
+                                : KubernetesRequests.update(
+                                        key, current, value(), put.path("lease").asLong())));
             }
         }
     }

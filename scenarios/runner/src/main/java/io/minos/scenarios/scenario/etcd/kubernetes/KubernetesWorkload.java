@@ -12,18 +12,28 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /** The traffic of kube-apiserver. */
-public record KubernetesWorkload(int share,
-        @Meaning(max = 1_000, value = "Pods and events each have this many different names.") int objects,
-        @Meaning(min = 0, max = 100, value = "This many clients list a resource and then watch it.") int informers,
-        @Meaning(min = 0, value = "The workload compacts after this many of its operations, at least 10. With 0, it"
-                + " never compacts.") int operationsPerCompaction)
+public record KubernetesWorkload(
+        int share,
+
+        @Meaning(max = 1_000, value = "Pods and events each have this many different names.")
+        int objects,
+
+        @Meaning(min = 0, max = 100, value = "This many clients list a resource and then watch it.")
+        int informers,
+
+        @Meaning(
+                min = 0,
+                value = "The workload compacts after this many of its operations, at least 10. With 0, it"
+                        + " never compacts.")
+        int operationsPerCompaction)
         implements WireWorkload {
     public KubernetesWorkload {
         WorkloadBounds.positive("share", share);
         WorkloadBounds.within("objects", objects, 1, 1_000);
         WorkloadBounds.within("informers", informers, 0, 100);
         if (operationsPerCompaction != 0) {
-            WorkloadBounds.within("operationsPerCompaction, unless it is 0,", operationsPerCompaction, 10, Integer.MAX_VALUE);
+            WorkloadBounds.within(
+                    "operationsPerCompaction, unless it is 0,", operationsPerCompaction, 10, Integer.MAX_VALUE);
         }
     }
 
@@ -48,8 +58,8 @@ public record KubernetesWorkload(int share,
 
     @Override
     public Generator clientGenerator(Predicate<String> supports) {
-        return new KubernetesGenerator(new KubernetesGenerator.Settings(objects,
-                supports.test(F.COMPACT) ? operationsPerCompaction : 0, supports.test(ApiCall.LEASE_GRANT)));
+        return new KubernetesGenerator(new KubernetesGenerator.Settings(
+                objects, supports.test(F.COMPACT) ? operationsPerCompaction : 0, supports.test(ApiCall.LEASE_GRANT)));
     }
 
     @Override
@@ -59,7 +69,13 @@ public record KubernetesWorkload(int share,
 
     @Override
     public Draw huntDraw() {
-        return new Draw(8, 0.15, dice -> new KubernetesWorkload(dice.between(2, 5), (int) dice.scaled(2, 100),
-                dice.between(1, 4), dice.pick(List.of(0, 50, 200))));
+        return new Draw(
+                8,
+                0.15,
+                dice -> new KubernetesWorkload(
+                        dice.between(2, 5),
+                        (int) dice.scaled(2, 100),
+                        dice.between(1, 4),
+                        dice.pick(List.of(0, 50, 200))));
     }
 }

@@ -20,10 +20,12 @@ import java.util.random.RandomGenerator;
 final class Registry {
     /** It is not {@code /registry/}, in which kine keeps a key of its own. */
     static final String PREFIX = "/k8s/";
+
     static final String PODS = PREFIX + "pods/";
     static final String EVENTS = PREFIX + "events/";
     /** The heartbeats of nodes are few objects with many updates. */
     static final String HEARTBEATS = PREFIX + "leases/";
+
     static final List<String> RESOURCES = List.of(PODS, EVENTS, HEARTBEATS);
 
     private static final List<String> NAMESPACES = List.of("default/", "kube-system/");
@@ -38,14 +40,17 @@ final class Registry {
             return resource + "kube-node-lease/node-" + random.nextInt(NODES);
         }
         int number = random.nextInt(objects);
-        return resource + NAMESPACES.get(number % NAMESPACES.size()) + (resource.equals(PODS) ? "pod-" : "event-")
+        return resource
+                + NAMESPACES.get(number % NAMESPACES.size())
+                + (resource.equals(PODS) ? "pod-" : "event-")
                 + number;
     }
 
     /** Draws the prefix of a resource, or of a resource within one namespace. */
     static String collection(RandomGenerator random) {
         String resource = RESOURCES.get(random.nextInt(RESOURCES.size()));
-        return resource.equals(HEARTBEATS) || random.nextBoolean() ? resource
+        return resource.equals(HEARTBEATS) || random.nextBoolean()
+                ? resource
                 : resource + NAMESPACES.get(random.nextInt(NAMESPACES.size()));
     }
 
@@ -55,7 +60,10 @@ final class Registry {
 
     /** Returns the revision of the list that a page belongs to. The header of a later page has a newer one. */
     static long listRevision(Answer page) {
-        return ((ApiCall) page.told()).request().path("revision").asLong(page.facts().revision());
+        return ((ApiCall) page.told())
+                .request()
+                .path("revision")
+                .asLong(page.facts().revision());
     }
 
     /** Returns the request for the page after this one, at the revision of the first; empty after the last page. */
@@ -94,6 +102,8 @@ final class Registry {
     }
 
     static boolean wasCompacted(Outcome<?> outcome) {
-        return outcome.problem().filter(error -> error.name().equals("compacted")).isPresent();
+        return outcome.problem()
+                .filter(error -> error.name().equals("compacted"))
+                .isPresent();
     }
 }

@@ -22,8 +22,15 @@ import java.util.random.RandomGenerator;
  * @param serial how many requests it has made, apart from reads
  * @param lastNanos when it made the last of them
  */
-public record MaintenanceGenerator(String key, boolean changeMembers, boolean updateLearners, Hashes hashes,
-        Membership membership, long serial, long lastNanos) implements Generator {
+public record MaintenanceGenerator(
+        String key,
+        boolean changeMembers,
+        boolean updateLearners,
+        Hashes hashes,
+        Membership membership,
+        long serial,
+        long lastNanos)
+        implements Generator {
 
     /** A hash reads the whole store, so at a high rate most of the workload's share goes to reads of its key. */
     private static final long PAUSE_NANOS = 30_000_000;
@@ -39,8 +46,14 @@ public record MaintenanceGenerator(String key, boolean changeMembers, boolean up
     record Membership(List<MemberAttributes> listed, boolean changing) {}
 
     public static MaintenanceGenerator of(String prefix, boolean changeMembers, boolean updateLearners) {
-        return new MaintenanceGenerator(prefix + "key", changeMembers, updateLearners, new Hashes(0, 0, 0),
-                new Membership(List.of(), false), 0, 0);
+        return new MaintenanceGenerator(
+                prefix + "key",
+                changeMembers,
+                updateLearners,
+                new Hashes(0, 0, 0),
+                new Membership(List.of(), false),
+                0,
+                0);
     }
 
     @Override
@@ -73,32 +86,42 @@ public record MaintenanceGenerator(String key, boolean changeMembers, boolean up
             return new Step(new Administration.Alarms(), this);
         } else if (percent < 54) {
             return new Step(new Administration.MemberList(), this);
-        } else if (percent < 74 && changeMembers && !membership.changing() && !membership.listed().isEmpty()) {
+        } else if (percent < 74
+                && changeMembers
+                && !membership.changing()
+                && !membership.listed().isEmpty()) {
             return new Step(change(random), with(hashes, new Membership(membership.listed(), true)));
         }
         return new Step(new MaintenanceAction.Status(), this);
     }
 
     private Step hash(long revision, int times) {
-        return new Step(new MaintenanceAction.HashKv(revision), with(new Hashes(hashes.newest(), revision, times - 1), membership));
+        return new Step(
+                new MaintenanceAction.HashKv(revision),
+                with(new Hashes(hashes.newest(), revision, times - 1), membership));
     }
 
     /** The list may be old, so the cluster refuses some of these changes. */
     private Operation change(RandomGenerator random) {
-        Optional<String> learner = membership.listed().stream().filter(MemberAttributes::neverStarts)
-                .map(MemberAttributes::id).findFirst();
+        Optional<String> learner = membership.listed().stream()
+                .filter(MemberAttributes::neverStarts)
+                .map(MemberAttributes::id)
+                .findFirst();
         String url = MemberAttributes.unreachableUrl(serial);
         int kind = random.nextInt(4);
         if (learner.isEmpty() && kind == 0) {
-            MemberAttributes member = membership.listed().get(random.nextInt(membership.listed().size()));
+            MemberAttributes member =
+                    membership.listed().get(random.nextInt(membership.listed().size()));
             return Operation.request(new MaintenanceAction.MemberUpdate(member.id(), member.peerUrls()));
         } else if (learner.isEmpty()) {
             return new Operation.Administration.MemberAdd(url, true);
         } else if (kind == 0 && updateLearners) {
             return Operation.request(new MaintenanceAction.MemberUpdate(learner.get(), url));
         }
-        return Operation.request(kind == 1 ? new Administration.MemberPromote(learner.get())
-                : new Administration.MemberRemove(learner.get()));
+        return Operation.request(
+                kind == 1
+                        ? new Administration.MemberPromote(learner.get())
+                        : new Administration.MemberRemove(learner.get()));
     }
 
     @Override
@@ -111,7 +134,8 @@ public record MaintenanceGenerator(String key, boolean changeMembers, boolean up
         Action request = operation.asked();
         if (request instanceof Administration.MemberAdd || request instanceof Administration.MemberRemove) {
             return with(hashes, new Membership(List.of(), false));
-        } else if (request instanceof Administration.MemberPromote || request instanceof MaintenanceAction.MemberUpdate) {
+        } else if (request instanceof Administration.MemberPromote
+                || request instanceof MaintenanceAction.MemberUpdate) {
             return with(hashes, new Membership(membership.listed(), false));
         }
         return outcome.success().map(this::answered).orElse(this);
@@ -122,13 +146,17 @@ public record MaintenanceGenerator(String key, boolean changeMembers, boolean up
             return with(hashes, new Membership(list.attributes(), membership.changing()));
         } else if (answer.told() instanceof Action.Write) {
             long revision = answer.facts().revision();
-            return with(hashes.left() > 0 ? new Hashes(revision, hashes.revision(), hashes.left())
-                    : new Hashes(revision, revision, HASHES_PER_REVISION), membership);
+            return with(
+                    hashes.left() > 0
+                            ? new Hashes(revision, hashes.revision(), hashes.left())
+                            : new Hashes(revision, revision, HASHES_PER_REVISION),
+                    membership);
         }
         return this;
     }
 
     private MaintenanceGenerator with(Hashes nextHashes, Membership nextMembership) {
-        return new MaintenanceGenerator(key, changeMembers, updateLearners, nextHashes, nextMembership, serial, lastNanos);
+        return new MaintenanceGenerator(
+                key, changeMembers, updateLearners, nextHashes, nextMembership, serial, lastNanos);
     }
 }

@@ -13,10 +13,14 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Hashes, the status, alarms and members, requested during the load. */
-public record MaintenanceWorkload(int share,
+public record MaintenanceWorkload(
+        int share,
+
         @Meaning("With `true`, the workload updates members, and adds and removes a learner that never starts.")
         boolean changeMembers,
-        @Meaning("With `true`, the workload also changes that learner's URL.") boolean updateLearners)
+
+        @Meaning("With `true`, the workload also changes that learner's URL.")
+        boolean updateLearners)
         implements WireWorkload {
     public MaintenanceWorkload {
         WorkloadBounds.positive("share", share);
@@ -52,7 +56,8 @@ public record MaintenanceWorkload(int share,
     @Override
     public Optional<String> differenceTo(WorkloadDefinition fitted) {
         return changeMembers && !((MaintenanceWorkload) fitted).changeMembers()
-                ? Optional.of("The workload maintenance changes no members, since the faults may.") : Optional.empty();
+                ? Optional.of("The workload maintenance changes no members, since the faults may.")
+                : Optional.empty();
     }
 
     @Override

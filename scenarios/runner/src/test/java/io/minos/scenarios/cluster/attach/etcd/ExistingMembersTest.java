@@ -45,8 +45,13 @@ class ExistingMembersTest {
     private URI member(String id, int cluster, String debugVars) throws IOException {
         String header = "{\"header\": {\"cluster_id\": \"%d\", \"member_id\": \"%s\"}}"
                 .formatted(cluster, Long.toUnsignedString(Long.parseUnsignedLong(id, 16)));
-        Map<String, String> pages = Map.of("/v3/cluster/member/list", header, "/debug/vars", debugVars,
-                "/version", "{\"etcdserver\":\"3.6.8\",\"etcdcluster\":\"3.6.0\"}");
+        Map<String, String> pages = Map.of(
+                "/v3/cluster/member/list",
+                header,
+                "/debug/vars",
+                debugVars,
+                "/version",
+                "{\"etcdserver\":\"3.6.8\",\"etcdcluster\":\"3.6.0\"}");
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         servers.add(server);
         server.createContext("/", exchange -> {
@@ -66,28 +71,35 @@ class ExistingMembersTest {
 
     @Test
     void leader_version_and_lag_are_known_although_status_is_refused() throws IOException {
-        var members = new ExistingMembers(connector, Protocol.GATEWAY, new Endpoints(List.of(member(1, 7, 60), member(2, 7, 100))));
+        var members = new ExistingMembers(
+                connector, Protocol.GATEWAY, new Endpoints(List.of(member(1, 7, 60), member(2, 7, 100))));
 
         assertThat(members.versions()).containsExactly("3.6.8");
         assertThat(members.answers("n1", Duration.ofSeconds(30))).isTrue();
         // A poll on a busy machine may give up before the answers come.
-        assertThat(Stream.generate(members::leadership).limit(50).flatMap(Optional::stream).findFirst())
+        assertThat(Stream.generate(members::leadership)
+                        .limit(50)
+                        .flatMap(Optional::stream)
+                        .findFirst())
                 .hasValue(new Leadership("n2", 4));
-        assertThat(Stream.generate(members.state()::lags).limit(100).anyMatch(Map.of("n1", 40L)::equals)).isTrue();
+        assertThat(Stream.generate(members.state()::lags).limit(100).anyMatch(Map.of("n1", 40L)::equals))
+                .isTrue();
     }
 
     @Test
     void members_of_two_clusters_are_still_told_apart() throws IOException {
         var endpoints = new Endpoints(List.of(member(1, 7, 1), member(2, 8, 1)));
 
-        assertThatThrownBy(() -> new ExistingMembers(connector, Protocol.GATEWAY, endpoints)).hasMessageContaining("of another cluster");
+        assertThatThrownBy(() -> new ExistingMembers(connector, Protocol.GATEWAY, endpoints))
+                .hasMessageContaining("of another cluster");
     }
 
     @Test
     void a_member_that_hides_debug_vars_too_is_refused_with_a_remedy() throws IOException {
         var endpoints = new Endpoints(List.of(member("1", 7, "<html>Forbidden</html>")));
 
-        assertThatThrownBy(() -> new ExistingMembers(connector, Protocol.GATEWAY, endpoints)).isInstanceOf(IOException.class)
+        assertThatThrownBy(() -> new ExistingMembers(connector, Protocol.GATEWAY, endpoints))
+                .isInstanceOf(IOException.class)
                 .hasMessageContainingAll("/debug/vars", "root role");
     }
 }

@@ -24,24 +24,28 @@ class RandomPartitionsTest {
 
     private final Network network = new Network(NODES, Weather.FAIR, 1, new Traffic(System::nanoTime));
     private final List<FaultSpec> injected = new ArrayList<>();
-    private final Faults faults = PARTITIONS.aim(new Faults() {
-        @Override
-        public boolean hasTarget(FaultSpec spec) {
-            return true;
-        }
+    private final Faults faults = PARTITIONS.aim(
+            new Faults() {
+                @Override
+                public boolean hasTarget(FaultSpec spec) {
+                    return true;
+                }
 
-        @Override
-        public Injected inject(FaultSpec spec) {
-            injected.add(spec);
-            return null;
-        }
+                @Override
+                public Injected inject(FaultSpec spec) {
+                    injected.add(spec);
+                    return null;
+                }
 
-        @Override
-        public void observe() {}
+                @Override
+                public void observe() {}
 
-        @Override
-        public void healAll() {}
-    }, NODES, network, new Random(1));
+                @Override
+                public void healAll() {}
+            },
+            NODES,
+            network,
+            new Random(1));
 
     @AfterEach
     void closeNetwork() {

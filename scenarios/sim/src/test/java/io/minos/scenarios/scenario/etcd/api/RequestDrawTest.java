@@ -24,11 +24,16 @@ class RequestDrawTest {
     private static List<Message> drawn(String space, boolean hazards) {
         SplittableRandom random = new SplittableRandom(1);
         Observations seen = new Observations(500, 300, List.of(), List.of(7L), 8);
-        return IntStream.range(0, 5_000).mapToObj(serial -> new RequestDraw(space, 10, seen, serial, random).any(hazards, hazards)).toList();
+        return IntStream.range(0, 5_000)
+                .mapToObj(serial -> new RequestDraw(space, 10, seen, serial, random).any(hazards, hazards))
+                .toList();
     }
 
     private static List<TxnRequest> transactions(boolean hazards) {
-        return drawn(RequestDraw.LAST_SPACE, hazards).stream().filter(TxnRequest.class::isInstance).map(TxnRequest.class::cast).toList();
+        return drawn(RequestDraw.LAST_SPACE, hazards).stream()
+                .filter(TxnRequest.class::isInstance)
+                .map(TxnRequest.class::cast)
+                .toList();
     }
 
     @Test
@@ -44,7 +49,9 @@ class RequestDrawTest {
     @Test
     void every_request_comes_back_from_its_json() {
         for (Message request : drawn(RequestDraw.LAST_SPACE, true)) {
-            assertThat(ApiJson.merge(ApiJson.json(request), request.newBuilderForType()).build()).isEqualTo(request);
+            assertThat(ApiJson.merge(ApiJson.json(request), request.newBuilderForType())
+                            .build())
+                    .isEqualTo(request);
         }
     }
 
@@ -54,15 +61,22 @@ class RequestDrawTest {
         SplittableRandom random = new SplittableRandom(1);
         Generator generator = ApiGenerator.of(new ApiGenerator.Options(10, false, true, false));
 
-        assertThat(Stream.generate(() -> (ApiCall) generator.next(random).operation().asked()).limit(2_000))
-                .filteredOn(call -> call.f().equals(ApiCall.LEASE_GRANT)).hasSizeGreaterThan(100)
+        assertThat(Stream.generate(() ->
+                                (ApiCall) generator.next(random).operation().asked())
+                        .limit(2_000))
+                .filteredOn(call -> call.f().equals(ApiCall.LEASE_GRANT))
+                .hasSizeGreaterThan(100)
                 .noneMatch(call -> call.request().path("ID").asLong() == Observations.FIRST_LEASE);
     }
 
     @Test
     void transactions_that_damage_some_versions_are_drawn_only_when_asked_for() {
-        assertThat(transactions(true)).anyMatch(Hazards::readsRevisionInWrite).anyMatch(Hazards::putsAndDeletesUnnoticed);
-        assertThat(transactions(false)).noneMatch(Hazards::readsRevisionInWrite).noneMatch(Hazards::putsAndDeletesUnnoticed);
+        assertThat(transactions(true))
+                .anyMatch(Hazards::readsRevisionInWrite)
+                .anyMatch(Hazards::putsAndDeletesUnnoticed);
+        assertThat(transactions(false))
+                .noneMatch(Hazards::readsRevisionInWrite)
+                .noneMatch(Hazards::putsAndDeletesUnnoticed);
     }
 
     @Test
@@ -74,8 +88,11 @@ class RequestDrawTest {
     }
 
     private static List<String> violations(String scenario) {
-        History history = History.of(SimulatedRun.play(SimulatedScenarioFile.parse("test", scenario), 1).history());
-        return new ApiCheck().check(history, Budget.unlimited()).anomalies().stream()
-                .map(anomaly -> anomaly.shape() == null ? anomaly.kind() : anomaly.shape()).toList();
+        History history = History.of(SimulatedRun.play(SimulatedScenarioFile.parse("test", scenario), 1)
+                .history());
+        return new ApiCheck()
+                .check(history, Budget.unlimited()).anomalies().stream()
+                        .map(anomaly -> anomaly.shape() == null ? anomaly.kind() : anomaly.shape())
+                        .toList();
     }
 }

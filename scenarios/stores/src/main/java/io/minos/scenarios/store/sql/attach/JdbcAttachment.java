@@ -28,14 +28,18 @@ public final class JdbcAttachment implements AttachableStore {
 
     @Override
     public StoreProgram attach(AttachableStore.Request request) throws IOException {
-        List<String> names = request.urls().values().stream().map(url -> url.split(":", -1)[1]).distinct().toList();
+        List<String> names = request.urls().values().stream()
+                .map(url -> url.split(":", -1)[1])
+                .distinct()
+                .toList();
         if (names.size() > 1 || !names.get(0).matches("[\\w-]{1,40}")) {
             throw new IOException("give JDBC URLs of one database, such as jdbc:postgresql://localhost/test");
         }
         String family = names.get(0).equals("mysql") ? "mariadb" : names.get(0);
         Dialect dialect = Dialect.of(family, request.flags().getOrDefault(DIALECT, ""));
         for (Map.Entry<String, String> rule : dialect.refusedUrls().entrySet()) {
-            if (request.urls().values().stream().anyMatch(Pattern.compile(rule.getKey()).asPredicate())) {
+            if (request.urls().values().stream()
+                    .anyMatch(Pattern.compile(rule.getKey()).asPredicate())) {
                 throw new IOException("the JDBC URL cannot be used: " + rule.getValue());
             }
         }
@@ -46,7 +50,8 @@ public final class JdbcAttachment implements AttachableStore {
             }
         }
         try {
-            if (ClientSettings.of(request.flags(), dialect).replicaReads() && request.urls().size() == 1) {
+            if (ClientSettings.of(request.flags(), dialect).replicaReads()
+                    && request.urls().size() == 1) {
                 throw new IOException("replica-reads needs the URLs of the primary and of a replica");
             }
         } catch (IllegalArgumentException e) {

@@ -18,15 +18,36 @@ import java.util.stream.Stream;
  * @param thinkMillis the longest pause before a statement of a transaction
  * @param rollbackPercent the share of the writing transactions that clients roll back
  */
-public record ClientSettings(String isolation, Optional<ConsistencyModel> expected, int tables, List<String> lookups,
-        List<String> upserts, int thinkMillis, int rollbackPercent, boolean replicaReads) {
+public record ClientSettings(
+        String isolation,
+        Optional<ConsistencyModel> expected,
+        int tables,
+        List<String> lookups,
+        List<String> upserts,
+        int thinkMillis,
+        int rollbackPercent,
+        boolean replicaReads) {
     static final String UPDATE_INSERT = "update-insert";
     static final String INSERT_UPDATE = "insert-update";
 
     private static final String MIXED = "mixed";
-    private static final Map<String, String> DEFAULTS = Map.of("isolation", "serializable", "expect", "documented",
-            "tables", "3", "lookup", MIXED, "upsert", MIXED, "think-ms", "3", "rollback-percent", "5",
-            "replica-reads", "false");
+    private static final Map<String, String> DEFAULTS = Map.of(
+            "isolation",
+            "serializable",
+            "expect",
+            "documented",
+            "tables",
+            "3",
+            "lookup",
+            MIXED,
+            "upsert",
+            MIXED,
+            "think-ms",
+            "3",
+            "rollback-percent",
+            "5",
+            "replica-reads",
+            "false");
 
     public static Map<String, String> defaults(Dialect dialect) {
         Map<String, String> defaults = new TreeMap<>(DEFAULTS);
@@ -53,20 +74,30 @@ public record ClientSettings(String isolation, Optional<ConsistencyModel> expect
             case "secondary" -> List.of("sk");
             default -> List.of("k", "sk");
         };
-        return new ClientSettings(oneOf(flags, "isolation", dialect.offered()),
-                Optional.of(flags.get("expect")).filter(model -> !model.equals(DEFAULTS.get("expect")))
+        return new ClientSettings(
+                oneOf(flags, "isolation", dialect.offered()),
+                Optional.of(flags.get("expect"))
+                        .filter(model -> !model.equals(DEFAULTS.get("expect")))
                         .map(ConsistencyModel::named),
-                number(flags, "tables", 1, 16), lookups,
+                number(flags, "tables", 1, 16),
+                lookups,
                 upsert.equals(MIXED) ? upserts.subList(1, upserts.size()) : List.of(upsert),
-                number(flags, "think-ms", 0, 1000), number(flags, "rollback-percent", 0, 50),
+                number(flags, "think-ms", 0, 1000),
+                number(flags, "rollback-percent", 0, 50),
                 oneOf(flags, "replica-reads", List.of("false", "true")).equals("true"));
     }
 
     /** Returns what a hunt draws. */
     static List<SettingRange> ranges(Dialect dialect, List<String> levels) {
-        return List.of(SettingRange.of("isolation", levels.stream()
-                        .sorted(Comparator.comparing(Dialect.LEVELS::indexOf).reversed()).toArray(String[]::new)),
-                SettingRange.of("tables", "", "1"), SettingRange.of("lookup", "", "primary", "secondary"),
+        return List.of(
+                SettingRange.of(
+                        "isolation",
+                        levels.stream()
+                                .sorted(Comparator.comparing(Dialect.LEVELS::indexOf)
+                                        .reversed())
+                                .toArray(String[]::new)),
+                SettingRange.of("tables", "", "1"),
+                SettingRange.of("lookup", "", "primary", "secondary"),
                 SettingRange.of("upsert", upserts(dialect).toArray(String[]::new)),
                 SettingRange.of("think-ms", "", "0", "10"));
     }

@@ -30,23 +30,35 @@ import org.yaml.snakeyaml.reader.UnicodeReader;
  * What differs between databases. {@code standard.yaml} explains each field, and a dialect's file has only those in
  * which it differs.
  */
-public record Dialect(Map<String, String> levels, Map<String, String> replicaLevels, String isReplica,
-        List<String> create, String append, Map<String, String> upserts, List<String> session, List<String> begin,
-        boolean abort, Map<String, String> properties, Map<String, String> refusedUrls, Map<String, String> failed,
+public record Dialect(
+        Map<String, String> levels,
+        Map<String, String> replicaLevels,
+        String isReplica,
+        List<String> create,
+        String append,
+        Map<String, String> upserts,
+        List<String> session,
+        List<String> begin,
+        boolean abort,
+        Map<String, String> properties,
+        Map<String, String> refusedUrls,
+        Map<String, String> failed,
         Map<String, String> indeterminate) {
     static final String LEVEL = "{level}";
     /** JDBC's isolation levels. The constant of each is 2 to the power of its index. */
     static final List<String> LEVELS = List.of("read-uncommitted", "read-committed", "repeatable-read", "serializable");
 
     private static final int BYTES_MAX = 64 << 10;
-    private static final ObjectMapper YAML = new YAMLMapper().enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION)
+    private static final ObjectMapper YAML = new YAMLMapper()
+            .enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION)
             .enable(DeserializationFeature.ACCEPT_SINGLE_VALUE_AS_ARRAY);
 
     public Dialect {
         if (levels.isEmpty() || !LEVELS.containsAll(levels.keySet()) || !LEVELS.containsAll(replicaLevels.keySet())) {
             throw new IllegalArgumentException("the levels must be among " + String.join(", ", LEVELS));
-        } else if (create.isEmpty() || !Stream.concat(create.stream(), upserts.values().stream())
-                .allMatch(statement -> statement.contains("{table}") || statement.contains("{insert}"))) {
+        } else if (create.isEmpty()
+                || !Stream.concat(create.stream(), upserts.values().stream())
+                        .allMatch(statement -> statement.contains("{table}") || statement.contains("{insert}"))) {
             throw new IllegalArgumentException("each statement of create and upserts must name {table}");
         }
         Stream.concat(levels.values().stream(), replicaLevels.values().stream()).forEach(ConsistencyModel::named);
@@ -68,7 +80,8 @@ public record Dialect(Map<String, String> levels, Map<String, String> replicaLev
                 InputStream builtIn = Dialect.class.getResourceAsStream("dialects/" + name + ".yaml");
                 InputStream own = file.isEmpty() ? null : new FileInputStream(file)) {
             ObjectNode fields = YAML.createObjectNode();
-            for (InputStream layer : Stream.of(standard, builtIn, own).filter(Objects::nonNull).toList()) {
+            for (InputStream layer :
+                    Stream.of(standard, builtIn, own).filter(Objects::nonNull).toList()) {
                 merge(read(layer), fields);
             }
             return YAML.treeToValue(fields, Dialect.class);
@@ -109,8 +122,10 @@ public record Dialect(Map<String, String> levels, Map<String, String> replicaLev
 
     private static String flaw(IOException e) {
         if (e instanceof UnrecognizedPropertyException unknown) {
-            return "there is no field " + unknown.getPropertyName() + "; there are " + Stream.of(
-                    Dialect.class.getRecordComponents()).map(RecordComponent::getName).toList();
+            return "there is no field " + unknown.getPropertyName() + "; there are "
+                    + Stream.of(Dialect.class.getRecordComponents())
+                            .map(RecordComponent::getName)
+                            .toList();
         } else if (e instanceof JsonMappingException wrong && !wrong.getPath().isEmpty()) {
             return wrong.getPath().get(0).getFieldName() + " has the wrong form; see docs/reference/sql.md";
         } else if (e.getCause() instanceof IllegalArgumentException wrong) {
@@ -129,18 +144,23 @@ public record Dialect(Map<String, String> levels, Map<String, String> replicaLev
 
     /** Returns the strongest level that replicas offer and that is no stronger than this one. */
     String atReplica(String level) {
-        return LEVELS.subList(0, LEVELS.indexOf(level) + 1).stream().filter(replicaLevels::containsKey)
-                .reduce((weaker, stronger) -> stronger).orElse(level);
+        return LEVELS.subList(0, LEVELS.indexOf(level) + 1).stream()
+                .filter(replicaLevels::containsKey)
+                .reduce((weaker, stronger) -> stronger)
+                .orElse(level);
     }
 
     /** Names an error by its vendor's code, its SQLSTATE or its class, and says whether a COMMIT with it has failed. */
     CallError classify(SQLException error) {
         String state = Objects.requireNonNullElse(error.getSQLState(), "");
-        String text = (state + " " + String.valueOf(error.getMessage()).lines().findFirst().orElse("")).strip();
+        String text = (state + " "
+                        + String.valueOf(error.getMessage()).lines().findFirst().orElse(""))
+                .strip();
         return Stream.of("code " + error.getErrorCode(), state, state.substring(0, Math.min(2, state.length())))
-                .filter(code -> indeterminate.containsKey(code) || failed.containsKey(code)).findFirst()
-                .map(code -> new CallError(indeterminate.getOrDefault(code, failed.get(code)),
-                        !indeterminate.containsKey(code), text))
+                .filter(code -> indeterminate.containsKey(code) || failed.containsKey(code))
+                .findFirst()
+                .map(code -> new CallError(
+                        indeterminate.getOrDefault(code, failed.get(code)), !indeterminate.containsKey(code), text))
                 .orElseGet(() -> new CallError("sql-error", false, text));
     }
 }

@@ -85,8 +85,12 @@ public class ExistingDatabase extends SqlStore {
         String url = request.urls().get(endpoint.node());
         // A container has a known address, and its clients go through a proxy.
         return endpoint.cluster().stream()
-                .filter(place -> place.name().equals(endpoint.node()) && !place.client().isUnresolved()).findFirst()
-                .map(place -> url.replace(words(place.client()).get(0), words(endpoint.address()).get(0))).orElse(url);
+                .filter(place ->
+                        place.name().equals(endpoint.node()) && !place.client().isUnresolved())
+                .findFirst()
+                .map(place -> url.replace(
+                        words(place.client()).get(0), words(endpoint.address()).get(0)))
+                .orElse(url);
     }
 
     @Override
@@ -102,10 +106,13 @@ public class ExistingDatabase extends SqlStore {
         try {
             return super.connect(endpoint);
         } catch (RequestException | RuntimeException e) {
-            CallError error = e instanceof RequestException failed ? failed.error()
+            CallError error = e instanceof RequestException failed
+                    ? failed.error()
                     : new CallError("sql-error", true, e.toString());
-            String text = Stream.concat(SECRET.matcher(url(endpoint)).results().map(found -> found.group(1)),
-                    Stream.of(request.password())).filter(secret -> !secret.isEmpty())
+            String text = Stream.concat(
+                            SECRET.matcher(url(endpoint)).results().map(found -> found.group(1)),
+                            Stream.of(request.password()))
+                    .filter(secret -> !secret.isEmpty())
                     .reduce(error.detail().replace(url(endpoint), "URL"), (all, secret) -> all.replace(secret, "***"));
             throw new RequestException(new CallError(error.name(), true, text), true);
         }
@@ -136,8 +143,10 @@ public class ExistingDatabase extends SqlStore {
                         + "; check the URL, --user and MINOS_PASSWORD: " + e.getMessage());
             }
         }
-        return hasPrimary ? super.refusal(flags) : Optional.of("each URL leads to a replica, and Minos writes only to"
-                + " a primary; add the primary's URL, or see \"Replicas\" in docs/reference/sql.md");
+        return hasPrimary
+                ? super.refusal(flags)
+                : Optional.of("each URL leads to a replica, and Minos writes only to"
+                        + " a primary; add the primary's URL, or see \"Replicas\" in docs/reference/sql.md");
     }
 
     /** A node that does not get the tables would look like one that loses every write. */
@@ -154,9 +163,11 @@ public class ExistingDatabase extends SqlStore {
                     LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(200));
                 }
             }
-            unshared = lacking.stream().findFirst().map(node -> node + " did not get the tables from "
-                    + session.endpoint().node() + " within " + REPLICATED_WITHIN.toSeconds()
-                    + " s; leave out a node that replicates late, or replicates no new tables");
+            unshared = lacking.stream()
+                    .findFirst()
+                    .map(node -> node + " did not get the tables from "
+                            + session.endpoint().node() + " within " + REPLICATED_WITHIN.toSeconds()
+                            + " s; leave out a node that replicates late, or replicates no new tables");
         }
         if (unshared.isPresent()) {
             throw failure(new SQLException(unshared.get()));
@@ -182,7 +193,9 @@ public class ExistingDatabase extends SqlStore {
     }
 
     private List<String> others(SqlSession session) {
-        return nodeNames().stream().filter(node -> !node.equals(session.endpoint().node())).toList();
+        return nodeNames().stream()
+                .filter(node -> !node.equals(session.endpoint().node()))
+                .toList();
     }
 
     private List<String> tablesAt(String node) throws RequestException {
@@ -200,7 +213,10 @@ public class ExistingDatabase extends SqlStore {
 
     @Override
     List<String> levels() {
-        return described().map(Description::levels).filter(levels -> !levels.isEmpty()).orElse(super.levels());
+        return described()
+                .map(Description::levels)
+                .filter(levels -> !levels.isEmpty())
+                .orElse(super.levels());
     }
 
     @Override

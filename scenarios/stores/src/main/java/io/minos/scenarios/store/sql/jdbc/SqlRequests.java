@@ -17,8 +17,19 @@ import java.util.stream.Stream;
 record SqlRequests(SqlRows rows) {
     /** The operations on several keys, which the isolation level governs. */
     static final Set<String> TRANSACTIONS = Set.of(F.TXN, F.LIST_TXN, F.PREDICATE_TXN, F.TRANSFER, F.BALANCES);
-    static final Set<String> OTHERS = Set.of(F.READ, F.WRITE, F.CAS, F.DELETE, F.ADD, F.MEMBERS, F.RANGE, F.FINAL_READ,
-            F.COUNTER_ADD, F.COUNTER_READ, F.OPEN_ACCOUNTS);
+
+    static final Set<String> OTHERS = Set.of(
+            F.READ,
+            F.WRITE,
+            F.CAS,
+            F.DELETE,
+            F.ADD,
+            F.MEMBERS,
+            F.RANGE,
+            F.FINAL_READ,
+            F.COUNTER_ADD,
+            F.COUNTER_READ,
+            F.OPEN_ACCOUNTS);
 
     Action respond(Action request) throws SQLException, InterruptedException {
         if (request instanceof Action.Read read) {
@@ -26,8 +37,12 @@ record SqlRequests(SqlRows rows) {
         } else if (request instanceof Action.Write write) {
             rows.write(write.key(), write.value());
         } else if (request instanceof Action.Cas cas) {
-            return new Action.Cas(cas.key(), cas.expect(), cas.value(),
-                    rows.compareAndSet(cas.key(), cas.expect(), cas.value()), null);
+            return new Action.Cas(
+                    cas.key(),
+                    cas.expect(),
+                    cas.value(),
+                    rows.compareAndSet(cas.key(), cas.expect(), cas.value()),
+                    null);
         } else if (request instanceof Action.Delete delete) {
             return new Action.Delete(delete.key(), rows.delete(delete.key()) ? 1L : 0L, null);
         } else if (request instanceof Action.Range range) {
@@ -94,13 +109,22 @@ record SqlRequests(SqlRows rows) {
         List<ObjectAction.Rows> results = new ArrayList<>();
         for (ObjectAction.RowOp op : txn.ops()) {
             if (op.insert() != null) {
-                rows.change("INSERT INTO {table} (k, sk, n, w) VALUES (:key, :text, :number, 1)",
-                        new SqlRows.Parameters(op.insert().key(), txn.group(), op.insert().number()));
+                rows.change(
+                        "INSERT INTO {table} (k, sk, n, w) VALUES (:key, :text, :number, 1)",
+                        new SqlRows.Parameters(
+                                op.insert().key(), txn.group(), op.insert().number()));
             } else {
-                List<Kv> found = rows.selectFromAll("sk = :key AND n BETWEEN :number AND :max",
-                        new SqlRows.Parameters(txn.group(), null, op.select().min(), null, op.select().max()));
-                results.add(new ObjectAction.Rows(
-                        found.stream().map(kv -> new ObjectAction.Row(kv.key(), Long.parseLong(kv.value()))).toList()));
+                List<Kv> found = rows.selectFromAll(
+                        "sk = :key AND n BETWEEN :number AND :max",
+                        new SqlRows.Parameters(
+                                txn.group(),
+                                null,
+                                op.select().min(),
+                                null,
+                                op.select().max()));
+                results.add(new ObjectAction.Rows(found.stream()
+                        .map(kv -> new ObjectAction.Row(kv.key(), Long.parseLong(kv.value())))
+                        .toList()));
             }
             rows.think();
         }

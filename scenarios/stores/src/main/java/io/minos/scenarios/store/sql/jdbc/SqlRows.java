@@ -22,21 +22,27 @@ import org.jspecify.annotations.Nullable;
  * Reads and changes rows within a connection's transaction. A row has its key twice, as the primary key {@code k} and
  * as the secondary key {@code sk}. Its value is the text {@code v} or the number {@code n}.
  */
-record SqlRows(Connection connection, Dialect dialect, ClientSettings settings, List<String> tables,
-        RandomGenerator random) {
+record SqlRows(
+        Connection connection, Dialect dialect, ClientSettings settings, List<String> tables, RandomGenerator random) {
     static final String INSERT = "INSERT INTO {table} (k, sk, v, n, w) VALUES (:key, :key, :text, :number, 1)";
 
     private static final Pattern PARAMETER = Pattern.compile("(?<!:):(key|text|old|number|max)\\b");
 
     /** The values of a statement's parameters, which are never a part of its text. */
-    record Parameters(String key, @Nullable String text, @Nullable Long number, @Nullable String old, long max) {
+    record Parameters(
+            String key,
+            @Nullable String text,
+            @Nullable Long number,
+            @Nullable String old,
+            long max) {
         Parameters(String key, @Nullable String text, @Nullable Long number) {
             this(key, text, number, null, 0);
         }
     }
 
     /** Returns the key's value, or null if it has none. */
-    @Nullable String read(String key) throws SQLException {
+    @Nullable
+    String read(String key) throws SQLException {
         List<Kv> found = select("SELECT k, v, n FROM {table} WHERE {column} = :key", new Parameters(key, null, null));
         // Two rows for one key are a violation, and together they are a value that nobody has written.
         return found.isEmpty() ? null : found.stream().map(Kv::value).collect(Collectors.joining(" "));
@@ -44,14 +50,17 @@ record SqlRows(Connection connection, Dialect dialect, ClientSettings settings, 
 
     /** Reads all tables in one statement. */
     List<Kv> list(String prefix) throws SQLException {
-        return selectFromAll("{column} LIKE :key ESCAPE '!'",
-                new Parameters(prefix.replaceAll("[!%_]", "!$0") + "%", null, null));
+        return selectFromAll(
+                "{column} LIKE :key ESCAPE '!'", new Parameters(prefix.replaceAll("[!%_]", "!$0") + "%", null, null));
     }
 
     /** Returns the rows that meet a condition, in the order of their keys. */
     List<Kv> selectFromAll(String condition, Parameters values) throws SQLException {
-        return select(tables.stream().map(table -> "SELECT k, v, n FROM " + table + " WHERE " + condition)
-                .collect(Collectors.joining(" UNION ALL ")), values);
+        return select(
+                tables.stream()
+                        .map(table -> "SELECT k, v, n FROM " + table + " WHERE " + condition)
+                        .collect(Collectors.joining(" UNION ALL ")),
+                values);
     }
 
     /** @param text null leaves a row without a value */
@@ -74,7 +83,8 @@ record SqlRows(Connection connection, Dialect dialect, ClientSettings settings, 
     /** @param expected null if the key must be missing */
     boolean compareAndSet(String key, @Nullable String expected, String text) throws SQLException {
         var values = new Parameters(key, text, null, expected, 0);
-        return expected == null ? read(key) == null && change(INSERT, values)
+        return expected == null
+                ? read(key) == null && change(INSERT, values)
                 : change("UPDATE {table} SET v = :text WHERE {column} = :key AND v = :old", values);
     }
 
@@ -90,8 +100,8 @@ record SqlRows(Connection connection, Dialect dialect, ClientSettings settings, 
         boolean written = switch (way) {
             case ClientSettings.UPDATE_INSERT -> change(update, values) || change(INSERT, values);
             case ClientSettings.INSERT_UPDATE -> insertIfMissing(values) || change(update, values);
-            default -> change(dialect.upserts().get(way).replace("{insert}", INSERT).replace("{set}", assignments),
-                    values);
+            default ->
+                change(dialect.upserts().get(way).replace("{insert}", INSERT).replace("{set}", assignments), values);
         };
         if (!written) {
             throw new SQLException("the upsert " + way + " changed no row", "40000");
@@ -119,11 +129,13 @@ record SqlRows(Connection connection, Dialect dialect, ClientSettings settings, 
     }
 
     private List<Kv> select(String template, Parameters values) throws SQLException {
-        try (PreparedStatement statement = prepare(template, values); ResultSet rows = statement.executeQuery()) {
+        try (PreparedStatement statement = prepare(template, values);
+                ResultSet rows = statement.executeQuery()) {
             List<Kv> found = new ArrayList<>();
             while (rows.next()) {
                 String key = rows.getString(1);
-                Stream.of(rows.getString(2), rows.getString(3)).filter(Objects::nonNull)
+                Stream.of(rows.getString(2), rows.getString(3))
+                        .filter(Objects::nonNull)
                         .forEach(value -> found.add(new Kv(key, value)));
             }
             found.sort(Comparator.comparing(Kv::key));
@@ -132,9 +144,11 @@ record SqlRows(Connection connection, Dialect dialect, ClientSettings settings, 
     }
 
     private PreparedStatement prepare(String template, Parameters values) throws SQLException {
-        String sql = template.replace("{table}", tables.get(Math.floorMod(values.key().hashCode(), tables.size())))
+        String sql = template.replace(
+                        "{table}", tables.get(Math.floorMod(values.key().hashCode(), tables.size())))
                 .replace("{column}", any(settings.lookups()));
-        PreparedStatement statement = connection.prepareStatement(PARAMETER.matcher(sql).replaceAll("?"));
+        PreparedStatement statement =
+                connection.prepareStatement(PARAMETER.matcher(sql).replaceAll("?"));
         Matcher parameter = PARAMETER.matcher(sql);
         for (int index = 1; parameter.find(); index++) {
             switch (parameter.group(1)) {

@@ -23,7 +23,9 @@ final class SqlSchema {
     }
 
     List<String> tables(ClientSettings settings) {
-        return IntStream.range(0, settings.tables()).mapToObj(index -> prefix + index).toList();
+        return IntStream.range(0, settings.tables())
+                .mapToObj(index -> prefix + index)
+                .toList();
     }
 
     /** Creates the tables anew if an earlier attempt has failed halfway. */
@@ -45,8 +47,12 @@ final class SqlSchema {
     private static void rehearse(SqlSession session) throws SQLException {
         SqlRows all = session.rows();
         for (String upsert : all.settings().upserts()) {
-            var rows = new SqlRows(all.connection(), all.dialect(),
-                    ClientSettings.of(Map.of("upsert", upsert), all.dialect()), all.tables(), all.random());
+            var rows = new SqlRows(
+                    all.connection(),
+                    all.dialect(),
+                    ClientSettings.of(Map.of("upsert", upsert), all.dialect()),
+                    all.tables(),
+                    all.random());
             String key = "rehearsal/" + upsert + "/";
             try {
                 session.begin(all.settings().isolation(), true);
@@ -62,8 +68,12 @@ final class SqlSchema {
                             + " and then read " + values);
                 }
             } catch (SQLException e) {
-                throw new SQLException("a trial of the upsert " + upsert + " failed, by a fault of the dialect or of"
-                        + " the database: " + e.getMessage(), e.getSQLState(), e.getErrorCode(), e);
+                throw new SQLException(
+                        "a trial of the upsert " + upsert + " failed, by a fault of the dialect or of"
+                                + " the database: " + e.getMessage(),
+                        e.getSQLState(),
+                        e.getErrorCode(),
+                        e);
             } finally {
                 session.rollBack();
             }
@@ -92,8 +102,11 @@ final class SqlSchema {
         Connection connection = session.rows().connection();
         connection.setAutoCommit(true);
         DatabaseMetaData database = connection.getMetaData();
-        try (ResultSet tables = database.getTables(connection.getCatalog(), null,
-                database.storesUpperCaseIdentifiers() ? table.toUpperCase(Locale.ROOT) : table, null)) {
+        try (ResultSet tables = database.getTables(
+                connection.getCatalog(),
+                null,
+                database.storesUpperCaseIdentifiers() ? table.toUpperCase(Locale.ROOT) : table,
+                null)) {
             return tables.next();
         }
     }

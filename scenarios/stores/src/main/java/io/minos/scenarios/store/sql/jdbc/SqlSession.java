@@ -110,16 +110,19 @@ public final class SqlSession implements AutoCloseable {
         } catch (SQLException e) {
             // Whatever the error says, a transaction without a COMMIT has failed.
             CallError error = dialect.classify(e);
-            throw new RequestException(new CallError(error.name(), !committing || error.definite(), error.detail()),
-                    !rollBack());
+            throw new RequestException(
+                    new CallError(error.name(), !committing || error.definite(), error.detail()), !rollBack());
         }
     }
 
     /** Minos's own probes and final reads are for the primary, unless they ask for a node's own state. */
     private boolean isForReplicas(Operation operation) {
         Action request = operation.asked();
-        return request.serializable() || (settings.replicaReads() && request.readOnly()
-                && !operation.f().equals(F.FINAL_READ) && !request.firstKey().startsWith(Anomaly.PROBE_PREFIX));
+        return request.serializable()
+                || (settings.replicaReads()
+                        && request.readOnly()
+                        && !operation.f().equals(F.FINAL_READ)
+                        && !request.firstKey().startsWith(Anomaly.PROBE_PREFIX));
     }
 
     /** The checks of registers, sets and counters allow no dirty reads, so these run at read committed or above. */

@@ -32,14 +32,16 @@ import java.util.stream.Stream;
 public abstract class SqlStore extends SimpleStore<SqlSession> {
     private final Dialect dialect;
     private final Driver driver;
-    private final SqlSchema schema = new SqlSchema("minos_" + UUID.randomUUID().toString().substring(24) + "_");
+    private final SqlSchema schema =
+            new SqlSchema("minos_" + UUID.randomUUID().toString().substring(24) + "_");
     private final AtomicLong sessions = new AtomicLong();
 
     /** @param url any URL of this database, by which its driver is found */
     protected SqlStore(Dialect dialect, String url) throws IOException {
         this.dialect = dialect;
-        driver = driver(url).orElseThrow(() -> new IOException(
-                "no JDBC driver accepts this URL; correct it, or name the driver's jar with --classpath"));
+        driver = driver(url)
+                .orElseThrow(() -> new IOException(
+                        "no JDBC driver accepts this URL; correct it, or name the driver's jar with --classpath"));
     }
 
     /** The start scripts copy an empty node's data from another node. */
@@ -124,9 +126,16 @@ public abstract class SqlStore extends SimpleStore<SqlSession> {
             if (connection == null) {
                 throw new SQLException("the driver does not accept the URL");
             }
-            return initialized(new SqlSession(new SqlRows(connection, dialect, settings(endpoint.flags()),
-                    tables(endpoint.flags()), new SplittableRandom(sessions.incrementAndGet())), endpoint,
-                    this::isReplica, mayBeDemoted()));
+            return initialized(new SqlSession(
+                    new SqlRows(
+                            connection,
+                            dialect,
+                            settings(endpoint.flags()),
+                            tables(endpoint.flags()),
+                            new SplittableRandom(sessions.incrementAndGet())),
+                    endpoint,
+                    this::isReplica,
+                    mayBeDemoted()));
         } catch (SQLException e) {
             throw failure(e);
         }
@@ -146,7 +155,9 @@ public abstract class SqlStore extends SimpleStore<SqlSession> {
 
     final RequestException failure(SQLException cause) {
         CallError error = dialect.classify(cause);
-        String next = cause.getNextException() == null ? "" : " " + dialect.classify(cause.getNextException()).detail();
+        String next = cause.getNextException() == null
+                ? ""
+                : " " + dialect.classify(cause.getNextException()).detail();
         return new RequestException(new CallError(error.name(), true, error.detail() + next), true);
     }
 
@@ -233,16 +244,26 @@ public abstract class SqlStore extends SimpleStore<SqlSession> {
     public final Guarantees documentedPromises(Map<String, String> flags) {
         ClientSettings settings = settings(flags);
         Guarantees profile = documentedPromises();
-        var replicas = new Guarantees.Replicas(Guarantees.Reads.EVENTUAL, ConsistencyModel.named(
-                dialect.replicaLevels().getOrDefault(dialect.atReplica(settings.isolation()), "read-uncommitted")));
-        return judgedBy(guarantees(
-                profile.at(profile.reads(), ConsistencyModel.named(dialect.levels().get(settings.isolation())))
-                        .withReplicas(Optional.of(replicas).filter(any -> settings.replicaReads())), flags), flags);
+        var replicas = new Guarantees.Replicas(
+                Guarantees.Reads.EVENTUAL,
+                ConsistencyModel.named(dialect.replicaLevels()
+                        .getOrDefault(dialect.atReplica(settings.isolation()), "read-uncommitted")));
+        return judgedBy(
+                guarantees(
+                        profile.at(
+                                        profile.reads(),
+                                        ConsistencyModel.named(dialect.levels().get(settings.isolation())))
+                                .withReplicas(Optional.of(replicas).filter(any -> settings.replicaReads())),
+                        flags),
+                flags);
     }
 
     @Override
     public final Guarantees judgedBy(Guarantees stated, Map<String, String> flags) {
-        return settings(flags).expected().map(model -> stated.at(stated.reads(), model).withReplicas(
-                stated.replicas().map(own -> new Guarantees.Replicas(own.reads(), model)))).orElse(stated);
+        return settings(flags)
+                .expected()
+                .map(model -> stated.at(stated.reads(), model)
+                        .withReplicas(stated.replicas().map(own -> new Guarantees.Replicas(own.reads(), model))))
+                .orElse(stated);
     }
 }

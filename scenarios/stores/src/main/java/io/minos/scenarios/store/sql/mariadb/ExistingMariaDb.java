@@ -27,6 +27,7 @@ public final class ExistingMariaDb extends ExistingDatabase {
 
     /** The variables of each node, as Minos's sessions have them. */
     private final Map<String, Map<String, String>> variables = new ConcurrentHashMap<>();
+
     private final Map<String, ReplicationRole> roles = new ConcurrentHashMap<>();
 
     public ExistingMariaDb(String name, Dialect dialect, AttachableStore.Request request) throws IOException {
@@ -50,7 +51,8 @@ public final class ExistingMariaDb extends ExistingDatabase {
         session.query(VARIABLES).forEach(row -> own.put(row.get(0), row.get(1)));
         variables.put(session.endpoint().node(), own);
         if (dialect().isReplica().isEmpty()) {
-            roles.put(session.endpoint().node(),
+            roles.put(
+                    session.endpoint().node(),
                     new ReplicationRole(session, own.getOrDefault("version", "").contains("MariaDB")));
         }
         return runsGalera(own) && "RSU".equals(own.get("wsrep_osu_method"))
@@ -66,7 +68,8 @@ public final class ExistingMariaDb extends ExistingDatabase {
 
     private Optional<String> uncertainRoles() {
         List<String> uncertain = nodeNames().stream()
-                .filter(node -> roles.containsKey(node) && roles.get(node).isUncertain()).toList();
+                .filter(node -> roles.containsKey(node) && roles.get(node).isUncertain())
+                .toList();
         return uncertain.size() < 2 || uncertain.stream().map(variables::get).allMatch(ExistingMariaDb::runsGalera)
                 ? Optional.empty()
                 : Optional.of(String.join(" and ", uncertain) + " are writable, and this user cannot see which is the"
@@ -83,7 +86,8 @@ public final class ExistingMariaDb extends ExistingDatabase {
     }
 
     private static boolean runsGalera(Map<String, String> node) {
-        return "ON".equals(node.get("wsrep_on")) && !node.getOrDefault("wsrep_provider", "").matches("|none");
+        return "ON".equals(node.get("wsrep_on"))
+                && !node.getOrDefault("wsrep_provider", "").matches("|none");
     }
 
     private List<Map<String, String>> galeraNodes() {
@@ -103,7 +107,8 @@ public final class ExistingMariaDb extends ExistingDatabase {
 
     @Override
     public Optional<URL> profile() {
-        return galeraNodes().isEmpty() ? super.profile()
+        return galeraNodes().isEmpty()
+                ? super.profile()
                 : Optional.ofNullable(ExistingMariaDb.class.getResource("galera.yaml"));
     }
 
@@ -112,14 +117,16 @@ public final class ExistingMariaDb extends ExistingDatabase {
         if (variables.isEmpty()) {
             return usual;
         }
-        Guarantees derived = galeraNodes().isEmpty() ? documented(variables.values(), flags).ofServer(usual)
+        Guarantees derived = galeraNodes().isEmpty()
+                ? documented(variables.values(), flags).ofServer(usual)
                 : documented(galeraNodes(), flags).ofGalera(usual);
-        boolean userStatesLevels = !dialect().levels().equals(Dialect.builtIn("mariadb").levels());
+        boolean userStatesLevels =
+                !dialect().levels().equals(Dialect.builtIn("mariadb").levels());
         return userStatesLevels ? derived.at(derived.reads(), usual.isolation()) : derived;
     }
 
     private MariaDbGuarantees documented(Collection<Map<String, String>> nodes, Map<String, String> flags) {
-        return new MariaDbGuarantees(settings(flags).isolation(),
-                name -> nodes.stream().map(node -> node.getOrDefault(name, "")));
+        return new MariaDbGuarantees(
+                settings(flags).isolation(), name -> nodes.stream().map(node -> node.getOrDefault(name, "")));
     }
 }

@@ -27,17 +27,22 @@ final class GaleraCluster extends MariaDbServer {
 
     /** Peers tell a restarted node from its earlier process by a 16-bit part of its id, the incarnation. */
     private static final AtomicInteger STARTS = new AtomicInteger();
+
     private static final int CONNECT_MILLIS_MAX = 1_000;
 
     /** Its settings apply here too. */
     private final MariaDbServer single;
+
     private final Path provider;
     private final Set<InetSocketAddress> downInFullOutage = new HashSet<>();
 
     GaleraCluster(Path server) throws IOException {
         super(server);
         single = new MariaDbServer(server);
-        provider = installed("galera-4", "lib/galera/libgalera_smm.so", "lib64/galera-4/libgalera_smm.so",
+        provider = installed(
+                "galera-4",
+                "lib/galera/libgalera_smm.so",
+                "lib64/galera-4/libgalera_smm.so",
                 "lib64/galera/libgalera_smm.so");
     }
 
@@ -54,7 +59,8 @@ final class GaleraCluster extends MariaDbServer {
     @Override
     public Optional<String> missingExecutable() {
         return Executables.isUnknownName("rsync")
-                ? Optional.of("Galera's state transfers need rsync; install it (apt install rsync)") : Optional.empty();
+                ? Optional.of("Galera's state transfers need rsync; install it (apt install rsync)")
+                : Optional.empty();
     }
 
     @Override
@@ -82,7 +88,9 @@ final class GaleraCluster extends MariaDbServer {
 
     @Override
     public List<SettingRange> settingRanges() {
-        return Stream.concat(single.settingRanges().stream(), super.settingRanges().stream()).distinct().toList();
+        return Stream.concat(single.settingRanges().stream(), super.settingRanges().stream())
+                .distinct()
+                .toList();
     }
 
     @Override
@@ -91,14 +99,32 @@ final class GaleraCluster extends MariaDbServer {
         Map<String, String> all = new TreeMap<>(flags);
         all.put("gmcast.listen_addr", "tcp://" + ports.get(0));
         all.put("ist.recv_addr", ports.get(1));
-        all.put("wsrep_provider_options", all.keySet().stream().filter(name -> name.contains("."))
-                .map(name -> name + "=" + all.get(name)).collect(Collectors.joining(";")));
+        all.put(
+                "wsrep_provider_options",
+                all.keySet().stream()
+                        .filter(name -> name.contains("."))
+                        .map(name -> name + "=" + all.get(name))
+                        .collect(Collectors.joining(";")));
         all.keySet().removeIf(name -> name.contains("."));
-        String members = node.peers().size() == 1 ? "" : words(node.peers().values()).get(0);
-        all.putAll(Map.of("wsrep_on", "ON", "wsrep_provider", provider.toString(), "binlog_format", "ROW",
-                "wsrep_cluster_address", "gcomm://" + members,
-                "wsrep_node_name", node.name(), "wsrep_node_address", ports.get(0),
-                "wsrep_sst_method", "rsync", "wsrep_sst_receive_address", ports.get(2)));
+        String members =
+                node.peers().size() == 1 ? "" : words(node.peers().values()).get(0);
+        all.putAll(Map.of(
+                "wsrep_on",
+                "ON",
+                "wsrep_provider",
+                provider.toString(),
+                "binlog_format",
+                "ROW",
+                "wsrep_cluster_address",
+                "gcomm://" + members,
+                "wsrep_node_name",
+                node.name(),
+                "wsrep_node_address",
+                ports.get(0),
+                "wsrep_sst_method",
+                "rsync",
+                "wsrep_sst_receive_address",
+                ports.get(2)));
         return start(node, all, followsFullOutage(node) ? viewOfAll(node) : "");
     }
 
@@ -107,7 +133,8 @@ final class GaleraCluster extends MariaDbServer {
      * operator: nodes that have crashed in different views would wait for one. Any other restart is left to Galera.
      */
     private synchronized boolean followsFullOutage(NodePlace node) {
-        if (!downInFullOutage.contains(node.peer()) && node.peers().values().stream().allMatch(GaleraCluster::isDown)) {
+        if (!downInFullOutage.contains(node.peer())
+                && node.peers().values().stream().allMatch(GaleraCluster::isDown)) {
             downInFullOutage.addAll(node.peers().values());
         }
         return downInFullOutage.remove(node.peer());
@@ -131,8 +158,10 @@ final class GaleraCluster extends MariaDbServer {
         List<String> names = List.copyOf(node.peers().keySet());
         return "my_uuid: " + id(names.indexOf(node.name()), STARTS.incrementAndGet() & 0xFFFF)
                 + "\n#vwbeg\nview_id: 3 " + id(0, 0) + " 1\nbootstrap: 0\n"
-                + names.stream().map(name -> "member: " + id(names.indexOf(name), 0) + " 0\n")
-                        .collect(Collectors.joining()) + "#vwend";
+                + names.stream()
+                        .map(name -> "member: " + id(names.indexOf(name), 0) + " 0\n")
+                        .collect(Collectors.joining())
+                + "#vwend";
     }
 
     private static String id(int index, int incarnation) {

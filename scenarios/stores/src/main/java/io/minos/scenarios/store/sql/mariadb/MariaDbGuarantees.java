@@ -23,10 +23,17 @@ record MariaDbGuarantees(String isolation, Function<String, Stream<String>> valu
     static final List<String> VARIABLES = List.of(SNAPSHOTS, FLUSH, SYNC_WAIT);
 
     Guarantees ofServer(Guarantees usual) {
-        var given = new Guarantees(usual.reads(),
-                isolation.equals("repeatable-read") && hasSnapshots() ? ConsistencyModel.SNAPSHOT_ISOLATION
+        var given = new Guarantees(
+                usual.reads(),
+                isolation.equals("repeatable-read") && hasSnapshots()
+                        ? ConsistencyModel.SNAPSHOT_ISOLATION
                         : usual.isolation(),
-                true, usual.faults(), usual.settle(), true, usual.detects(), usual.replicas());
+                true,
+                usual.faults(),
+                usual.settle(),
+                true,
+                usual.detects(),
+                usual.replicas());
         if (values.apply(FLUSH).anyMatch("0"::equals)) {
             given = AsynchronousCommits.weaken(given);
         }
@@ -37,7 +44,8 @@ record MariaDbGuarantees(String isolation, Function<String, Stream<String>> valu
         boolean waits = values.apply(SYNC_WAIT).allMatch(bits -> bits.matches(WAITS_ALWAYS));
         ConsistencyModel strongest =
                 hasSnapshots() ? ConsistencyModel.SNAPSHOT_ISOLATION : ConsistencyModel.READ_COMMITTED;
-        return usual.at(waits ? usual.reads() : Guarantees.Reads.EVENTUAL,
+        return usual.at(
+                waits ? usual.reads() : Guarantees.Reads.EVENTUAL,
                 isolation.matches("repeatable-read|serializable") ? strongest : usual.isolation());
     }
 

@@ -32,14 +32,17 @@ public final class MariaDbKind implements StoreKind {
         if (!detail.equals("galera") && Executables.isUnknownName(detail)) {
             throw new IOException(detail + " is not a program on the PATH; use " + String.join(", ", targets()));
         }
-        return detail.matches("galera(:.*)?") ? new GaleraCluster(server(detail.replaceFirst("galera:?", "")))
+        return detail.matches("galera(:.*)?")
+                ? new GaleraCluster(server(detail.replaceFirst("galera:?", "")))
                 : new MariaDbServer(server(detail));
     }
 
     private static Path server(String given) throws IOException {
         boolean packaged = Executables.isUnknownName("mariadbd") && Files.isExecutable(Path.of(PACKAGED));
-        return Executables.find(packaged ? PACKAGED : "mariadbd", given,
-                "mariadbd is not on the PATH; install it (apt install mariadb-server), or name it as mariadb:PATH")
+        return Executables.find(
+                        packaged ? PACKAGED : "mariadbd",
+                        given,
+                        "mariadbd is not on the PATH; install it (apt install mariadb-server), or name it as mariadb:PATH")
                 .toRealPath();
     }
 

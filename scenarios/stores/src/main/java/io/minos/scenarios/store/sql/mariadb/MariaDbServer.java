@@ -29,6 +29,7 @@ class MariaDbServer extends SqlStore implements ClusterShape {
 
     /** Only its hash leaves this process. All versions in an upgrade share it. */
     private static final String PASSWORD = UUID.randomUUID().toString();
+
     private static final Pattern VERSION = Pattern.compile("Ver (\\d+\\.\\d+\\.\\d+)\\S*-MariaDB");
     private static final String RESERVED = "bind_address|port|socket|user|datadir|tmpdir|pid_file|log_error"
             + "|gmcast.listen_addr|ist.recv_.*|pc.recovery"
@@ -41,19 +42,29 @@ class MariaDbServer extends SqlStore implements ClusterShape {
     MariaDbServer(Path server) throws IOException {
         super(Dialect.builtIn("mariadb"), "jdbc:mariadb://localhost/");
         this.server = server;
-        version = VERSION.matcher(Executables.output(server, "--version")).results().findFirst()
+        version = VERSION.matcher(Executables.output(server, "--version"))
+                .results()
+                .findFirst()
                 .orElseThrow(() -> new IOException(server + " is not a MariaDB server; name the program mariadbd"))
                 .group(1);
-        systemTables = installed("mariadb-server", "share/mariadb/mariadb_system_tables.sql",
-                "share/mariadb_system_tables.sql", "share/mysql/mysql_system_tables.sql",
-                "share/mariadb/mysql_system_tables.sql", "share/mysql_system_tables.sql");
+        systemTables = installed(
+                "mariadb-server",
+                "share/mariadb/mariadb_system_tables.sql",
+                "share/mariadb_system_tables.sql",
+                "share/mysql/mysql_system_tables.sql",
+                "share/mariadb/mysql_system_tables.sql",
+                "share/mysql_system_tables.sql");
     }
 
     /** Returns the first of these files that the server's installation has. */
     final Path installed(String debianPackage, String... files) throws IOException {
         Path base = server.resolveSibling("..").normalize();
-        return Stream.of(files).map(base::resolve).filter(Files::exists).findFirst().orElseThrow(() -> new IOException(
-                base.resolve(files[0]) + " is missing; install it (apt install " + debianPackage + ")"));
+        return Stream.of(files)
+                .map(base::resolve)
+                .filter(Files::exists)
+                .findFirst()
+                .orElseThrow(() -> new IOException(
+                        base.resolve(files[0]) + " is missing; install it (apt install " + debianPackage + ")"));
     }
 
     @Override
@@ -78,7 +89,8 @@ class MariaDbServer extends SqlStore implements ClusterShape {
 
     @Override
     public Instant wallClock(SqlSession session) throws SQLException {
-        return Instant.ofEpochSecond(Long.parseLong(session.execute("SELECT UNIX_TIMESTAMP()").get(0)));
+        return Instant.ofEpochSecond(
+                Long.parseLong(session.execute("SELECT UNIX_TIMESTAMP()").get(0)));
     }
 
     @Override
@@ -154,7 +166,8 @@ class MariaDbServer extends SqlStore implements ClusterShape {
     }
 
     final MariaDbGuarantees documented(Map<String, String> flags) {
-        return new MariaDbGuarantees(settings(flags).isolation(),
+        return new MariaDbGuarantees(
+                settings(flags).isolation(),
                 name -> Stream.of(flags.getOrDefault(name, flagsWhenJudged().getOrDefault(name, ""))));
     }
 }

@@ -19,6 +19,7 @@ final class ReplicationRole {
     private final boolean isMariaDb;
     /** The statement that lists the server's sources; empty if the user may not. */
     private final Optional<String> sources;
+
     private volatile boolean wasReadOnly;
 
     ReplicationRole(SqlSession session, boolean isMariaDb) throws SQLException {
@@ -60,9 +61,11 @@ final class ReplicationRole {
 
     private boolean isApplying(SqlSession session) throws SQLException {
         // MySQL has no such counter. The twelfth column of its list is Replica_SQL_Running.
-        return isMariaDb ? session.query("SHOW GLOBAL STATUS LIKE 'Slaves_running'").stream()
+        return isMariaDb
+                ? session.query("SHOW GLOBAL STATUS LIKE 'Slaves_running'").stream()
                         .anyMatch(row -> !row.get(1).equals("0"))
-                : session.query(sources.orElseThrow()).stream().anyMatch(row -> row.get(11).equals("Yes"));
+                : session.query(sources.orElseThrow()).stream()
+                        .anyMatch(row -> row.get(11).equals("Yes"));
     }
 
     /** Returns whether the server's last transaction came from a source. Any user may ask that. */

@@ -14,6 +14,7 @@ import java.util.Optional;
 public final class ExistingPostgres extends ExistingDatabase {
     /** The driver then names no prepared statement, and sends its application's name at the login and not by SET. */
     private static final String WITHOUT_SESSION_STATE = "prepareThreshold=0&assumeMinServerVersion=12";
+
     private static final List<String> PUBLICATIONS_OF_NEW_TABLES = List.of(
             "SELECT pubname FROM pg_publication WHERE puballtables",
             "SELECT pubname FROM pg_publication p JOIN pg_publication_namespace s ON s.pnpubid = p.oid"
@@ -44,7 +45,10 @@ public final class ExistingPostgres extends ExistingDatabase {
                 }
             }
         }
-        return publications.stream().findFirst().map(name -> "has the publication " + name + ", which would include"
-                + " Minos's tables and so stop its subscribers; attach to a database without such a publication");
+        return publications.stream()
+                .findFirst()
+                .map(
+                        name -> "has the publication " + name + ", which would include"
+                                + " Minos's tables and so stop its subscribers; attach to a database without such a publication");
     }
 }

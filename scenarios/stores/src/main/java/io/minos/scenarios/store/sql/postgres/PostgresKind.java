@@ -45,7 +45,7 @@ public final class PostgresKind implements StoreKind {
 
     @Override
     public Set<OperatorAction> operatorActionsOnceInstalled() {
-        return Set.of(OperatorAction.PROMOTE, OperatorAction.SNAPSHOT, OperatorAction.COMPACT,
-                OperatorAction.DEFRAGMENT);
+        return Set.of(
+                OperatorAction.PROMOTE, OperatorAction.SNAPSHOT, OperatorAction.COMPACT, OperatorAction.DEFRAGMENT);
     }
 }

@@ -49,11 +49,15 @@ record PostgresOperator(SqlStore store, Endpoint target) {
 
     String evidence(OperatorAction action) throws Exception {
         try (SqlSession primary = primary()) {
-            return primary.execute(switch (action) {
-                case SNAPSHOT -> "SELECT 'checkpoint at ' || checkpoint_lsn FROM pg_control_checkpoint()";
-                case COMPACT -> "SELECT sum(vacuum_count) || ' vacuums' FROM pg_stat_user_tables";
-                default -> "SELECT 'file ' || min(pg_relation_filenode(relid)) FROM pg_stat_user_tables";
-            }).get(0);
+            return primary.execute(
+                            switch (action) {
+                                case SNAPSHOT ->
+                                    "SELECT 'checkpoint at ' || checkpoint_lsn FROM pg_control_checkpoint()";
+                                case COMPACT -> "SELECT sum(vacuum_count) || ' vacuums' FROM pg_stat_user_tables";
+                                default ->
+                                    "SELECT 'file ' || min(pg_relation_filenode(relid)) FROM pg_stat_user_tables";
+                            })
+                    .get(0);
         }
     }
 
@@ -67,11 +71,13 @@ record PostgresOperator(SqlStore store, Endpoint target) {
         while (positions.size() < target.cluster().size() - 1) {
             if (System.nanoTime() - endNanos > 0) {
                 throw new RefusedException("a promotion could lose commits, because not every standby reports the end"
-                        + " of its WAL, only " + positions.keySet().stream().map(NodePlace::name).toList());
+                        + " of its WAL, only "
+                        + positions.keySet().stream().map(NodePlace::name).toList());
             }
             Thread.sleep(POLL_MILLIS);
-            targetFirst().forEach(node -> query(node, FINAL_POSITION)
-                    .forEach(position -> positions.put(node, Long.valueOf(position))));
+            targetFirst()
+                    .forEach(node -> query(node, FINAL_POSITION)
+                            .forEach(position -> positions.put(node, Long.valueOf(position))));
         }
         try (SqlSession best = connect(Collections.max(positions.keySet(), Comparator.comparing(positions::get)))) {
             best.execute("SELECT pg_promote(true, 10)");
@@ -79,12 +85,15 @@ record PostgresOperator(SqlStore store, Endpoint target) {
     }
 
     private SqlSession primary() throws RequestException, RefusedException {
-        return connect(targetFirst().stream().filter(node -> query(node, "SELECT pg_is_in_recovery()").contains("f"))
-                .findFirst().orElseThrow(() -> new RefusedException("no primary responds")));
+        return connect(targetFirst().stream()
+                .filter(node -> query(node, "SELECT pg_is_in_recovery()").contains("f"))
+                .findFirst()
+                .orElseThrow(() -> new RefusedException("no primary responds")));
     }
 
     private List<NodePlace> targetFirst() {
-        return target.cluster().stream().sorted(Comparator.comparing(node -> !node.name().equals(target.node())))
+        return target.cluster().stream()
+                .sorted(Comparator.comparing(node -> !node.name().equals(target.node())))
                 .toList();
     }
 

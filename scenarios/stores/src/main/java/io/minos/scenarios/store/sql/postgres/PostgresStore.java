@@ -27,9 +27,17 @@ import java.util.Set;
 final class PostgresStore extends SqlStore implements ClusterShape {
     /** A flag of Minos's own, because each node needs another {@code synchronous_standby_names}. */
     private static final String REPLICATION = "replication";
+
     private static final String SYNCHRONOUS = "synchronous";
-    private static final Set<String> RESERVED = Set.of("listen_addresses", "port", "unix_socket_directories",
-            "cluster_name", "primary_conninfo", "synchronous_standby_names", "data_directory", "config_file",
+    private static final Set<String> RESERVED = Set.of(
+            "listen_addresses",
+            "port",
+            "unix_socket_directories",
+            "cluster_name",
+            "primary_conninfo",
+            "synchronous_standby_names",
+            "data_directory",
+            "config_file",
             "hba_file");
     /** A standby may first have to notice a dead connection, and to try a host that does not respond. */
     private static final Duration STANDBYS_SETTLE = Duration.ofSeconds(8);
@@ -60,7 +68,8 @@ final class PostgresStore extends SqlStore implements ClusterShape {
 
     @Override
     public String version(SqlSession session) throws SQLException {
-        return session.execute("SELECT split_part(current_setting('server_version'), ' ', 1)").get(0);
+        return session.execute("SELECT split_part(current_setting('server_version'), ' ', 1)")
+                .get(0);
     }
 
     @Override
@@ -132,7 +141,8 @@ final class PostgresStore extends SqlStore implements ClusterShape {
                 return Optional.of("write PostgreSQL's setting " + name + " in small letters, with underscores");
             }
         }
-        return flags.getOrDefault(REPLICATION, SYNCHRONOUS).matches("a?synchronous") ? super.refusal(flags)
+        return flags.getOrDefault(REPLICATION, SYNCHRONOUS).matches("a?synchronous")
+                ? super.refusal(flags)
                 : Optional.of("replication must be synchronous or asynchronous");
     }
 
@@ -140,8 +150,14 @@ final class PostgresStore extends SqlStore implements ClusterShape {
     @Override
     protected Guarantees guarantees(Guarantees usual, Map<String, String> flags) {
         String commit = flags.getOrDefault("synchronous_commit", "").toLowerCase(Locale.ROOT);
-        var given = new Guarantees(usual.reads(), usual.isolation(), true, usual.faults(),
-                usual.replicas().isPresent() ? STANDBYS_SETTLE : usual.settle(), true, usual.detects(),
+        var given = new Guarantees(
+                usual.reads(),
+                usual.isolation(),
+                true,
+                usual.faults(),
+                usual.replicas().isPresent() ? STANDBYS_SETTLE : usual.settle(),
+                true,
+                usual.detects(),
                 usual.replicas());
         if (PostgresServer.isOff(flags, "synchronous_commit")) {
             given = AsynchronousCommits.weaken(given);
@@ -162,7 +178,8 @@ final class PostgresStore extends SqlStore implements ClusterShape {
     @Override
     public Instant wallClock(SqlSession session) throws SQLException {
         return Instant.ofEpochSecond(
-                Long.parseLong(session.execute("SELECT floor(extract(epoch FROM clock_timestamp()))").get(0)));
+                Long.parseLong(session.execute("SELECT floor(extract(epoch FROM clock_timestamp()))")
+                        .get(0)));
     }
 
     @Override

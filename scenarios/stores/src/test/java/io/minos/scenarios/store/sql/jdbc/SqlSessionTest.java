@@ -38,16 +38,22 @@ class SqlSessionTest {
 
     @TempDir
     Path directory;
+
     private final String url = "jdbc:h2:mem:" + UUID.randomUUID();
     private final List<SqlSession> sessions = new ArrayList<>();
     private SqlStore store;
 
     private SqlSession open(String dialect, Map<String, String> settings) throws Exception {
-        Map<String, String> flags = new HashMap<>(Map.of("rollback-percent", "0", "think-ms", "0", "dialect",
+        Map<String, String> flags = new HashMap<>(Map.of(
+                "rollback-percent",
+                "0",
+                "think-ms",
+                "0",
+                "dialect",
                 Files.writeString(directory.resolve("dialect.yaml"), dialect).toString()));
         flags.putAll(settings);
-        store = (SqlStore) new JdbcAttachment()
-                .attach(new AttachableStore.Request(Map.of("n1", url, "n2", url), "", "", flags));
+        store = (SqlStore)
+                new JdbcAttachment().attach(new AttachableStore.Request(Map.of("n1", url, "n2", url), "", "", flags));
         sessions.add(0, store.connect(new SimpleStore.Endpoint("n1", new InetSocketAddress(0), flags, List.of())));
         return sessions.get(0);
     }
@@ -72,28 +78,40 @@ class SqlSessionTest {
     /** Returns a session on the same connection, on which one method fails. */
     private static SqlSession failing(SqlSession session, String method, String state) {
         SqlRows rows = session.rows();
-        var connection = (Connection) Proxy.newProxyInstance(SqlSessionTest.class.getClassLoader(),
-                new Class<?>[] {Connection.class}, (proxy, called, arguments) -> {
+        var connection = (Connection) Proxy.newProxyInstance(
+                SqlSessionTest.class.getClassLoader(),
+                new Class<?>[] {Connection.class},
+                (proxy, called, arguments) -> {
                     if (called.getName().equals(method)) {
                         throw new SQLException("planted", state);
                     }
                     return called.invoke(rows.connection(), arguments);
                 });
-        return new SqlSession(new SqlRows(connection, rows.dialect(), rows.settings(), rows.tables(), rows.random()),
-                session.endpoint(), any -> false, false);
+        return new SqlSession(
+                new SqlRows(connection, rows.dialect(), rows.settings(), rows.tables(), rows.random()),
+                session.endpoint(),
+                any -> false,
+                false);
     }
 
     @ParameterizedTest
-    @CsvSource({"commit, 40001, serialization-failure, true", "commit, 23505, constraint-violation, true",
-            "commit, 40003, statement-completion-unknown, false", "commit, 08006, connection-exception, false",
-            "commit, 99999, sql-error, false", "commit, , sql-error, false",
-            "prepareStatement, 08006, connection-exception, true", "prepareStatement, 99999, sql-error, true"})
+    @CsvSource({
+        "commit, 40001, serialization-failure, true",
+        "commit, 23505, constraint-violation, true",
+        "commit, 40003, statement-completion-unknown, false",
+        "commit, 08006, connection-exception, false",
+        "commit, 99999, sql-error, false",
+        "commit, , sql-error, false",
+        "prepareStatement, 08006, connection-exception, true",
+        "prepareStatement, 99999, sql-error, true"
+    })
     void only_an_error_of_the_commit_can_be_indeterminate(String method, String state, String name, boolean definite)
             throws Exception {
         SqlSession session = ready("{}", Map.of());
 
-        CallError error =
-                catchThrowableOfType(RequestException.class, () -> send(failing(session, method, state), WRITE)).error();
+        CallError error = catchThrowableOfType(
+                        RequestException.class, () -> send(failing(session, method, state), WRITE))
+                .error();
 
         assertThat(error.name()).isEqualTo(name);
         assertThat(error.definite()).isEqualTo(definite);
@@ -103,7 +121,8 @@ class SqlSessionTest {
     @ParameterizedTest
     @CsvSource({"update-insert, primary", "insert-update, secondary", "merge, mixed"})
     void keys_and_values_stay_text(String upsert, String lookup) throws Exception {
-        SqlSession session = ready(Files.readString(Path.of("../../examples/sql/dialects/h2.yaml")),
+        SqlSession session = ready(
+                Files.readString(Path.of("../../examples/sql/dialects/h2.yaml")),
                 Map.of("upsert", upsert, "lookup", lookup));
         String text = "O'Brien's :key; {table} ? $1 \\ é";
 
@@ -111,7 +130,8 @@ class SqlSessionTest {
         send(session, new Action.Write("a_%'/1", text));
         send(session, new Action.Write("abc'/1", "other"));
 
-        var range = (Action.Range) session.perform(Operation.request(new Action.Range("a_%'/"))).told();
+        var range = (Action.Range)
+                session.perform(Operation.request(new Action.Range("a_%'/"))).told();
         assertThat(range.kvs()).containsExactly(new Kv("a_%'/1", text));
     }
 
@@ -125,13 +145,16 @@ class SqlSessionTest {
 
         assertThat(primary.perform(read).facts().replica()).isFalse();
         assertThat(replica.perform(read).facts().replica()).isTrue();
-        assertThat(replica.perform(new Operation.FinalRead("r/", true)).facts().replica()).isFalse();
+        assertThat(replica.perform(new Operation.FinalRead("r/", true)).facts().replica())
+                .isFalse();
         assertThatThrownBy(() -> send(replica, WRITE)).isInstanceOf(RefusedException.class);
         assertThatThrownBy(() -> replica.perform(new Operation.FinalRead("r/", false)))
                 .isInstanceOf(RefusedException.class);
 
         replica.execute("SET @standby = FALSE");
-        assertThat(replica.perform(read).facts().replica()).as("after a promotion").isFalse();
+        assertThat(replica.perform(read).facts().replica())
+                .as("after a promotion")
+                .isFalse();
     }
 
     @Test
@@ -165,7 +188,8 @@ class SqlSessionTest {
         SqlSession session = ready("{}", Map.of());
         send(session, new ObjectAction.OpenAccounts(List.of("b/0/0"), 0));
 
-        assertThat(send(session, new ObjectAction.Balances(List.of("b/0/0", "b/0/1")))).endsWith("[b/0/0=0]");
+        assertThat(send(session, new ObjectAction.Balances(List.of("b/0/0", "b/0/1"))))
+                .endsWith("[b/0/0=0]");
     }
 
     @Test
@@ -181,13 +205,24 @@ class SqlSessionTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '`', value = {"level: {}|there is no field level; there are",
-            "levels: {snapshot: serializable}|the levels must be among", "levels: [a]|levels has the wrong form",
-            "levels: {serializable: best}|there is no consistency model best", "append:|append lacks a value",
-            "create: [CREATE TABLE users (k INT)]|must name {table}", "a: [|is not valid YAML",
-            "append: ':text'|and then read [2, 3, v3]",
-            "upserts: {mine: 'UPSERT {table}'}|a trial of the upsert mine failed"})
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {
+                "level: {}|there is no field level; there are",
+                "levels: {snapshot: serializable}|the levels must be among",
+                "levels: [a]|levels has the wrong form",
+                "levels: {serializable: best}|there is no consistency model best",
+                "append:|append lacks a value",
+                "create: [CREATE TABLE users (k INT)]|must name {table}",
+                "a: [|is not valid YAML",
+                "append: ':text'|and then read [2, 3, v3]",
+                "upserts: {mine: 'UPSERT {table}'}|a trial of the upsert mine failed"
+            })
     void a_wrong_dialect_is_one_line(String dialect, String complaint) {
-        assertThatThrownBy(() -> ready(dialect, Map.of())).message().contains(complaint).hasLineCount(1);
+        assertThatThrownBy(() -> ready(dialect, Map.of()))
+                .message()
+                .contains(complaint)
+                .hasLineCount(1);
     }
 }
